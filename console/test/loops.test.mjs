@@ -4,7 +4,7 @@ import { mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after, before, test } from 'node:test';
-import { assertAccessible, button, link, openConsole, picture, see, startBrowser, startNode, until } from './harness.mjs';
+import { assertAccessible, button, link, openConsole, picture, see, startBrowser, startNode, until, visit } from './harness.mjs';
 
 const CATALOG = `
 workflow patch_all {
@@ -30,6 +30,10 @@ workflow rounds {
     wait gate: signal("go") after a if r.n == 13 or r.n == 20
     task b: core.fail after a if r.n == 15 with { optional: true }
   }
+}
+workflow patch_few {
+  wait window: signal("go") with { timeout: 1ms, optional: true }
+  foreach each: host in input.hosts { task patch: host.patch { host: host } with { optional: true } }
 }
 workflow deploy { task install: host.install {} with { timeout: 10m } }`;
 
@@ -85,6 +89,27 @@ async function assertUsable(page, name) {
   await picture(page, `${name}-phone`);
   await page.setViewportSize(laptop);
 }
+
+test('shows failed optional steps outside of their instance, with a message and their cases', async (t) => {
+  await completed('patch_few', { hosts: ['web001', 'web017', 'web142', 'web188'] });
+  const page = await openConsole(t, browser, node.url, node.key);
+  const cause = page.getByRole('list', { name: 'Causes of failures' }).getByRole('listitem');
+
+  await see(cause, 'dpkg lock held');
+  assert.match(await cause.innerText(), /patch_few · optional step patch.*3 failed/s);
+  await assertUsable(page, 'optional-overview');
+  for (const path of ['workflows', 'instances']) {
+    await visit(page, path);
+    await see(page, '3 optional steps of patch_few failed');
+    await assertUsable(page, `optional-${path}`);
+  }
+  await link(page, 'See why').click();
+  await cause.getByRole('link').first().click();
+
+  await see(page, /^3 instances$/);
+  await see(page, /each\[1\]\.patch failed: .*dpkg lock held/);
+  await picture(page, 'optional-cases');
+});
 
 test('names three failed hosts among 200, and leads to their logs', async (t) => {
   const page = await open(t, await completed('patch_all', { hosts: HOSTS }));

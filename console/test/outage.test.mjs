@@ -63,7 +63,7 @@ test('shows each cause with its beginning on the first page, and lists the cases
 
   for (const { status, count, kind } of CAUSES) {
     const text = await causes(page).filter({ has: link(page, kind) }).innerText();
-    assert.match(text, new RegExp(`order · step charge.*\\s+${count} failed\\s+since ${beginnings.get(status)}`));
+    assert.match(text, new RegExp(`order · step charge.*\\s+${count} failed\\s+since ${beginnings.get(status)}`, 's'));
   }
   assert.match(await causes(page).filter({ hasText: 'sale · step reserve' }).innerText(), /40 compensated/);
   assert.equal(await causes(page).count(), 4);
@@ -72,6 +72,7 @@ test('shows each cause with its beginning on the first page, and lists the cases
   const bar = page.getByRole('group', { name: '410 api retired over time' }).getByRole('link').last();
   const [, count] = /(\d+) failed$/.exec(await bar.getAttribute('title'));
   await assertAccessible(page);
+  await see(page, /Recently: .*this API is retired/);
   await picture(page, 'outage', { docs: 'light' });
   await bar.click();
 

@@ -1,30 +1,63 @@
-// Failed and compensated instances by their cause, each with its beginning.
+// Failed and compensated instances, and failed optional steps, by their cause. Each cause has its beginning.
+import { optionalFailure } from '../instances/model.ts';
+import { api } from '../shell/api.ts';
+import { useLoad } from '../shell/load.ts';
 import { href, parameter } from '../shell/router.ts';
+import { dataHidden, may } from '../shell/session.ts';
 import { Loaded } from '../ui/feedback.tsx';
-import { formatCount, Time } from '../ui/format.tsx';
+import { formatCount, Time, withoutUrls } from '../ui/format.tsx';
 import { Card, Page } from '../ui/page.tsx';
 import { Bars } from './bars.tsx';
-import { EndChart, endLayers, instancesOf } from './charts.tsx';
+import { EndChart, instancesOf } from './charts.tsx';
 import { PeriodChoice, periodText, sum, useCounts, type Counts, type Series } from './period.tsx';
 
 const CAUSES_MAX = 200;
+/** Each message needs a search in the history. */
+const MESSAGES_MAX = 5;
+const NAMED_WORKFLOWS_MAX = 3;
 
-function Cause({ of, cause }: { of: Counts; cause: Series }) {
+function filterOf({ workflow_id: workflow, status, failed_step, error_code, error_kind }: Series) {
+  return { workflow, status, failed_step, error_code, error_kind };
+}
+
+/** Counts keep no messages, so this reads one from the latest cases, at most once a minute. */
+function useMessage(cause: Series, wanted: boolean): string | undefined {
+  const readable = wanted && cause.workflow_id !== undefined && may('listInstances') && !dataHidden.value;
+  async function read() {
+    if (!readable) return undefined;
+    const query = { ...filterOf(cause), ended_from: cause.last_at, limit: 1 };
+    const [found] = (await api('get', '/api/v1/instances', { query })).instances;
+    return found && (found.error ?? optionalFailure(found, cause.failed_step)?.error)?.message;
+  }
+  return useLoad(read, [readable, Math.floor(Date.parse(cause.last_at) / 60_000)]).data;
+}
+
+function Cause({ of, cause, withMessage }: { of: Counts; cause: Series; withMessage: boolean }) {
   const { workflow_id: workflow, status, failed_step, error_code, error_kind, counts } = cause;
-  const link = instancesOf({ workflow, status, failed_step, error_code, error_kind });
+  const link = instancesOf(filterOf(cause));
+  const message = useMessage(cause, withMessage);
+  const optional = status === 'completed';
+  const end = status === 'failed' ? 'bad' : 'violet';
+  const layer = { title: optional ? 'failed' : status, tone: optional ? 'warn' : end, counts } as const;
+  const step = failed_step && `${optional ? 'optional ' : ''}step ${failed_step}`;
   const kind = error_kind === 'other' ? undefined : error_kind;
   // A kind with an HTTP status says more than its code. Other kinds are only keywords.
-  const [title = 'Further causes', detail] = /^\d/.test(kind ?? '') ? [kind, error_code] : [error_code, kind && `keywords: ${kind}`];
+  const [title = 'Further causes', detail] = /^\d/.test(kind ?? '') ? [kind, error_code] : [error_code, kind && !message && `keywords: ${kind}`];
   return (
     <li class="failure-cause">
       <div>
         <a class="strong" href={link(of.since)}>
           {title}
         </a>
-        <p class="muted small">{[workflow, failed_step && `step ${failed_step}`, detail].filter(Boolean).join(' · ')}</p>
+        <p class="muted small">{[workflow, step, detail].filter(Boolean).join(' · ')}</p>
+        {message && (
+          <p class="failure-message small" title={message}>
+            Recently: {withoutUrls(message)}
+          </p>
+        )}
       </div>
-      <p class={`toned strong ${status === 'failed' ? 'bad' : 'violet'}`}>
-        {formatCount(cause.count)} {status}
+      <p class={`toned strong ${layer.tone}`}>
+        {formatCount(cause.count)} {layer.title}
       </p>
       <div>
         since <Time at={cause.first_at} />
@@ -33,7 +66,7 @@ function Cause({ of, cause }: { of: Counts; cause: Series }) {
           last <Time at={cause.last_at} />
         </p>
       </div>
-      <Bars label={`${title} over time`} of={of} layers={endLayers((it) => (it === status ? counts : undefined))} link={link} />
+      <Bars label={`${title} over time`} of={of} layers={[layer]} link={link} />
     </li>
   );
 }
@@ -56,8 +89,8 @@ export function Failures({ workflow, limit }: { workflow?: string; limit: number
             <p class="muted">No failure was counted.</p>
           ) : (
             <ul class="failure-causes" aria-label="Causes of failures">
-              {of.series.map((it) => (
-                <Cause key={[it.workflow_id, it.status, it.failed_step, it.error_code, it.error_kind].join()} of={of} cause={it} />
+              {of.series.map((it, index) => (
+                <Cause key={JSON.stringify(filterOf(it))} of={of} cause={it} withMessage={index < MESSAGES_MAX} />
               ))}
             </ul>
           )
@@ -79,6 +112,23 @@ export function FailuresPage() {
       <EndChart workflow={workflow} />
       <Failures workflow={workflow} limit={CAUSES_MAX} />
     </Page>
+  );
+}
+
+/** Names the failures that the status `completed` hides. */
+export function OptionalNotice({ workflow }: { workflow?: string }) {
+  const counts = useCounts('failures', { workflow, limit: CAUSES_MAX }).data;
+  const count = sum(counts?.totals.completed);
+  if (count === 0) return null;
+  const names = [...new Set(counts?.series.filter((it) => it.status === 'completed').flatMap((it) => it.workflow_id ?? []))];
+  const named = names.slice(0, NAMED_WORKFLOWS_MAX).join(', ') + (names.length > NAMED_WORKFLOWS_MAX ? ' and others' : '');
+  return (
+    <p class="callout warn">
+      {formatCount(count, 'optional step')} {named && `of ${named} `}failed in {periodText()}.{' '}
+      <a class="underlined" href={href(['failures'], { workflow })}>
+        See why
+      </a>
+    </p>
   );
 }
 

@@ -2,7 +2,7 @@ import { useRef, useState } from 'preact/hooks';
 import { RecentActions } from '../bulk/recent.tsx';
 import { SelectedDialog, type Selected } from '../bulk/selected.tsx';
 import { FilterActionDialog } from '../bulk/start.tsx';
-import { CompensatedNotice } from '../counts/failures.tsx';
+import { CompensatedNotice, OptionalNotice } from '../counts/failures.tsx';
 import { api } from '../shell/api.ts';
 import { interrupted, useReloadOnEvents } from '../shell/events.ts';
 import { ROWS_MAX, usePages } from '../shell/load.ts';
@@ -18,7 +18,7 @@ import { Status } from '../ui/status.tsx';
 import { Table, type Column } from '../ui/table.tsx';
 import { currentFilters, Filters } from './filters.tsx';
 import { Labels } from './labels.tsx';
-import { isDeadLetter, isOpen, millisOf, type Instance } from './model.ts';
+import { isDeadLetter, isOpen, millisOf, optionalFailure, type Instance } from './model.ts';
 import { StartDialog, WorkflowSuggestions } from './start.tsx';
 
 const FIRST_PAGE_ROWS = 200;
@@ -26,6 +26,11 @@ const PAGE_ROWS = 1000;
 
 function stateOf(instance: Instance): string {
   if (instance.error) return `${instance.error.code}: ${instance.error.message}`;
+  const failed = optionalFailure(instance, parameter('failed_step'));
+  if (failed) {
+    const step = [instance.parent_task, failed.task_definition_id].filter(Boolean).join('.');
+    return `${step} failed: ${failed.error?.message ?? ''}`;
+  }
   return formatTimesIn(instance.reason?.message ?? '');
 }
 
@@ -130,6 +135,7 @@ export function InstanceList() {
       <Filters />
       <WorkflowSuggestions />
       {filters.needs_attention && <CompensatedNotice workflow={filters.workflow} />}
+      {may('getCounts') && !filters.failed_step && <OptionalNotice workflow={filters.workflow} />}
       {missing && <p class="callout warn">The list is incomplete: {missing}</p>}
       <Loaded from={list}>
         {() => (

@@ -79,3 +79,9 @@ export function mostTelling(steps: readonly Step[]): Step | undefined {
   const active = withStatus('waiting') ?? withStatus('failed') ?? withStatus('running');
   return active ?? steps.find(hidesFailure) ?? steps.find((step) => step.task);
 }
+
+/** Returns the given or the first failed step of a completed instance. The time-out of a wait is no failure. */
+export function optionalFailure({ status, tasks }: Instance, step?: string): Task | undefined {
+  if (status !== 'completed') return undefined;
+  return tasks.find((it) => it.status === 'failed' && it.task_type !== 'wait' && (!step || it.task_definition_id === step));
+}

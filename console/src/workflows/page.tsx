@@ -1,4 +1,5 @@
 // The list of workflows.
+import { OptionalNotice } from '../counts/failures.tsx';
 import { PeriodChoice, periodText } from '../counts/period.tsx';
 import { href, navigate, parameter, route, setParameters } from '../shell/router.ts';
 import { may } from '../shell/session.ts';
@@ -78,6 +79,7 @@ function WorkflowList() {
   );
   return (
     <Page fill title="Workflows" description={`The open instances, and those that ended in ${periodText()}.`} actions={actions}>
+      <OptionalNotice />
       <Loaded from={load}>
         {(workflows) => (
           <Table

@@ -24,7 +24,8 @@ import org.jspecify.annotations.Nullable;
  * @param createdBefore upper limit of the time of creation, exclusive
  * @param taskStatuses the instance has a task with one of these statuses; empty: no condition
  * @param parent the instance that runs it, see {@link InstanceRecord#parent}. If this is null, the
- *     elements and rounds of loops match only with {@code waitingFor}
+ *     elements and rounds of loops match only with {@code waitingFor} or {@link
+ *     #selectsOptionalFailures}
  * @param businessKey business key of the instance
  * @param waitingFor name of a signal for which a step of the instance waits, or {@link #APPROVAL}
  * @param labels the instance has all of these labels
@@ -141,8 +142,6 @@ public record InstanceFilter(
         && (workflow == null || workflow.equals(instance.workflow()))
         && (ruleId == null || ruleId.equals(instance.ruleId()))
         && (messageId == null || messageId.equals(instance.messageId()))
-        && (errorCode == null
-            || (instance.error() != null && errorCode.equals(instance.error().code())))
         && instance.createdAt() >= createdFrom
         && instance.createdAt() < createdBefore
         && matchesParent(instance.parent())
@@ -151,22 +150,44 @@ public record InstanceFilter(
             || businessKey.equals(instance.fields().text(TaggedFields.Field.BUSINESS_KEY)))
         && (!paused || instance.fields().bytes(TaggedFields.Field.PAUSE) != null)
         && labels.areIn(instance.fields())
-        && (end.isEmpty() || matchesEnd(instance))
+        && matchesEnd(instance)
         && (search == null
             || search.matches(instance.id(), instance.messageId(), instance.fields()))
         && (taskStatuses.isEmpty()
             || instance.tasks().stream().anyMatch(task -> taskStatuses.contains(task.status())));
   }
 
+  /**
+   * Returns whether it asks for completed instances with a failed step. The conditions for errors
+   * then apply to that step, and the elements and rounds of loops match too.
+   */
+  public boolean selectsOptionalFailures() {
+    return end.step() != null && statuses.equals(Set.of(Status.COMPLETED));
+  }
+
   private boolean matchesEnd(InstanceRecord instance) {
-    String message = instance.error() == null ? null : instance.error().message();
-    return instance.status().terminal()
-        && end.matches(instance.completedAt(), instance.failedStep(), message);
+    if (end.isEmpty()) {
+      return hasCode(instance.error());
+    }
+    long time = instance.completedAt();
+    return selectsOptionalFailures()
+        ? instance.optionalFailures().stream()
+            .anyMatch(it -> matchesFailure(time, it.step(), it.error()))
+        : instance.status().terminal()
+            && matchesFailure(time, instance.failedStep(), instance.error());
+  }
+
+  private boolean matchesFailure(long time, String step, Event.@Nullable Failure error) {
+    return hasCode(error) && end.matches(time, step, error == null ? null : error.message());
+  }
+
+  private boolean hasCode(Event.@Nullable Failure error) {
+    return errorCode == null || (error != null && errorCode.equals(error.code()));
   }
 
   private boolean matchesParent(InstanceRecord.@Nullable Parent of) {
     return parent == null
-        ? of == null || !of.part() || waitingFor != null
+        ? of == null || !of.part() || waitingFor != null || selectsOptionalFailures()
         : of != null && parent.equals(of.instance());
   }
 

@@ -52,6 +52,18 @@ public record InstanceRecord(
         .orElse("");
   }
 
+  /**
+   * Returns the failed steps of a completed instance. The time-out of an optional wait is an
+   * ordinary outcome, and is left out.
+   */
+  public List<TaskRecord> optionalFailures() {
+    return status != Status.COMPLETED
+        ? List.of()
+        : tasks.stream()
+            .filter(it -> it.status() == Status.FAILED && !it.type().equals("wait"))
+            .toList();
+  }
+
   private boolean hasErrorOf(TaskRecord task) {
     Event.Failure own = task.error();
     return error != null

@@ -8,6 +8,7 @@ import io.distric.codec.WireWriter;
 import java.util.List;
 import java.util.Objects;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Names one series of counts. Components that do not apply are empty.
@@ -27,15 +28,11 @@ public record CountKey(
     return new CountKey(name, status, "", "", "");
   }
 
-  static CountKey ofFailure(InstanceRecord instance) {
-    Event.Failure error = Objects.requireNonNullElse(instance.error(), new Event.Failure("", ""));
+  static CountKey ofFailure(InstanceRecord instance, String step, Event.@Nullable Failure cause) {
+    Event.Failure error = Objects.requireNonNullElse(cause, new Event.Failure("", ""));
     String code = PLAIN_CODE.matcher(error.code()).matches() ? error.code() : "";
     return new CountKey(
-        instance.workflow(),
-        instance.status().word(),
-        instance.failedStep(),
-        code,
-        ErrorKind.of(error.message()));
+        instance.workflow(), instance.status().word(), step, code, ErrorKind.of(error.message()));
   }
 
   /** Returns the key for all kinds of messages. */

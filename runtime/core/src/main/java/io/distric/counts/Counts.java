@@ -58,14 +58,17 @@ public final class Counts {
     List<CountKey> failures = new ArrayList<>();
     long time = 0;
     for (InstanceRecord instance : finished) {
+      time = Math.max(time, instance.completedAt());
+      for (InstanceRecord.TaskRecord task : instance.optionalFailures()) {
+        failures.add(CountKey.ofFailure(instance, task.step(), task.error()));
+      }
       InstanceRecord.Parent parent = instance.parent();
       if (parent != null && parent.part()) {
         continue;
       }
-      time = Math.max(time, instance.completedAt());
       ends.add(CountKey.of(instance.workflow(), instance.status().word()));
       if (instance.status() == Status.FAILED || instance.status() == Status.COMPENSATED) {
-        failures.add(CountKey.ofFailure(instance));
+        failures.add(CountKey.ofFailure(instance, instance.failedStep(), instance.error()));
       }
     }
     add(Measure.ENDS, partition, index, ends, time);

@@ -8,7 +8,7 @@ public enum Measure {
   MATCHES,
   /** Ended instances of each workflow, by their status. */
   ENDS,
-  /** Failed and compensated instances, by their cause. */
+  /** Failed and compensated instances, and failed steps of completed ones, by their cause. */
   FAILURES;
 
   /** Returns the name in the API and in the names of files. */

@@ -56,6 +56,24 @@ final class CountsOverTimeTest {
   }
 
   @Test
+  void shouldCountAndListFailedOptionalSteps() throws Exception {
+    try (LocalNode node =
+        LocalNode.start(dir, CATALOG.replace("core.fail", "core.fail, optional: true"))) {
+      // when
+      node.send("{\"bad\": 1}");
+      LocalCluster.await("the failure is counted", () -> !series(node, "failures").isEmpty());
+
+      // then
+      JsonObject cause = series(node, "failures").getFirst();
+      assertEquals("completed", cause.getString("status"));
+      String cases = "/api/v1/instances?status=completed&failed_step=charge&error_code=";
+      assertEquals(
+          1, node.json(cases + cause.getString("error_code")).getJsonArray("instances").size());
+      assertEquals(0, node.json(cases + "other").getJsonArray("instances").size());
+    }
+  }
+
+  @Test
   void shouldPutMatchesIntoTheirMinutes() throws Exception {
     try (LocalNode node = LocalNode.withTestClock(dir, CATALOG)) {
       // given

@@ -7,6 +7,7 @@ import io.distric.storage.HistoryBackend;
 import io.vertx.sqlclient.Tuple;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -24,7 +25,11 @@ record SelectText(String text, Tuple parameters) {
     equal(where, values, text, "workflow", filter.workflow());
     equal(where, values, text, "rule_id", filter.ruleId());
     equal(where, values, text, "message_id", filter.messageId());
-    equal(where, values, text, "error_code", filter.errorCode());
+    if (filter.selectsOptionalFailures()) {
+      add(where, values, "task_statuses & ", Columns.bits(Set.of(Status.FAILED))).append(" <> 0");
+    } else {
+      equal(where, values, text, "error_code", filter.errorCode());
+    }
     equal(where, values, text, "business_key", filter.businessKey());
     for (var label : filter.labels().values().entrySet()) {
       add(
@@ -54,10 +59,10 @@ record SelectText(String text, Tuple parameters) {
     if (filter.createdBefore() < Long.MAX_VALUE) {
       add(where, values, "id < ", HistoryBackend.firstId(filter.createdBefore()));
     }
-    if (filter.parent() == null) {
-      where.append(" and not loop_part");
-    } else {
+    if (filter.parent() != null) {
       add(where, values, "parent_id = ", filter.parent());
+    } else if (!filter.selectsOptionalFailures()) {
+      where.append(" and not loop_part");
     }
     values.addInteger(limit);
     where.append(" order by id desc limit $").append(values.size());
