@@ -32,12 +32,16 @@ test('finds the denials of a removed card, and shows only their original result'
   await page.getByLabel('Key of window').selectOption('per_pair');
   await see(page, 'Enter the key');
   await page.getByLabel('card', { exact: true }).fill('4556999');
-  await page.getByLabel('shop', { exact: true }).fill('s');
+  await page.getByLabel('shop', { exact: true }).fill('s ');
   await page.keyboard.press('Enter');
+  await see(page, 'The key begins or ends with a space');
+  await picture(page, 'past-spaces');
+  await button(page, 'Remove the spaces').click();
 
   await see(page, 'This search sees all messages since');
   const rows = page.getByRole('table', { name: 'Messages' });
   await until('three rows', async () => (await rows.getAttribute('aria-rowcount')) === '4');
+  assert.equal(await page.getByLabel('shop', { exact: true }).inputValue(), 's');
   assert.ok(!page.url().includes('4556999'));
   await assertAccessible(page);
   await picture(page, 'past-key');

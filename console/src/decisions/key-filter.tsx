@@ -1,18 +1,20 @@
 // Selects the messages of one key of a window. Keys can be confidential, so the page's URL has only the window.
 import { signal } from '@preact/signals';
+import { useState } from 'preact/hooks';
 import { keyFields } from '../rules/window.tsx';
 import { api } from '../shell/api.ts';
 import { useLoad } from '../shell/load.ts';
 import { parameter, setParameters } from '../shell/router.ts';
 import { identity } from '../shell/session.ts';
-import { Field } from '../ui/controls.tsx';
+import { trimmed } from '../tables/fields.tsx';
+import { Button, Field } from '../ui/controls.tsx';
 import { Problem } from '../ui/feedback.tsx';
 
 /** The values by the names of their fields. They stay while the user looks at a message. */
 const typed = signal<ReadonlyMap<string, string>>(new Map());
 identity.subscribe(() => (typed.value = new Map()));
 
-/** Returns the inputs, and the parameters of the search. These are undefined while the key is incomplete. */
+/** Returns the inputs, a hint for an empty result, and the parameters of the search. These are undefined while the key is incomplete. */
 export function useKeyFilter() {
   const id = parameter('window');
   const names = useLoad(() => api('get', '/api/v1/windows'), []).data?.windows.map((it) => it.window) ?? [];
@@ -22,6 +24,17 @@ export function useKeyFilter() {
     [id],
   );
   const key = fields.data?.map((field) => typed.value.get(field) ?? '');
+  const [trims, setTrims] = useState(0);
+  function trim(): void {
+    typed.value = new Map([...typed.value].map(([field, text]) => [field, trimmed(text)]));
+    setTrims(trims + 1);
+  }
+  const hint = key?.some((it) => it !== trimmed(it)) && (
+    <>
+      <p>The key begins or ends with a space or an invisible character.</p>
+      <Button onClick={trim}>Remove the spaces</Button>
+    </>
+  );
   const inputs = (
     <>
       {names.length > 0 && (
@@ -37,6 +50,7 @@ export function useKeyFilter() {
       {fields.data?.map((field) => (
         <Field key={field} label={field}>
           <input
+            key={trims}
             defaultValue={typed.value.get(field)}
             spellcheck={false}
             autocomplete="off"
@@ -48,5 +62,5 @@ export function useKeyFilter() {
     </>
   );
   const complete = key?.every(Boolean) ? { window: id, key } : undefined;
-  return { inputs, query: id ? complete : {} };
+  return { inputs, hint, query: id ? complete : {} };
 }

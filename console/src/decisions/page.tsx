@@ -1,4 +1,5 @@
 // The stored messages with their matches and replies, the newest first.
+import type { ComponentChildren } from 'preact';
 import { useMemo } from 'preact/hooks';
 import { api, type Schema } from '../shell/api.ts';
 import { stringify } from '../shell/json.ts';
@@ -28,10 +29,11 @@ const COLUMNS: Column<Decision>[] = [
   { title: 'Message', cell: (it) => it.preview },
 ];
 
-function NoDecisions() {
+function NoDecisions({ hint }: { hint: ComponentChildren }) {
   const filter = parametersOf([...FILTERS, 'window']);
   return (
     <Empty title={Object.keys(filter).length > 0 ? 'No message matches' : 'No messages are stored'}>
+      {hint}
       {filter.rule && <p>Matched rule needs the whole name of a rule.</p>}
       {filter.reply?.includes(': ') && <p>Replies are stored without a space after the colon of a field.</p>}
     </Empty>
@@ -73,7 +75,7 @@ export function DecisionsPage() {
             rowKey={(it) => `${it.time} ${it.client} ${it.message_id}`}
             onRowClick={(it) => navigate(['messages', it.message_id], { client: it.client, at: it.time })}
             onEnd={list.more}
-            empty={key.query ? <NoDecisions /> : <Empty title="Enter the key" />}
+            empty={key.query ? <NoDecisions hint={key.hint} /> : <Empty title="Enter the key" />}
           />
         )}
       </Loaded>

@@ -88,6 +88,55 @@ final class LongPastTest {
   }
 
   @Test
+  void shouldSayWhatAnExplanationLeavesOut() {
+    String brief = run(node, 0, "explain --message-id m1499");
+
+    assertTrue(brief.contains("from matching:\n  seen\nnote: 1 more rule did not match"), brief);
+    assertTrue(brief.contains("no message has been deleted"), brief);
+    assertFalse(run(node, 0, "explain --all --message-id m1499").contains("more rule"));
+  }
+
+  @Test
+  void shouldSayWhyASearchByKeySeesNoEarlierMessages() {
+    String search = "/api/v1/decisions?window=w&key=c7&since=";
+
+    JsonObject page = node.json(search + Instant.EPOCH);
+
+    String note = page.getJsonArray("notes").getString(0);
+    assertTrue(note.contains("'w' only since " + page.getInstant("complete_since")), note);
+    assertTrue(node.json(search + lastHundred).getJsonArray("notes").isEmpty());
+  }
+
+  @Test
+  void shouldGiveOneNoteForEachLimitOfAReplay(@TempDir Path own) throws Exception {
+    String rules =
+        """
+        table blocked key card live
+        table trusted key card live
+        window w { key card  over 1h }
+        window timed { key card  over 1d  time at }
+        window usual { key card  over 9d }
+        rule deny { when w.count > 5  reply { n: timed.count }  uncount timed  uncount usual }
+        """;
+    try (LocalNode other = LocalNode.start(own, "")) {
+      // given
+      apply(other, rules);
+      for (int n = 1; n <= 7; n++) {
+        other.send(JsonObject.of("message_id", "p" + n, "card", "c1").encode());
+      }
+      Path file = Files.writeString(dir.resolve("strict.distric"), rules.replace("> 5", "> 3"));
+
+      // when
+      String report = run(other, 1, "replay --since 24h -f " + file);
+
+      // then
+      assertTrue(report.contains("7 messages counted at their receipt"), report);
+      assertTrue(report.contains("different messages in windows 'timed', 'usual'"), report);
+      assertEquals(5, report.lines().filter(it -> it.startsWith("note:")).count(), report);
+    }
+  }
+
+  @Test
   void shouldRefuseAnIncompleteKey() throws Exception {
     assertEquals(400, node.get("/api/v1/decisions?key=c7").statusCode());
     assertEquals(400, node.get("/api/v1/decisions?window=w").statusCode());

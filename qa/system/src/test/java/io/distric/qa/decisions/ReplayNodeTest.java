@@ -100,7 +100,7 @@ final class ReplayNodeTest {
   void shouldFindNoDifferenceForTheActiveCatalog() throws Exception {
     String report = run(0, "replay --since 1h -f " + write(RULES));
     for (String part :
-        List.of("0 of 7 results", "/pin in 1 messages", "messages are from", "1 current rows")) {
+        List.of("0 of 7 results", "/pin in 1 messages", "messages are from", "of then: 1 in")) {
       assertTrue(report.contains(part), report);
     }
     // Only this message differs: the rule that removed its field does not find it again.

@@ -121,7 +121,7 @@ final class ClientCommandsTest {
     // then
     assertEquals(0, exit, console.err());
     for (String expected :
-        List.of("catalog version 3", "note: /pan is gone", "[n > 2]", "  b: n is 1, needs > 2")) {
+        List.of("catalog version 3", "note: /pan is gone", "[n > 2]", "matching:\n  b")) {
       assertTrue(console.out().contains(expected), console.out());
     }
     node.refuses("GET /api/v1/messages/x/explain?rule=r%2F1", ProblemCode.MESSAGE_NOT_KEPT);

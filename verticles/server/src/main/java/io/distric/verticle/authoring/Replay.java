@@ -308,6 +308,7 @@ public final class Replay {
       Stream.of(before, after)
           .flatMap(side -> side.matcher.windows().shapes().stream())
           .filter(window -> isRecounted(window.name()))
+          .filter(window -> !stored.isUsed() || !diverged.contains(window.name()))
           .map(this::incomplete)
           .distinct()
           .forEach(notes::add);
@@ -319,11 +320,13 @@ public final class Replay {
                     side.gaps.notes().stream(), side.gaps.unused(this::isRecounted).stream()))
         .distinct()
         .forEach(notes::add);
-    for (String window : diverged) {
+    if (!diverged.isEmpty()) {
       notes.add(
-          "the catalogs uncount different messages in window '"
-              + window
-              + "', so from the first of them on it holds only the replayed messages");
+          "the catalogs uncount different messages in %s '%s', so from the first difference on, the values lack all messages before %s"
+              .formatted(
+                  diverged.size() == 1 ? "window" : "windows",
+                  String.join("', '", diverged),
+                  Instant.ofEpochMilli(first)));
     }
     if (stored.isUsed()) {
       withoutValues.report("have no stored values of windows, so theirs can be too low", notes);

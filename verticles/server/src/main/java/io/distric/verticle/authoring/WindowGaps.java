@@ -5,7 +5,10 @@ import io.distric.dsl.match.Matcher;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /** Finds the messages that windows in memory did not count. Confined to one thread. */
@@ -16,6 +19,10 @@ public final class WindowGaps {
   private final MessageCount late = new MessageCount();
   private final Map<String, MessageCount> withoutKey = new TreeMap<>();
   private final Map<String, MessageCount> withoutTime = new TreeMap<>();
+
+  /** The windows of {@link #withoutTime} whose counted values rules have seen. */
+  private final Set<String> usedWithoutTime = new TreeSet<>();
+
   private long messages;
 
   public WindowGaps(Matcher matcher, LocalWindows windows) {
@@ -34,8 +41,9 @@ public final class WindowGaps {
       late.add(name);
     }
     for (String window : windows.withoutTime()) {
+      withoutTime.computeIfAbsent(window, _ -> new MessageCount()).add(name);
       if (!known.test(window)) {
-        withoutTime.computeIfAbsent(window, _ -> new MessageCount()).add(name);
+        usedWithoutTime.add(window);
       }
     }
     for (String window : windows.withoutKey()) {
@@ -57,12 +65,13 @@ public final class WindowGaps {
     late.report("were older than their whole window and were not counted", notes);
     withoutKey.forEach(
         (name, count) -> count.report("had no key for window '" + name + "'", notes));
-    withoutTime.forEach(
-        (name, count) ->
-            count.report(
-                "counted at their receipt in window '%s', because their 'time' was missing, in the future or older than 'late'"
-                    .formatted(name),
-                notes));
+    usedWithoutTime.forEach(
+        name ->
+            Objects.requireNonNull(withoutTime.get(name))
+                .report(
+                    "counted at their receipt in window '%s', because their 'time' was missing, in the future or older than 'late'"
+                        .formatted(name),
+                    notes));
     return notes;
   }
 

@@ -7,6 +7,7 @@ import io.distric.catalog.MessageExplainer;
 import io.distric.catalog.MessageExplainer.Explained;
 import io.distric.codec.JsonText;
 import io.distric.config.NodeConfig;
+import io.distric.dsl.explain.Explainer;
 import io.distric.dsl.explain.ExplanationJson;
 import io.distric.dsl.match.MalformedMessage;
 import io.distric.dsl.value.Json;
@@ -223,6 +224,9 @@ final class MessageRoutes implements Routes {
         all
             ? ExplanationJson.text(explained.rules())
             : ExplanationJson.brief(explained.rules(), NEAR_MISSES_MAX);
+    long unmatched = explained.rules().stream().filter(it -> !it.matched()).count();
+    int near = Math.min(NEAR_MISSES_MAX, Explainer.nearMisses(explained.rules()).size());
+    out.name("rules_omitted").number(all ? 0 : unmatched - near);
     out.name("explain").raw(explanation.getBytes(StandardCharsets.UTF_8));
     return out;
   }

@@ -16,6 +16,7 @@ import io.distric.verticle.facts.FactsReads;
 import io.distric.verticle.gateway.PartitionGateway;
 import io.distric.verticle.refusal.RefusedException;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.LinkedHashSet;
@@ -198,6 +199,12 @@ final class StoredMessages {
     Reach reach = reach();
     List<String> notes = key == null ? unstored() : new ArrayList<>();
     reach.lossSince(filter.since()).ifPresent(notes::add);
+    long keysSince = key == null ? 0 : facts.keysSince(key.catalog(), key.window());
+    if (key != null && keysSince > Math.max(filter.since(), reach.decisionsSince())) {
+      notes.add(
+          "messages have the keys of window '%s' only since %s, when its present definition or engine level 10 began; search for earlier ones by their text"
+              .formatted(key.window(), Instant.ofEpochMilli(keysSince)));
+    }
     DecisionPage page = new DecisionPage(filter, cursor, limit, notes);
     if (key != null) {
       LongSummaryStatistics times = new LongSummaryStatistics();
@@ -216,8 +223,7 @@ final class StoredMessages {
               Math.max(filter.since(), times.getMin()),
               Math.min(filter.before(), times.getMax()));
       page.add(kept.blocksWithKeys(keys), it -> it.readWithKeys(keys), SEARCHED_BY_KEY_MAX);
-      return page.json(
-          Math.max(reach.decisionsSince(), facts.keysSince(key.catalog(), key.window())));
+      return page.json(Math.max(reach.decisionsSince(), keysSince));
     }
     page.add(
         filter.rule().isEmpty() ? kept.blocks() : kept.blocksWithRule(filter.rule()),

@@ -269,6 +269,24 @@ public final class ExplainCommand implements CliCommand {
         .forEach(note -> terminal.print("note: " + note));
     terminal.print("");
     ExplanationText.of(explained.getJsonObject("explain")).print(terminal, rule == null);
+    printLimits(terminal, explained);
     return ExitCode.OK;
+  }
+
+  private static void printLimits(Terminal terminal, JsonObject explained) {
+    int omitted = explained.getInteger("rules_omitted", 0);
+    if (omitted > 0) {
+      terminal.print(
+          "note: %d more %s did not match; --all explains every rule"
+              .formatted(omitted, omitted == 1 ? "rule" : "rules"));
+    }
+    // Nodes of earlier releases do not say how far back they see.
+    if (explained.containsKey("complete_since")) {
+      String since = explained.getString("complete_since");
+      terminal.print(
+          since == null
+              ? "note: no message has been deleted for its age or for space"
+              : "note: this node has all stored messages since " + since);
+    }
   }
 }

@@ -61,7 +61,7 @@ final class ExplanationText {
         .toList();
   }
 
-  /** Prints all rules. On request, lists those that nearly matched again below. */
+  /** Prints all rules. On request, names those that nearly matched below. */
   void print(Terminal terminal, boolean listNear) {
     Table table = new Table("RULE", "", "WHY");
     rows.forEach(row -> table.row(row.rule(), row.matched() ? "yes" : "no", row.why()));
@@ -69,9 +69,9 @@ final class ExplanationText {
     if (!near.isEmpty() && listNear) {
       terminal.print("");
       terminal.print("only one condition prevented these rules from matching:");
-      near.stream()
-          .limit(NEAR_MAX)
-          .forEach(row -> terminal.print("  " + row.rule() + ": " + row.reason()));
+      String names = String.join(", ", near.stream().limit(NEAR_MAX).map(Row::rule).toList());
+      int more = near.size() - NEAR_MAX;
+      terminal.print("  " + names + (more > 0 ? " and " + more + " more" : ""));
     }
   }
 }

@@ -190,16 +190,21 @@ public final class ReplayCommand implements CliCommand {
     if (!live.isEmpty() && (since != null || against == null)) {
       node.client().tables().list().forEach(table -> onNode.add(table.name()));
     }
+    List<String> current = new ArrayList<>();
     for (String name : new TreeSet<>(live.stream().map(Table::name).toList())) {
-      String source = "is empty; give its rows with --rows";
       if (facts.hasRows(name)) {
-        source = "has the rows of --rows";
+        notes.add("live table '%s' has the rows of --rows".formatted(name));
       } else if (onNode.contains(name)) {
         SequencedMap<String, Value> rows = currentRows(name, terminal);
         tables.put(name, new Value.Fields(rows));
-        source = "has the %d current rows of the node, not those of then".formatted(rows.size());
+        current.add("%d in '%s'".formatted(rows.size(), name));
+      } else {
+        notes.add("live table '%s' is empty; give its rows with --rows".formatted(name));
       }
-      notes.add("live table '%s' %s".formatted(name, source));
+    }
+    if (!current.isEmpty()) {
+      notes.add(
+          "live tables have their current rows, not those of then: " + String.join(", ", current));
     }
     return new FixedRows(tables);
   }
