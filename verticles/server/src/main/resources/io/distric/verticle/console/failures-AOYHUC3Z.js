@@ -1,1 +1,0 @@
-import{a,b,c}from"./chunk-OZRL2TIN.js";import"./chunk-HDYQ4ZUV.js";import"./chunk-RKRD5BNU.js";import"./chunk-32KATVGP.js";import"./chunk-Z5KXHTOX.js";export{c as CompensatedNotice,a as Failures,b as FailuresPage};
