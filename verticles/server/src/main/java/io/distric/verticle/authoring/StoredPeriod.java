@@ -8,6 +8,7 @@ import io.distric.dsl.value.Value;
 import io.distric.dsl.window.Facts;
 import io.distric.dsl.window.ValueBytes;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.Base64;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -25,7 +26,7 @@ public final class StoredPeriod {
   private final CountingOrder<StoredMessage> order;
   private final Set<String> notes = new LinkedHashSet<>();
   private boolean hasGap;
-  private long completeSince;
+  private long completeSince = -1;
 
   public StoredPeriod(Consumer<StoredMessage> taker) {
     long room = Math.min(WAITING_BYTES_MAX, Runtime.getRuntime().maxMemory() / 16);
@@ -36,7 +37,9 @@ public final class StoredPeriod {
   public void note(StoredPage page) {
     notes.addAll(page.notes());
     hasGap |= page.hasGap();
-    page.completeSince().ifPresent(time -> completeSince = time.toEpochMilli());
+    if (page.json().containsKey("left")) {
+      completeSince = page.completeSince().map(Instant::toEpochMilli).orElse(0L);
+    }
   }
 
   /** Takes the next message of a page. */
@@ -66,7 +69,10 @@ public final class StoredPeriod {
     return hasGap;
   }
 
-  /** Returns the time from which the node has all messages; 0 if it has deleted none. */
+  /**
+   * Returns the time from which the node has all messages; 0 if it has deleted none, and -1 if it
+   * does not say.
+   */
   public long completeSince() {
     return completeSince;
   }

@@ -228,7 +228,7 @@ public final class ReplayCommand implements CliCommand {
             start,
             PastMessages.Purpose.REPLAY,
             terminal,
-            it -> replay.add(StoredPeriod.input(it, version, true)));
+            (it, withValues) -> replay.add(StoredPeriod.input(it, version, withValues)));
     notes.addAll(period.notes());
     return period.completeSince();
   }

@@ -56,7 +56,7 @@ final class WindowFill {
             start.toString(),
             PastMessages.Purpose.FILL,
             terminal,
-            message -> {
+            (message, _) -> {
               fill.addStored(message);
               sent++;
             });
