@@ -13,6 +13,7 @@ import io.distric.dsl.match.MalformedMessage;
 import io.distric.dsl.match.Matcher;
 import io.distric.dsl.match.MessageView;
 import io.distric.dsl.match.WindowPlan;
+import io.distric.dsl.source.Span;
 import io.distric.dsl.value.Json;
 import io.distric.dsl.value.Value;
 import io.distric.dsl.window.Facts;
@@ -25,6 +26,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -108,13 +110,24 @@ public final class MessageExplainer {
       VersionExplainer used = explainerFor(accepted.catalogVersion());
       used.explainer.setSender(new Sender(accepted.client(), kept.roles()));
       byte[] message = asSent(kept);
-      List<Explanation> rules =
-          rule.isEmpty()
+      boolean asThen = used.version == accepted.catalogVersion();
+      // With another version, even the reason of one rule can name a result that never was.
+      List<Explanation> found =
+          rule.isEmpty() || !asThen
               ? used.explainer.all(
                   message, kept.receivedAt(), kept.type(), facts.orElse(Facts.NONE))
               : one(used.explainer, rule.get(), message, kept, facts.orElse(Facts.NONE));
+      List<Explanation> rules = only(rule, found);
       boolean agrees = agrees(accepted.matched(), rules, used.shadows, rule);
-      boolean asThen = used.version == accepted.catalogVersion();
+      if (!asThen && !agrees(accepted.matched(), found, used.shadows, Optional.empty())) {
+        return new Explained(
+            used.version,
+            false,
+            only(rule, originals(found, accepted)),
+            agrees,
+            true,
+            List.of(withoutVersion(accepted.catalogVersion(), used.version)));
+      }
       if (facts.isEmpty()
           && lacksValues(
               used.matcher,
@@ -128,25 +141,12 @@ public final class MessageExplainer {
                 .toList();
         return new Explained(used.version, asThen, original, agrees, true, List.of(WITHOUT_VALUES));
       }
-      boolean misleads = !agrees && asThen;
-      if (misleads) {
-        rules =
-            rules.stream()
-                .map(
-                    it ->
-                        used.shadows.contains(it.ruleId())
-                                || it.matched() == accepted.matched().contains(it.ruleId())
-                            ? it
-                            : original(it, accepted))
-                .toList();
-      }
+      List<Explanation> shown =
+          rules.stream()
+              .map(it -> used.shadows.contains(it.ruleId()) ? it : corrected(it, accepted))
+              .toList();
       return new Explained(
-          used.version,
-          asThen,
-          rules,
-          agrees,
-          misleads,
-          notes(accepted, kept, used.version, agrees));
+          used.version, asThen, shown, agrees, !agrees, notes(accepted, kept, used.version));
     } finally {
       lock.unlock();
     }
@@ -174,18 +174,50 @@ public final class MessageExplainer {
     return !plan.request(view, new WindowHasher(new byte[0])).accesses().isEmpty();
   }
 
+  private static String withoutVersion(long original, long active) {
+    return ("the message was evaluated with catalog version %d, which is no longer stored (see"
+                + " catalog.versionsKept); the active version %d finds other matching rules, so"
+                + " only the original result is shown")
+        .formatted(original, active);
+  }
+
+  private static List<Explanation> only(Optional<String> rule, List<Explanation> all) {
+    return all.stream().filter(it -> rule.isEmpty() || rule.get().equals(it.ruleId())).toList();
+  }
+
+  /** Returns the rules that really matched, also deleted ones, and then the other active rules. */
+  private static List<Explanation> originals(
+      List<Explanation> active, Event.MessageAccepted accepted) {
+    return Stream.concat(accepted.matched().stream(), active.stream().map(Explanation::ruleId))
+        .distinct()
+        .map(id -> original(id, accepted, "the rules of that time are not stored", Span.NONE))
+        .toList();
+  }
+
+  private static Explanation corrected(Explanation rule, Event.MessageAccepted accepted) {
+    return rule.matched() == accepted.matched().contains(rule.ruleId())
+        ? rule
+        : original(rule, accepted);
+  }
+
   /** Replaces an explanation with the result that the rule really had. */
   private static Explanation original(Explanation rule, Event.MessageAccepted accepted) {
-    boolean matched = accepted.matched().contains(rule.ruleId());
+    return original(
+        rule.ruleId(), accepted, "the values that decided this are not stored", rule.span());
+  }
+
+  private static Explanation original(
+      String rule, Event.MessageAccepted accepted, String lack, Span span) {
+    boolean matched = accepted.matched().contains(rule);
     return new Explanation(
-        rule.ruleId(),
+        rule,
         matched ? Explanation.Outcome.MATCHED : Explanation.Outcome.CONDITION,
         "",
-        (matched ? "matched" : "did not match") + "; the values that decided this are not stored",
+        (matched ? "matched; " : "did not match; ") + lack,
         List.of(),
         0,
         0,
-        rule.span());
+        span);
   }
 
   private static List<Explanation> one(
@@ -219,7 +251,7 @@ public final class MessageExplainer {
   }
 
   private static List<String> notes(
-      Event.MessageAccepted accepted, Event.KeptMessage kept, long used, boolean agrees) {
+      Event.MessageAccepted accepted, Event.KeptMessage kept, long used) {
     List<String> notes = new ArrayList<>();
     if (used != accepted.catalogVersion()) {
       notes.add(
@@ -232,11 +264,6 @@ public final class MessageExplainer {
           pointer
               + " was overwritten or removed by a rule, and its original value is not stored;"
               + " conditions are explained with the stored values");
-    }
-    if (!agrees && used != accepted.catalogVersion()) {
-      notes.add(
-          "this explanation finds other matching rules than the original evaluation; \"matched\""
-              + " lists the original ones");
     }
     return notes;
   }

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.qa.fixtures.LocalCluster;
 import io.distric.qa.fixtures.LocalNode;
+import io.distric.verticle.cli.Console;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.net.http.HttpResponse;
@@ -90,13 +91,28 @@ final class PastMessagesTest {
       // then
       assertFalse(now.getJsonObject("explained_by").getBoolean("as_then"), now::encode);
       assertFalse(now.getBoolean("agrees"), now::encode);
-      // The explanation uses the message as it was sent, without the fields that rules added.
-      assertEquals("eur is 120, needs > 2003", reason(now, "large"));
+      assertEquals("matched; the rules of that time are not stored", reason(now, "large"));
       assertTrue(now.getJsonArray("notes").encode().contains("catalog.versionsKept"));
       assertFalse(explained(node, "m-1", "?all=true").getBoolean("agrees"));
       HttpResponse<String> unknown = node.get("/api/v1/messages/m-1/explain?rule=larg");
       assertEquals(404, unknown.statusCode());
       assertTrue(unknown.body().contains("DC-2003"), unknown.body());
+
+      // when the active version has the original result
+      apply(node, 110);
+
+      // then
+      assertEquals("all conditions hold", reason(explained(node, "m-1", ""), "large"));
+
+      // when it lacks a rule that matched
+      Console console = new Console();
+      assertEquals(
+          2, node.request("DELETE", "/api/v1/rules/large", new byte[0]).statusCode() / 100);
+
+      // then
+      assertEquals(reason(now, "large"), reason(explained(node, "m-1", "?rule=large"), "large"));
+      assertEquals(0, console.run("explain --message-id m-1 --url " + node.node().url()));
+      assertTrue(console.out().contains("only the original result"), console::out);
     }
   }
 
