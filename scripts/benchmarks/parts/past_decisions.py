@@ -17,6 +17,7 @@ DECISIONS = 10_000_000
 PAYMENTS_OF_A_CARD = 100
 REPLAYED_SHARE = 0.2
 SENDERS = 4
+REPORTED_EVERY = 1_000_000
 REPETITIONS_MAX = 30
 FRAUD = ROOT / "examples/fraud/catalog"
 LAYOUT = Layout("", settings={"facts.windowBytesMax": "30%"})
@@ -55,6 +56,8 @@ def send(node: Node, numbers: range, users: int) -> None:
                 chosen = ((n, int(draw() * users)) for n in range(first, first + payments.BATCH))
                 lines = (PAYMENT % (n, it, card(it), draw() * 200, at, it) for n, it in chosen)
                 decide(connection, "".join(lines).encode())
+                if first % REPORTED_EVERY == 0:
+                    print(f"  {now()} sent {first} payments", flush=True)
 
     with ThreadPoolExecutor(SENDERS) as pool:
         list(pool.map(send_share, range(SENDERS)))
@@ -97,8 +100,15 @@ def measure_replay(run: Run, node: Node, since: str, count: int) -> None:
     *progress, report = map(json.loads, answer.splitlines())
     if not progress or report["messages"] < count or not report["changed"]:
         raise BenchmarkError(f"the replay of {count} messages is wrong: {report}")
+    for note in report["notes"]:
+        print(f"  note: {note}")
     run.record("replayed", [report["messages"]])
     run.record("replay_rate", [report["messages"] / seconds], "/s")
+
+
+def reachable_megabytes(node: Node) -> float:
+    """Adds up the objects. The used heap of ZGC has too much garbage for a small difference."""
+    return int(node.process.jcmd("GC.class_histogram").split()[-1]) / 1e6
 
 
 def measure_restarts(run: Run, node: Node) -> None:
@@ -110,13 +120,13 @@ def measure_restarts(run: Run, node: Node) -> None:
     node.process.start()
     node.await_ready()
     measure_explanations(run, node, "restarted")
-    with_files = node.live_heap_megabytes()
+    with_files = reachable_megabytes(node)
     node.process.stop()
     folder.rename(node.data / "decisions-aside")
     node.process.start()
     node.await_ready()
     web.get(node.port, "/api/v1/decisions")
-    run.record("heap", [max(0, with_files - node.live_heap_megabytes())], "MB")
+    run.record("heap", [max(0, with_files - reachable_megabytes(node))], "MB")
 
 
 def measure(run: Run) -> None:
