@@ -1,7 +1,9 @@
 package io.distric.dsl.match;
 
 import io.distric.dsl.value.Value;
+import io.distric.dsl.window.FewFields;
 import io.distric.dsl.window.WindowAccess;
+import io.distric.dsl.window.WindowCodec;
 import io.distric.dsl.window.WindowHasher;
 import io.distric.dsl.window.WindowShape;
 import io.distric.dsl.window.WindowState;
@@ -9,7 +11,9 @@ import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.SequencedMap;
 import java.util.Set;
+import java.util.function.Function;
 
 /**
  * Confined to one thread. Windows in memory, for programs that evaluate a sequence of messages
@@ -70,9 +74,7 @@ public final class LocalWindows {
         withoutTime.add(access.window().name());
       }
     }
-    List<byte[]> results = new ArrayList<>(request.accesses().size());
-    request.accesses().forEach(access -> results.add(state.apply(access, timeMillis)));
-    Value.Fields values = request.values(results);
+    Value.Fields values = apply(request, timeMillis);
     // Expired keys stay while there is room, because later messages can have earlier times.
     while (state.bytes() > bytesMax) {
       if (state.expire(timeMillis, 1) == 0) {
@@ -80,6 +82,18 @@ public final class LocalWindows {
       }
     }
     return values;
+  }
+
+  private Value.Fields apply(WindowRequest request, long timeMillis) {
+    List<Function<WindowCodec, Value.Fields>> results = new ArrayList<>(request.accesses().size());
+    for (WindowAccess access : request.accesses()) {
+      results.add(state.applyLazily(access, timeMillis));
+    }
+    SequencedMap<String, Value> values = FewFields.withRoomFor(request.names().size());
+    for (WindowRequest.Named named : request.names()) {
+      values.put(named.name(), results.get(named.access()).apply(named.window()));
+    }
+    return new Value.Fields(values);
   }
 
   /**

@@ -4,6 +4,7 @@ import io.distric.dsl.value.Value;
 import io.distric.dsl.window.FewFields;
 import io.distric.dsl.window.WindowAccess;
 import io.distric.dsl.window.WindowCodec;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.SequencedMap;
@@ -39,11 +40,16 @@ public record WindowRequest(List<WindowAccess> accesses, List<Named> names) {
 
   /** Returns the accesses by which the message enters one of the named windows. */
   public List<WindowAccess> countingIn(Collection<String> windows) {
-    return windows.isEmpty()
-        ? List.of()
-        : accesses.stream()
-            .filter(it -> it.counts() && windows.contains(it.window().name()))
-            .toList();
+    if (windows.isEmpty()) {
+      return List.of();
+    }
+    List<WindowAccess> found = new ArrayList<>(windows.size());
+    for (WindowAccess access : accesses) {
+      if (access.counts() && windows.contains(access.window().name())) {
+        found.add(access);
+      }
+    }
+    return List.copyOf(found);
   }
 
   /** Whether a window with {@code time} counts the message at its receipt. */

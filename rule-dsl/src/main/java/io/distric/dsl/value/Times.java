@@ -9,6 +9,7 @@ import java.time.LocalDate;
 import java.time.LocalTime;
 import java.time.ZoneOffset;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Reads and formats timestamps and durations. */
 public final class Times {
@@ -21,6 +22,8 @@ public final class Times {
 
   /** The length of {@code 2026-01-15T12:00:00Z}. */
   private static final int COMPLETE_LENGTH_MIN = 20;
+
+  private static final String COMMON_FORM = "0000-00-00T00:00:00.000000000";
 
   /**
    * While this is bound, only timestamps with seconds and an offset are accepted. Workflow engines
@@ -48,7 +51,8 @@ public final class Times {
       return Optional.empty();
     }
     try {
-      return Optional.of(Instant.parse(text));
+      Instant common = commonInstant(text);
+      return Optional.of(common == null ? Instant.parse(text) : common);
     } catch (DateTimeException e) {
       return Optional.empty();
     }
@@ -58,6 +62,10 @@ public final class Times {
   static Optional<Instant> usualInstant(String text) {
     if (!beginsWithDate(text)) {
       return Optional.empty();
+    }
+    Instant common = commonInstant(text);
+    if (common != null) {
+      return Optional.of(common);
     }
     try {
       LocalDate date = LocalDate.parse(text.substring(0, DATE_LENGTH));
@@ -81,6 +89,42 @@ public final class Times {
       // Only Instant accepts 24:00:00 and leap seconds.
       return completeInstant(text);
     }
+  }
+
+  /**
+   * Reads the {@link #COMMON_FORM}, with 0 to 9 decimal places and a Z, much faster than the JDK.
+   * Returns null for all other texts.
+   */
+  private static @Nullable Instant commonInstant(String text) {
+    int end = text.length() - 1;
+    if (text.length() < COMPLETE_LENGTH_MIN
+        || end > COMMON_FORM.length()
+        || text.charAt(end) != 'Z'
+        || text.charAt(end - 1) == '.') {
+      return null;
+    }
+    for (int at = 0; at < end; at++) {
+      char found = text.charAt(at);
+      if ((found >= '0' && found <= '9' ? '0' : found) != COMMON_FORM.charAt(at)) {
+        return null;
+      }
+    }
+    try {
+      LocalDate date = LocalDate.of(digits(text, 0, 4), digits(text, 5, 2), digits(text, 8, 2));
+      LocalTime time = LocalTime.of(digits(text, 11, 2), digits(text, 14, 2), digits(text, 17, 2));
+      return Instant.ofEpochSecond(date.toEpochSecond(time, ZoneOffset.UTC), digits(text, 20, 9));
+    } catch (DateTimeException outOfRange) {
+      return null;
+    }
+  }
+
+  /** Reads a number. The positions from the final Z on count as zeros. */
+  private static int digits(String text, int from, int count) {
+    int number = 0;
+    for (int at = from; at < from + count; at++) {
+      number = 10 * number + (at < text.length() - 1 ? text.charAt(at) - '0' : 0);
+    }
+    return number;
   }
 
   private static boolean beginsWithDate(String text) {

@@ -5,6 +5,7 @@ import java.lang.invoke.VarHandle;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.nio.ByteOrder;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
@@ -87,6 +88,26 @@ final class ByteReader {
     if (first == ByteWriter.LONG_DECIMAL) {
       skip((int) number());
     }
+  }
+
+  /** Skips a text, and returns whether it is the wanted one. */
+  boolean isText(String wanted) {
+    int length = (int) number();
+    int start = position;
+    position += length;
+    for (int i = 0; i < Math.min(length, wanted.length()); i++) {
+      if (bytes[start + i] != wanted.charAt(i)) {
+        return bytes[start + i] < 0
+            && new String(bytes, start, length, StandardCharsets.UTF_8).equals(wanted);
+      }
+    }
+    return length == wanted.length();
+  }
+
+  String text() {
+    int length = (int) number();
+    position += length;
+    return new String(bytes, position - length, length, StandardCharsets.UTF_8);
   }
 
   byte[] sized() {

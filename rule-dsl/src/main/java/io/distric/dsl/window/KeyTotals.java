@@ -108,6 +108,15 @@ final class KeyTotals {
     return out.toBytes();
   }
 
+  long count() {
+    return count;
+  }
+
+  /** Computes the value of the aggregate at a position. */
+  Value valueAt(int position) {
+    return value(columns[position]);
+  }
+
   private void write(ByteWriter out) {
     out.number(count);
     for (Column column : columns) {

@@ -1,13 +1,14 @@
 package io.distric.dsl.window;
 
 import io.distric.dsl.value.Value;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Objects;
+import java.util.SequencedMap;
+import org.jspecify.annotations.Nullable;
 
 /** A stored format of values. Unlike JSON, it keeps timestamps, durations and missing values. */
 public final class ValueBytes {
@@ -23,6 +24,30 @@ public final class ValueBytes {
   private static final int ITEMS = 8;
   private static final int FIELDS = 9;
 
+  /** With more fields, a hash map finds them faster. */
+  private static final int LAZY_FIELDS_MAX = 32;
+
+  /** An object in its stored form, with the positions of its size and of each name. */
+  @SuppressWarnings("ArrayRecordComponent") // never compared
+  private record StoredFields(byte[] bytes, int start, int[] names) implements LazyFields.Source {
+
+    @Override
+    public @Nullable Value field(String name) {
+      for (int position : names) {
+        ByteReader in = new ByteReader(bytes, position);
+        if (in.isText(name)) {
+          return readLazily(bytes, in.position());
+        }
+      }
+      return null;
+    }
+
+    @Override
+    public SequencedMap<String, Value> all() {
+      return fields(new ByteReader(bytes, start)).fields();
+    }
+  }
+
   private ValueBytes() {}
 
   public static byte[] write(Value value) {
@@ -34,6 +59,42 @@ public final class ValueBytes {
   /** Reads the result of {@link #write(Value)}. */
   public static Value read(byte[] bytes) {
     return read(new ByteReader(bytes, 0));
+  }
+
+  /** Does the same, but keeps the bytes, and decodes a field only when it is read. */
+  public static Value readLazily(byte[] bytes) {
+    return readLazily(bytes, 0);
+  }
+
+  private static Value readLazily(byte[] bytes, int position) {
+    ByteReader in = new ByteReader(bytes, position);
+    long size = in.octet() == FIELDS ? in.number() : 0;
+    if (size <= 0 || size > LAZY_FIELDS_MAX) {
+      return read(new ByteReader(bytes, position));
+    }
+    int[] names = new int[(int) size];
+    for (int i = 0; i < names.length; i++) {
+      names[i] = in.position();
+      skipField(bytes, in);
+    }
+    return LazyFields.from(new StoredFields(bytes, position + 1, names));
+  }
+
+  private static void skipField(byte[] bytes, ByteReader in) {
+    in.skip((int) in.number());
+    switch (bytes[in.position()]) {
+      case NUMBER -> {
+        in.skip(1);
+        in.skipDecimal();
+      }
+      case FIELDS -> {
+        in.skip(1);
+        for (long left = in.number(); left > 0; left--) {
+          skipField(bytes, in);
+        }
+      }
+      default -> read(in);
+    }
   }
 
   static void write(Value value, ByteWriter out) {
@@ -83,7 +144,7 @@ public final class ValueBytes {
       case NULL -> Value.Null.NULL;
       case FALSE, TRUE -> Value.Bool.of(kind == TRUE);
       case NUMBER -> new Value.Num(Objects.requireNonNull(in.decimal()));
-      case TEXT -> new Value.Text(text(in));
+      case TEXT -> new Value.Text(in.text());
       case TIME -> new Value.Time(Instant.ofEpochSecond(in.signed(), in.number()));
       case LENGTH -> new Value.Length(Duration.ofSeconds(in.signed(), in.number()));
       case ITEMS -> items(in);
@@ -100,15 +161,11 @@ public final class ValueBytes {
     return new Value.Items(elements);
   }
 
-  private static Value fields(ByteReader in) {
+  private static Value.Fields fields(ByteReader in) {
     LinkedHashMap<String, Value> fields = new LinkedHashMap<>();
     for (long left = in.number(); left > 0; left--) {
-      fields.put(text(in), read(in));
+      fields.put(in.text(), read(in));
     }
     return new Value.Fields(fields);
-  }
-
-  private static String text(ByteReader in) {
-    return new String(in.sized(), StandardCharsets.UTF_8);
   }
 }

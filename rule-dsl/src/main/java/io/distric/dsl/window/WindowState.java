@@ -1,5 +1,6 @@
 package io.distric.dsl.window;
 
+import io.distric.dsl.value.Value;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
@@ -7,6 +8,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -83,7 +85,15 @@ public final class WindowState {
 
   /** Does the same as {@link #apply(WindowAccess, long)} for times that can be wrong. */
   public byte[] apply(WindowAccess access, long timeMillis, TimeBounds bounds) {
-    return apply(access, timeMillis, bounds, true);
+    return apply(access, timeMillis, bounds, true).toBytes(buffer);
+  }
+
+  /**
+   * Does the same as {@link #apply(WindowAccess, long)}, but computes a value only when it is read.
+   * Averages and deviations take much longer than counting.
+   */
+  public Function<WindowCodec, Value.Fields> applyLazily(WindowAccess access, long timeMillis) {
+    return apply(access, timeMillis, TimeBounds.NONE, true)::values;
   }
 
   /** Returns the same values as {@link #apply}, but changes nothing. */
@@ -93,7 +103,7 @@ public final class WindowState {
 
   /** Does the same as {@link #peek(WindowAccess, long)} for times that can be wrong. */
   public byte[] peek(WindowAccess access, long timeMillis, TimeBounds bounds) {
-    return apply(access, timeMillis, bounds, false);
+    return apply(access, timeMillis, bounds, false).toBytes(buffer);
   }
 
   /**
@@ -129,7 +139,7 @@ public final class WindowState {
     return outdated;
   }
 
-  private byte[] apply(WindowAccess access, long receivedAt, TimeBounds bounds, boolean stores) {
+  private KeyResult apply(WindowAccess access, long receivedAt, TimeBounds bounds, boolean stores) {
     long timeMillis = access.time(receivedAt);
     WindowShape shape = access.window();
     KeyTable table = windows.get(shape.id());
@@ -146,7 +156,7 @@ public final class WindowState {
     byte[] inputs = access.inputs();
     if (inputs == null) {
       KeyTotals read = new KeyTotals(shape, past, old, oldestStep);
-      return shape.detailed() ? read.toBytes(read, timeMillis, buffer) : read.toBytes(buffer);
+      return new KeyResult(read, shape.detailed() ? read : null, timeMillis);
     }
     byte[] updated = KeyUpdate.counted(old, access, inputs, step, buffer);
     outdated += stores && tooLate ? 1 : 0;
@@ -160,11 +170,11 @@ public final class WindowState {
     }
     KeyTotals totals = new KeyTotals(shape, past, updated, oldestStep);
     if (!shape.detailed() && !shape.aggregates().contains(Aggregate.PREVIOUS)) {
-      return totals.toBytes(buffer);
+      return new KeyResult(totals, null, timeMillis);
     }
     KeyTotals before = new KeyTotals(shape, past, old, oldestStep);
     totals.takePrevious(before);
-    return shape.detailed() ? totals.toBytes(before, timeMillis, buffer) : totals.toBytes(buffer);
+    return new KeyResult(totals, shape.detailed() ? before : null, timeMillis);
   }
 
   private KeyTable create(WindowShape shape) {

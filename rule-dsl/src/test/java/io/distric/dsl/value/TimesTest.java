@@ -12,6 +12,26 @@ import org.junit.jupiter.params.provider.ValueSource;
 class TimesTest {
 
   @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "2024-02-29T23:59:50",
+        "0000-12-31T20:00:00.5",
+        "1969-10-31T10:15:00.123456789",
+        "2024-10-05T10:15:00.1234567891"
+      })
+  void shouldReadTimesWithZLikeThoseWithAnOffset(String sample) {
+    for (int at = 0; at < sample.length(); at++) {
+      for (char other : "0123456789.:-+ T/٣".toCharArray()) {
+        String text = sample.substring(0, at) + other + sample.substring(at + 1);
+
+        assertEquals(Times.instant(text + "+00:00"), Times.instant(text + "Z"), text);
+        assertEquals(
+            Times.completeInstant(text + "+00:00"), Times.completeInstant(text + "Z"), text);
+      }
+    }
+  }
+
+  @ParameterizedTest
   @CsvSource({
     "2024-10-05,                         2024-10-05T00:00:00Z",
     "2024-10-05T10:15Z,                  2024-10-05T10:15:00Z",

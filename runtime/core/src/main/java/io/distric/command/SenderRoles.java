@@ -1,5 +1,6 @@
 package io.distric.command;
 
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -21,7 +22,9 @@ public final class SenderRoles {
 
   /** Returns roles as users see them: without {@link #UNIDENTIFIED}. */
   public static List<String> shown(List<String> roles) {
-    return roles.stream().filter(role -> !role.equals(UNIDENTIFIED)).toList();
+    List<String> shown = new ArrayList<>(roles);
+    shown.removeIf(UNIDENTIFIED::equals);
+    return List.copyOf(shown);
   }
 
   /** Returns the text for {@link TaggedFields.Field#ROLES}; null if there is no role. */

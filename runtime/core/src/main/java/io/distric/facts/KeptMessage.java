@@ -140,7 +140,7 @@ public record KeptMessage(
         in.list(1, in::text),
         in.bytes(),
         new FieldChanges(in.list(1, in::text), in.list(1, in::text)),
-        (Value.Fields) ValueBytes.read(in.bytes()),
+        (Value.Fields) ValueBytes.readLazily(in.bytes()),
         in.bytesOrNull(),
         (Value.Fields) ValueBytes.read(in.bytes()),
         in.remaining() == 0 ? List.of() : in.list(1, in::text),

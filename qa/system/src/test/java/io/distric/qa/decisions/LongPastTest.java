@@ -168,6 +168,14 @@ final class LongPastTest {
   }
 
   @Test
+  void shouldCountAWindowAgainAfterADifferentUncount() throws Exception {
+    JsonObject report = replay(RULES + "rule free { when n < 50  uncount w }", Instant.EPOCH);
+
+    assertEquals(45, report.getInteger("changed"));
+    assertTrue(report.encode().contains("uncount different messages"), report::encode);
+  }
+
+  @Test
   void shouldFillAWindowFromDisk() throws Exception {
     apply(node, "window later { key card  over 1d }");
 

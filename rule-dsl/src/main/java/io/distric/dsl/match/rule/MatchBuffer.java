@@ -152,7 +152,11 @@ final class MatchBuffer implements Matches {
               new Cancel(rule.id(), workflow, rule.kept(key, slots), values(labels, rule, slots)));
       case RuleEffect.Emit(var topic, var data) ->
           emits.add(new Emit(rule.id(), topic, json(data, rule, slots)));
-      case RuleEffect.Uncount(var window) -> uncounts.add(window);
+      case RuleEffect.Uncount(var window) -> {
+        if (!uncounts.contains(window)) {
+          uncounts.add(window);
+        }
+      }
       case RuleEffect.Reply(var fields) -> addToReply(fields, rule, slots);
       case RuleEffect.Set _, RuleEffect.Remove _, RuleEffect.Add _, RuleEffect.Stop _ -> {
         // The matcher applies these.
@@ -354,7 +358,7 @@ final class MatchBuffer implements Matches {
   @Override
   public List<String> uncounts() {
     computeBodies();
-    return uncounts.isEmpty() ? List.of() : uncounts.stream().distinct().toList();
+    return uncounts.isEmpty() ? List.of() : List.copyOf(uncounts);
   }
 
   @Override

@@ -6,22 +6,26 @@ import io.distric.dsl.ast.Uncounts;
 import io.distric.dsl.match.MalformedMessage;
 import io.distric.dsl.match.Matcher;
 import io.distric.dsl.value.Value;
-import io.distric.dsl.value.ValueTooLargeException;
 import io.distric.dsl.window.Facts;
-import io.distric.dsl.window.FewFields;
 import io.distric.dsl.window.LiveRows;
 import io.distric.dsl.window.WindowShape;
+import io.distric.verticle.authoring.ReplaySide.Decision;
+import io.distric.verticle.authoring.ReplaySide.Failure;
+import io.distric.verticle.authoring.ReplaySide.Result;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
-import java.util.SequencedMap;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.function.LongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -39,7 +43,6 @@ public final class Replay {
 
   private final ReplaySide before;
   private final ReplaySide after;
-  private final LiveRows rows;
   private final int examplesMax;
   private final StoredWindows stored;
 
@@ -50,7 +53,7 @@ public final class Replay {
   private final Set<String> unchanged;
 
   /** The unchanged windows whose stored values are not used, see {@link #compareUncounts}. */
-  private final Set<String> diverged = new TreeSet<>();
+  private final Set<String> diverged = new HashSet<>();
 
   private final Map<String, Long> changes = new LinkedHashMap<>();
   private final Map<String, Long> lost = new TreeMap<>();
@@ -114,9 +117,8 @@ public final class Replay {
       int examplesMax,
       long windowBytesMax,
       LongFunction<Model> versions) {
-    this.before = new ReplaySide(before, windowBytesMax);
-    this.after = new ReplaySide(after, windowBytesMax);
-    this.rows = rows;
+    this.before = new ReplaySide(before, rows, windowBytesMax);
+    this.after = new ReplaySide(after, rows, windowBytesMax);
     this.stored = new StoredWindows(List.of(before.model(), after.model()), versions);
     uncountable.addAll(Uncounts.windows(before.model()));
     uncountable.addAll(Uncounts.windows(after.model()));
@@ -135,42 +137,69 @@ public final class Replay {
 
   /** Evaluates the next message. */
   public void add(Input input) {
-    try {
-      before.read(input);
-      after.read(input);
-    } catch (MalformedMessage e) {
-      skip(input.name(), e);
-      return;
+    addAll(List.of(input), Runnable::run);
+  }
+
+  /**
+   * Has the same result as {@link #add} for each message.
+   *
+   * @param second evaluates one of the catalogs, while this thread evaluates the other
+   */
+  public void addAll(List<Input> inputs, Executor second) {
+    boolean canDiverge = true;
+    for (Input input : inputs) {
+      if (input.hasAllValues() && !stored.hasMet(input.version())) {
+        evaluate(second);
+        stored.meet(input.version(), input.time());
+        Set<String> counted = new HashSet<>(uncountable);
+        counted.addAll(stored.recounted().keySet());
+        before.recountOnly(counted);
+        after.recountOnly(counted);
+      }
+      before.cases.add(input);
+      after.cases.add(input);
+      // While a window can diverge, both results decide which values the next message gets.
+      canDiverge = canDiverge && !Collections.disjoint(unchanged, uncountable);
+      if (canDiverge) {
+        evaluate(Runnable::run);
+      }
     }
-    try {
-      compare(input);
-    } catch (ValueTooLargeException e) {
-      unreadable.add(input.name() + ": " + e.getMessage());
+    evaluate(second);
+  }
+
+  private void evaluate(Executor second) {
+    while (!before.cases.isEmpty() || !after.cases.isEmpty()) {
+      CompletableFuture<Void> other =
+          CompletableFuture.runAsync(() -> after.evaluate(this::isUsable), second);
+      before.evaluate(this::isUsable);
+      other.join();
+      while (!before.results.isEmpty() && !after.results.isEmpty()) {
+        Result old = before.results.remove();
+        Result fresh = after.results.remove();
+        if (old instanceof Decision one && fresh instanceof Decision two) {
+          compare(one, two);
+        } else {
+          unreadable.add(((Failure) (old instanceof Failure ? old : fresh)).cause());
+        }
+      }
     }
   }
 
-  private void compare(Input input) {
-    if (input.hasAllValues() && stored.meet(input.version(), input.time())) {
-      Set<String> counted = new HashSet<>(uncountable);
-      counted.addAll(stored.recounted().keySet());
-      before.recountOnly(counted);
-      after.recountOnly(counted);
-    }
-    Value.Fields seen = usable(input);
-    if (before.decide(input, seen, rows) && !input.hasAllValues()) {
+  private void compare(Decision old, Decision fresh) {
+    Input input = old.input();
+    if (old.lacksValues()) {
       withoutValues.add(input.name());
     }
-    after.decide(input, seen, rows);
     messages++;
     first = Math.min(first, input.time());
     receipts.accept(input.now());
     input.lost().forEach(field -> lost.merge(field, 1L, Long::sum));
-    compareUncounts();
-    if (input.matched() != null && !input.matched().equals(before.matched())) {
+    compareUncounts(old.uncounts(), fresh.uncounts());
+    if (input.matched() != null && !input.matched().equals(old.matched())) {
       disagreeing.add(input.name());
     }
-    if (!before.hasTextOf(after)) {
-      compare(input, before.outcome(), after.outcome());
+    if (!Arrays.equals(old.text(), fresh.text())) {
+      compare(input, old.outcome(), fresh.outcome());
     }
   }
 
@@ -190,24 +219,11 @@ public final class Replay {
     }
   }
 
-  /** Returns the stored values of a message that hold for both catalogs. */
-  private Value.Fields usable(Input input) {
-    if (input.hasAllValues() && stored.recounted().isEmpty() && diverged.isEmpty()) {
-      return input.seen();
-    }
-    SequencedMap<String, Value> seen = FewFields.withRoomFor(input.seen().fields().size());
-    input
-        .seen()
-        .fields()
-        .forEach(
-            (read, values) -> {
-              // A read by a key has a name such as failures[user].
-              int bracket = read.indexOf('[');
-              if (hasStoredValues(input, bracket < 0 ? read : read.substring(0, bracket))) {
-                seen.put(read, values);
-              }
-            });
-    return new Value.Fields(seen);
+  /** Whether stored values hold for both catalogs. Nothing changes this while they evaluate. */
+  private boolean isUsable(Input input, String read) {
+    // A read by a key has a name such as failures[user].
+    int bracket = read.indexOf('[');
+    return hasStoredValues(input, bracket < 0 ? read : read.substring(0, bracket));
   }
 
   /** A message whose key a rule has removed cannot be counted again. */
@@ -221,9 +237,7 @@ public final class Replay {
   }
 
   /** Stored values do not show what a window holds after the catalogs uncount differently. */
-  private void compareUncounts() {
-    List<String> old = before.matches.uncounts();
-    List<String> fresh = after.matches.uncounts();
+  private void compareUncounts(List<String> old, List<String> fresh) {
     if (old.equals(fresh)) {
       return;
     }
@@ -325,7 +339,7 @@ public final class Replay {
           "the catalogs uncount different messages in %s '%s', so from the first difference on, the values lack all messages before %s"
               .formatted(
                   diverged.size() == 1 ? "window" : "windows",
-                  String.join("', '", diverged),
+                  String.join("', '", new TreeSet<>(diverged)),
                   Instant.ofEpochMilli(first)));
     }
     if (stored.isUsed()) {

@@ -13,27 +13,37 @@ import io.distric.dsl.match.MessageView;
 import io.distric.dsl.match.WindowPlan;
 import io.distric.dsl.value.Json;
 import io.distric.dsl.value.Value;
+import io.distric.dsl.value.ValueTooLargeException;
 import io.distric.dsl.window.Facts;
-import io.distric.dsl.window.FewFields;
+import io.distric.dsl.window.LazyFields;
 import io.distric.dsl.window.LiveRows;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.SequencedMap;
 import java.util.Set;
+import java.util.function.BiPredicate;
+import org.jspecify.annotations.Nullable;
 
-/** One of the two catalogs of a {@link Replay}, with its windows. Confined to one thread. */
+/** One of the two catalogs of a {@link Replay}, with its windows. Used by one thread at a time. */
 final class ReplaySide {
 
+  private static final int OUTCOME_BYTES_MAX = 1 << 20;
+
   final Matcher matcher;
-  final Matches matches;
   final LocalWindows windows;
   final WindowGaps gaps;
 
+  final Queue<Replay.Input> cases = new ArrayDeque<>();
+  final Queue<Result> results = new ArrayDeque<>();
+
   private final Model model;
+  private final LiveRows rows;
+  private final Matches matches;
   private final MessageView view;
   private final Map<String, long[]> counts = new HashMap<>();
   private final JsonText out = new JsonText(1 << 10);
@@ -41,7 +51,64 @@ final class ReplaySide {
   /** The windows that count the messages with stored values. */
   private WindowPlan recounted;
 
-  ReplaySide(Replay.Rules rules, long windowBytesMax) {
+  /** The values of windows for a message. Usable stored ones replace the computed ones. */
+  private record Values(
+      Replay.Input input, BiPredicate<Replay.Input, String> usable, Value.Fields computed)
+      implements LazyFields.Source {
+
+    @Override
+    public @Nullable Value field(String name) {
+      Value stored = stored(name);
+      return stored == null ? computed.fields().get(name) : stored;
+    }
+
+    @Override
+    public SequencedMap<String, Value> all() {
+      SequencedMap<String, Value> all = new LinkedHashMap<>(input.seen().fields());
+      all.keySet().removeIf(name -> !isStored(name));
+      computed.fields().forEach(all::putIfAbsent);
+      return all;
+    }
+
+    boolean isStored(String name) {
+      return stored(name) != null;
+    }
+
+    private @Nullable Value stored(String name) {
+      return usable.test(input, name) ? input.seen().fields().get(name) : null;
+    }
+  }
+
+  sealed interface Result {}
+
+  record Failure(String cause) implements Result {}
+
+  /**
+   * An evaluated message.
+   *
+   * @param text the outcome as JSON. Outcomes with different texts can still be equal
+   * @param lacksValues whether the message used windows, and was not stored with their values
+   */
+  @SuppressWarnings("ArrayRecordComponent") // never compared
+  record Decision(
+      Replay.Input input,
+      List<String> matched,
+      List<String> uncounts,
+      byte[] text,
+      boolean lacksValues)
+      implements Result {
+
+    /** Returns the matched rules and the parts of the decision. */
+    Value.Fields outcome() {
+      SequencedMap<String, Value> all = new LinkedHashMap<>();
+      all.put("matched", new Value.Items(matched.stream().<Value>map(Value.Text::new).toList()));
+      all.putAll(((Value.Fields) Json.trusted(text)).fields());
+      return new Value.Fields(all);
+    }
+  }
+
+  ReplaySide(Replay.Rules rules, LiveRows rows, long windowBytesMax) {
+    this.rows = rows;
     this.model = rules.model();
     this.matcher = rules.matcher();
     this.windows = new LocalWindows(windowBytesMax);
@@ -64,26 +131,35 @@ final class ReplaySide {
     return counts.getOrDefault(rule, new long[1])[0];
   }
 
-  void read(Replay.Input input) throws MalformedMessage {
-    view.readData(input.json(), 0, input.json().length, input.now(), input.type());
-    view.setSender(EndpointSettings.withDeclaredRoles(input.sender(), model));
+  /** Turns {@link #cases} into {@link #results}, up to a size, once the last results were taken. */
+  void evaluate(BiPredicate<Replay.Input, String> usable) {
+    long room = results.isEmpty() ? OUTCOME_BYTES_MAX : 0;
+    while (room > 0 && !cases.isEmpty()) {
+      Replay.Input next = cases.remove();
+      try {
+        results.add(decide(next, usable));
+        room -= out.size();
+      } catch (MalformedMessage | ValueTooLargeException e) {
+        results.add(new Failure(next.name() + ": " + e.getMessage()));
+      }
+    }
   }
 
-  /**
-   * Evaluates the message that was read. Returns whether it computed values of windows.
-   *
-   * @param seen stored values, which replace computed ones
-   */
-  boolean decide(Replay.Input input, Value.Fields seen, LiveRows rows) {
+  private Decision decide(Replay.Input input, BiPredicate<Replay.Input, String> usable)
+      throws MalformedMessage {
+    view.readData(input.json(), 0, input.json().length, input.now(), input.type());
+    view.setSender(EndpointSettings.withDeclaredRoles(input.sender(), model));
     WindowPlan plan = input.hasAllValues() ? recounted : matcher.windows();
-    Value.Fields values = seen;
+    Value.Fields computed =
+        plan.isEmpty() ? Facts.NONE.windows() : windows.countIn(plan, view, input.time());
+    Values values = new Values(input, usable, computed);
     if (!plan.isEmpty()) {
-      values = merge(windows.countIn(plan, view, input.time()), seen);
-      gaps.add(input.name(), seen.fields()::containsKey);
+      gaps.add(input.name(), values::isStored);
     }
-    view.setFacts(new Facts(values, rows));
+    view.setFacts(new Facts(LazyFields.from(values), rows));
     matcher.match(view, matches);
-    windows.uncount(matches.uncounts());
+    List<String> uncounts = matches.uncounts();
+    windows.uncount(uncounts);
     for (int i = 0; i < matches.size(); i++) {
       counts.computeIfAbsent(matches.ruleId(i), _ -> new long[1])[0]++;
     }
@@ -91,36 +167,17 @@ final class ReplaySide {
       counts.computeIfAbsent(matches.shadowId(i), _ -> new long[1])[0]++;
     }
     writeOutcome();
-    return values.fields().size() > seen.fields().size();
+    boolean lacksValues =
+        !input.hasAllValues() && !computed.fields().keySet().stream().allMatch(values::isStored);
+    return new Decision(input, matched(), uncounts, out.toBytes(), lacksValues);
   }
 
-  private static Value.Fields merge(Value.Fields computed, Value.Fields seen) {
-    SequencedMap<String, Value> all =
-        FewFields.withRoomFor(computed.fields().size() + seen.fields().size());
-    computed.fields().forEach(all::put);
-    seen.fields().forEach(all::put);
-    return new Value.Fields(all);
-  }
-
-  List<String> matched() {
+  private List<String> matched() {
     List<String> ids = new ArrayList<>(matches.size());
     for (int i = 0; i < matches.size(); i++) {
       ids.add(matches.ruleId(i));
     }
     return ids;
-  }
-
-  /** Compares without parsing. Outcomes with different texts can still be equal. */
-  boolean hasTextOf(ReplaySide other) {
-    return Arrays.equals(out.array(), 0, out.size(), other.out.array(), 0, other.out.size());
-  }
-
-  /** Returns the matched rules and the parts of the last decision. */
-  Value.Fields outcome() {
-    SequencedMap<String, Value> all = new LinkedHashMap<>();
-    all.put("matched", new Value.Items(matched().stream().<Value>map(Value.Text::new).toList()));
-    all.putAll(((Value.Fields) Json.trusted(out.toBytes())).fields());
-    return new Value.Fields(all);
   }
 
   /** Effects do not name their rules, so that renaming a rule changes no decision. */

@@ -35,19 +35,20 @@ final class StoredWindows {
     this.versions = versions;
   }
 
-  /** Looks at the catalog version of a message. Returns whether it is the first one with it. */
-  boolean meet(long version, long time) {
+  boolean hasMet(long version) {
+    return compared.contains(version);
+  }
+
+  /** Looks at a catalog version, at the time of its first message. */
+  void meet(long version, long time) {
     if (compared.isEmpty()) {
       replayed.forEach(model -> needed.addAll(uses(model)));
     }
-    if (!compared.add(version)) {
-      return false;
-    }
+    compared.add(version);
     Set<Use> stored = needed.isEmpty() ? Set.of() : uses(versions.apply(version));
     needed.stream()
         .filter(use -> !stored.contains(use))
         .forEach(use -> recounted.putIfAbsent(use.window(), time));
-    return true;
   }
 
   /** Whether any message had stored values. */

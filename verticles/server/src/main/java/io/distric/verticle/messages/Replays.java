@@ -24,13 +24,14 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
-import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
@@ -132,32 +133,43 @@ final class Replays {
     PeriodReader reader = messages.open(since, notes::add);
     Reach reach = messages.reach();
     reach.lossSince(since).ifPresent(notes::add);
-    CountingOrder<Replay.Input> order =
-        new CountingOrder<>(Math.min(WAITING_BYTES_MAX, bytesMax()), replay::add);
-    feed(reader, it -> add(it, active.version(), order), replay, lines);
-    order.finish().ifPresent(notes::add);
+    feed(reader, active.version(), replay, lines).ifPresent(notes::add);
     if (!draft.matcher().windows().liveTables().isEmpty()) {
       notes.add("live tables have their current rows, not those of then");
     }
     return replay.report(List.copyOf(notes), reach.completeSince());
   }
 
-  /** A second thread reads the next slice while this one evaluates. */
-  private static void feed(
-      PeriodReader reader, Consumer<PeriodReader.Stored> taker, Replay replay, ProgressLines lines)
-      throws IOException {
+  /**
+   * One thread reads the next slice, and each catalog has a thread. Returns a note if counted
+   * messages are missing.
+   */
+  private Optional<String> feed(
+      PeriodReader reader, long version, Replay replay, ProgressLines lines) throws IOException {
     long work = Math.max(1, reader.left());
-    List<PeriodReader.Stored> slice = List.of();
-    try (ExecutorService ahead =
-        Executors.newSingleThreadExecutor(
-            Thread.ofPlatform().name("distric-read-ahead").daemon().factory())) {
+    List<Replay.Input> ready = new ArrayList<>();
+    CountingOrder<Replay.Input> order =
+        new CountingOrder<>(Math.min(WAITING_BYTES_MAX, bytesMax()), ready::add);
+    Callable<Void> readSlice =
+        () -> {
+          reader.next().forEach(it -> add(it, version, order));
+          return null;
+        };
+    try (ExecutorService threads =
+        Executors.newFixedThreadPool(
+            2, Thread.ofPlatform().name("distric-replay-", 0).daemon().factory())) {
       while (reader.hasMore() && !lines.isAbandoned()) {
         lines.report(
             () -> progress(replay, Math.clamp(100 * (work - reader.left()) / work, 0, 99)));
-        Future<List<PeriodReader.Stored>> next = ahead.submit(reader::next);
-        slice.forEach(taker);
-        slice = next.get();
+        List<Replay.Input> slice = List.copyOf(ready);
+        ready.clear();
+        Future<Void> next = threads.submit(readSlice);
+        replay.addAll(slice, threads);
+        next.get();
       }
+      Optional<String> missing = order.finish();
+      replay.addAll(ready, threads);
+      return missing;
     } catch (ExecutionException failed) {
       if (failed.getCause() instanceof RefusedException refused) {
         throw refused;
@@ -167,7 +179,6 @@ final class Replays {
       Thread.currentThread().interrupt();
       throw new IOException("the replay was interrupted", stopped);
     }
-    slice.forEach(taker);
   }
 
   private static JsonText progress(Replay replay, int percent) {
