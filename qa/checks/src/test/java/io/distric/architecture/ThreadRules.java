@@ -32,6 +32,7 @@ record ThreadRules(String root) {
               "CatchUp",
               "ClusterMember",
               "Explanations",
+              "Replays",
               "ResultWaits",
               "RootCommands",
               "RootSocket",

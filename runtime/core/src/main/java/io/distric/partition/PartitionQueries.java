@@ -38,7 +38,6 @@ import java.util.NavigableMap;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -59,12 +58,6 @@ import org.jspecify.annotations.Nullable;
  * the journal before it answers a query without that instance.
  */
 public final class PartitionQueries implements InstanceQueries {
-
-  /** Number of open instances that a search reads while it holds the lock of a partition. */
-  private static final int SEARCH_STEP = 1024;
-
-  /** The same number if instances are on disk. All of a step are in the heap at once. */
-  private static final int DISK_STEP = 32;
 
   private static final Comparator<InstanceRecord> STARTED_AND_OLDEST_FIRST =
       Comparator.comparing((InstanceRecord instance) -> instance.status() == Status.PENDING)
@@ -163,31 +156,11 @@ public final class PartitionQueries implements InstanceQueries {
   public List<UUID> troubledBefore(Predicate<TaskDemand> unserved, UUID before, int limit) {
     NavigableSet<UUID> found = new TreeSet<>();
     for (PartitionMachine machine : machines) {
-      addTrouble(machine, unserved, false, before, limit, found);
+      OpenSearch.addTrouble(machine, unserved, false, before, limit, found);
       // A nested instance of any age can belong to an old instance.
-      addTrouble(machine, unserved, true, LAST, Integer.MAX_VALUE, found);
+      OpenSearch.addTrouble(machine, unserved, true, LAST, Integer.MAX_VALUE, found);
     }
     return found.headSet(before, false).descendingSet().stream().limit(limit).toList();
-  }
-
-  private static void addTrouble(
-      PartitionMachine machine,
-      Predicate<TaskDemand> unserved,
-      boolean nested,
-      UUID before,
-      int limit,
-      Set<UUID> found) {
-    List<List<UUID>> step = List.of(List.of(before));
-    for (int left = limit; left > 0 && !step.isEmpty(); left -= step.size()) {
-      UUID reached = step.getLast().getFirst();
-      int size = Math.min(left, stepSize(machine));
-      step = machine.read(lists -> lists.troubled(unserved, nested, reached, size));
-      step.forEach(found::addAll);
-    }
-  }
-
-  private static int stepSize(PartitionMachine machine) {
-    return machine.readsDisk() ? DISK_STEP : SEARCH_STEP;
   }
 
   @Override
@@ -383,46 +356,9 @@ public final class PartitionQueries implements InstanceQueries {
   private NavigableMap<UUID, InstanceRecord> open(InstanceFilter filter, UUID before, int limit) {
     NavigableMap<UUID, InstanceRecord> found = new TreeMap<>();
     for (PartitionMachine machine : machines) {
-      open(machine, filter, before, limit).forEach(it -> found.put(it.id(), it));
+      OpenSearch.find(machine, filter, before, limit).forEach(it -> found.put(it.id(), it));
     }
     return found;
-  }
-
-  /** Reads in steps, so that the search for a rare instance does not delay the log entries. */
-  private static List<InstanceRecord> open(
-      PartitionMachine machine, InstanceFilter filter, UUID before, int limit) {
-    List<InstanceRecord> found = new ArrayList<>();
-    UUID reached = before;
-    int stepMax = stepSize(machine);
-    for (int step = Math.min(limit, stepMax); found.size() < limit; step = stepMax) {
-      reached = filter.search() == null ? reached : skipUnfit(machine, filter, reached);
-      List<InstanceRecord> candidates = candidates(machine, filter, reached, step);
-      candidates.stream().filter(filter::matches).limit(limit - found.size()).forEach(found::add);
-      if (candidates.size() < step) {
-        break;
-      }
-      reached = candidates.getLast().id();
-    }
-    return found;
-  }
-
-  private static UUID skipUnfit(PartitionMachine machine, InstanceFilter filter, UUID before) {
-    UUID reached = before;
-    while (true) {
-      UUID from = reached;
-      reached = machine.read(lists -> lists.skipUnfit(filter, from, stepSize(machine)));
-      if (reached.equals(from)) {
-        return reached;
-      }
-    }
-  }
-
-  private static List<InstanceRecord> candidates(
-      PartitionMachine machine, InstanceFilter filter, UUID before, int limit) {
-    return machine
-        .read(lists -> lists.candidates(filter, before, limit))
-        .map(InstanceRecord::listed)
-        .toList();
   }
 
   /** Does not read the history if the filter selects only open instances. */

@@ -5,6 +5,7 @@ import io.distric.grpc.v1.Assignment;
 import io.distric.grpc.v1.Assignments;
 import io.distric.grpc.v1.AwaitedEnd;
 import io.distric.grpc.v1.Report;
+import io.distric.worker.system.TaskThreads;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;

@@ -3,6 +3,7 @@ package io.distric.worker;
 import io.distric.grpc.v1.Hello;
 import io.distric.grpc.v1.Resources;
 import io.distric.grpc.v1.TaskType;
+import io.distric.worker.system.HostName;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;

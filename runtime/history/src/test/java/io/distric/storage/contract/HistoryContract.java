@@ -156,24 +156,7 @@ public interface HistoryContract {
       filters.put(
           "before 1970", new InstanceFilter(all, null, null, null, null, 0, -1, all, null, null));
       EndFilter end = new EndFilter(ended.get(ended.size() / 2).completedAt(), none, null, null);
-      filters.put(
-          "end",
-          new InstanceFilter(
-              all,
-              null,
-              null,
-              null,
-              null,
-              0,
-              none,
-              all,
-              null,
-              null,
-              null,
-              Labels.NONE,
-              null,
-              false,
-              end));
+      filters.put("end", filter(Labels.NONE, end));
       filters.putAll(
           Map.of(
               "all", InstanceFilter.ALL,
@@ -345,6 +328,10 @@ public interface HistoryContract {
   }
 
   static InstanceFilter withLabels(Labels labels) {
+    return filter(labels, EndFilter.ALL);
+  }
+
+  private static InstanceFilter filter(Labels labels, EndFilter end) {
     return new InstanceFilter(
         Set.of(),
         null,
@@ -360,6 +347,6 @@ public interface HistoryContract {
         labels,
         null,
         false,
-        EndFilter.ALL);
+        end);
   }
 }

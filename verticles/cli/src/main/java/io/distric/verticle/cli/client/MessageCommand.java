@@ -139,25 +139,7 @@ public final class MessageCommand implements CliCommand {
   public int run(Session session) throws Exception {
     Terminal terminal = session.terminal();
     checkSelection();
-    if (endpoint != null && verb != Verb.trial) {
-      throw CliException.usage("--endpoint is only for trial; a real message needs its secret");
-    }
-    if ((!roles.isEmpty() || fromWorkflow) && verb != Verb.trial) {
-      throw CliException.usage(
-          "--roles and --from-workflow are only for trial; a real message has the roles of its"
-              + " key");
-    }
-    if (since != null && verb != Verb.export && verb != Verb.list) {
-      throw CliException.usage("--since is only for export and list; tail has --from");
-    }
-    if (decisions.isGiven() && verb != Verb.list) {
-      throw CliException.usage(
-          "--before, --rule, --reply, --text, --window and --window-key are only for list");
-    }
-
-    if (waitState && (wait || verb != Verb.send)) {
-      throw CliException.usage("--wait-state is only for send, and not together with --wait");
-    }
+    checkOptionsOfVerb();
     Client client = node.client();
     return switch (verb) {
       case send -> {
@@ -198,6 +180,27 @@ public final class MessageCommand implements CliCommand {
       case list -> list(client, terminal);
       case tail -> new StreamTail(terminal, event -> false).run(client, subscription(), count);
     };
+  }
+
+  private void checkOptionsOfVerb() throws CliException {
+    if (endpoint != null && verb != Verb.trial) {
+      throw CliException.usage("--endpoint is only for trial; a real message needs its secret");
+    }
+    if ((!roles.isEmpty() || fromWorkflow) && verb != Verb.trial) {
+      throw CliException.usage(
+          "--roles and --from-workflow are only for trial; a real message has the roles of its"
+              + " key");
+    }
+    if (since != null && verb != Verb.export && verb != Verb.list) {
+      throw CliException.usage("--since is only for export and list; tail has --from");
+    }
+    if (decisions.isGiven() && verb != Verb.list) {
+      throw CliException.usage(
+          "--before, --rule, --reply, --text, --window and --window-key are only for list");
+    }
+    if (waitState && (wait || verb != Verb.send)) {
+      throw CliException.usage("--wait-state is only for send, and not together with --wait");
+    }
   }
 
   private void checkSelection() throws CliException {

@@ -1,4 +1,4 @@
-package io.distric.worker;
+package io.distric.worker.system;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * more than a short task. So only one thread is woken at a time: it wakes the next one before it
  * begins a job, and takes further jobs afterwards. The slots limit the jobs. Thread-safe.
  */
-final class TaskThreads {
+public final class TaskThreads {
   private final Executor pool;
   private final Deque<Job> waiting = new ArrayDeque<>();
 
@@ -22,12 +22,12 @@ final class TaskThreads {
   private record Job(Runnable work, Runnable refuse) {}
 
   /** Uses a pool that has no queue. */
-  TaskThreads(Executor pool) {
+  public TaskThreads(Executor pool) {
     this.pool = pool;
   }
 
   /** Runs {@code work}, or {@code refuse} if there is no thread for it. */
-  void execute(Runnable work, Runnable refuse) {
+  public void execute(Runnable work, Runnable refuse) {
     synchronized (this) {
       waiting.add(new Job(work, refuse));
       if (waking) {

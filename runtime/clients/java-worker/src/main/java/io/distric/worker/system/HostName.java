@@ -1,4 +1,4 @@
-package io.distric.worker;
+package io.distric.worker.system;
 
 import java.io.IOException;
 import java.net.InetAddress;
@@ -7,12 +7,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** Finds the name of this machine, which coordinators show to operators. */
-final class HostName {
+public final class HostName {
 
   private HostName() {}
 
   /** Returns the name; empty if it is unknown. */
-  static String local() {
+  public static String local() {
     try {
       // The JDK also looks the name up, which is slow or fails without a name server.
       return Files.readString(Path.of("/proc/sys/kernel/hostname")).strip();

@@ -1,4 +1,4 @@
-package io.distric.worker;
+package io.distric.worker.system;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
