@@ -119,6 +119,10 @@ def measure_restarts(run: Run, node: Node) -> None:
     run.record("disk", [size / run.size(DECISIONS)], "bytes")
     node.process.start()
     node.await_ready()
+    # The first start loads the last segment of the log, which the start without files does not.
+    node.process.stop()
+    node.process.start()
+    node.await_ready()
     measure_explanations(run, node, "restarted")
     with_files = reachable_megabytes(node)
     node.process.stop()
