@@ -33,21 +33,22 @@ public final class ErrorKind {
   private static final Set<String> WORDS =
       Set.of(
           """
-          aborted access account address allowed already amount api argument authentication \
-          authorization available bad balance blocked broken busy cancelled cannot capacity card \
-          certificate checksum closed configuration conflict connect connection constraint \
-          corrupt crashed credentials currency customer database deadline deadlock declined \
-          deleted denied deprecated directory disabled disk dns down duplicate empty endpoint \
-          exceeded exhausted exist exists expired field file forbidden format found full funds \
-          gateway gone handshake host illegal implemented incorrect index insufficient internal \
-          interrupted invalid json key killed large limit lock locked login lost maintenance \
-          malformed many memory method mismatch missing network no not null offline out overflow \
-          overloaded parameter parse password payment permission pipe pool product proxy queue \
-          quota range rate redirects refused rejected removed requests required reset resolve \
-          retired revoked route schema secret server service session signature space ssl stock \
-          supported suspended syntax table throttled timed timeout tls token too transaction \
-          unauthorized unavailable undefined unexpected unknown unreachable unsupported upstream \
-          user valid validation version violation worker wrong\
+          aborted access account address allowed already amount answer api argument \
+          authentication authorization authorized available bad balance blocked broken busy \
+          cancelled cannot capacity card certificate checksum closed configuration conflict \
+          connect connection constraint corrupt crashed credentials currency customer database \
+          deadline deadlock declined deleted denied deprecated directory disabled disk dns down \
+          duplicate empty endpoint exceeded exhausted exist exists expired field file forbidden \
+          format found full funds gateway gone handshake host illegal implemented incorrect \
+          index installed insufficient internal interrupted invalid json key killed large limit \
+          lock locked login lost maintenance malformed many memory method mismatch missing \
+          network no not null offline out overflow overloaded parameter parse password payment \
+          permission permitted pipe pool product proxy queue quota range rate reachable ready \
+          redirects refused rejected removed requests required reset resolve respond responding \
+          retired revoked route running schema secret server service session signature space ssl \
+          stock supported suspended syntax table throttled timed timeout tls token too \
+          transaction unauthorized unavailable undefined unexpected unknown unreachable \
+          unsupported upstream user valid validation version violation worker wrong\
           """
               .split(" ", -1));
 

@@ -187,6 +187,44 @@ public interface HistoryContract {
   }
 
   @Test
+  default void shouldSelectElementsByTheirFailedOptionalStep() throws Exception {
+    try (TestHistory history = open()) {
+      // given
+      InstanceRecord outer = TestInstances.completed(1, 1);
+      InstanceRecord wanted = TestInstances.withFailedTask(outer, 2, "exit_3");
+      history.end(
+          List.of(
+              outer,
+              wanted,
+              TestInstances.withFailedTask(outer, 3, "timeout"),
+              TestInstances.inside(outer, 4, true),
+              TestInstances.failed(5, 5, "exit_3")));
+      history.awaitStored();
+      String step = wanted.optionalFailures().getFirst().step();
+      InstanceFilter filter =
+          new InstanceFilter(
+              Set.of(Status.COMPLETED),
+              null,
+              null,
+              null,
+              "exit_3",
+              0,
+              Long.MAX_VALUE,
+              Set.of(),
+              null,
+              null,
+              null,
+              Labels.NONE,
+              null,
+              false,
+              new EndFilter(0, Long.MAX_VALUE, step, null));
+
+      // when, then
+      assertEquals(List.of(wanted.id()), ids(history.list(filter, 3)));
+    }
+  }
+
+  @Test
   default void shouldSelectByLabels() throws Exception {
     try (TestHistory history = open()) {
       // given

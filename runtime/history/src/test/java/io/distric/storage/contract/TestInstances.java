@@ -92,7 +92,18 @@ public final class TestInstances {
     return with(plain, plain.fields().with(TaggedFields.Field.TIME_LABELS, name));
   }
 
+  /** An element of a loop that has completed although its task has failed. */
+  public static InstanceRecord withFailedTask(InstanceRecord outer, int number, String code) {
+    InstanceRecord element = inside(outer, number, true);
+    return with(element, failed(number, number, code).tasks(), element.fields());
+  }
+
   private static InstanceRecord with(InstanceRecord plain, TaggedFields fields) {
+    return with(plain, plain.tasks(), fields);
+  }
+
+  private static InstanceRecord with(
+      InstanceRecord plain, List<TaskRecord> tasks, TaggedFields fields) {
     return new InstanceRecord(
         plain.id(),
         plain.workflow(),
@@ -105,7 +116,7 @@ public final class TestInstances {
         plain.error(),
         plain.createdAt(),
         plain.completedAt(),
-        plain.tasks(),
+        tasks,
         fields);
   }
 
