@@ -2,6 +2,7 @@
 
 import json
 import threading
+import time
 from concurrent.futures import ThreadPoolExecutor
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 
@@ -28,11 +29,17 @@ def test_should_give_each_caller_its_own_result_or_error(node):
 
 
 @pytest.mark.parametrize(
-    "failure",
-    [answer(404, problem(404)), LOST, answer(202, []), answer(202, LIMITED)],
-    ids=["older node", "lost answer", "missing items", "limit"],
+    ("failure", "seconds_alone"),
+    [
+        (answer(404, problem(404)), 60),
+        (answer(503, "no route"), 3),
+        (LOST, 3),
+        (answer(202, []), 0),
+        (answer(202, LIMITED), 0),
+    ],
+    ids=["older node", "proxy", "lost answer", "missing items", "limit"],
 )
-def test_should_repeat_the_starts_of_a_list_alone(failure):
+def test_should_repeat_the_starts_of_a_list_alone(failure, seconds_alone):
     listed = []
     ids = [str(number) for number in range(CALLERS)]
     together = threading.Barrier(CALLERS)
@@ -61,6 +68,9 @@ def test_should_repeat_the_starts_of_a_list_alone(failure):
         threading.Thread(target=server.serve_forever, args=(0.01,), daemon=True).start()
         client = distric.Client(f"http://127.0.0.1:{server.server_port}")
         try:
+            began = time.monotonic()
             wait_until(calls_have_met)
+            listed.clear()
+            assert not calls_have_met() or time.monotonic() - began >= seconds_alone
         finally:
             server.shutdown()

@@ -253,6 +253,22 @@ for (const [name, failure] of Object.entries(LIST_FAILURES)) {
   });
 }
 
+for (const [name, failure] of Object.entries({ "hangs up": hangUp, "answers 503": json(503, "no route") })) {
+  test(`later starts are sent alone if a proxy ${name} for a list`, async (t) => {
+    const answer: Answer = (response) =>
+      (response.req.url === "/api/v1/starts" ? failure : json(202, RECEIPT))(response);
+    const node = await scripted(t, ...Array<Answer>(12).fill(answer));
+    const client = new Client({ url: node.url });
+    const burst = () => Promise.all(Array.from({ length: 5 }, () => client.run("w")));
+    t.mock.method(performance, "now", () => 1);
+
+    await burst();
+    await burst();
+
+    assert.equal(node.requests.filter(({ request }) => request.url === "/api/v1/starts").length, 1);
+  });
+}
+
 test("starts with different keys share no request", async (t) => {
   const node = await scripted(t, ...Array<Answer>(6).fill(json(202, RECEIPT)));
   let keys = 0;

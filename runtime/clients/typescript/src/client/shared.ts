@@ -16,10 +16,13 @@ const BUSY_STARTS = 4;
 const BUSY_MILLIS = 100;
 const GATHER_MILLIS = 2;
 const SUSPENDED_MILLIS = 60_000;
+/** A proxy without the route can look like a node that is down, whose successor needs lists soon. */
+const UNAVAILABLE_MILLIS = 3000;
 /** The node looks up all open instances for each request. */
 const OUTPUT_REQUESTS_MAX = 16;
 /** The status 0 means that there was no answer. */
-const TEMPORARY = [0, 429, 502, 503, 504];
+const UNAVAILABLE = [0, 502, 503, 504];
+const TEMPORARY = [429, ...UNAVAILABLE];
 
 type Outputs = operations["awaitOutputs"]["responses"][200]["content"]["application/json"];
 export type Completed = Outputs["outputs"][number];
@@ -85,7 +88,10 @@ export class SharedStarts {
     if (items.length === 1) return () => ({ mayBeAccepted: false });
     const result = await target.start(`[${items.join(",")}]`);
     if ("answer" in result && Array.isArray(result.answer)) return outcomes(target, result.answer as BatchItem[]);
-    if ("failure" in result && TEMPORARY.includes(result.failure.status)) return () => result;
+    if ("failure" in result && TEMPORARY.includes(result.failure.status)) {
+      if (UNAVAILABLE.includes(result.failure.status)) this.#suspendedUntil = performance.now() + UNAVAILABLE_MILLIS;
+      return () => result;
+    }
     // A node of an older release does not know the route, and a proxy may refuse it.
     this.#suspendedUntil = performance.now() + SUSPENDED_MILLIS;
     return () => ({ mayBeAccepted: "answer" in result || result.failure.outcomeUnknown });

@@ -22,12 +22,15 @@ _BUSY_STARTS = 4
 _BUSY_SECONDS = 0.1
 _GATHER_SECONDS = 0.002
 _SUSPENDED_SECONDS = 60
+#: A proxy without the route can look like a node that is down, whose successor needs lists soon.
+_UNAVAILABLE_SECONDS = 3
 #: Time after the start in which outputs are shared.
 _OUTPUT_SECONDS = 1
 #: The node looks up all open instances for each request.
 _OUTPUT_REQUESTS_MAX = 16
 #: The status 0 means that there was no answer.
-_TEMPORARY = (0, 429, 502, 503, 504)
+_UNAVAILABLE = (0, 502, 503, 504)
+_TEMPORARY = (429, *_UNAVAILABLE)
 
 
 class SharedOutputs:
@@ -182,6 +185,8 @@ class SharedStarts:
             batch.answers = {each["index"]: each for each in result.answer}
         elif result.error and result.error.status in _TEMPORARY:
             batch.failed = result
+            if result.error.status in _UNAVAILABLE:
+                self._suspended_until = time.monotonic() + _UNAVAILABLE_SECONDS
         else:
             # A node of an older release does not know the route, and a proxy may refuse it.
             self._suspended_until = time.monotonic() + _SUSPENDED_SECONDS

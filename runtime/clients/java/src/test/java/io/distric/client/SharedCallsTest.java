@@ -54,7 +54,7 @@ final class SharedCallsTest {
 
   @Test
   void shouldRepeatStartsAfterALostAnswer() throws Exception {
-    expectRepetitions((exchange, _) -> exchange.close());
+    expectSingleStarts((exchange, _) -> exchange.close());
   }
 
   @Test
@@ -64,7 +64,7 @@ final class SharedCallsTest {
 
   @Test
   void shouldRepeatStartsAfterAFailureOfAProxy() throws Exception {
-    expectRepetitions((exchange, _) -> ScriptedNode.send(exchange, 502, "down"));
+    expectSingleStarts((exchange, _) -> ScriptedNode.send(exchange, 502, "down"));
   }
 
   @Test
@@ -97,6 +97,15 @@ final class SharedCallsTest {
     ids.stream().skip(1).forEach(id -> assertEquals(id, results.get(id)));
   }
 
+  private void expectSingleStarts(ScriptedNode.Answer toList) throws Exception {
+    long began = System.nanoTime();
+    expectRepetitions(toList);
+    int lists = seen("/starts").size();
+    callTogether();
+    boolean mayShareAgain = Duration.ofNanos(System.nanoTime() - began).toSeconds() >= 3;
+    assertTrue(mayShareAgain || seen("/starts").size() == lists);
+  }
+
   private void expectRepetitions(ScriptedNode.Answer toList) throws Exception {
     callUntil("/starts", toList);
     results.forEach((id, result) -> assertEquals(id, result));
@@ -116,15 +125,19 @@ final class SharedCallsTest {
           }
         });
     while (seen(route).isEmpty()) {
-      Phaser together = new Phaser(16);
-      for (int i = 0; i < 16; i++) {
-        String id = i % 2 + "-" + callers.size();
-        callers.put(id, new Thread(() -> call(id, together)));
-        callers.get(id).start();
-      }
-      for (Thread caller : callers.values()) {
-        caller.join();
-      }
+      callTogether();
+    }
+  }
+
+  private void callTogether() throws InterruptedException {
+    Phaser together = new Phaser(16);
+    for (int i = 0; i < 16; i++) {
+      String id = i % 2 + "-" + callers.size();
+      callers.put(id, new Thread(() -> call(id, together)));
+      callers.get(id).start();
+    }
+    for (Thread caller : callers.values()) {
+      caller.join();
     }
     assertEquals(callers.keySet(), results.keySet());
   }

@@ -35,7 +35,13 @@ public final class SharedStarts {
 
   private static final long GATHER_MILLIS = 2;
   private static final long SUSPENDED_NANOS = TimeUnit.MINUTES.toNanos(1);
-  private static final Set<Integer> TEMPORARY = Set.of(429, 502, 503, 504);
+  private static final int TOO_MANY_REQUESTS = 429;
+  private static final Set<Integer> UNAVAILABLE = Set.of(502, 503, 504);
+
+  /**
+   * A proxy without the route can look like a node that is down, whose successor needs lists soon.
+   */
+  private static final long UNAVAILABLE_NANOS = TimeUnit.SECONDS.toNanos(3);
 
   private final AtomicInteger running = new AtomicInteger();
   private final Map<Target, Batch> gathering = new HashMap<>();
@@ -137,12 +143,15 @@ public final class SharedStarts {
     try {
       HttpResponse<String> answer = sender.send("[" + String.join(",", items) + "]");
       int status = answer.statusCode();
-      if (TEMPORARY.contains(status)) {
+      if (UNAVAILABLE.contains(status)) {
+        return suspendBriefly(new Refused(answer));
+      }
+      if (status == TOO_MANY_REQUESTS) {
         return any -> new Refused(answer);
       }
       return status < 300 ? outcomes(target, answer) : suspend(status >= 500);
     } catch (IOException e) {
-      return any -> new Lost(e);
+      return suspendBriefly(new Lost(e));
     } catch (IllegalArgumentException notFromNode) {
       return suspend(true);
     }
@@ -152,6 +161,11 @@ public final class SharedStarts {
   private IntFunction<Outcome> suspend(boolean mayBeAccepted) {
     suspendedUntil = System.nanoTime() + SUSPENDED_NANOS;
     return any -> new Alone(mayBeAccepted);
+  }
+
+  private IntFunction<Outcome> suspendBriefly(Outcome outcome) {
+    suspendedUntil = System.nanoTime() + UNAVAILABLE_NANOS;
+    return any -> outcome;
   }
 
   private static IntFunction<Outcome> outcomes(Target target, HttpResponse<String> answer) {
