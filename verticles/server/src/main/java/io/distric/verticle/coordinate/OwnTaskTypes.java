@@ -56,10 +56,8 @@ final class OwnTaskTypes {
   boolean withhold(EngineGauges state) {
     Map<String, byte[]> stored = values.get();
     Set<String> types = new HashSet<>();
-    for (String type :
-        TaskOwners
-            .ALL) { // Unused slots of the coordinator would take a share of each entry from the
-      // workers.
+    for (String type : TaskOwners.ALL) {
+      // Unused slots of the coordinator would take a share of each entry from the workers.
       boolean needed = state.tasksByType().containsKey(type);
       if (needed ? !allows(type, state, stored) : !isReadyWithoutTasks(type, state, stored)) {
         types.add(type);
