@@ -75,6 +75,19 @@ final class SharedRequestsTest {
   }
 
   @Test
+  void shouldShowTheRateThatIsLeftAfterAList() throws Exception {
+    // given
+    String key = api.key("paced --role client --rate 5/1h");
+    String start = item("shop_wait", "{}").replace('\'', '"');
+
+    // when
+    var answer = api.post(key, "/starts", "[" + start + "," + start + "]");
+
+    // then
+    assertTrue(answer.headers().firstValue("RateLimit").orElseThrow().contains(";r=3;"));
+  }
+
+  @Test
   void shouldRecognizeAStartThatIsRepeatedAlone() throws Exception {
     // given
     String id =

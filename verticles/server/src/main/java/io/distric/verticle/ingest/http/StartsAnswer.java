@@ -63,6 +63,10 @@ final class StartsAnswer {
       EnvelopedMessage start = starts.get(item);
       Problem invalid = start.headers().problem();
       Problem refusal = invalid == null ? parts.limits().refusal(client, 1) : invalid;
+      if (item == starts.size() - 1) {
+        // All starts are counted, and the next reply can send the response.
+        parts.limits().headers(client).forEach(request.response()::putHeader);
+      }
       if (refusal != null) {
         reply(item, refusal);
         continue;
