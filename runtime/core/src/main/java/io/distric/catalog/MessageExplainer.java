@@ -176,8 +176,8 @@ public final class MessageExplainer {
 
   private static String withoutVersion(long original, long active) {
     return ("the message was evaluated with catalog version %d, which is no longer stored (see"
-                + " catalog.versionsKept); the active version %d finds other matching rules, so"
-                + " only the original result is shown")
+            + " catalog.versionsKept); the active version %d finds other matching rules, so"
+            + " only the original result is shown")
         .formatted(original, active);
   }
 

@@ -177,7 +177,7 @@ final class BulkBody {
       String advice =
           operation.retries() && request.filter().statuses().contains(Status.COMPENSATED)
               ? "; retry compensated instances in the console's list of instances, or each with"
-                    + " 'distric instance retry'"
+                  + " 'distric instance retry'"
               : "";
       throw RefusedException.badParameter(
           "the action '%s' applies to %s, but the filter selects only other instances"
