@@ -41,7 +41,7 @@ final class RunValues {
   private Backtracking search = new Backtracking();
   private int nested;
 
-  /** An expression in which a generated name stands for each path. */
+  /** An expression whose paths are replaced by generated names. */
   private record Prepared(
       Use use, Inspection code, Map<String, Function<FlowStep, Value>> names, boolean hasCall) {}
 

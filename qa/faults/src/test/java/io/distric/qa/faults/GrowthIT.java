@@ -35,7 +35,7 @@ final class GrowthIT {
 
   private static final String HEAP = "256m";
 
-  /** What the manual asks for six namespaces: three fixed ones, two teams, and one that closes. */
+  /** The advised heap for six namespaces: three fixed ones, two teams, and one that closes. */
   private static final String HEAP_OF_TEAMS = "512m";
 
   private static final String RULES = "text/x-distric";

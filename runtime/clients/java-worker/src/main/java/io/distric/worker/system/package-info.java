@@ -1,4 +1,4 @@
-/** What a worker needs from the operating system. Internal: programs must not use it. */
+/** The threads and the host name of a worker. Internal: programs must not use it. */
 @NullMarked
 package io.distric.worker.system;
 

@@ -21,7 +21,7 @@ public final class PastMessages {
 
   private PastMessages() {}
 
-  /** What the messages are read for. */
+  /** The command that reads the messages. */
   public enum Purpose {
     EXPORT,
     /** The messages have the values of their windows. */
