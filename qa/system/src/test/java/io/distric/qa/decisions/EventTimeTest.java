@@ -66,7 +66,12 @@ final class EventTimeTest {
       assertTrue(node.get("/metrics").body().contains("distric_window_untimed_total 1"));
       assertTrue(run(node, "explain --message-id d").contains("answer"));
       assertEquals("count: 1", run(node, "window show recent 4111").lines().findFirst().orElse(""));
-      String replay = run(node, "replay -f " + rules + " --since 1h");
+      String unchanged = run(node, "replay -f " + rules + " --since 1h");
+      assertTrue(unchanged.contains("0 of 4 results change"), unchanged);
+      // A replay counts only changed windows again.
+      Path changed =
+          Files.writeString(dir.resolve("new.distric"), RULES.replace("over 1h", "over 90m"));
+      String replay = run(node, "replay -f " + changed + " --since 1h");
       assertTrue(replay.contains("counted at their receipt in window 'recent'"), replay);
     }
   }
