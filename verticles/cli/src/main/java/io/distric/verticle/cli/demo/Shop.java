@@ -40,7 +40,7 @@ final class Shop {
           "coordinate.dedupBytesMax", "8Mi",
           "coordinate.deadLetterBytesMax", "8Mi",
           "facts.idBytesMax", "8Mi",
-          "facts.keptBytesMax", "16Mi");
+          "journal.decisionBytes", "64Mi");
 
   private static final int FIRST_MESSAGES = 200;
   private static final int MESSAGES_PER_CHORE = 200;
