@@ -40,6 +40,7 @@ final class LimitedData {
       }
       """;
   private static final int OPEN = 500;
+  private static final int TEXT_BYTES = 1500;
   private static final long BYTES_ON_DISK = 180;
 
   private final String namespace;
@@ -58,12 +59,19 @@ final class LimitedData {
     openInstance = send(node, "open", 0, OPEN).getJsonArray("instances").getString(0);
     loadTable(node, "first");
     await("all are dead letters", () -> gauge(node, "distric_dead_letters") == COUNT);
-    await("messages are kept", () -> gauge(node, "distric_kept_bytes") > COUNT * 20);
+    await("messages are kept", () -> amount(node, Limit.KEPT_MESSAGES) == COUNT);
     deadLetterBytes = gauge(node, "distric_dead_letters_bytes");
     for (Limit limit : Limit.of(Limit.Kind.SHARE_OF_HEAP)) {
-      stored.put(limit, gauge(node, limit.detail));
+      stored.put(limit, amount(node, limit));
       assertTrue(stored(limit) > 0, limit.setting);
     }
+  }
+
+  /** Kept messages move to disk. So the oldest are read, which a limit would delete first. */
+  private long amount(LocalNode node, Limit limit) throws Exception {
+    return limit == Limit.KEPT_MESSAGES
+        ? get(node, "/api/v1/decisions?rule=seen&limit=" + COUNT).getJsonArray("items").size()
+        : gauge(node, limit.detail);
   }
 
   long stored(Limit limit) {
@@ -83,6 +91,9 @@ final class LimitedData {
 
   /** Instances are counted, because their bytes depend on whether they are on disk. */
   private long bytes(Limit limit) {
+    if (limit == Limit.KEPT_MESSAGES) {
+      return OPEN * TEXT_BYTES;
+    }
     if (limit == Limit.DEAD_LETTERS) {
       return deadLetterBytes;
     }
@@ -106,7 +117,7 @@ final class LimitedData {
     expected.put(Limit.OPEN_INSTANCES, OPEN - 1L);
     Map<Limit, Long> found = new EnumMap<>(Limit.class);
     for (Limit limit : expected.keySet()) {
-      found.put(limit, gauge(node, limit.detail));
+      found.put(limit, amount(node, limit));
     }
     assertAll(
         expected.keySet().stream()
@@ -119,7 +130,7 @@ final class LimitedData {
 
   /** Sends messages with numbers in a range, and returns the first receipt. */
   JsonObject send(LocalNode node, String kind, int from, int count) throws Exception {
-    String text = kind.equals("open") ? "x".repeat(1500) : "";
+    String text = kind.equals("open") ? "x".repeat(TEXT_BYTES) : "";
     List<JsonObject> messages =
         IntStream.range(1000 + from, 1000 + from + count)
             .mapToObj(
