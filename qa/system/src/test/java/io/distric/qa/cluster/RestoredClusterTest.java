@@ -45,15 +45,19 @@ final class RestoredClusterTest {
       // given: a task that runs, an instance that starts soon, and events after the backup
       String catalog = CATALOG.replace("URL", calls.url());
       String backup = dir.resolve("one.backup").toString();
-      JsonObject delayed;
+      String delayed;
+      List<String> aroundBackup;
       String cursor;
       try (LocalNode old = LocalNode.start(dir, catalog, PARTITIONS)) {
         run(old, 0, "webhook create " + hooks.url() + " --type message.accepted");
         old.send("{\"message_id\": \"a\", \"delay\": \"0s\"}");
         calls.awaitRunning(1);
-        JsonObject receipt = LocalNode.object(old.send("{\"delay\": \"1s\"}"));
-        delayed = old.instance(receipt.getJsonArray("instances").getString(0));
+        JsonObject receipt = LocalNode.object(old.send("{\"delay\": \"3s\"}"));
+        delayed = receipt.getJsonArray("instances").getString(0);
+        String before = old.instance(delayed).getString("status");
         run(old, 0, "backup create " + backup);
+        // On a slow machine, the delay can end during the backup.
+        aroundBackup = List.of(before, old.instance(delayed).getString("status"));
         cursor = LocalNode.object(old.send("{\"n\": 1}")).getString("position");
         await("three events", () -> hooks.accepted().size() == 3);
         calls.awaitRunning(2);
@@ -73,8 +77,8 @@ final class RestoredClusterTest {
       }
       try (LocalNode node = LocalNode.start(copy, catalog, PARTITIONS)) {
         assertTrue(run(node, 0, "cluster status").contains("Held"));
-        String id = delayed.getString("workflow_instance_id");
-        assertEquals(delayed.getString("status"), node.instance(id).getString("status"));
+        String status = node.instance(delayed).getString("status");
+        assertTrue(aroundBackup.contains(status), status);
         assertEquals(List.of(2, 3), List.of(calls.received(), hooks.accepted().size()));
 
         // when
