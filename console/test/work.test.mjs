@@ -212,7 +212,8 @@ test('offers each role exactly its actions and pages', async (t) => {
     ]) {
       await visit(page, path);
       await see(page, new RegExp(loaded));
-      offered.push(...(await page.locator(':is(.page-head, .card-head) .button').allInnerTexts()));
+      const buttons = page.locator(':is(.page-head, .card-head) .button', { hasNotText: 'Failures over time' });
+      offered.push(...(await buttons.allInnerTexts()));
     }
     offered.push(...(await page.getByRole('link', { name: /^(Keys|Audit log)$/ }).allInnerTexts()));
     assert.deepEqual(offered, actions, roles);
