@@ -23,6 +23,8 @@ AGENT = ROOT / "runtime/core/src/test/java/io/distric/workflow/AllocationAgent.j
 CATALOG = catalogs.many_rules() + catalogs.THREE_TASKS + payments.CATALOG
 LAYOUT = replace(payments.NODE, catalog=CATALOG, coordinators=1, workers=1)
 TURN_SECONDS = 5
+# The load generator prepares a batch for each message, and limits their memory.
+PAYMENTS_MAX = 20_000
 
 
 @dataclass(frozen=True)
@@ -144,7 +146,7 @@ def measure(run: Run) -> None:
     messages = {
         "message": catalogs.mixed_messages(run),
         "workflow": catalogs.three_task_messages(run),
-        "reply": run.file("payments.ndjson", payments.sample(run)),
+        "reply": run.file("payments.ndjson", payments.sample(run)[:PAYMENTS_MAX]),
     }
     # The time of a compiler's thread that has ended could not be subtracted.
     options = f"-javaagent:{agent()}", "-XX:-UseDynamicNumberOfCompilerThreads"
