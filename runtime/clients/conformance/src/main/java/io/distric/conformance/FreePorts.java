@@ -12,7 +12,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 final class FreePorts {
 
   private static final int FIRST = 10_000;
-  private static final int COUNT = 10_000;
+  private static final int COUNT = 2_000;
   private static final int PORTS_PER_PROCESS = 100;
   private static final AtomicInteger NEXT =
       new AtomicInteger((int) (ProcessHandle.current().pid() * PORTS_PER_PROCESS % COUNT));

@@ -3,10 +3,12 @@ package io.distric.conformance;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.BindException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
@@ -71,13 +73,23 @@ final class Wire implements AutoCloseable {
     delay = Duration.ZERO;
     dead.forEach(this::close);
     if (listener == null) {
-      try {
-        ServerSocket opened = new ServerSocket(port, BACKLOG, InetAddress.getLoopbackAddress());
-        listener = opened;
-        Thread.ofVirtual().name("accept").start(() -> accept(opened));
-      } catch (IOException e) {
-        throw new UncheckedIOException(e);
-      }
+      ServerSocket opened = Expect.soon("port " + port + " is free", Expect.PATIENCE, this::listen);
+      listener = opened;
+      Thread.ofVirtual().name("accept").start(() -> accept(opened));
+    }
+  }
+
+  /**
+   * A process that another thread starts has copies of all sockets for a moment. So the port can
+   * still be in use after its listener was closed.
+   */
+  private Optional<ServerSocket> listen() {
+    try {
+      return Optional.of(new ServerSocket(port, BACKLOG, InetAddress.getLoopbackAddress()));
+    } catch (BindException inUse) {
+      return Optional.empty();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
   }
 
