@@ -84,10 +84,11 @@ final class EndCases {
     Run run = trial.start(Workflow.STUBBORN_EXCLUSIVE, input);
     Order first = run.order();
     Seen<Report> ended = first.ended();
-    Expect.that(
-        assignedAt(first.withAttempt(2)) - ended.nanos() > 0, "no retry before the end", ended);
-    // On a busy machine, the time limit can pass before the attempt starts.
-    if (new Run(trial, run.instance(), file).marks().contains("started 1")) {
+    // On a busy machine, the time limit of an attempt can pass before it is sent, or starts.
+    int attempt = first.assignment().getAttempt();
+    long retry = assignedAt(first.withAttempt(attempt + 1));
+    Expect.that(retry - ended.nanos() > 0, "no retry before the end", ended);
+    if (new Run(trial, run.instance(), file).marks().contains("started " + attempt)) {
       expectAfter(LONG_HANG, assignedAt(first), ended);
     }
   }

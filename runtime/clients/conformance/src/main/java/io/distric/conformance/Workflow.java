@@ -15,7 +15,8 @@ enum Workflow {
   /** Its undo runs the same task, without the wait. */
   WAIT_UNDONE(Tasks.WAIT),
   STUBBORN(Tasks.STUBBORN),
-  STUBBORN_EXCLUSIVE(Tasks.STUBBORN, "exclusive: true, timeout: 1s, " + Tasks.RETRY),
+  STUBBORN_EXCLUSIVE(
+      Tasks.STUBBORN, "exclusive: true, timeout: 1s, retry: { attempts: 3, backoff: fixed(10ms) }"),
   CHATTER("chatter { lines: input.lines, millis: input.millis, text: secret(\"in_file\") }"),
   /** Also has a healthy task. Each further one would cost a start of the worker. */
   CRASH("crash {}", "optional: true"),
