@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -80,6 +81,7 @@ public final class SharedStarts {
 
   private static final class Batch {
     final List<String> items = new ArrayList<>();
+    final CountDownLatch full = new CountDownLatch(1);
     final CompletableFuture<IntFunction<Outcome>> outcomes = new CompletableFuture<>();
   }
 
@@ -107,6 +109,7 @@ public final class SharedStarts {
       batch.items.add(item);
       if (batch.items.size() == ITEMS_MAX) {
         gathering.remove(target);
+        batch.full.countDown();
       }
     }
     if (index == 0) {
@@ -127,7 +130,7 @@ public final class SharedStarts {
 
   private void gather(Target target, Batch batch) throws InterruptedException {
     try {
-      Thread.sleep(GATHER_MILLIS);
+      var unused = batch.full.await(GATHER_MILLIS, TimeUnit.MILLISECONDS);
     } finally {
       synchronized (gathering) {
         gathering.remove(target, batch);
