@@ -143,6 +143,12 @@ def test_chart_shows_the_fastest_applications_of_restate() -> None:
     assert re.findall(r"(\d+)/s<", image) == ["900", "700", "400", "200"]
 
 
+def test_slow_end_does_not_count_against_restate() -> None:
+    earlier, later = Figure.of([500], "/s"), Figure.of([250], "/s")
+    figures = {"restate-steps_after": earlier, "restate-steps_rate": later}
+    assert workflows.best_of_restate(figures) == {"restate-best_rate": earlier}
+
+
 def test_run_names_its_commit() -> None:
     saved = {"lost-worker": replace(LOST_WORKER, commit="0123abcde")}
     assert "| `lost-worker` | 0123abcde | 2026-01-15 |" in pages.runs(saved)

@@ -143,15 +143,16 @@ def prepare(options: Options) -> dict[str, list[str]]:
 
 
 def best_of_restate(figures: Figures) -> Figures:
-    """Returns the highest rates of Restate's applications: warm, and in the first minute."""
-    measured = [name for name in RESTATE_APPLICATIONS if f"{name}_rate" in figures]
-    return {
-        f"restate-best_{kind}": max(
-            (figures[f"{name}_{kind}"] for name in measured), key=lambda it: it.median
-        )
-        for kind in ("rate", "first")
-        if measured
-    }
+    """Returns the highest rates of Restate's applications: after the first minute, and in it.
+
+    So a slow moment at the end of its load does not count against Restate.
+    """
+    best = {}
+    for kind, periods in {"rate": ("rate", "after"), "first": ("first",)}.items():
+        names = [f"{name}_{period}" for name in RESTATE_APPLICATIONS for period in periods]
+        if rates := [figures[name] for name in names if name in figures]:
+            best[f"restate-best_{kind}"] = max(rates, key=lambda it: it.median)
+    return best
 
 
 def measure(run: Run) -> None:
