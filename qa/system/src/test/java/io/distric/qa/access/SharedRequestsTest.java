@@ -142,7 +142,7 @@ final class SharedRequestsTest {
     String key = api.key("own --role client");
     String own = started(key, item("shop_go", "{}"));
     String foreign = api.start("shop_go");
-    String path = "/outputs?instances=" + foreign + "," + own;
+    String path = "/outputs?instances=" + foreign + "," + foreign + "&instances=" + own;
 
     try (ExecutorService thread = Executors.newSingleThreadExecutor()) {
       // when

@@ -40,7 +40,7 @@ record InstanceRoute(
 
   private void outputs(Call call, InstanceWaits<UUID> waits) {
     long timeoutMillis = timeoutMillis(call, config);
-    List<UUID> ids = OutputsWait.ids(call.request().getParam("instances"));
+    List<UUID> ids = OutputsWait.ids(call.request().params().getAll("instances"));
     OutputsWait wait =
         new OutputsWait(
             call,

@@ -60,9 +60,9 @@ public final class OutputsWait implements InstanceWaits.Listener {
     open = new LinkedHashSet<>(ids);
   }
 
-  /** Reads the parameter {@code instances}. */
-  public static List<UUID> ids(@Nullable String parameter) {
-    String[] ids = parameter == null ? new String[0] : parameter.split(",", -1);
+  /** Reads the parameter {@code instances}, which can be repeated. */
+  public static List<UUID> ids(List<String> values) {
+    String[] ids = values.isEmpty() ? new String[0] : String.join(",", values).split(",", -1);
     if (ids.length == 0 || ids.length > INSTANCES_MAX) {
       throw RefusedException.badParameter(
           "instances must have 1 to %d ids with commas between them, not %d"
