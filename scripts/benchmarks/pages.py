@@ -41,7 +41,7 @@ HEADLINES = (
         "3",
         "{single_p50:median} (median), {single_p99:median} (p99)",
     ),
-    ("workflows", "a workflow of three tasks", "1 + worker", "{load_p50} (median)"),
+    ("workflows", "a workflow of three tasks, in Java", "1 + worker", "{java_p50} (median)"),
     ("rule-changes", "changing one rule among 100 000", "1", "{edit_p50} (median)"),
     (
         "availability",
