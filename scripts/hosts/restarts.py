@@ -14,17 +14,26 @@ _TLS_SECONDS_MAX = 1
 def compare() -> None:
     """Needs a cluster without load: the proxy and the workers cannot connect without TLS."""
     host = cluster.roles().other
-    secure = [_restart(host, tls=True) for _ in range(_ROUNDS)]
+    secure = [_restart(host, tls=True)]
+    plain: list[float] = []
+
+    # The times of one kind differ by more than the limit, so the check needs all rounds to agree.
+    # Once this is false, no further round can make it true.
+    def is_slower() -> bool:
+        return not plain or min(secure) > max(plain) + _TLS_SECONDS_MAX
+
     installed = {it: it.file(_FILE).read_text() for it in COORDINATORS}
     try:
         _configure({it: _without_tls(text) for it, text in installed.items()}, tls=False)
-        plain = [_restart(host, tls=False) for _ in range(_ROUNDS)]
+        while is_slower() and len(plain) < _ROUNDS:
+            plain.append(_restart(host, tls=False))
     finally:
         _configure(installed, tls=True)
+    while is_slower() and len(secure) < _ROUNDS:
+        secure.append(_restart(host, tls=True))
     with_tls, without = (", ".join(f"{it:.1f}" for it in times) for times in (secure, plain))
     say(f"{host} is ready {with_tls} s after its start with TLS, and {without} s without")
-    # The times of one kind differ by more than the limit, so the check needs all rounds to agree.
-    if min(secure) > max(plain) + _TLS_SECONDS_MAX:
+    if is_slower():
         raise HostsError(f"TLS may add at most {_TLS_SECONDS_MAX} s to a restart")
 
 
