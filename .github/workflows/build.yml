@@ -1,9 +1,11 @@
 # Runs the lanes of scripts/checks/table.py side by side, and keeps the site and the packages that they build.
+# For a tag, it attaches the packages to a draft of a release.
 name: Build
 
 on:
   push:
     branches: [main]
+    tags: ['v*']
   pull_request:
   workflow_dispatch:
 
@@ -32,6 +34,14 @@ jobs:
           persist-credentials: false
           # The test of the upgrade builds the previous release.
           fetch-depth: 0
+      - name: Compare the tag with the version
+        if: github.ref_type == 'tag'
+        run: |
+          version=$(scripts/version)
+          if [[ $GITHUB_REF_NAME != "v$version" || $version == *-SNAPSHOT ]]; then
+            echo "The tag is '$GITHUB_REF_NAME', and the version '$version'. Run scripts/version X.Y.Z, and tag vX.Y.Z." >&2
+            exit 1
+          fi
       - uses: ./.github/actions/tools
       - run: scripts/lane ${{ matrix.lane }}
         if: ${{ !contains('faults packages finds', matrix.lane) }}
@@ -62,3 +72,32 @@ jobs:
           retention-days: 14
           path: target/release
           if-no-files-found: error
+
+  release:
+    if: github.ref_type == 'tag'
+    needs: lane
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
+    permissions:
+      contents: write
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          persist-credentials: false
+      - uses: actions/download-artifact@v6
+        with:
+          pattern: lane-*
+          merge-multiple: true
+          path: /tmp/cache/distric/check
+      - uses: actions/download-artifact@v6
+        with:
+          name: packages
+          path: target/release
+      - name: Check the results of all lanes, and put them beside the tested packages
+        run: scripts/release
+      - name: Attach the packages to the tag
+        env:
+          GH_TOKEN: ${{ github.token }}
+        run: |
+          gh release create "$GITHUB_REF_NAME" target/release/* --draft --verify-tag --title "DistriC ${GITHUB_REF_NAME#v}" \
+            --notes "See [the changelog]($GITHUB_SERVER_URL/$GITHUB_REPOSITORY/blob/$GITHUB_REF_NAME/CHANGELOG.md)."

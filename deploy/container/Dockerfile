@@ -1,7 +1,7 @@
 # An image on a base of your choice, for example to add programs or libraries that task plugins need. Without such needs,
 # use the image that scripts/release creates.
 #
-#   scripts/release
+#   scripts/release --unchecked
 #   docker build -f deploy/container/Dockerfile -t distric target/release
 ARG BASE=debian:bookworm-slim
 FROM ${BASE}

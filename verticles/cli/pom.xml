@@ -17,6 +17,8 @@
 
   <properties>
     <test.forks>2</test.forks>
+    <!-- Applications do not compile against this module. -->
+    <maven.javadoc.skip>true</maven.javadoc.skip>
   </properties>
 
   <dependencies>

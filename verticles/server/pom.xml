@@ -18,6 +18,8 @@
   <properties>
     <!-- Many tests mostly wait, so there are more JVMs than cores. -->
     <test.forks>3</test.forks>
+    <!-- Applications do not compile against this module. -->
+    <maven.javadoc.skip>true</maven.javadoc.skip>
   </properties>
 
   <dependencies>

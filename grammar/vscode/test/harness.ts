@@ -59,7 +59,7 @@ export interface Editor {
   close(): Promise<void>;
 }
 
-export async function startEditor(settings: object = {}): Promise<Editor> {
+export async function startEditor(settings: object = {}, vsix = join(ROOT, 'grammar/target/distric.vsix')): Promise<Editor> {
   const program = tool('find-code-server');
   const executablePath = tool('find-chromium');
   const home = mkdtempSync(join(tmpdir(), 'distric-editor-'));
@@ -70,7 +70,7 @@ export async function startEditor(settings: object = {}): Promise<Editor> {
   write(home, { 'data/User/settings.json': JSON.stringify({ ...SETTINGS, ...settings }) });
   // VS Code takes the PATH from a login shell.
   write(home, { '.profile': 'PATH=$HOME/bin:$PATH\n' });
-  execFileSync(program, [...data, '--install-extension', join(ROOT, 'grammar/target/distric.vsix')], { env });
+  execFileSync(program, [...data, '--install-extension', vsix], { env });
   const browser = await chromium.launch({ executablePath, args: BROWSER_FLAGS });
   const server = spawn(program, [...data, ...SERVER_FLAGS], { env, detached: true });
   const ended = once(server, 'close');
