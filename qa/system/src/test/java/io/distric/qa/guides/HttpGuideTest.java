@@ -119,9 +119,13 @@ final class HttpGuideTest {
     try (LocalNode node = LocalNode.start(dir, "rules: []")) {
       // when
       String answer = CurlExample.run(example.group(1), node.node().url());
+      String smaller = CurlExample.run(example.group(1).replace("3500", "35"), node.node().url());
+      String noCard = node.send("{\"amount\": 35}").body();
 
       // then
       CurlExample.assertPart(Json.decodeValue(example.group(2)), Json.decodeValue(answer), answer);
+      assertEquals(JsonObject.of("decision", "allow"), new JsonObject(smaller).getValue("reply"));
+      assertEquals(JsonObject.of("decision", "deny"), new JsonObject(noCard).getValue("reply"));
     }
   }
 

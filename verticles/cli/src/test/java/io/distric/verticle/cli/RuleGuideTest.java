@@ -127,6 +127,13 @@ final class RuleGuideTest {
         test "five payments" { repeat 5 given { card: "1", amount: 1 }  expect no match deny }
         test "six payments" { repeat 6 given { card: "1", amount: 1 }  expect reply { decision: "deny" } }
         test "the limit" { given { card: "1", amount: 3000 }  expect reply { decision: "allow" } }
+        test "no card" { given { amount: 35 }  expect reply { decision: "deny" } }
+        test "denied payments use up no limit" {
+          repeat 5 given { card: "1", amount: 3500 }
+          given { card: "1", amount: 35 }
+          expect reply { decision: "allow" }
+        }
+        test "an order is no payment" { given { type: "shipped", id: "o" }  expect no match deny }
         test "invalid amounts" {
           given { card: "1", amount: "3500" }
           given { card: "2", amount: -1 }
@@ -158,7 +165,7 @@ final class RuleGuideTest {
     String output = run("$ distric test -f readme.distric");
 
     // then
-    assertTrue(output.endsWith("7 tests, 0 failed\n"), output);
+    assertTrue(output.endsWith("10 tests, 0 failed\n"), output);
   }
 
   @Test
