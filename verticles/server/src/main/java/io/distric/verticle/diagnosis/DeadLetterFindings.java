@@ -33,7 +33,8 @@ final class DeadLetterFindings {
           new Finding(
               false,
               dead + " failed workflow instances can be retried",
-              "see %s, then redrive or discard them".formatted(first.command("dead-letter list"))));
+              "open 'Dead letters' in the console and choose Retry or Discard, or see "
+                  + first.command("dead-letter list")));
     }
     long use = use(reports);
     if (use >= USE_WARNING) {
