@@ -6,8 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
-import java.util.Map;
-import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
@@ -17,7 +15,6 @@ final class GuaranteesTest {
   private static final Repository REPOSITORY = Repository.here();
   private static final String TESTS = "docs/internals/guarantees.md";
   private static final Pattern ROW = Pattern.compile("(?m)^\\| (?!topic )(.+?) \\|(.*)\\|$");
-  private static final Pattern METHOD = Pattern.compile("`(\\w+)\\.(should\\w+)`");
 
   @Test
   void shouldNameExceptionsAndATestForEachGuarantee() throws IOException {
@@ -26,7 +23,7 @@ final class GuaranteesTest {
     String guarantees = concepts.substring(concepts.indexOf("## Guarantees"));
 
     // when
-    List<String> tested = topics(text(TESTS), METHOD);
+    List<String> tested = topics(text(TESTS), NamedTests.METHOD);
 
     // then
     assertFalse(tested.isEmpty());
@@ -36,17 +33,8 @@ final class GuaranteesTest {
 
   @Test
   void shouldNameOnlyTestsThatExist() throws IOException {
-    // given
-    Map<String, String> sources = REPOSITORY.texts(".java");
-
     // when
-    List<String> missing =
-        METHOD
-            .matcher(text(TESTS))
-            .results()
-            .filter(method -> !exists(method, sources))
-            .map(MatchResult::group)
-            .toList();
+    List<String> missing = NamedTests.missing(text(TESTS), REPOSITORY.texts(".java"));
 
     // then
     assertEquals(List.of(), missing, "correct these names in " + TESTS);
@@ -59,12 +47,6 @@ final class GuaranteesTest {
         .filter(row -> content.matcher(row.group(2)).find())
         .map(row -> row.group(1))
         .toList();
-  }
-
-  private static boolean exists(MatchResult method, Map<String, String> sources) {
-    return sources.entrySet().stream()
-        .filter(source -> source.getKey().endsWith("/" + method.group(1) + ".java"))
-        .anyMatch(source -> source.getValue().contains("void " + method.group(2) + "("));
   }
 
   private static String text(String path) throws IOException {

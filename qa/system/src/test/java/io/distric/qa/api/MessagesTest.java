@@ -337,6 +337,25 @@ final class MessagesTest {
   }
 
   @Test
+  void shouldExportTheMetricsOfTheRequirements() throws Exception {
+    // when
+    node.result(MATCHING);
+
+    // then
+    for (String name :
+        List.of(
+            "messages_received_total",
+            "evaluate_batch_seconds_count",
+            "task_duration_seconds_count",
+            "workers_running",
+            "workers_slots",
+            "log_term",
+            "gossip_convergence_seconds_count")) {
+      LocalCluster.await(name, () -> node.get("/metrics").body().contains("\ndistric_" + name));
+    }
+  }
+
+  @Test
   void shouldCountMessagesInTheMetrics() throws Exception {
     // given
     node.send(OTHER);

@@ -85,6 +85,11 @@ final class NodeTest {
               .getJsonObject(0);
       assertEquals(3, task.getInteger("attempt"));
       assertEquals(2, task.getInteger("retry_count"));
+      assertEquals(
+          2,
+          node.instance(result.getString("workflow_instance_id"))
+              .getJsonArray("past_attempts")
+              .size());
       String metrics = node.get("/metrics").body();
       assertTrue(metrics.contains("distric_task_retries_total 2.0"), metrics);
     }

@@ -9,12 +9,59 @@ import io.distric.membership.GossipMessage.Suspected;
 import io.distric.membership.MemberEvent;
 import io.distric.membership.Profiles;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests when a member is declared failed, and when it must not be. */
 final class VerdictTest {
 
   private final SmallCluster cluster = new SmallCluster("b", "c", "d", "e", "f", "g");
+
+  @Test
+  void shouldProbeAsOftenAsTheIntervalSays() {
+    // given
+    SmallCluster slow =
+        new SmallCluster(Map.of("gossip.interval", "3s"), "b", "c", "d", "e", "f", "g");
+
+    // when
+    for (SmallCluster each : List.of(cluster, slow)) {
+      each.step(new Input.Started(List.of()));
+      each.pass(60_000);
+    }
+
+    // then: three of the six members are probed in each round
+    assertEquals(30, cluster.told("b", GossipMessage.Ping.class).size(), 1);
+    assertEquals(10, slow.told("b", GossipMessage.Ping.class).size(), 1);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2, 3})
+  void shouldSuspectAMemberAfterTheChosenNumberOfMissedProbes(int missed) {
+    // given: so many members that the next regular probe of b comes after the repeated ones
+    SmallCluster members =
+        new SmallCluster(
+            Map.of("gossip.suspectAfterMissed", Integer.toString(missed)),
+            "bcdefghijklm".split(""));
+    members.silent.add("b");
+    members.step(new Input.Started(List.of()));
+
+    // when
+    long probes = 0;
+    for (int i = 0; i < 20_000 && members.events(MemberEvent.Suspected.class).isEmpty(); i++) {
+      probes =
+          members.told("b", GossipMessage.Ping.class).stream()
+              .map(GossipMessage.Ping::sequence)
+              .distinct()
+              .count();
+      members.pass(1);
+    }
+
+    // then
+    assertEquals(1, members.events(MemberEvent.Suspected.class).size());
+    assertEquals(missed, probes);
+  }
 
   @Test
   void shouldProbeASuspectedMemberBeforeItIsDeclaredFailed() {
