@@ -19,7 +19,8 @@ final class ReleaseNamesTest {
 
   /** Examples can have ids that look like commits. */
   private static final Pattern EXAMPLE_OR_PREVIEW =
-      Pattern.compile("(?ms:^ *```.*?^ *```)|-preview\\.\\d \\| \\w+ \\|");
+      Pattern.compile(
+          "(?ms:^ *```.*?^ *```)|`distric [^`\\n]*`|\\d\\+\\w+|-preview\\.\\d \\| \\w+ \\|");
 
   private static final Pattern COMMIT =
       Pattern.compile(
@@ -42,6 +43,7 @@ final class ReleaseNamesTest {
     Map<String, String> pages =
         Map.of(
             "docs/operate/a.md", "Skip `c7aca5c92` at engine level 8. 1000000 are defaced.",
+            "docs/reference/a.md", "`distric gossip keys use 3fa1c29b`, `2.0.0+0a1b2c3d4`",
             "docs/reference/b.md", "| 2.0.0-preview.1 | 6c95112 | engine level 2 |");
 
     // then
