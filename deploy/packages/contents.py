@@ -63,7 +63,8 @@ def licences(folder: Path) -> Iterator[str]:
         files = unpack(package.name, package.read_bytes())
         yield from lacks(package.name, files, texts)
         for name, content in files.items():
-            if fnmatch(name, "*/io/distric/*.jar") and not name.endswith("-javadoc.jar"):
+            has_classes = not name.endswith(("-javadoc.jar", "-sources.jar"))
+            if fnmatch(name, "*/io/distric/*.jar") and has_classes:
                 yield from lacks(name, unpack(name, content), {"META-INF/LICENSE": [LICENCE]})
 
 
