@@ -5,10 +5,10 @@ package io.distric.dsl.meaning;
  * upgrade changes no answer. A meaning has the number of the engine level of its release.
  */
 public enum Meaning {
-  /** The releases up to d3f4183e. */
-  LEVEL_6(6, "d3f4183e"),
-  LEVEL_7(7, "a4f23fec"),
-  LEVEL_8(8, "c7aca5c92"),
+  /** Previews 1 to 3. */
+  LEVEL_6(6, "2.0.0-preview.3"),
+  LEVEL_7(7, "2.0.0-preview.4"),
+  LEVEL_8(8, "2.0.0-preview.5"),
   LEVEL_9(9, "this release");
 
   /** The meaning of new items, and of files that are not in a catalog. */

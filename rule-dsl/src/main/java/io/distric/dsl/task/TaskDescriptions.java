@@ -91,7 +91,7 @@ public final class TaskDescriptions {
         .isPresent();
   }
 
-  /** Returns whether a type is built in, although release c7aca5c92 has left its name to users. */
+  /** Returns whether a type is built in, although preview 5 has left its name to users. */
   public static boolean isRecent(String type) {
     return type.equals(TABLE_GET) || type.equals(WORKERS_LIST);
   }

@@ -67,7 +67,8 @@ final class StoredMeaningTest {
     assertEquals(List.of(), warnings(created));
     assertEquals(
         List.of(
-            "rule 'old' keeps the results of release a4f23fec; with today's meaning, a negative"
+            "rule 'old' keeps the results of release 2.0.0-preview.4;"
+                + " with today's meaning, a negative"
                 + " position in xs[n] is missing, and does not count from the end"),
         warnings(edited));
   }

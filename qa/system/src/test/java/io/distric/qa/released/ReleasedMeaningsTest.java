@@ -33,11 +33,11 @@ final class ReleasedMeaningsTest {
 
   @ParameterizedTest
   @CsvSource({
-    "a4f23fec, pick size verdict condition positions positions waiting",
-    "c7aca5c92, LARGEST seen size positions positions waiting"
+    "a4f23fec, 2.0.0-preview.4, pick size verdict condition positions positions waiting",
+    "c7aca5c92, 2.0.0-preview.5, LARGEST seen size positions positions waiting"
   })
-  void shouldKeepTheAnswersUntilAnOperatorAdoptsTodays(String release, String differing)
-      throws Exception {
+  void shouldKeepTheAnswersUntilAnOperatorAdoptsTodays(
+      String release, String name, String differing) throws Exception {
     // given
     JsonObject sample = new JsonObject(Files.readString(SAMPLES.resolve(release + ".json")));
     JsonObject input = sample.getJsonObject("input");
@@ -49,7 +49,7 @@ final class ReleasedMeaningsTest {
       assertEquals(0, run("apply", "-f", editedRules().toString(), "--url", node.node().url()));
       assertAnswers(sample, node, input);
       assertTrue(
-          node.get("/api/v1/cluster/findings").body().contains("results of release " + release));
+          node.get("/api/v1/cluster/findings").body().contains("results of release " + name));
     }
     try (LocalNode node = LocalNode.start(dir, "rules: []")) {
       assertAnswers(sample, node, input);
