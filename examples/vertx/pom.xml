@@ -80,6 +80,9 @@
             </goals>
             <configuration>
               <includeScope>runtime</includeScope>
+              <!-- A new version of a library replaces the old one. -->
+              <stripVersion>true</stripVersion>
+              <overWriteReleases>true</overWriteReleases>
             </configuration>
           </execution>
         </executions>

@@ -1,6 +1,7 @@
 package io.distric.verticle.cli.author;
 
 import io.distric.verticle.cli.session.CliException;
+import io.distric.verticle.node.ProductVersion;
 import java.io.IOException;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
@@ -47,9 +48,20 @@ record Installation(Path classes) {
     if (language.usesMaven()) {
       return folder;
     }
-    try (Stream<Path> files = Files.list(folder)) {
-      return files.sorted().findFirst().orElseThrow(() -> missing(language));
+    // The folder can also have the files of earlier releases.
+    Path file = folder.resolve(fileName(language));
+    if (!Files.exists(file)) {
+      throw missing(language);
     }
+    return file;
+  }
+
+  /** Returns the name of the wheel or tarball of this version. */
+  static String fileName(ProjectLanguage language) {
+    String name = "distric-" + ProductVersion.text();
+    return language == ProjectLanguage.PYTHON
+        ? name.replace("-SNAPSHOT", ".dev0") + "-py3-none-any.whl"
+        : name + ".tgz";
   }
 
   private CliException missing(ProjectLanguage language) {
@@ -61,8 +73,9 @@ record Installation(Path classes) {
 
   /** Returns the command that builds the Maven repository of a checkout, if it is incomplete. */
   Optional<List<String>> javaBuild() {
+    String artifact = "java/io/distric/distric-vertx/" + ProductVersion.text();
     return checkout()
-        .filter(root -> !Files.exists(root.resolve(BUILT).resolve("java/io/distric/distric-vertx")))
+        .filter(root -> !Files.exists(root.resolve(BUILT).resolve(artifact)))
         .map(
             root ->
                 List.of(

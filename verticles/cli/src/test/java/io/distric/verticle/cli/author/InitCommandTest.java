@@ -104,7 +104,8 @@ final class InitCommandTest {
     Path home = dir.resolve("opt/R&D tools");
     create(home.resolve("bin/distric"));
     create(home.resolve("libraries/java/io/a.jar"));
-    Path wheel = create(home.resolve("libraries/python/distric-2-py3-none-any.whl"));
+    Path wheel =
+        create(home.resolve("libraries/python/" + Installation.fileName(ProjectLanguage.PYTHON)));
     Installation installed = new Installation(home.resolve("lib/distric.jar"));
     ProjectTemplate java = new ProjectTemplate(language, installed, Path.of("."));
 
