@@ -881,6 +881,7 @@
       <!-- -Pbuilt: tests the classes and jars of the last build. So scripts/check builds once for all its shards. -->
       <id>built</id>
       <properties>
+        <maven.antrun.skip>true</maven.antrun.skip>
         <maven.clean.skip>true</maven.clean.skip>
         <maven.main.skip>true</maven.main.skip>
         <assembly.skipAssembly>true</assembly.skipAssembly>

@@ -73,6 +73,43 @@
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-antrun-plugin</artifactId>
+        <version>3.1.0</version>
+        <executions>
+          <execution>
+            <!-- In an earlier module, each new commit would make Maven compile the modules that use it. -->
+            <id>commit</id>
+            <phase>process-resources</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <exportAntProperties>true</exportAntProperties>
+              <!-- A property keeps its first value: that of the command line, of git archive, or of git. -->
+              <target>
+                <loadfile property="distric.commit" srcFile="src/main/resources/io/distric/commit.txt" quiet="true">
+                  <filterchain>
+                    <linecontainsregexp regexp="^[0-9a-f]{40}"/>
+                    <striplinebreaks/>
+                  </filterchain>
+                </loadfile>
+                <exec executable="git" failifexecutionfails="false" resultproperty="git.exit" outputproperty="git.head"
+                    errorproperty="git.error">
+                  <!-- Without this, git would answer for any repository in which the sources were unpacked. -->
+                  <arg value="--git-dir=${project.basedir}/../.git"/>
+                  <arg line="rev-parse --verify HEAD"/>
+                </exec>
+                <condition property="distric.commit" value="${git.head}" else="unknown">
+                  <equals arg1="${git.exit}" arg2="0"/>
+                </condition>
+                <echo file="${project.build.outputDirectory}/io/distric/commit.txt" message="${distric.commit}"/>
+              </target>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
         <executions>
           <!-- The main class, which old JVMs must be able to load. -->
@@ -147,6 +184,7 @@
                   <manifestEntries>
                     <Implementation-Title>DistriC</Implementation-Title>
                     <Implementation-Version>${project.version}</Implementation-Version>
+                    <Implementation-Commit>${distric.commit}</Implementation-Commit>
                     <Multi-Release>true</Multi-Release>
                     <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
                   </manifestEntries>

@@ -166,7 +166,6 @@
         <configuration>
           <archive>
             <manifest>
-              <!-- Nodes and workers in an application report this version. -->
               <addDefaultImplementationEntries>true</addDefaultImplementationEntries>
             </manifest>
           </archive>

@@ -128,7 +128,7 @@ public final class NodeStatus implements Supplier<ClusterStatus> {
         config.execute().capacity(),
         -1,
         config.node().zone(),
-        ProductVersion.text(),
+        ProductVersion.withCommit(),
         1,
         Map.of(),
         null);

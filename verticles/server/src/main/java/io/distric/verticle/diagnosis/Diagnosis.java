@@ -252,7 +252,6 @@ public final class Diagnosis {
   }
 
   private void checkMembers(Report report) {
-    Set<String> versions = new TreeSet<>();
     for (JsonObject node : objects(report.nodes()).toList()) {
       String id = node.getString("node_id");
       if (!"active".equals(node.getString("status"))) {
@@ -263,15 +262,8 @@ public final class Diagnosis {
             "worker %s is paused, because %s".formatted(id, node.getString("paused")),
             "correct the cause of these failures; the pause ends by itself");
       }
-      if (node.getString("version") != null && !node.getString("version").isEmpty()) {
-        versions.add(node.getString("version"));
-      }
     }
-    if (versions.size() > 1) {
-      addHint(
-          "the nodes run different releases: " + String.join(", ", versions),
-          "upgrade the older ones, see docs/operate/upgrade.md");
-    }
+    ReleaseFindings.of(objects(report.nodes()).toList()).ifPresent(findings::add);
   }
 
   private void addInactive(Report report, JsonObject node) {

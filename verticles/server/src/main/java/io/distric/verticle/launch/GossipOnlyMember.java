@@ -83,7 +83,7 @@ final class GossipOnlyMember implements RunningMember {
             Map.of(),
             config.node().zone(),
             0,
-            ProductVersion.text());
+            ProductVersion.withCommit());
     GossipMember member =
         GossipMember.open(
             loops,

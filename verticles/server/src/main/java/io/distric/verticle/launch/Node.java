@@ -322,7 +322,7 @@ public final class Node implements RunningNode {
             Map.of("http", ports.httpAddress(), "raft", replicas.address()),
             config.node().zone(),
             config.execute().capacity(),
-            ProductVersion.text());
+            ProductVersion.withCommit());
     GossipMember member =
         GossipMember.open(
             loops,

@@ -311,7 +311,7 @@ public final class WorkerNode implements RunningMember {
             http.isEmpty() ? Map.of() : Map.of("http", http),
             config.node().zone(),
             config.execute().capacity(),
-            ProductVersion.text());
+            ProductVersion.withCommit());
     GossipParts.Environment environment =
         new GossipParts.Environment(
             PacketFilter.NONE,

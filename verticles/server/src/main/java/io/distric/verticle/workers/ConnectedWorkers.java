@@ -318,7 +318,7 @@ public final class ConnectedWorkers {
         hello.capacity(),
         hello.running(),
         hello.labels().getOrDefault(WorkerHello.ZONE, ""),
-        "",
+        hello.origin().version(),
         0,
         hello.labels(),
         hello.resources(),

@@ -121,7 +121,8 @@ record WorkerRoutes(ConnectedWorkers workers) implements Routes {
     out.name("worker").text(worker.worker());
     out.name("host_name").text(worker.hostName());
     boolean inThisProcess = worker.origin().equals(WorkerHello.Origin.UNKNOWN);
-    out.name("version").text(inThisProcess ? ProductVersion.text() : worker.origin().version());
+    out.name("version")
+        .text(inThisProcess ? ProductVersion.withCommit() : worker.origin().version());
     WorkerCertificate certificate = worker.origin().certificate();
     if (!certificate.name().isEmpty()) {
       out.name("certificate").text(certificate.name()).name("agent").bool(certificate.isAgent());

@@ -107,7 +107,17 @@ final class ConnectedWorkersTest {
     workers.hello(
         new WorkerHello("n1", "n1/1", "address", List.of(), 4, 1, Map.of("a", "b"), null), 0);
     workers.hello(
-        new WorkerHello("js", "js/1", "address", List.of(), 3, 1, Map.of("zone", "eu"), null), 0);
+        new WorkerHello(
+            "js",
+            "js/1",
+            "address",
+            List.of(),
+            3,
+            1,
+            Map.of("zone", "eu"),
+            null,
+            new WorkerHello.Origin("", "2.1.0", 0)),
+        0);
 
     // when
     List<ClusterStatus.Node> nodes = workers.addTo(List.of(member), 0, 7);
@@ -119,6 +129,7 @@ final class ConnectedWorkersTest {
         nodes.getFirst());
     assertEquals("js", nodes.get(1).id());
     assertEquals("eu", nodes.get(1).zone());
+    assertEquals("2.1.0", nodes.get(1).version());
     assertEquals(List.of(member), workers.addTo(List.of(member), 101, 7));
   }
 

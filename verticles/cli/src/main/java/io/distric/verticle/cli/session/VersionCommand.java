@@ -9,7 +9,11 @@ public final class VersionCommand implements CliCommand {
 
   @Override
   public int run(Session session) {
-    session.terminal().print("distric " + ProductVersion.text() + " on Java " + Runtime.version());
+    String versions = "distric " + ProductVersion.text() + " on Java " + Runtime.version();
+    // The commit comes last, because scripts find the versions by their positions.
+    session
+        .terminal()
+        .print(versions + " (commit " + ProductVersion.commit().orElse("unknown") + ")");
     return ExitCode.OK;
   }
 }

@@ -51,7 +51,7 @@ public final class WorkerMessages {
             // A session id is the name of the worker, a slash, and the id of its start.
             .setBoot(hello.session().substring(hello.worker().length() + 1))
             .setSlots(hello.capacity())
-            .setVersion(ProductVersion.text())
+            .setVersion(ProductVersion.withCommit())
             .putAllLabels(hello.labels())
             .setConfirmsEnds(hello.confirmsEnds())
             .setZone(hello.labels().getOrDefault(WorkerHello.ZONE, ""));
