@@ -6,7 +6,7 @@ from pathlib import Path
 
 from checks.shard import Shard, Table
 
-PREVIOUS_RELEASE = "23f26993e"
+PREVIOUS_RELEASE = "23f26993e"  # 2.0.0-preview.6
 
 NEEDS = {
     "build": "config/tools/build",
@@ -49,7 +49,7 @@ LIBRARIES = "runtime/clients scripts/libraries scripts/conformance qa/released q
 OF_LANGUAGE = f"{LANGUAGE} {MANUAL} grammar console/src/rules qa/released */openapi.json"
 OF_ENGINE = f"{ENGINE} {MANUAL} qa/released"
 OF_SERVER = f"{JAR} {MANUAL} {LIBRARIES}"
-OF_SYSTEM = f"{OF_SERVER} verticles qa/fixtures rule-dsl/src/test/resources"
+OF_SYSTEM = f"{OF_SERVER} .gitattributes verticles qa/fixtures rule-dsl/src/test/resources"
 OF_EXTENSION = "grammar console/src config/tools scripts/extension LICENSE"
 OF_CLIENTS = f"{JAR} {MANUAL} {LIBRARIES} {NO_CONSOLE}"
 
@@ -127,6 +127,7 @@ TYPESCRIPT = "runtime/clients/typescript/scripts/verify"
 # fmt: off
 SHARDS = [
     # These need no build, so they fail early.
+    Shard("version", "lint", "scripts/version --check", "."),
     Shard("links", "lint", "scripts/site", ".", "npm"),
     Shard("console-lint", "lint", "console/verify lint", f"console grammar {JAR}", "npm"),
     Shard("python-lint", "lint", f"{PYTHON} lint", f"{OF_CLIENTS} scripts", "python"),

@@ -5,7 +5,6 @@ With --check, it only fails if one of them is out of date.
 
 import json
 import keyword
-import re
 import sys
 import tempfile
 from pathlib import Path
@@ -104,17 +103,10 @@ def protocol() -> tuple[bytes, bytes]:
         return normal, Path(folder, "distric/v1/workers_pb2.pyi").read_bytes()
 
 
-def version() -> str:
-    maven = re.findall("<version>(.*)</version>", (ROOT / "pom.xml").read_text())[0]
-    text = (PACKAGE / "_version.py").read_text()
-    return re.sub('= ".*"', f'= "{maven.replace("-SNAPSHOT", ".dev0")}"', text)
-
-
 def main() -> None:
     descriptor, stub = protocol()
     files = {
         "models.py": Models().text().encode(),
-        "_version.py": version().encode(),
         "_link/workers.binpb": descriptor,
     }
     if sys.argv[1:] != ["--check"]:
