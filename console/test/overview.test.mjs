@@ -60,6 +60,7 @@ test('shows 1 000 workers without scrolling, and moves between them with the arr
   await see(page, '1 failed');
   await page.locator('.facts', { hasText: /w1\s*Status\s*failed/ }).waitFor();
   await page.locator('.facts', { hasText: /Memory\s*25 MiB/ }).waitFor();
+  await page.locator('.facts', { hasText: real.version }).waitFor();
   assert.equal(await page.locator('.workers input').count(), 1000);
   assert.ok((await page.locator('.workers').boundingBox()).height < 400);
   await picture(page, 'workers');

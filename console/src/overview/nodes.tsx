@@ -105,6 +105,7 @@ function WorkerFacts({ worker }: { worker: Node }) {
     Worker: worker.node_id,
     Status: <Status of={worker.status} />,
     Host: worker.host_name,
+    Version: worker.version,
     'Running tasks': worker.current_load,
     Slots: worker.capacity,
     'Cores in use': processor(worker),
