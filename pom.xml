@@ -48,18 +48,18 @@
     <antlr.version>4.13.2</antlr.version>
     <archunit.version>1.5.0</archunit.version>
     <aws-sdk.version>2.59.7</aws-sdk.version>
-    <bouncycastle.version>1.84</bouncycastle.version>
+    <bouncycastle.version>1.87</bouncycastle.version>
     <error-prone.version>2.52.0</error-prone.version>
     <google-java-format.version>1.37.0</google-java-format.version>
     <!-- Another minor version cannot join the running processes of an event bus. -->
     <hazelcast.version>5.3.8</hazelcast.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <hikaricp.version>7.1.0</hikaricp.version>
-    <jackson.version>2.23.0</jackson.version>
+    <jackson.version>2.23.1</jackson.version>
     <jacoco.version>0.8.15</jacoco.version>
-    <jose4j.version>0.9.6</jose4j.version>
+    <jose4j.version>0.9.7</jose4j.version>
     <json-schema-validator.version>2.0.7</json-schema-validator.version>
-    <prometheus.version>1.3.10</prometheus.version>
+    <prometheus.version>1.10.0</prometheus.version>
     <protobuf.version>4.37.1</protobuf.version>
     <!-- Generated classes refuse an older runtime, and applications choose the runtime. -->
     <protoc.version>3.25.8</protoc.version>
@@ -71,7 +71,7 @@
     <kafka.version>4.4.0</kafka.version>
     <lsp4j.version>1.0.0</lsp4j.version>
     <logback.version>1.6.10</logback.version>
-    <micrometer.version>1.15.6</micrometer.version>
+    <micrometer.version>1.18.1</micrometer.version>
     <netty.version>4.2.22.Final</netty.version>
     <nullaway.version>0.14.3</nullaway.version>
     <cel.version>0.14.0</cel.version>
@@ -86,7 +86,7 @@
     <rocksdb.version>11.8.1</rocksdb.version>
     <scram.version>3.4</scram.version>
     <re2j.version>1.8</re2j.version>
-    <slf4j.version>2.0.17</slf4j.version>
+    <slf4j.version>2.0.20</slf4j.version>
     <snakeyaml-engine.version>2.10</snakeyaml-engine.version>
     <tink.version>1.24.0</tink.version>
     <vertx.version>5.2.3</vertx.version>
