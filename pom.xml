@@ -38,7 +38,10 @@
     <skipITs>${skipTests}</skipITs>
 
     <vscode.skip>true</vscode.skip>
+    <notices.skip>false</notices.skip>
     <build.folder>target</build.folder>
+    <!-- Runs the tools of the build. Maven takes it from the JDK that it has selected. -->
+    <build.java>java</build.java>
 
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
@@ -642,6 +645,26 @@
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>exec-maven-plugin</artifactId>
           <version>3.6.4</version>
+          <executions>
+            <execution>
+              <!-- A module that bundles libraries adds the phase and the other arguments. -->
+              <id>notices</id>
+              <goals>
+                <goal>exec</goal>
+              </goals>
+              <configuration>
+                <skip>${notices.skip}</skip>
+                <executable>${build.java}</executable>
+                <workingDirectory>${project.build.directory}</workingDirectory>
+                <arguments>
+                  <argument>-XX:TieredStopAtLevel=1</argument>
+                  <argument>${maven.multiModuleProjectDirectory}/config/licences/notices/Notices.java</argument>
+                  <argument>${maven.multiModuleProjectDirectory}</argument>
+                  <classpath/>
+                </arguments>
+              </configuration>
+            </execution>
+          </executions>
         </plugin>
         <plugin>
           <groupId>org.antlr</groupId>
@@ -708,10 +731,44 @@
           </execution>
         </executions>
       </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-resources-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>licence</id>
+            <phase>process-resources</phase>
+            <goals>
+              <goal>copy-resources</goal>
+            </goals>
+            <configuration>
+              <outputDirectory>${project.build.outputDirectory}/META-INF</outputDirectory>
+              <resources>
+                <resource>
+                  <directory>${maven.multiModuleProjectDirectory}</directory>
+                  <includes>
+                    <include>LICENSE</include>
+                  </includes>
+                </resource>
+              </resources>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
     </plugins>
   </build>
 
   <profiles>
+    <profile>
+      <!-- If Maven itself runs on a fitting JDK, it selects none, and would take the java of the PATH. -->
+      <id>own-jdk</id>
+      <activation>
+        <jdk>[25,)</jdk>
+      </activation>
+      <properties>
+        <build.java>${java.home}/bin/java</build.java>
+      </properties>
+    </profile>
     <profile>
       <!-- The system tests use test classes of other modules. -->
       <id>system-tests</id>
@@ -885,6 +942,7 @@
         <maven.clean.skip>true</maven.clean.skip>
         <maven.main.skip>true</maven.main.skip>
         <assembly.skipAssembly>true</assembly.skipAssembly>
+        <notices.skip>true</notices.skip>
         <protobuf.skip>true</protobuf.skip>
         <test.progress>true</test.progress>
       </properties>

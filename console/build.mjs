@@ -3,6 +3,7 @@ import { mkdir, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { build } from 'esbuild';
+import { CONSOLE_NOTICES, notices } from './notices.mjs';
 
 const OUTPUT = join(import.meta.dirname, '../verticles/server/src/main/resources/io/distric/verticle/console');
 const FIRST_LOAD_BYTES_MAX = 80_000;
@@ -32,7 +33,8 @@ async function bundle() {
   for (const name of ['index.html', 'icon.svg']) {
     files.set(name, await readFile(join(import.meta.dirname, 'src', name)));
   }
-  return { files, firstLoad: firstLoad(metafile.outputs) };
+  const licences = notices('The web console', import.meta.dirname, Object.keys(metafile.inputs));
+  return { files, licences, firstLoad: firstLoad(metafile.outputs) };
 }
 
 /** Returns the names of the files that a browser needs to show the first page. */
@@ -54,22 +56,24 @@ function checkSize(what, contents, bytesMax) {
   }
 }
 
-async function compare(files) {
+async function compare({ files, licences }) {
   const stale = (await readdir(OUTPUT)).filter((name) => !files.has(name));
   for (const [name, content] of files) {
     const stored = await readFile(join(OUTPUT, name)).catch(() => null);
     if (!stored?.equals(content)) stale.push(name);
   }
+  if ((await readFile(CONSOLE_NOTICES, 'utf8')) !== licences) stale.push(basename(CONSOLE_NOTICES));
   if (stale.length > 0) {
     console.error(`the built console differs from its sources (${stale.join(', ')}): run 'npm run build' in console/`);
     process.exitCode = 1;
   }
 }
 
-async function write(files) {
+async function write({ files, licences }) {
   await rm(OUTPUT, { recursive: true, force: true });
   await mkdir(OUTPUT, { recursive: true });
   for (const [name, content] of files) await writeFile(join(OUTPUT, name), content);
+  await writeFile(CONSOLE_NOTICES, licences);
 }
 
 const built = await bundle();
@@ -79,4 +83,4 @@ checkSize(
   FIRST_LOAD_BYTES_MAX,
 );
 checkSize('the whole console', [...built.files.values()], TOTAL_BYTES_MAX);
-await (process.argv.includes('--check') ? compare(built.files) : write(built.files));
+await (process.argv.includes('--check') ? compare(built) : write(built));

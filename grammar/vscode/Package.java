@@ -31,12 +31,14 @@ final class Package {
 
   private final Path source;
   private final Path bundles;
+  private final Path notices;
   private final Path vsix;
   private final Path license;
 
   private Package(Path source, Path target, Path license) {
     this.source = source;
     this.bundles = target.resolve("vscode").toAbsolutePath();
+    this.notices = bundles.resolveSibling("vscode-notices.txt");
     this.vsix = target.resolve("distric.vsix");
     this.license = license;
   }
@@ -60,7 +62,10 @@ final class Package {
     }
     Files.copy(source.resolve("package-lock.json"), stamp(), StandardCopyOption.REPLACE_EXISTING);
     deleteTree(bundles);
-    if (call(npm.get(), "run", "--silent", "bundle", "--", "--outdir=" + bundles) != 0) {
+    String inputs = bundles + "-inputs.json";
+    String outdir = "--outdir=" + bundles;
+    if (call(npm.get(), "run", "--silent", "bundle", "--", outdir, "--metafile=" + inputs) != 0
+        || call("node", "notices.mjs", inputs, notices.toString()) != 0) {
       System.err.println("bundling the VS Code extension failed");
       System.exit(1);
     }
@@ -106,9 +111,7 @@ final class Package {
       entries.put("extension/dist/" + file.getFileName(), Files.readAllBytes(file));
     }
     entries.put("extension/LICENSE.txt", Files.readAllBytes(license));
-    entries.put(
-        "extension/ThirdPartyNotices.txt",
-        notices().getBytes(java.nio.charset.StandardCharsets.UTF_8));
+    entries.put("extension/ThirdPartyNotices.txt", Files.readAllBytes(notices));
     entries.put(
         "extension.vsixmanifest", manifest().getBytes(java.nio.charset.StandardCharsets.UTF_8));
     entries.put(
@@ -193,29 +196,6 @@ final class Package {
             xml.append(
                 "  <Default Extension=\"%s\" ContentType=\"%s\"/>\n".formatted(extension, type)));
     return xml.append("</Types>\n").toString();
-  }
-
-  /** The licences of all packages in the bundle. */
-  private String notices() throws IOException {
-    StringBuilder text = new StringBuilder();
-    String lock = Files.readString(source.resolve("package-lock.json"));
-    Matcher packages =
-        Pattern.compile("\"node_modules/([^\"]+)\": \\{(.*?)\\n    }", Pattern.DOTALL)
-            .matcher(lock);
-    while (packages.find()) {
-      if (packages.group(2).contains("\"dev\": true")) {
-        continue;
-      }
-      text.append("== ").append(packages.group(1)).append(' ');
-      text.append(value(packages.group(2), "version")).append("\n\n");
-      for (Path file : files(source.resolve("node_modules").resolve(packages.group(1)))) {
-        String name = file.getFileName().toString().toLowerCase(java.util.Locale.ROOT);
-        if (name.startsWith("license")) {
-          text.append(Files.readString(file).strip()).append("\n\n");
-        }
-      }
-    }
-    return text.toString();
   }
 
   private static String value(String json, String key) {

@@ -66,4 +66,9 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <build>
+    <!-- A tool that other modules run from its sources. -->
+    <sourceDirectory>../../config/licences</sourceDirectory>
+  </build>
 </project>

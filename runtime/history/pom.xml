@@ -175,6 +175,7 @@
               <classifier>sql</classifier>
               <includes>
                 <include>io/distric/sql/**</include>
+                <include>META-INF/LICENSE</include>
                 <include>META-INF/services/io.distric.task.api.TaskPlugin</include>
               </includes>
               <archive>
@@ -299,6 +300,24 @@
                   </dependencySets>
                 </inlineDescriptor>
               </inlineDescriptors>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>exec-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>notices</id>
+            <phase>package</phase>
+            <configuration>
+              <arguments combine.children="append">
+                <argument>packages</argument>
+                <argument>postgresql</argument>
+                <argument>rocksdb</argument>
+                <argument>sql</argument>
+              </arguments>
             </configuration>
           </execution>
         </executions>

@@ -35,7 +35,7 @@ WITHOUT_SHARD = {
 }
 
 # Inputs. Many tests run the examples of the manual, and so depend on it.
-BUILD = "pom.xml .mvn config qa/pom.xml qa/random"
+BUILD = "LICENSE pom.xml .mvn config qa/pom.xml qa/random"
 LANGUAGE = f"{BUILD} grammar/pom.xml grammar/src/main rule-dsl/pom.xml rule-dsl/src/main"
 ENGINE = f"{LANGUAGE} runtime/pom.xml runtime/task-api runtime/core/pom.xml runtime/core/src/main"
 JAR = (
@@ -50,7 +50,7 @@ OF_LANGUAGE = f"{LANGUAGE} {MANUAL} grammar console/src/rules qa/released */open
 OF_ENGINE = f"{ENGINE} {MANUAL} qa/released"
 OF_SERVER = f"{JAR} {MANUAL} {LIBRARIES}"
 OF_SYSTEM = f"{OF_SERVER} .gitattributes verticles qa/fixtures rule-dsl/src/test/resources"
-OF_EXTENSION = "grammar console/src config/tools scripts/extension LICENSE"
+OF_EXTENSION = "grammar console/src console/*.mjs config/tools scripts/extension LICENSE"
 OF_CLIENTS = f"{JAR} {MANUAL} {LIBRARIES} {NO_CONSOLE}"
 
 # Java tests.
@@ -138,7 +138,7 @@ SHARDS = [
     Shard("scripts", "lint", f"{PYTHON} scripts", ".", "python"),
 
     Shard("static", "quick", "mvn -B verify -Pchecks -DskipTests",
-          "*.java *.g4 *.proto *pom.xml .mvn", "jdk", gives="build"),
+          "*.java *.g4 *.proto *pom.xml .mvn config/licences", "jdk", gives="build"),
     java("sources", "quick", "qa/checks", FULL, ".", "python"),
     java("language", "quick", "grammar rule-dsl", "", OF_LANGUAGE),
     java("engine", "quick", CORE, "", OF_ENGINE),
