@@ -36,9 +36,10 @@ def test_no_other_file_pins_a_version():
         rb'|"name": "distric",\s*"version"'
         rb"|\bdistric(-[a-z-]+)?(-|_|:|==)\d+\.\d+\.\d+"
     )
-    # These name the files of the previews.
+    # These name the files of the previews, or of an invented release.
     files = Tree(ROOT).select(
         ". !qa/released !docs/reference/upgrades.md !deploy/packages/debian-package"
+        " !scripts/checks/test_release.py"
     )
     pinning = {path for path in files if pin.search((ROOT / path).read_bytes())}
     assert "examples/vertx/pom.xml" in pinning
