@@ -14,6 +14,7 @@ import io.distric.verticle.cli.session.MemberLauncher;
 import io.distric.verticle.cli.session.Session;
 import io.distric.verticle.cli.session.Terminal;
 import io.distric.verticle.cli.session.WorkerLauncher;
+import io.distric.verticle.cli.verbs.Verbs;
 import io.distric.verticle.node.NodeLauncher;
 import io.distric.verticle.node.RestoreErasure;
 import java.io.IOException;
@@ -22,6 +23,7 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine;
 import picocli.CommandLine.ParameterException;
@@ -29,6 +31,16 @@ import picocli.CommandLine.ParseResult;
 
 /** Runs a command of {@code distric}. */
 public final class Cli {
+
+  /** Advice for words that are commands of other tools. */
+  private static final Map<String, String> ADVICE =
+      Map.of(
+          "status",
+          "; did you mean 'doctor' or 'cluster status'?",
+          "logs",
+          "; did you mean 'task logs'?",
+          "console",
+          "; for the web console, open the address of a node in a browser");
 
   private final Session session;
 
@@ -81,9 +93,15 @@ public final class Cli {
 
   /** Prints help if it was requested. Otherwise runs the innermost subcommand. */
   private int execute(ParseResult parsed) {
-    Integer helped = CommandLine.executeHelpRequest(parsed);
-    if (helped != null) {
-      return helped;
+    Terminal terminal = session.terminal();
+    for (CommandLine line : parsed.asCommandLineList()) {
+      if (line.isUsageHelpRequested()) {
+        Verbs.expand(line).usage(Terminal.writer(terminal.out()));
+        return ExitCode.OK;
+      }
+    }
+    for (String warning : Verbs.check(parsed)) {
+      terminal.printError("warning: " + warning);
     }
     CliCommand command = parsed.asCommandLineList().getLast().getCommand();
     try {
@@ -109,7 +127,12 @@ public final class Cli {
             .toList();
     String meant = near.isEmpty() ? "" : "; did you mean " + String.join(" or ", near) + "?";
     Terminal terminal = session.terminal();
-    terminal.printError(ProblemCode.USAGE.code() + ": there is no command '" + word + "'" + meant);
+    terminal.printError(
+        ProblemCode.USAGE.code()
+            + ": there is no command '"
+            + word
+            + "'"
+            + ADVICE.getOrDefault(word, meant));
     terminal.printError("see distric help");
     return ExitCode.USAGE;
   }

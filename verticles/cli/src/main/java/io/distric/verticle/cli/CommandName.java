@@ -56,7 +56,9 @@ import io.distric.verticle.cli.node.GossipCommand;
 import io.distric.verticle.cli.node.RunCommand;
 import io.distric.verticle.cli.node.SimulateCommand;
 import io.distric.verticle.cli.node.WorkerCommand;
+import io.distric.verticle.cli.session.HelpOption;
 import io.distric.verticle.cli.session.VersionCommand;
+import io.distric.verticle.cli.verbs.Verbs;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
@@ -73,10 +75,10 @@ enum CommandName {
   COORDINATOR("Run", "run a coordinator of a cluster", CoordinatorCommand::new),
   WORKER("Run", "run tasks for the coordinators of a cluster", WorkerCommand::line),
   AGENT("Run", "run the commands of this host for a cluster", AgentCommand::new),
-  GOSSIP("Run", "join as a gossip-only member and print membership events", GossipCommand::new),
-  RUN("Run", "run a verticle with the launcher of Vert.x", RunCommand::line),
+  GOSSIP("Run", "join as a gossip-only member and print membership events", GossipCommand::line),
+  RUN("Run", "run your own Vert.x verticle", RunCommand::line),
   LOAD("Run", "send messages at a fixed rate and print response times", LoadCommand::new),
-  LOCAL_CLUSTER("Run", "run a cluster on this machine", LocalClusterCommand::new),
+  LOCAL_CLUSTER("Run", "run a cluster on this machine", LocalClusterCommand::verbs),
   INIT("Author", "create a folder with example rules and tests", InitCommand::new),
   CHECK("Author", "check rules and workflows without a node", CheckCommand::new),
   FMT("Author", "format files of rules and workflows", FormatCommand::new),
@@ -87,42 +89,42 @@ enum CommandName {
   REPLAY("Author", "show which past results new rules would change", ReplayCommand::new),
   TEST("Author", "run the tests in rule files", TestCommand::new),
   DIFF("Author", "show the differences between two sets of rules", DiffCommand::new),
-  SCHEMA("Author", "print the JSON Schema of rules, or store Protobuf types", SchemaCommand::new),
+  SCHEMA("Author", "print the JSON Schema of rules, or store Protobuf types", SchemaCommand::verbs),
   BENCH("Author", "measure the speed of rules without a node", BenchCommand::new),
   LSP("Author", "run a language server for an editor", LspCommand::new),
   APPLY("Catalog", "apply a folder of rules and workflows to a node", ApplyCommand::new),
-  GET("Catalog", "list rules or workflows", GetCommand::new),
-  CATALOG("Catalog", "show catalog versions, roll back", CatalogCommand::new),
-  PROPOSAL("Catalog", "approve changes of other authors", ProposalCommand::new),
-  APPROVAL("Catalog", "let a second person approve each change", ApprovalCommand::new),
-  EMERGENCY("Catalog", "disable rules or roll back without approval", EmergencyCommand::new),
-  MESSAGE("Messages", "send messages and print events", MessageCommand::new),
-  TABLE("Messages", "read and change the rows of live tables", TableCommand::new),
-  WINDOW("Messages", "read, fill and reset time windows", WindowCommand::new),
-  SOURCE("Messages", "show sources such as Kafka, and refused records", SourceCommand::new),
-  WORKFLOW("Work", "start, show and watch workflows", WorkflowCommand::new),
+  GET("Catalog", "list rules or workflows", GetCommand::verbs),
+  CATALOG("Catalog", "show catalog versions, roll back", CatalogCommand::verbs),
+  PROPOSAL("Catalog", "approve changes of other authors", ProposalCommand::verbs),
+  APPROVAL("Catalog", "let a second person approve each change", ApprovalCommand::verbs),
+  EMERGENCY("Catalog", "disable rules or roll back without approval", EmergencyCommand::verbs),
+  MESSAGE("Messages", "send messages and print events", MessageCommand::verbs),
+  TABLE("Messages", "read and change the rows of live tables", TableCommand::verbs),
+  WINDOW("Messages", "read, fill and reset time windows", WindowCommand::verbs),
+  SOURCE("Messages", "show sources such as Kafka, and refused records", SourceCommand::verbs),
+  WORKFLOW("Work", "start, show and watch workflows", WorkflowCommand::verbs),
   INSTANCE("Work", "list, cancel, retry and signal workflow instances", WorkCommand::instances),
-  BULK("Work", "act on all instances that match a filter", BulkCommand::new),
+  BULK("Work", "act on all instances that match a filter", BulkCommand::verbs),
   ERASE("Work", "erase the instances and messages of a person", EraseCommand::new),
   TASK(
       "Work",
       "list and show tasks, and run a command on hosts",
       () -> TaskRunCommand.addTo(WorkCommand.tasks())),
-  LIMIT("Work", "limit how often tasks start, and how many run at once", LimitCommand::new),
-  PAUSE("Work", "pause tasks, connections, schedules or workflows", PauseCommand::new),
-  RESUME("Work", "end a pause", ResumeCommand::new),
-  SCHEDULE("Work", "list schedules, or run one now", ScheduleCommand::new),
-  DEAD_LETTER("Work", "retry or discard failed workflow instances", DeadLetterCommand::new),
+  LIMIT("Work", "limit how often tasks start, and how many run at once", LimitCommand::verbs),
+  PAUSE("Work", "pause tasks, connections, schedules or workflows", PauseCommand::verbs),
+  RESUME("Work", "end a pause", ResumeCommand::verbs),
+  SCHEDULE("Work", "list schedules, or run one now", ScheduleCommand::verbs),
+  DEAD_LETTER("Work", "retry or discard failed workflow instances", DeadLetterCommand::verbs),
   DOCTOR("Cluster", "find problems of a node or cluster", DoctorCommand::new),
   CLUSTER("Cluster", "set up a cluster, show and change its nodes", CommandName::cluster),
-  NAMESPACE("Cluster", "create, place and delete namespaces", NamespaceCommand::new),
-  EVENT("Cluster", "print events of the cluster as they happen", EventCommand::new),
-  WEBHOOK("Cluster", "create, list and delete webhooks for events", WebhookCommand::new),
-  BACKUP("Cluster", "write, list, check and restore backups", BackupCommand::new),
-  TOKEN("Cluster", "create, list and revoke access keys", TokenCommand::new),
-  AUDIT("Cluster", "show and verify the audit log", AuditCommand::new),
+  NAMESPACE("Cluster", "create, place and delete namespaces", NamespaceCommand::verbs),
+  EVENT("Cluster", "print events of the cluster as they happen", EventCommand::verbs),
+  WEBHOOK("Cluster", "create, list and delete webhooks for events", WebhookCommand::verbs),
+  BACKUP("Cluster", "write, list, check and restore backups", BackupCommand::verbs),
+  TOKEN("Cluster", "create, list and revoke access keys", TokenCommand::verbs),
+  AUDIT("Cluster", "show and verify the audit log", AuditCommand::verbs),
   SIMULATE("Cluster", "simulate gossip between many members", SimulateCommand::new),
-  CONFIG("Cluster", "show or validate the configuration", ConfigCommand::new),
+  CONFIG("Cluster", "show or validate the configuration", ConfigCommand::verbs),
   HELP("Other", "explain a command or a code such as DC-1011 or R204", HelpCommand::new),
   VERSION("Other", "print the version", VersionCommand::new),
   ECHO_SERVER("", "answer each request with its body", EchoCommand::new),
@@ -157,7 +159,12 @@ enum CommandName {
 
   CommandLine line() {
     Object made = command.get();
-    CommandLine line = made instanceof CommandLine built ? built : new CommandLine(made);
+    CommandLine line =
+        switch (made) {
+          case Verbs verbs -> verbs.line();
+          case CommandLine built -> built;
+          default -> new CommandLine(made);
+        };
     if (this != RUN) {
       // The launcher of Vert.x has its own help.
       line.addMixin("help", new HelpOption());
@@ -167,8 +174,8 @@ enum CommandName {
     return line;
   }
 
-  private static CommandLine cluster() {
-    return HostCommands.addTo(new CommandLine(new ClusterCommand()));
+  private static Verbs cluster() {
+    return HostCommands.addTo(ClusterCommand.verbs());
   }
 
   static Optional<CommandName> find(String word) {

@@ -30,6 +30,24 @@ final class CliTest {
   }
 
   @Test
+  void shouldShowDailyWorkAndTheConsoleOnTheFirstScreen() {
+    // when
+    assertEquals(0, console.run("--help"));
+
+    // then
+    List<String> screen = console.out().lines().limit(24).toList();
+    assertEquals(10, screen.stream().filter(line -> line.matches("  [a-z-]+  .*")).count());
+    assertTrue(screen.contains("Web console"), console.out());
+    assertTrue(screen.stream().allMatch(line -> line.length() <= 80), console.out());
+  }
+
+  @Test
+  void shouldSuggestDoctorForStatus() {
+    assertEquals(2, console.run("status"));
+    assertTrue(console.err().contains("did you mean 'doctor'"), console.err());
+  }
+
+  @Test
   void shouldDescribeEveryCommand() {
     for (CommandName verb : CommandName.values()) {
       assertEquals(0, console.run("help " + verb.word()), verb.word());

@@ -5,6 +5,7 @@ import static io.distric.verticle.cli.GeneratedPage.row;
 
 import io.distric.verticle.cli.client.NodeOption;
 import io.distric.verticle.cli.session.OutputOption;
+import io.distric.verticle.cli.verbs.Verbs;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -22,7 +23,10 @@ final class CommandReferenceTest {
       """
       # Commands
 
-      `distric COMMAND --help` prints the same texts. [Error codes](errors.md) explains the errors of commands.
+      `distric COMMAND [VERB] --help` prints the same texts. [Error codes](errors.md) explains the errors of commands.
+
+      An option of another verb causes a warning on standard error, or a usage error with the exit code 2.
+      In the examples, `$id` stands for an id from a list.
 
       `CommandReferenceTest` generates this page.
 
@@ -48,7 +52,7 @@ final class CommandReferenceTest {
     for (Object options : List.of(new NodeOption(), new OutputOption())) {
       new CommandLine(options).getCommandSpec().options().forEach(this::addArgument);
     }
-    listed.forEach(name -> addCommand(name.line().getCommandSpec(), "##"));
+    listed.forEach(name -> addCommand(Verbs.expand(name.line()).getCommandSpec(), "##"));
 
     // then
     GeneratedPage.assertUpToDate("commands.md", page.toString());
@@ -61,10 +65,26 @@ final class CommandReferenceTest {
     }
     addDescription(command.usageMessage().description());
     addArguments(command);
-    addDescription(command.usageMessage().footer());
+    addFooter(command);
     command.subcommands().values().stream()
         .distinct()
         .forEach(sub -> addCommand(sub.getCommandSpec(), "###"));
+  }
+
+  private void addFooter(CommandSpec command) {
+    String[] footer = command.usageMessage().footer();
+    if (!command.subcommands().isEmpty()) {
+      String anchor = command.qualifiedName().replace(' ', '-');
+      List<String> links =
+          command.subcommands().keySet().stream()
+              .map(verb -> "[`%s`](#%s-%1$s)".formatted(verb, anchor))
+              .toList();
+      page.append("\nVerbs: ").append(String.join(", ", links)).append(".\n");
+    } else if (command.parent() != null) {
+      page.append("\nExample: `").append(footer[0].strip()).append("`\n");
+    } else {
+      addDescription(footer);
+    }
   }
 
   /** Keeps the lines of descriptions that are laid out for a terminal, such as lists of actions. */
@@ -82,6 +102,8 @@ final class CommandReferenceTest {
         command.mixins().values().stream()
             .filter(CommandReferenceTest::isCommon)
             .flatMap(mixin -> mixin.options().stream())
+            .filter(command.options()::contains)
+            .filter(option -> !command.findOption(option.longestName()).hidden())
             .toList();
     List<ArgSpec> own = new ArrayList<>(command.positionalParameters());
     command.options().stream().filter(option -> !option.usageHelp()).forEach(own::add);

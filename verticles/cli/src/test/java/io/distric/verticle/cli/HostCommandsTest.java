@@ -140,7 +140,7 @@ final class HostCommandsTest {
         "add-worker w2 --dir DIR/n1.a.test | has no file authority.key",
         "renew n1.a.test w9 --dir DIR | has no host 'w9'",
         "renew --days 0 --dir DIR | must be 1 to 3650",
-        "--url http://n1 renew --dir DIR | 'renew'"
+        "--url http://n1 renew --dir DIR | '--url'"
       })
   void shouldChangeNothingAfterARefusal(String command, String error) throws IOException {
     // given

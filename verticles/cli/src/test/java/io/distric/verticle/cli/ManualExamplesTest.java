@@ -11,7 +11,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -19,7 +18,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import picocli.CommandLine.ParameterException;
 
 /**
  * Checks the examples of the manual that need a node or a cluster, without running them. Commands
@@ -35,8 +33,6 @@ final class ManualExamplesTest {
       "\\$ |\\w+=\\S+ |\\./|bin/|sudo -u \\S+ |docker exec \\S+ |kubectl .* -- ";
 
   private static final Pattern COMMAND = Pattern.compile("(?m)^ *(?:" + PREFIX + ")*distric (.+)");
-  private static final Pattern WORD = Pattern.compile("'[^']*'|\"[^\"]*\"|\\S+");
-  private static final Pattern END_OF_ARGUMENTS = Pattern.compile("[#<>|&].*");
   private static final List<String> CONFIGURATION_LABELS = List.of("yaml", "yaml distric.yaml");
   private static final int COMMANDS_MIN = 200;
   private static final int CONFIGURATIONS_MIN = 10;
@@ -50,7 +46,8 @@ final class ManualExamplesTest {
         blocks(DOCS).stream().flatMap(block -> commands(block.group(2))).toList();
 
     // when
-    List<String> problems = commands.stream().flatMap(it -> problem(it).stream()).toList();
+    List<String> problems =
+        commands.stream().flatMap(it -> ExampleLine.problems(it).stream()).toList();
 
     // then
     assertEquals(List.of(), problems);
@@ -61,11 +58,12 @@ final class ManualExamplesTest {
   @ValueSource(
       strings = {
         "distric docter",
+        "distric instance cancel i1 --status failed",
         "./distric doctor --produktion  # a comment",
         "sudo -u distric distric load \\\n  --connections many"
       })
   void shouldFindAMistakeInACommand(String block) {
-    assertEquals(1, commands(block).flatMap(it -> problem(it).stream()).count());
+    assertEquals(1, commands(block).flatMap(it -> ExampleLine.problems(it).stream()).count());
   }
 
   @Test
@@ -103,29 +101,5 @@ final class ManualExamplesTest {
 
   private static Stream<String> commands(String block) {
     return COMMAND.matcher(block.replace("\\\n", " ")).results().map(found -> found.group(1));
-  }
-
-  private static Optional<String> problem(String command) {
-    List<String> words = words(command);
-    Optional<CommandName> name = CommandName.find(words.getFirst());
-    if (name.isEmpty()) {
-      return Optional.of(command + ": there is no such command");
-    }
-    try {
-      name.get().line().parseArgs(words.stream().skip(1).toArray(String[]::new));
-      return Optional.empty();
-    } catch (ParameterException e) {
-      return Optional.of(command + ": " + e.getMessage());
-    }
-  }
-
-  /** Splits a line as a shell does, up to a comment, a redirection or the next command. */
-  private static List<String> words(String line) {
-    return WORD.matcher(line)
-        .results()
-        .map(MatchResult::group)
-        .takeWhile(word -> !END_OF_ARGUMENTS.matcher(word).matches())
-        .map(word -> word.replaceAll("^['\"]|['\"]$", ""))
-        .toList();
   }
 }

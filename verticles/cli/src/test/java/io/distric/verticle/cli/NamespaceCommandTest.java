@@ -141,14 +141,14 @@ final class NamespaceCommandTest {
     "delete fraud, add --confirm fraud",
     "delete fraud --confirm fraud2, add --confirm fraud",
     "create, needs the name",
-    "create --namespace fraud, takes no --namespace",
+    "create --namespace fraud, does not take --namespace",
     "create fraud --memory 1GB, whole percentage",
     "place fraud, --on",
     "'place fraud --on n1,', must be node ids",
     "place fraud --on n1 --rate 5, does not take --rate",
     "place fraud --on n1 --timeout soon, --timeout 'soon'",
     "limit fraud, needs --memory or --rate",
-    "list fraud, does not take a name"
+    "list fraud, does not take arguments"
   })
   void shouldSendNothingForWrongArguments(String arguments, String error) {
     // when

@@ -2,11 +2,13 @@ package io.distric.verticle.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.distric.verticle.cli.verbs.Verbs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -35,10 +37,24 @@ final class ReleasedCommandsTest {
     List<String> missing = new ArrayList<>(released);
     missing.removeIf(line -> line.endsWith(REQUIRED));
     missing.removeAll(current);
+    missing.removeIf(line -> isInTheVerbs(line, released, current));
     assertEquals(List.of(), missing);
     current.removeIf(line -> !line.endsWith(REQUIRED) || released.contains(line));
     current.removeIf(line -> !released.contains(command(line)));
     assertEquals(List.of(), List.copyOf(current), "new required arguments would break scripts");
+  }
+
+  @Test
+  void shouldAcceptTheCommandLinesOfAllReleasedManuals() throws IOException {
+    // given
+    List<String> lines = Files.readAllLines(RELEASED.resolve("command-lines.txt"));
+
+    // when
+    List<String> problems =
+        lines.stream().flatMap(it -> ExampleLine.problems(it).stream()).toList();
+
+    // then
+    assertEquals(List.of(), problems);
   }
 
   static List<String> commandLines() throws IOException {
@@ -59,11 +75,24 @@ final class ReleasedCommandsTest {
     assertEquals(Integer.parseInt(parts[0]), code, () -> console.out() + console.err());
   }
 
+  /** The release lists verbs as values of an argument, and flags once for all these verbs. */
+  private static boolean isInTheVerbs(String line, List<String> released, Set<String> current) {
+    int end = line.lastIndexOf(' ') + 1;
+    String command = line.substring(0, end);
+    String flag = line.startsWith("<", end) ? "" : " " + line.substring(end);
+    List<String> wanted =
+        released.stream()
+            .filter(it -> it.matches(command + "<(verb|kind)>\\w+"))
+            .map(it -> it.replaceFirst("<\\w+>", "") + flag)
+            .toList();
+    return !wanted.isEmpty() && current.containsAll(wanted);
+  }
+
   /** Returns a line for each command, flag, allowed value of a flag and required argument. */
   private static SortedSet<String> flags() {
     SortedSet<String> lines = new TreeSet<>();
     for (CommandName verb : CommandName.values()) {
-      add(verb.word(), verb.line(), lines);
+      add(verb.word(), Verbs.expand(verb.line()), lines);
     }
     return lines;
   }

@@ -17,6 +17,6 @@ final class WorkerControlTest {
 
     // then
     assertEquals(2, exit);
-    assertTrue(console.err().contains("use distric worker scale"), console.err());
+    assertTrue(console.err().contains("only for deploy, scale"), console.err());
   }
 }

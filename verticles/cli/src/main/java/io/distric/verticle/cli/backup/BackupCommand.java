@@ -22,6 +22,8 @@ import io.distric.verticle.cli.session.ExitCode;
 import io.distric.verticle.cli.session.OutputOption;
 import io.distric.verticle.cli.session.Session;
 import io.distric.verticle.cli.session.Terminal;
+import io.distric.verticle.cli.verbs.VerbSpec;
+import io.distric.verticle.cli.verbs.Verbs;
 import io.distric.verticle.diagnosis.BackupFindings;
 import java.io.IOException;
 import java.io.InputStream;
@@ -38,21 +40,11 @@ import java.util.List;
 import java.util.OptionalInt;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code distric backup create|key|list|verify|restore}. */
-@Command(
-    description = {
-      "create: writes a backup of a cluster, or of one namespace, to a file.",
-      "key: writes a new key for scheduled backups to a file.",
-      "list: lists the scheduled backups in a target, which is a folder or s3://BUCKET/PREFIX.",
-      "verify: checks that a backup is complete and unchanged; of a target, the newest one.",
-      "restore: creates the data folder --data for the first node of a new cluster. With"
-          + " --namespace, adds this namespace to the coordinator that has the folder."
-    })
 public final class BackupCommand implements CliCommand {
 
   /** The configuration of the new node can change the choice, so the backup does not decide it. */
@@ -62,10 +54,57 @@ public final class BackupCommand implements CliCommand {
           + " can have their effect twice.";
 
   enum Verb {
+    @VerbSpec(
+        description = {
+          "Writes a backup of a cluster, or of one namespace, to a file.",
+          "The cluster writes to a target by itself if backup.target is set."
+        },
+        arguments = "FILE",
+        options = "node --without-history --skip-broken --replace",
+        example = "monday.backup")
     create,
+
+    @VerbSpec(
+        description = "Writes a new key for scheduled backups to a file.",
+        arguments = "FILE",
+        example = "backup.key")
     key,
+
+    @VerbSpec(
+        description = {
+          "Lists the scheduled backups in a target.",
+          "TARGET is a folder or s3://BUCKET/PREFIX."
+        },
+        arguments = "TARGET",
+        options = "targets output --all",
+        example = "/mnt/backups --key-file backup.key")
     list,
+
+    @VerbSpec(
+        description = {
+          "Checks that a backup is complete and unchanged.",
+          "TARGET is a folder or s3://BUCKET/PREFIX; its newest backup is checked."
+        },
+        arguments = "FILE|TARGET",
+        options = "targets",
+        example = "monday.backup")
     verify,
+
+    @VerbSpec(
+        description = {
+          "Creates the data folder for the first node of a new cluster.",
+          "TARGET is a folder or s3://BUCKET/PREFIX."
+        },
+        arguments = "FILE|TARGET",
+        options =
+            "targets --data --namespace --skip-damaged --node-id --replace --hold --as"
+                + " --memory",
+        optionTexts = {
+          "--data Data folder of the node; default: data.",
+          "--namespace Only add this namespace to the coordinator that has the folder.",
+          "--replace Rename an existing data folder."
+        },
+        example = "monday.backup --data restored --hold")
     restore
   }
 
@@ -73,84 +112,82 @@ public final class BackupCommand implements CliCommand {
   @Mixin private final TargetOptions targets = new TargetOptions();
   @Mixin private final OutputOption output = new OutputOption();
 
-  @Parameters(index = "0", description = "${COMPLETION-CANDIDATES}")
-  private Verb verb = Verb.verify;
-
-  @Parameters(index = "1", paramLabel = "FILE|TARGET", description = "The file, or the target.")
+  @Parameters(index = "0", paramLabel = "FILE|TARGET", hidden = true)
   private String place = "";
 
-  @Option(names = "--all", description = "For list: all backups, instead of the newest 20.")
+  @Option(names = "--all", description = "All backups, instead of the newest 20.")
   private boolean all;
 
   @Option(
       names = "--without-history",
-      description = "For create: leave out events, decisions and finished instances.")
+      description = "Leave out events, decisions and finished instances.")
   private boolean withoutHistory;
 
   @Option(
       names = "--skip-broken",
-      description = "For create: leave out namespaces that cannot be saved, instead of failing.")
+      description = "Leave out namespaces that cannot be saved, instead of failing.")
   private boolean skipBroken;
 
   @Option(
       names = "--skip-damaged",
-      description =
-          "For restore from a target: leave out damaged pieces of the history, instead of failing.")
+      description = "From a target: leave out damaged pieces of the history, instead of failing.")
   private boolean skipDamaged;
 
   @Option(
       names = "--node-id",
       paramLabel = "NAME",
-      description = "For restore: node.id of the new node; default: a random one.")
+      description = "The node.id of the new node; default: a random one.")
   private String nodeId = "";
 
-  @Option(
-      names = "--replace",
-      description = "Replace an existing file, or rename an existing data folder.")
+  @Option(names = "--replace", description = "Replace an existing file.")
   private boolean replace;
 
-  @Option(
-      names = "--hold",
-      description = "For restore: start nothing until 'distric cluster release'.")
+  @Option(names = "--hold", description = "Start nothing until 'distric cluster release'.")
   private boolean hold;
 
   @Option(
       names = "--as",
       paramLabel = "NAME",
-      description = "For restore with --namespace: another name for the namespace.")
+      description = "With --namespace: another name for the namespace.")
   private @Nullable String newName;
 
   @Option(
       names = "--memory",
       paramLabel = "PERCENT",
-      description =
-          "For restore with --namespace: its share of the memory; default: that in the backup.")
+      description = "With --namespace: its share of the memory; default: that in the backup.")
   private @Nullable String memory;
+
+  private final Verb verb;
+
+  private BackupCommand(Verb verb) {
+    this.verb = verb;
+  }
+
+  public static Verbs verbs() {
+    return Verbs.of(
+            Verb.values(),
+            BackupCommand::new,
+            "Writes, checks and restores backups. A target has scheduled backups, and is a"
+                + " folder or s3://BUCKET/PREFIX.")
+        .ignoring("node --without-history --node-id --replace --config");
+  }
 
   @Override
   public int run(Session session) throws Exception {
     Terminal terminal = session.terminal();
-    if (hold && verb != Verb.restore) {
-      throw CliException.usage(
-          "--hold is an option of 'backup restore', not of 'backup " + verb + "'");
-    }
-    if (newName != null && (verb != Verb.restore || restoredAlone().isEmpty())) {
+    if (newName != null && restoredAlone().isEmpty()) {
       throw CliException.usage("--as is an option of 'backup restore --namespace NAME'");
     }
-    if (memory != null && (verb != Verb.restore || restoredAlone().isEmpty())) {
+    if (memory != null && restoredAlone().isEmpty()) {
       throw CliException.usage("--memory is an option of 'backup restore --namespace NAME'");
     }
-    if (skipBroken
-        && (verb != Verb.create || !Set.of("", NamespaceInfo.DEFAULT).contains(restoredAlone()))) {
+    if (skipBroken && !Set.of("", NamespaceInfo.DEFAULT).contains(restoredAlone())) {
       throw CliException.usage("--skip-broken is an option of 'backup create' for a whole cluster");
     }
-    if (skipDamaged && (verb != Verb.restore || isFile())) {
+    if (skipDamaged && isFile()) {
       throw CliException.usage(
           "--skip-damaged is an option of 'backup restore' from a target: a folder or"
               + " s3://BUCKET/PREFIX");
-    }
-    if (verb != Verb.list && (all || output.json() || output.names())) {
-      throw CliException.usage("--all and --output are options of 'backup list'");
     }
     switch (verb) {
       case create -> create(terminal, file(), node.client());

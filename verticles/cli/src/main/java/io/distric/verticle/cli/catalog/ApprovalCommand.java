@@ -7,30 +7,47 @@ import io.distric.verticle.cli.client.NodeOption;
 import io.distric.verticle.cli.session.CliCommand;
 import io.distric.verticle.cli.session.ExitCode;
 import io.distric.verticle.cli.session.Session;
-import picocli.CommandLine.Command;
+import io.distric.verticle.cli.verbs.VerbSpec;
+import io.distric.verticle.cli.verbs.Verbs;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Parameters;
 
 /** {@code distric approval [on|off]}. */
-@Command(
-    description = {
-      "Lets a second person approve each change of rules, workflows and schedules.",
-      "on: each change waits until another person runs 'distric proposal approve'."
-          + " off: one person can change the catalog alone. Another person must approve this first."
-          + " Without an argument: prints the current state."
-    })
 public final class ApprovalCommand implements CliCommand {
 
   enum Verb {
+    @VerbSpec(description = "Prints whether changes need an approval.", options = "node")
     status,
+
+    @VerbSpec(
+        description = "Lets each change wait until another person runs 'distric proposal approve'.",
+        options = "node")
     on,
+
+    @VerbSpec(
+        description = {
+          "Lets one person change the catalog alone.",
+          "Another person must approve this first."
+        },
+        options = "node")
     off
   }
 
   @Mixin private final NodeOption node = new NodeOption();
 
-  @Parameters(index = "0", arity = "0..1", description = "${COMPLETION-CANDIDATES}")
-  private Verb verb = Verb.status;
+  private final Verb verb;
+
+  private ApprovalCommand(Verb verb) {
+    this.verb = verb;
+  }
+
+  public static Verbs verbs() {
+    return Verbs.of(
+            Verb.values(),
+            ApprovalCommand::new,
+            "Lets a second person approve each change of rules, workflows and schedules. The"
+                + " default verb is status.")
+        .byDefault(Verb.status);
+  }
 
   @Override
   public int run(Session session) throws Exception {

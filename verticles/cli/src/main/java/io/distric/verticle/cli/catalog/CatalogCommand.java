@@ -17,6 +17,8 @@ import io.distric.verticle.cli.session.ItemList;
 import io.distric.verticle.cli.session.OutputOption;
 import io.distric.verticle.cli.session.Session;
 import io.distric.verticle.cli.session.Terminal;
+import io.distric.verticle.cli.verbs.VerbSpec;
+import io.distric.verticle.cli.verbs.Verbs;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -24,73 +26,85 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code distric catalog history|diff [VERSION [VERSION]]|rollback VERSION|adopt [VERSION]}. */
-@Command(
-    description =
-        "Lists the versions of the catalog (history), shows the changes between two versions"
-            + " (diff), creates a new version with the content of an old one (rollback), or gives"
-            + " the items from an earlier release today's meaning (adopt).")
 public final class CatalogCommand implements CliCommand {
 
   enum Verb {
+    @VerbSpec(description = "Lists the versions of the catalog.", options = "node output")
     history,
+
+    @VerbSpec(
+        description = {
+          "Shows the changes between two versions.",
+          "By default, NEW is the current version, and OLD the one before it. With --file,"
+              + " the default of OLD is the current version."
+        },
+        arguments = "[OLD [NEW]]",
+        options = "node output --file",
+        example = "41 42")
     diff,
+
+    @VerbSpec(
+        description = "Creates a new version with the content of an old one.",
+        arguments = "VERSION",
+        options = "node --dry-run --item",
+        example = "41 --dry-run")
     rollback,
+
+    @VerbSpec(
+        description = {
+          "Gives the items from an earlier release today's meaning.",
+          "VERSION is the catalog version that the dry run has checked."
+        },
+        arguments = "[VERSION]",
+        options = "node output --dry-run --item",
+        example = "--dry-run")
     adopt
   }
 
   @Mixin private final NodeOption node = new NodeOption();
   @Mixin private final OutputOption output = new OutputOption();
 
-  @Parameters(index = "0", description = "${COMPLETION-CANDIDATES}")
-  private Verb verb = Verb.history;
-
-  @Parameters(
-      index = "1",
-      arity = "0..1",
-      paramLabel = "VERSION",
-      description =
-          "For diff: the older version. For rollback: the version to restore. For adopt: the"
-              + " version that the dry run has checked.")
+  @Parameters(index = "0", arity = "0..1", paramLabel = "VERSION", hidden = true)
   private @Nullable Long version;
 
-  @Parameters(
-      index = "2",
-      arity = "0..1",
-      paramLabel = "VERSION",
-      description = "For diff: the newer version; default: the current one.")
+  @Parameters(index = "1", arity = "0..1", paramLabel = "VERSION", hidden = true)
   private @Nullable Long later;
 
   @Option(
       names = {"-f", "--file"},
       paramLabel = "FILE|DIR",
-      description =
-          "For diff: compare with these files instead of the current version. Can be repeated.")
+      description = "Compare with these files instead of the current version. Can be repeated.")
   private List<Path> files = new ArrayList<>();
 
-  @Option(names = "--dry-run", description = "For rollback and adopt: only print the changes.")
+  @Option(names = "--dry-run", description = "Only print the changes.")
   private boolean dryRun;
 
   @Option(
       names = "--item",
       paramLabel = "KIND/ID",
-      description = "For rollback and adopt: only this item, such as rule/large. Can be repeated.")
+      description = "Only this item, such as rule/large. Can be repeated.")
   private List<String> items = List.of();
+
+  private final Verb verb;
+
+  private CatalogCommand(Verb verb) {
+    this.verb = verb;
+  }
+
+  public static Verbs verbs() {
+    return Verbs.of(
+            Verb.values(), CatalogCommand::new, "Shows and restores versions of the catalog.")
+        .ignoring("output --file --dry-run ARGUMENTS");
+  }
 
   @Override
   public int run(Session session) throws Exception {
     Terminal terminal = session.terminal();
-    if (!items.isEmpty() && verb != Verb.rollback && verb != Verb.adopt) {
-      throw CliException.usage(
-          "--item is an option of 'catalog rollback' and 'catalog adopt', not of 'catalog "
-              + verb
-              + "'");
-    }
     Client client = node.client();
     switch (verb) {
       case history -> {

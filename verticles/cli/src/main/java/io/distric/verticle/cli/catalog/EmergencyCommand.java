@@ -6,45 +6,66 @@ import io.distric.verticle.cli.session.CliCommand;
 import io.distric.verticle.cli.session.CliException;
 import io.distric.verticle.cli.session.ExitCode;
 import io.distric.verticle.cli.session.Session;
+import io.distric.verticle.cli.verbs.VerbSpec;
+import io.distric.verticle.cli.verbs.Verbs;
 import java.util.List;
-import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code distric emergency disable RULE...|rollback VERSION --reason TEXT}. */
-@Command(
-    description = {
-      "Changes the catalog at once, also if changes need the approval of a second person. Needs the"
-          + " role admin.",
-      "disable RULE...: turns rules off, so that they match no messages. rollback VERSION: restores"
-          + " an earlier version.",
-      "The audit log records the reason."
-    })
 public final class EmergencyCommand implements CliCommand {
 
   enum Verb {
+    @VerbSpec(
+        description = {
+          "Turns rules off, so that they match no messages.",
+          "Needs the role admin, and no approval."
+        },
+        arguments = "RULE...",
+        options = "node --reason --dry-run",
+        example = "large --reason 'denies all payments'")
     disable,
+
+    @VerbSpec(
+        description = {
+          "Restores an earlier version of the catalog.",
+          "Needs the role admin, and no approval."
+        },
+        arguments = "VERSION",
+        options = "node --reason --dry-run",
+        example = "41 --reason 'version 42 denies all payments'")
     rollback
   }
 
   @Mixin private final NodeOption node = new NodeOption();
 
-  @Parameters(index = "0", description = "${COMPLETION-CANDIDATES}")
-  private Verb verb = Verb.disable;
-
-  @Parameters(
-      index = "1..*",
-      arity = "1..*",
-      paramLabel = "RULE|VERSION",
-      description = "Ids of rules, or a catalog version.")
+  @Parameters(index = "0..*", arity = "1..*", paramLabel = "RULE|VERSION", hidden = true)
   private List<String> subjects = List.of();
 
-  @Option(names = "--reason", required = true, paramLabel = "TEXT")
+  @Option(
+      names = "--reason",
+      required = true,
+      paramLabel = "TEXT",
+      description = "The reason, which the audit log records.")
   private String reason = "";
 
   @Option(names = "--dry-run", description = "Only print the changes.")
   private boolean dryRun;
+
+  private final Verb verb;
+
+  private EmergencyCommand(Verb verb) {
+    this.verb = verb;
+  }
+
+  public static Verbs verbs() {
+    return Verbs.of(
+        Verb.values(),
+        EmergencyCommand::new,
+        "Changes the catalog at once, also if changes need the approval of a second"
+            + " person. Needs the role admin.");
+  }
 
   @Override
   public int run(Session session) throws Exception {
@@ -61,7 +82,7 @@ public final class EmergencyCommand implements CliCommand {
   }
 
   private long version() throws CliException {
-    if (subjects.size() == 1 && subjects.getFirst().matches("\\d{1,18}")) {
+    if (subjects.getFirst().matches("\\d{1,18}")) {
       return Long.parseLong(subjects.getFirst());
     }
     throw CliException.usage("rollback needs one catalog version, see distric catalog history");

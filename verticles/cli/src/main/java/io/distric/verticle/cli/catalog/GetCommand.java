@@ -17,34 +17,48 @@ import io.distric.verticle.cli.session.ItemList;
 import io.distric.verticle.cli.session.OutputOption;
 import io.distric.verticle.cli.session.Session;
 import io.distric.verticle.cli.session.Terminal;
+import io.distric.verticle.cli.verbs.VerbSpec;
+import io.distric.verticle.cli.verbs.Verbs;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code distric get rules|workflows|schedules [ID]}. */
-@Command(description = "Lists rules, workflows or schedules, or prints one.")
 public final class GetCommand implements CliCommand {
 
-  enum Kind {
+  enum Verb {
+    @VerbSpec(
+        description = "Lists the rules, or prints one.",
+        arguments = "[ID]",
+        options = "node output --tag --text --workflow --stats",
+        example = "--tag fraud")
     rules,
+
+    @VerbSpec(
+        description = "Lists the workflows, or prints one.",
+        arguments = "[ID]",
+        options = "node output",
+        example = "review")
     workflows,
+
+    @VerbSpec(
+        description = "Lists the schedules, or prints one.",
+        arguments = "[ID]",
+        options = "node output",
+        example = "nightly")
     schedules
   }
 
   @Mixin private final NodeOption node = new NodeOption();
   @Mixin private final OutputOption output = new OutputOption();
 
-  @Parameters(index = "0", description = "${COMPLETION-CANDIDATES}")
-  private Kind kind = Kind.rules;
-
-  @Parameters(index = "1", arity = "0..1", paramLabel = "ID")
+  @Parameters(index = "0", arity = "0..1", paramLabel = "ID", hidden = true)
   private @Nullable String id;
 
   @Option(names = "--tag", description = "Only rules with this tag.")
@@ -66,24 +80,35 @@ public final class GetCommand implements CliCommand {
               + " shadow rule.")
   private boolean stats;
 
+  private final Verb verb;
+
+  private GetCommand(Verb verb) {
+    this.verb = verb;
+  }
+
+  public static Verbs verbs() {
+    return Verbs.of(
+        Verb.values(), GetCommand::new, "Lists rules, workflows or schedules, or prints one.");
+  }
+
   @Override
   public int run(Session session) throws Exception {
     Terminal terminal = session.terminal();
     boolean searches = tag != null || text != null || workflow != null;
-    if (searches && (kind != Kind.rules || id != null)) {
+    if (searches && id != null) {
       throw CliException.usage(
           "--tag, --text and --workflow are only for the list of rules: distric get rules");
     }
     Catalog catalog = node.client().catalog();
     if (stats) {
-      if (kind != Kind.rules || searches) {
+      if (searches) {
         throw CliException.usage("--stats is for all rules or one: distric get rules [ID] --stats");
       }
       printStatistics(catalog, terminal);
       return ExitCode.OK;
     }
     CatalogItems items =
-        switch (kind) {
+        switch (verb) {
           case rules -> catalog.rules();
           case workflows -> catalog.workflows();
           case schedules -> catalog.schedules();

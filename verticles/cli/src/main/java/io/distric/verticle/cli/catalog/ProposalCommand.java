@@ -18,6 +18,8 @@ import io.distric.verticle.cli.session.OutputOption;
 import io.distric.verticle.cli.session.Progress;
 import io.distric.verticle.cli.session.Session;
 import io.distric.verticle.cli.session.Terminal;
+import io.distric.verticle.cli.verbs.VerbSpec;
+import io.distric.verticle.cli.verbs.Verbs;
 import io.vertx.core.json.JsonObject;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -25,44 +27,59 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code distric proposal list|show|replay|approve|reject|withdraw}. */
-@Command(
-    description = {
-      "Handles changes of the catalog that need the approval of a second person.",
-      "list: prints the open proposals and the last closed ones. show ID: prints the difference to"
-          + " the catalog.",
-      "replay ID: reports as JSON which past results it would have changed.",
-      "approve ID: applies the change. reject ID: refuses it. withdraw ID: takes back a change of"
-          + " your own.",
-      "'distric approval on' makes the approval necessary."
-    })
 public final class ProposalCommand implements CliCommand {
 
   enum Verb {
+    @VerbSpec(
+        description = "Lists the open proposals and the last closed ones.",
+        options = "node output")
     list,
+
+    @VerbSpec(
+        description = "Prints the difference between a proposal and the catalog.",
+        arguments = "ID",
+        options = "node output --source",
+        example = "7")
     show,
+
+    @VerbSpec(
+        description = "Reports as JSON which past results a proposal would have changed.",
+        arguments = "ID",
+        options = "node output --since",
+        example = "7 --since 24h")
     replay,
+
+    @VerbSpec(
+        description = "Applies the change of another author.",
+        arguments = "ID",
+        options = "node output --comment",
+        example = "7 --comment 'checked with a replay'")
     approve,
+
+    @VerbSpec(
+        description = "Refuses a change.",
+        arguments = "ID",
+        options = "node output --comment",
+        example = "7 --comment 'the limit is too low'")
     reject,
+
+    @VerbSpec(
+        description = "Takes back a change of your own.",
+        arguments = "ID",
+        options = "node output --comment",
+        example = "7")
     withdraw
   }
 
   @Mixin private final NodeOption node = new NodeOption();
   @Mixin private final OutputOption output = new OutputOption();
 
-  @Parameters(index = "0", description = "${COMPLETION-CANDIDATES}")
-  private Verb verb = Verb.list;
-
-  @Parameters(
-      index = "1",
-      arity = "0..1",
-      paramLabel = "ID",
-      description = "Number of the proposal.")
+  @Parameters(index = "0", arity = "0..1", paramLabel = "ID", hidden = true)
   private @Nullable Long id;
 
   @Option(
@@ -74,22 +91,32 @@ public final class ProposalCommand implements CliCommand {
   @Option(
       names = "--since",
       paramLabel = "TIME",
-      description = "Where to begin: 24h, or 2026-01-15T12:00:00Z (only replay). Default: 1h.")
+      description = "Where to begin: 24h, or 2026-01-15T12:00:00Z. Default: 1h.")
   private @Nullable String since;
 
-  @Option(
-      names = "--source",
-      description = "Print only the proposed items, as a rule file (only show).")
+  @Option(names = "--source", description = "Print only the proposed items, as a rule file.")
   private boolean source;
+
+  private final Verb verb;
+
+  private ProposalCommand(Verb verb) {
+    this.verb = verb;
+  }
+
+  public static Verbs verbs() {
+    return Verbs.of(
+            Verb.values(),
+            ProposalCommand::new,
+            "Handles changes of the catalog that need the approval of a second person.",
+            "'distric approval on' makes the approval necessary.")
+        .ignoring("--comment ARGUMENTS");
+  }
 
   @Override
   public int run(Session session) throws Exception {
     Terminal terminal = session.terminal();
-    if (since != null && verb != Verb.replay) {
-      throw CliException.usage("--since is only for replay");
-    }
-    if (source && (verb != Verb.show || output.json())) {
-      throw CliException.usage("--source is only for show, without -o json");
+    if (source && output.json()) {
+      throw CliException.usage("--source prints a rule file; leave out -o json");
     }
     Proposals proposals = node.client().proposals();
     String reason = comment.isEmpty() ? null : comment;

@@ -15,51 +15,76 @@ import io.distric.verticle.cli.session.ItemList;
 import io.distric.verticle.cli.session.OutputOption;
 import io.distric.verticle.cli.session.Session;
 import io.distric.verticle.cli.session.Terminal;
+import io.distric.verticle.cli.verbs.VerbSpec;
+import io.distric.verticle.cli.verbs.Verbs;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code distric schema [push FILE|list|delete ID]}. */
-@Command(
-    description = {
-      "Without arguments: prints the JSON Schema of rules and workflows in YAML or JSON. Editors"
-          + " with a YAML language server use it if the file begins with"
-          + " # yaml-language-server: $$schema=rules.schema.json.",
-      "push FILE: stores the types of Protobuf messages in the catalog of a node. Create the file"
-          + " with protoc --include_imports --descriptor_set_out=FILE.",
-      "list: lists the stored files. delete ID: deletes one."
-    })
 public final class SchemaCommand implements CliCommand {
 
   enum Verb {
+    @VerbSpec(
+        description = {
+          "Prints the JSON Schema of rules and workflows in YAML or JSON.",
+          "Editors with a YAML language server use it if the file begins with #"
+              + " yaml-language-server: $$schema=rules.schema.json."
+        },
+        example = "> rules.schema.json")
     rules,
+
+    @VerbSpec(
+        description = {
+          "Stores the types of Protobuf messages in the catalog.",
+          "Create the file with protoc --include_imports --descriptor_set_out=FILE."
+        },
+        arguments = "FILE",
+        options = "node output --id",
+        example = "shop.binpb")
     push,
+
+    @VerbSpec(description = "Lists the stored files of Protobuf types.", options = "node output")
     list,
+
+    @VerbSpec(
+        description = "Deletes a stored file of Protobuf types.",
+        arguments = "ID",
+        options = "node",
+        example = "shop")
     delete
   }
 
   @Mixin private final NodeOption node = new NodeOption();
   @Mixin private final OutputOption output = new OutputOption();
 
-  @Parameters(index = "0", arity = "0..1", description = "${COMPLETION-CANDIDATES}")
-  private Verb verb = Verb.rules;
-
-  @Parameters(
-      index = "1",
-      arity = "0..1",
-      paramLabel = "FILE|ID",
-      description = "File with a descriptor set, or id of the one to delete.")
+  @Parameters(index = "0", arity = "0..1", paramLabel = "FILE|ID", hidden = true)
   private @Nullable String subject;
 
   @Option(
       names = "--id",
       paramLabel = "ID",
-      description = "For push: id in the catalog; default: the name of the file.")
+      description = "Id in the catalog; default: the name of the file.")
   private @Nullable String id;
+
+  private final Verb verb;
+
+  private SchemaCommand(Verb verb) {
+    this.verb = verb;
+  }
+
+  public static Verbs verbs() {
+    return Verbs.of(
+            Verb.values(),
+            SchemaCommand::new,
+            "Prints the JSON Schema of rules, or manages the types of Protobuf messages. The"
+                + " default verb is rules.")
+        .ignoring("node output --id ARGUMENTS")
+        .byDefault(Verb.rules);
+  }
 
   @Override
   public int run(Session session) throws Exception {

@@ -10,31 +10,41 @@ import io.distric.verticle.cli.session.ItemList;
 import io.distric.verticle.cli.session.OutputOption;
 import io.distric.verticle.cli.session.Session;
 import io.distric.verticle.cli.session.Terminal;
+import io.distric.verticle.cli.verbs.VerbSpec;
+import io.distric.verticle.cli.verbs.Verbs;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
 /** {@code distric audit list|export|verify}. */
-@Command(
-    description = {
-      "Shows who changed what: rules, workflows, access keys, workflow instances, coordinators.",
-      "list: prints the records, oldest first.",
-      "export: prints each record as a line of JSON, with its hashes.",
-      "verify: checks that no record was changed or removed, and prints the hash of the newest one."
-          + " Keep the hash outside of the cluster and pass it later with --known: this proves that"
-          + " the end of the log was not replaced either."
-    })
 public final class AuditCommand implements CliCommand {
 
   enum Verb {
+    @VerbSpec(
+        description = "Prints the records, oldest first.",
+        options = "node output --after --kind",
+        example = "--kind catalog")
     list,
+
+    @VerbSpec(
+        description = "Prints each record as a line of JSON, with its hashes.",
+        options = "node --after --kind --follow",
+        example = "> audit.jsonl")
     export,
+
+    @VerbSpec(
+        description = {
+          "Checks that no record was changed or removed.",
+          "Prints the hash of the newest record. Keep the hash outside of the cluster and"
+              + " pass it later with --known: this proves that the end of the log was not replaced"
+              + " either."
+        },
+        options = "node --file --known",
+        example = "--file audit.jsonl")
     verify
   }
 
@@ -47,28 +57,25 @@ public final class AuditCommand implements CliCommand {
   @Mixin private final NodeOption node = new NodeOption();
   @Mixin private final OutputOption output = new OutputOption();
 
-  @Parameters(index = "0", description = "${COMPLETION-CANDIDATES}")
-  private Verb verb = Verb.list;
-
   @Option(
       names = "--after",
       paramLabel = "NUMBER",
-      description = "list, export: only records with a higher number.")
+      description = "Only records with a higher number.")
   private long after;
 
   @Option(
       names = "--kind",
       paramLabel = "KIND",
-      description = "list, export: only records of this kind: ${COMPLETION-CANDIDATES}.")
+      description = "Only records of this kind: ${COMPLETION-CANDIDATES}.")
   private @Nullable Kind kind;
 
-  @Option(names = "--follow", description = "export: keep running, and print new records.")
+  @Option(names = "--follow", description = "Keep running, and print new records.")
   private boolean follow;
 
   @Option(
       names = "--file",
       paramLabel = "FILE",
-      description = "verify: check an export instead of the log of a node.")
+      description = "Check an export instead of the log of a node.")
   private @Nullable Path file;
 
   @Option(
@@ -77,9 +84,23 @@ public final class AuditCommand implements CliCommand {
       description = "Hash that an earlier run of verify printed.")
   private @Nullable String known;
 
+  private final Verb verb;
+
+  private AuditCommand(Verb verb) {
+    this.verb = verb;
+  }
+
+  public static Verbs verbs() {
+    return Verbs.of(
+            Verb.values(),
+            AuditCommand::new,
+            "Shows who changed what: rules, workflows, access keys, workflow instances,"
+                + " coordinators.")
+        .ignoring("output --known");
+  }
+
   @Override
   public int run(Session session) throws Exception {
-    checkOptions();
     Terminal terminal = session.terminal();
     switch (verb) {
       case list ->
@@ -89,18 +110,6 @@ public final class AuditCommand implements CliCommand {
       case verify -> terminal.print(verify());
     }
     return ExitCode.OK;
-  }
-
-  private void checkOptions() throws CliException {
-    if (follow && verb != Verb.export) {
-      throw CliException.usage("--follow is an option of 'distric audit export'");
-    }
-    if (file != null && verb != Verb.verify) {
-      throw CliException.usage("--file is an option of 'distric audit verify'");
-    }
-    if (verb == Verb.verify && (after != 0 || kind != null)) {
-      throw CliException.usage("verify checks all records; leave out --after and --kind");
-    }
   }
 
   private Listing<AuditEntry> records() throws Exception {

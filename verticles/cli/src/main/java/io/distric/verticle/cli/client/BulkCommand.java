@@ -10,96 +10,111 @@ import io.distric.verticle.cli.session.CliException;
 import io.distric.verticle.cli.session.OutputOption;
 import io.distric.verticle.cli.session.Session;
 import io.distric.verticle.cli.session.Terminal;
+import io.distric.verticle.cli.verbs.VerbSpec;
+import io.distric.verticle.cli.verbs.Verbs;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
-import java.util.Set;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code distric bulk}. */
-@Command(
-    description = {
-      "Applies an action to all instances that match a filter. The cluster runs it.",
-      "cancel, signal NAME, pause, resume: for open instances.",
-      "signal NAME --step STEP: answers only the wait with this name.",
-      "retry, discard, move --retry: for dead letters. move: for both.",
-      "list, show ID, watch ID, stop ID: for actions that were started.",
-      "Example: distric bulk cancel --workflow dunning --label customer:c-7 --ask"
-    })
 public final class BulkCommand implements CliCommand {
-  /** The options that do not select instances, with the verbs for which they are. */
-  private static final Map<String, Set<Verb>> OWN_OPTIONS =
-      Map.of(
-          "--reason",
-          Set.of(Verb.cancel, Verb.pause),
-          "--now",
-          Set.of(Verb.cancel),
-          "--body",
-          Set.of(Verb.signal),
-          "--file",
-          Set.of(Verb.signal),
-          "--from",
-          Set.of(Verb.retry),
-          "--to",
-          Set.of(Verb.move),
-          "--run",
-          Set.of(Verb.move),
-          "--carry",
-          Set.of(Verb.move),
-          "--retry",
-          Set.of(Verb.move),
-          RepairOptions.ACCEPT_UNRECORDED,
-          Set.of(Verb.retry, Verb.move));
+
+  /** The options of all verbs that start an action. */
+  private static final String START =
+      "node output filter failure --all --dry-run --ask --rate --detach" + " --idempotency-key";
 
   enum Verb {
+    @VerbSpec(
+        description = "Cancels open instances.",
+        options = START + "  --reason --now",
+        example = "--workflow dunning --label customer:c-7 --ask")
     cancel,
+
+    @VerbSpec(
+        description = "Sends a signal to open instances.",
+        arguments = "NAME",
+        options = START + "  data",
+        optionTexts = {
+          "--step Answer only the wait with this name.",
+          "--body Payload of the signal; default: {}."
+        },
+        example = "paid --workflow dunning --ask")
     signal,
+
+    @VerbSpec(
+        description = "Retries dead letters.",
+        options = START + "  --from --accept-unrecorded-effects",
+        optionTexts = "--dry-run Only count the instances, and what a retry forgets.",
+        example = "--workflow order --error-code timeout --ask")
     retry,
+
+    @VerbSpec(
+        description = "Discards dead letters.",
+        options = START,
+        example = "--workflow order --step charge --ask")
     discard,
+
+    @VerbSpec(
+        description = "Moves open instances and dead letters to another version of their workflow.",
+        options = START + "  --to --run --carry --retry --accept-unrecorded-effects",
+        optionTexts = "--dry-run Only count the instances, refusals and effects.",
+        example = "--workflow order --dry-run")
     move,
+
+    @VerbSpec(
+        description = "Pauses open instances.",
+        options = START + "  --reason",
+        example = "--label customer:c-7")
     pause,
+
+    @VerbSpec(
+        description = "Ends the pauses of open instances.",
+        options = START,
+        example = "--label customer:c-7")
     resume,
+
+    @VerbSpec(description = "Lists the actions that were started.", options = "node output")
     list,
+
+    @VerbSpec(
+        description = "Shows an action.",
+        arguments = "ID",
+        options = "node output",
+        example = "\"$id\"")
     show,
+
+    @VerbSpec(
+        description = "Waits for the end of an action.",
+        arguments = "ID",
+        options = "node output",
+        example = "\"$id\"")
     watch,
+
+    @VerbSpec(
+        description = "Stops an action.",
+        arguments = "ID",
+        options = "node output",
+        example = "\"$id\"")
     stop
   }
 
-  @Spec private @Nullable CommandSpec spec;
   @Mixin private final NodeOption node = new NodeOption();
   @Mixin private final OutputOption output = new OutputOption();
   @Mixin private final FilterOptions filter = new FilterOptions();
   @Mixin private final FailureOptions failure = new FailureOptions();
   @Mixin private final DataOption data = new DataOption();
 
-  @Parameters(index = "0", description = "${COMPLETION-CANDIDATES}")
-  private Verb verb = Verb.list;
-
-  @Parameters(
-      index = "1",
-      arity = "0..1",
-      paramLabel = "NAME|ID",
-      description = "Name of the signal, or id of the action.")
+  @Parameters(index = "0", arity = "0..1", paramLabel = "NAME|ID", hidden = true)
   private @Nullable String name;
 
   @Option(names = "--all", description = "Select all instances; needed without a filter.")
   private boolean all;
 
-  @Option(
-      names = "--dry-run",
-      description =
-          "Only count the instances; for move also refusals and effects, for retry what it"
-              + " forgets.")
+  @Option(names = "--dry-run", description = "Only count the instances.")
   private boolean dryRun;
 
   @Option(names = "--ask", description = "Show the dry run, and start only after the answer yes.")
@@ -119,31 +134,29 @@ public final class BulkCommand implements CliCommand {
       description = "A repeated command with the same key starts no second action.")
   private @Nullable String idempotencyKey;
 
-  @Option(
-      names = "--reason",
-      description = "For cancel and pause: a reason, which the instances show.")
+  @Option(names = "--reason", description = "A reason, which the instances show.")
   private @Nullable String reason;
 
-  @Option(names = "--now", description = "For cancel: do not undo tasks.")
+  @Option(names = "--now", description = "Do not undo tasks.")
   private boolean now;
 
   @Option(
       names = "--from",
       paramLabel = "TASK",
-      description = "For retry: also run this task again, and all tasks after it.")
+      description = "Also run this task again, and all tasks after it.")
   private @Nullable String from;
 
   @Option(
       names = "--to",
       paramLabel = "VERSION",
-      description = "For move: version of the workflow; default: ${DEFAULT-VALUE}.")
-  private String to = "latest";
+      description = "Version of the workflow; default: latest.")
+  private @Nullable String to;
 
   @Option(
       names = "--run",
       paramLabel = "STEP",
       split = ",",
-      description = "For move: run these new steps, also if an instance has passed their place.")
+      description = "Run these new steps, also if an instance has passed their place.")
   private List<String> run = new ArrayList<>();
 
   @Option(
@@ -152,15 +165,24 @@ public final class BulkCommand implements CliCommand {
       description = RepairOptions.CARRY_DESCRIPTION)
   private List<String> carry = new ArrayList<>();
 
-  @Option(
-      names = "--retry",
-      description = "For move: select only dead letters, and also retry them.")
+  @Option(names = "--retry", description = "Select only dead letters, and also retry them.")
   private boolean retry;
 
-  @Option(
-      names = RepairOptions.ACCEPT_UNRECORDED,
-      description = "For retry and move: " + RepairOptions.ACCEPT_DESCRIPTION)
+  @Option(names = RepairOptions.ACCEPT_UNRECORDED, description = RepairOptions.ACCEPT_DESCRIPTION)
   private boolean acceptUnrecorded;
+
+  private final Verb verb;
+
+  private BulkCommand(Verb verb) {
+    this.verb = verb;
+  }
+
+  public static Verbs verbs() {
+    return Verbs.of(
+        Verb.values(),
+        BulkCommand::new,
+        "Applies an action to all instances that match a filter. The cluster runs it.");
+  }
 
   @Override
   public int run(Session session) throws CliException, IOException {
@@ -189,33 +211,13 @@ public final class BulkCommand implements CliCommand {
     };
   }
 
-  /** Refuses arguments that would have no effect. */
   private void checkOptions() throws CliException {
-    boolean starts = verb.compareTo(Verb.list) < 0;
-    if (name != null && verb != Verb.signal && (starts || verb == Verb.list)) {
-      throw CliException.usage("'bulk %s' takes no argument, but got '%s'".formatted(verb, name));
-    }
     if (ask && dryRun) {
       throw CliException.usage("--ask begins with a dry run; leave out --ask or --dry-run");
     }
     if (ask && data.readsInput()) {
       throw CliException.usage(
           "--ask reads its answer from standard input; give the payload in --body or in a file");
-    }
-    CommandSpec command = Objects.requireNonNull(spec);
-    for (OptionSpec option : command.commandLine().getParseResult().matchedOptions()) {
-      Set<Verb> verbs = OWN_OPTIONS.get(option.longestName());
-      boolean general =
-          Stream.of("node", "output")
-              .anyMatch(
-                  it ->
-                      Objects.requireNonNull(command.mixins().get(it))
-                              .findOption(option.longestName())
-                          != null);
-      if (verbs == null ? !starts && !general : !verbs.contains(verb)) {
-        throw CliException.usage(
-            "%s is not for 'distric bulk %s'".formatted(option.longestName(), verb));
-      }
     }
   }
 

@@ -17,14 +17,14 @@ import io.distric.verticle.cli.session.ItemList;
 import io.distric.verticle.cli.session.OutputOption;
 import io.distric.verticle.cli.session.Session;
 import io.distric.verticle.cli.session.Terminal;
+import io.distric.verticle.cli.verbs.VerbSpec;
+import io.distric.verticle.cli.verbs.Verbs;
 import io.distric.verticle.diagnosis.ZoneFindings;
 import io.vertx.core.json.JsonArray;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -33,41 +33,100 @@ import picocli.CommandLine.Parameters;
  * {@code distric cluster
  * status|nodes|add|remove|transfer-leader|drain|finish-upgrade|confirm-clock|recover|resume|release}.
  */
-@Command(
-    description = {
-      "Shows the cluster, or changes its coordinators.",
-      "confirm-clock: after a long stop, shows what will expire, asks, and lets timers continue.",
-      "add: adds a coordinator that cluster.coordinators does not list. remove: removes a"
-          + " coordinator. transfer-leader: makes a coordinator the leader of all replicated logs."
-          + " drain: prepares a coordinator for a stop, if each namespace keeps a majority: others"
-          + " become leaders instead of it, and it gets no new tasks until it restarts."
-          + " finish-upgrade: lets the cluster use the new features of the release that all"
-          + " coordinators run; older releases cannot open the data after that. recover: if a"
-          + " majority of the coordinators is lost for good, makes the stopped one with the data"
-          + " folder --data the only member of a new cluster. resume: lets the coordinator with"
-          + " the data folder --data start again after a recovered cluster has stopped it."
-          + " release: lets a cluster start its"
-          + " work after 'backup restore --hold'."
-    })
 public final class ClusterCommand implements CliCommand {
 
   enum Verb {
+    @VerbSpec(description = "Shows the replicated logs and their leaders.", options = "node output")
     status,
+
+    @VerbSpec(description = "Lists the nodes.", options = "node output")
     nodes,
+
+    @VerbSpec(
+        description = {
+          "Adds a coordinator that cluster.coordinators does not list.",
+          "NODE is its node id."
+        },
+        arguments = "NODE",
+        options = "node output",
+        example = "n4")
     add,
+
+    @VerbSpec(
+        description = {"Removes a coordinator.", "NODE is its node id."},
+        arguments = "NODE",
+        options = "node output --confirm",
+        optionTexts = "--confirm Accept that it can have the last copy of these namespaces.",
+        example = "n3")
     remove,
+
+    @VerbSpec(
+        description = {
+          "Makes a coordinator the leader of all replicated logs.",
+          "NODE is its node id."
+        },
+        arguments = "NODE",
+        options = "node output",
+        example = "n2")
     transferLeader,
+
+    @VerbSpec(
+        description = {
+          "Prepares a coordinator for a stop.",
+          "NODE is its node id. Each namespace must keep a majority. Others become leaders"
+              + " instead of it, and it gets no new tasks until it restarts."
+        },
+        arguments = "NODE",
+        options = "node output --confirm",
+        example = "n1")
     drain,
+
+    @VerbSpec(
+        description = {
+          "Lets the cluster use the new features of its release.",
+          "All coordinators must run this release. Older releases cannot open the data"
+              + " afterwards."
+        },
+        options = "node output")
     finishUpgrade,
+
+    @VerbSpec(
+        description = {
+          "Lets timers continue after a long stop.",
+          "First shows what will expire, and asks."
+        },
+        options = "node output clock",
+        example = "--dry-run")
     confirmClock,
+
+    @VerbSpec(
+        description = {
+          "Makes a stopped coordinator the only member of a new cluster.",
+          "Use it only if a majority of the coordinators is lost for good. It changes the"
+              + " whole data folder, with all its namespaces."
+        },
+        options = "output --data --accept-loss",
+        optionTexts = "--data Data folder of the coordinator; default: data.",
+        refuses = "--namespace",
+        example = "--data /var/lib/distric")
     recover,
+
+    @VerbSpec(
+        description = "Lets a coordinator start again after a recovered cluster has stopped it.",
+        options = "output --data",
+        optionTexts = "--data Data folder of the coordinator; default: data.",
+        refuses = "--namespace",
+        example = "--data /var/lib/distric")
     resume,
+
+    @VerbSpec(
+        description = "Lets a cluster start its work after 'backup restore --hold'.",
+        options = "node output")
     release;
 
-    /** Returns the word of the user: {@code transfer-leader}. */
     @Override
     public String toString() {
-      return name().replaceAll("[A-Z]", "-$0").toLowerCase(Locale.ROOT);
+      return Verbs.word(this);
     }
   }
 
@@ -75,20 +134,12 @@ public final class ClusterCommand implements CliCommand {
   @Mixin private final OutputOption output = new OutputOption();
   @Mixin private final ClockConfirmation clock = new ClockConfirmation();
 
-  @Parameters(index = "0", arity = "0..1", description = "${COMPLETION-CANDIDATES}")
-  private @Nullable Verb verb;
-
-  @Parameters(
-      index = "1",
-      arity = "0..1",
-      paramLabel = "NAME",
-      description = "Node id of the coordinator to change.")
+  @Parameters(index = "0", arity = "0..1", paramLabel = "NAME", hidden = true)
   private @Nullable String name;
 
   @Option(
       names = "--accept-loss",
-      description =
-          "For recover: accept the loss of everything that only other coordinators have stored.")
+      description = "Accept the loss of everything that only other coordinators have stored.")
   private boolean acceptLoss;
 
   @Option(
@@ -96,31 +147,26 @@ public final class ClusterCommand implements CliCommand {
       split = ",",
       paramLabel = "NAMESPACES",
       description =
-          "drain: accept that these namespaces have no majority while the coordinator is stopped."
-              + " remove: accept that it can have their last copy.")
+          "Accept that these namespaces have no majority while the coordinator is stopped.")
   private List<String> confirmed = new ArrayList<>();
+
+  private final Verb verb;
+
+  private ClusterCommand(Verb verb) {
+    this.verb = verb;
+  }
+
+  public static Verbs verbs() {
+    return Verbs.of(
+            Verb.values(),
+            ClusterCommand::new,
+            "Sets up a cluster, shows it, or changes its nodes.")
+        .ignoring("node --accept-loss ARGUMENTS");
+  }
 
   @Override
   public int run(Session session) throws Exception {
     Terminal terminal = session.terminal();
-    if (verb == null) {
-      throw CliException.usage(
-          "distric cluster needs a command, such as status or init; see distric cluster --help");
-    }
-    if ((verb == Verb.recover || verb == Verb.resume) && node.hasNamespaceOption()) {
-      throw CliException.usage(
-          "cluster %s changes the whole data folder, with all its namespaces; leave out --namespace"
-              .formatted(verb));
-    }
-    if (!confirmed.isEmpty() && verb != Verb.drain && verb != Verb.remove) {
-      throw CliException.usage(
-          "'distric cluster %s' does not take --confirm; leave it out".formatted(verb));
-    }
-    if (clock.hasOptions() && verb != Verb.confirmClock) {
-      throw CliException.usage(
-          "'distric cluster %s' does not take --dry-run, --yes or --force; leave them out"
-              .formatted(verb));
-    }
     return switch (verb) {
       case confirmClock -> clock.run(terminal, output, node.client(), node.namespace() != null);
       case recover -> new Recovery(terminal, output).run(node.data(), acceptLoss);

@@ -11,32 +11,54 @@ import io.distric.verticle.cli.session.ItemList;
 import io.distric.verticle.cli.session.OutputOption;
 import io.distric.verticle.cli.session.Session;
 import io.distric.verticle.cli.session.Terminal;
+import io.distric.verticle.cli.verbs.VerbSpec;
+import io.distric.verticle.cli.verbs.Verbs;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code distric dead-letter list|show|redrive|discard}. */
-@Command(
-    description = {
-      "Shows, retries or discards failed workflow instances.",
-      "list: groups them by workflow, task and error code.",
-      "show: lists the instances.",
-      "redrive: retries instances, the oldest first. discard: removes them from this list.",
-      "redrive and discard print a result for each instance, and can be repeated after an"
-          + " interruption."
-    })
 public final class DeadLetterCommand implements CliCommand {
 
   private static final int BATCH = 100;
 
+  /** The options that all verbs have. */
+  private static final String FILTERS =
+      "node output failure --workflow --error-code --business-key --search";
+
   enum Verb {
+    @VerbSpec(
+        description = "Groups the failed instances by workflow, task and error code.",
+        options = FILTERS)
     list,
+
+    @VerbSpec(
+        description = "Lists the failed instances.",
+        options = FILTERS,
+        example = "--workflow order")
     show,
+
+    @VerbSpec(
+        description = {
+          "Retries failed instances, the oldest first.",
+          "Prints a result for each instance, and can be repeated after an interruption."
+        },
+        arguments = "[ID...]",
+        options = FILTERS + "  --all --rate --accept-unrecorded-effects",
+        example = "--workflow order --error-code timeout")
     redrive,
+
+    @VerbSpec(
+        description = {
+          "Removes instances from the dead letters.",
+          "Prints a result for each instance, and can be repeated after an interruption."
+        },
+        arguments = "[ID...]",
+        options = FILTERS + "  --all --rate",
+        example = "--workflow order --step charge")
     discard
   }
 
@@ -44,14 +66,7 @@ public final class DeadLetterCommand implements CliCommand {
   @Mixin private final OutputOption output = new OutputOption();
   @Mixin private final FailureOptions failure = new FailureOptions();
 
-  @Parameters(index = "0", description = "${COMPLETION-CANDIDATES}")
-  private Verb verb = Verb.list;
-
-  @Parameters(
-      index = "1..*",
-      arity = "0..*",
-      paramLabel = "ID",
-      description = "Instances to redrive or discard.")
+  @Parameters(index = "0..*", arity = "0..*", paramLabel = "ID", hidden = true)
   private List<String> ids = List.of();
 
   @Option(names = "--workflow", description = "Only instances of this workflow.")
@@ -71,28 +86,34 @@ public final class DeadLetterCommand implements CliCommand {
       description = "Only instances with this id, or whose business key or label begins with TEXT.")
   private @Nullable String search;
 
-  @Option(names = "--all", description = "Redrive or discard all instances.")
+  @Option(names = "--all", description = "Select all instances.")
   private boolean all;
 
-  @Option(
-      names = RepairOptions.ACCEPT_UNRECORDED,
-      description = "For redrive: " + RepairOptions.ACCEPT_DESCRIPTION)
+  @Option(names = RepairOptions.ACCEPT_UNRECORDED, description = RepairOptions.ACCEPT_DESCRIPTION)
   private boolean acceptUnrecorded;
 
-  @Option(
-      names = "--rate",
-      description = "Redrive or discard at most this number of instances per second.")
+  @Option(names = "--rate", description = "Maximum number of instances per second.")
   private int rate = Integer.MAX_VALUE;
+
+  private final Verb verb;
+
+  private DeadLetterCommand(Verb verb) {
+    this.verb = verb;
+  }
+
+  public static Verbs verbs() {
+    return Verbs.of(
+            Verb.values(),
+            DeadLetterCommand::new,
+            "Shows, retries or discards failed workflow instances.")
+        .ignoring("--all --rate ARGUMENTS");
+  }
 
   @Override
   public int run(Session session) throws Exception {
     Terminal terminal = session.terminal();
     if (rate < 1) {
       throw CliException.usage("--rate must be 1 or more");
-    }
-    if (acceptUnrecorded && verb != Verb.redrive) {
-      throw CliException.usage(
-          RepairOptions.ACCEPT_UNRECORDED + " is only for 'distric dead-letter redrive'");
     }
     DeadLetters letters = node.client().deadLetters();
     return switch (verb) {
@@ -126,6 +147,10 @@ public final class DeadLetterCommand implements CliCommand {
 
   private int change(Terminal terminal, DeadLetters letters)
       throws CliException, InterruptedException {
+    if (!ids.isEmpty() && (all || !filter().equals(DeadLetters.Filter.ALL))) {
+      terminal.printError(
+          "warning: the ids select the instances, so filters and --all have no effect");
+    }
     List<String> selected = ids.isEmpty() ? matching(letters) : ids;
     if (selected.isEmpty()) {
       terminal.printError(

@@ -19,47 +19,38 @@ final class DecisionOptions {
   @Option(
       names = "--before",
       paramLabel = "TIME",
-      description = "Where to end, written like --since (only list).")
+      description = "Where to end, written like --since.")
   private @Nullable String before;
 
   @Option(
       names = "--rule",
       paramLabel = "ID",
-      description = "Only messages that this rule has matched (only list).")
+      description = "Only messages that this rule has matched.")
   private @Nullable String rule;
 
   @Option(
       names = "--reply",
       paramLabel = "TEXT",
-      description = "Only messages whose reply contains this text (only list).")
+      description = "Only messages whose reply contains this text.")
   private @Nullable String reply;
 
   @Option(
       names = "--text",
       paramLabel = "TEXT",
-      description = "Only messages that contain this text (only list).")
+      description = "Only messages that contain this text.")
   private @Nullable String text;
 
   @Option(
       names = "--window",
       paramLabel = "NAME",
-      description = "Only messages that have used the --window-key of this window (only list).")
+      description = "Only messages that have used the --window-key of this window.")
   private @Nullable String window;
 
   @Option(
       names = "--window-key",
       paramLabel = "VALUE",
-      description = "Key of --window, such as a card; repeat it for each field (only list).")
+      description = "Key of --window, such as a card; repeat it for each field.")
   private List<String> key = new ArrayList<>();
-
-  boolean isGiven() {
-    return before != null
-        || rule != null
-        || reply != null
-        || text != null
-        || window != null
-        || !key.isEmpty();
-  }
 
   /** Adds the conditions of these options to a query. */
   DecisionQuery narrow(DecisionQuery query) throws CliException {

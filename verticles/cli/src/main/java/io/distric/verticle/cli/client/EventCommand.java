@@ -9,22 +9,14 @@ import io.distric.verticle.cli.session.CliException;
 import io.distric.verticle.cli.session.OutputOption;
 import io.distric.verticle.cli.session.Session;
 import io.distric.verticle.cli.session.Terminal;
+import io.distric.verticle.cli.verbs.VerbSpec;
+import io.distric.verticle.cli.verbs.Verbs;
 import java.time.Duration;
 import java.util.List;
-import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
 /** {@code distric event follow}. */
-@Command(
-    description = {
-      "Prints events as they happen, until interrupted.",
-      "Without --type: changes of the catalog, nodes that join or leave, elected leaders, and"
-          + " failures of tasks and workflow instances.",
-      "--url can name several coordinators, separated by commas: if one stops, the next one"
-          + " continues."
-    })
 public final class EventCommand implements CliCommand {
 
   private static final List<String> DEFAULT_TYPES =
@@ -34,14 +26,20 @@ public final class EventCommand implements CliCommand {
   private static final Duration RETRY_TIME = Duration.ofSeconds(30);
 
   enum Verb {
+    @VerbSpec(
+        description = {
+          "Prints events as they happen, until interrupted.",
+          "Without --type: changes of the catalog, nodes that join or leave, elected"
+              + " leaders, and failures of tasks and workflow instances.",
+          "--url can name several coordinators: if one stops, the next one continues."
+        },
+        options = "node output --type --from --count",
+        example = "--type task.failed")
     follow
   }
 
   @Mixin private final NodeOption node = new NodeOption();
   @Mixin private final OutputOption output = new OutputOption();
-
-  @Parameters(index = "0", arity = "0..1", description = "${COMPLETION-CANDIDATES}")
-  private Verb verb = Verb.follow;
 
   @Option(
       names = "--type",
@@ -58,6 +56,20 @@ public final class EventCommand implements CliCommand {
 
   @Option(names = "--count", description = "End after this number of events.")
   private long count = Long.MAX_VALUE;
+
+  private final Verb verb;
+
+  private EventCommand(Verb verb) {
+    this.verb = verb;
+  }
+
+  public static Verbs verbs() {
+    return Verbs.of(
+            Verb.values(),
+            EventCommand::new,
+            "Prints events of the cluster. The default verb is follow.")
+        .byDefault(Verb.follow);
+  }
 
   @Override
   public int run(Session session) throws Exception {

@@ -14,7 +14,7 @@ final class FilterOptions {
   @Option(names = "--status", description = "Only these statuses, such as running,failed.")
   private @Nullable String status;
 
-  @Option(names = "--workflow", description = "Show only instances or tasks of this workflow.")
+  @Option(names = "--workflow", description = "Only instances of this workflow.")
   private @Nullable String workflow;
 
   @Option(names = "--rule", description = "Only instances that this rule started.")
@@ -112,16 +112,6 @@ final class FilterOptions {
     return filter;
   }
 
-  /** Returns the filter for a list of tasks. */
-  InstanceFilter taskFilter() throws CliException {
-    if (needsAttention != null || paused != null) {
-      throw CliException.usage(
-          "use 'distric instance list %s'"
-              .formatted(paused != null ? "--paused" : "--needs-attention"));
-    }
-    return filter();
-  }
-
   /** Returns the workflow for a command that cannot apply the other options. */
   @Nullable String onlyWorkflow(String command) throws CliException {
     if (hasMoreThanWorkflow()) {
@@ -155,6 +145,10 @@ final class FilterOptions {
 
   boolean selectsWaits() {
     return waitingFor != null;
+  }
+
+  @Nullable String workflow() {
+    return workflow;
   }
 
   @Nullable String businessKey() {

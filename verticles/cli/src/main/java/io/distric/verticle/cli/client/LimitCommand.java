@@ -7,34 +7,40 @@ import io.distric.verticle.cli.session.ExitCode;
 import io.distric.verticle.cli.session.ItemList;
 import io.distric.verticle.cli.session.OutputOption;
 import io.distric.verticle.cli.session.Session;
+import io.distric.verticle.cli.verbs.VerbSpec;
+import io.distric.verticle.cli.verbs.Verbs;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code distric limit list|set|remove}. */
-@Command(
-    description = {
-      "Limits how often the tasks of a type start, and how many run at once, in the whole cluster.",
-      "Example: distric limit set http.post --rate 10/1s --running 5"
-    })
 public final class LimitCommand implements CliCommand {
 
   enum Verb {
+    @VerbSpec(description = "Lists the limits.", options = "node output")
     list,
+
+    @VerbSpec(
+        description = "Sets the limits of a task type.",
+        arguments = "TYPE",
+        options = "node output --rate --running",
+        example = "http.post --rate 10/1s --running 5")
     set,
+
+    @VerbSpec(
+        description = "Removes the limits of a task type.",
+        arguments = "TYPE",
+        options = "node output",
+        example = "http.post")
     remove
   }
 
   @Mixin private final NodeOption node = new NodeOption();
   @Mixin private final OutputOption output = new OutputOption();
 
-  @Parameters(index = "0", description = "${COMPLETION-CANDIDATES}")
-  private Verb verb = Verb.list;
-
-  @Parameters(index = "1", arity = "0..1", paramLabel = "TYPE", description = "Task type.")
+  @Parameters(index = "0", arity = "0..1", paramLabel = "TYPE", hidden = true)
   private @Nullable String type;
 
   @Option(
@@ -48,6 +54,21 @@ public final class LimitCommand implements CliCommand {
       paramLabel = "N",
       description = "Maximum number of tasks that run at once.")
   private @Nullable Integer running;
+
+  private final Verb verb;
+
+  private LimitCommand(Verb verb) {
+    this.verb = verb;
+  }
+
+  public static Verbs verbs() {
+    return Verbs.of(
+            Verb.values(),
+            LimitCommand::new,
+            "Limits how often the tasks of a type start, and how many run at once, in the"
+                + " whole cluster.")
+        .ignoring("--rate --running ARGUMENTS");
+  }
 
   @Override
   public int run(Session session) throws CliException {

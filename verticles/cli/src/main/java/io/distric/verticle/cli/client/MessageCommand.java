@@ -14,6 +14,8 @@ import io.distric.verticle.cli.session.CliException;
 import io.distric.verticle.cli.session.ExitCode;
 import io.distric.verticle.cli.session.Session;
 import io.distric.verticle.cli.session.Terminal;
+import io.distric.verticle.cli.verbs.VerbSpec;
+import io.distric.verticle.cli.verbs.Verbs;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -23,37 +25,67 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code distric message send|batch|tail|trial|export|list}. */
-@Command(
-    description = {
-      "Sends one message or a batch, or prints events as they happen.",
-      "trial: shows what a message would do with the rules of the node, without any effect.",
-      "export: prints the stored messages, one per line.",
-      "list: searches stored messages and replies, and prints one per line, the newest first."
-    })
 public final class MessageCommand implements CliCommand {
 
   enum Verb {
+    @VerbSpec(
+        description = "Sends one message, and prints its receipt.",
+        arguments = "[JSON]",
+        options = "node --file --type --wait --wait-state",
+        example = "'{\"amount\": 1500}' --wait")
     send,
+
+    @VerbSpec(
+        description = {
+          "Sends many messages, one per line.",
+          "Reads standard input by default. A file whose name ends in .json has an array."
+        },
+        arguments = "[JSON]",
+        options = "node --file",
+        example = "-f messages.ndjson")
     batch,
+
+    @VerbSpec(
+        description = "Prints events as they happen.",
+        options = "node --from --message --workflow --instance --children --count",
+        example = "--workflow review")
     tail,
+
+    @VerbSpec(
+        description =
+            "Shows what a message would do with the rules of the node, without any effect.",
+        arguments = "[JSON]",
+        options = "node --file --endpoint --roles --from-workflow",
+        example = "'{\"amount\": 1500}'")
     trial,
+
+    @VerbSpec(
+        description = "Prints the stored messages, one per line.",
+        options = "node --since",
+        example = "--since 24h > messages.ndjson")
     export,
+
+    @VerbSpec(
+        description = {
+          "Searches stored messages and replies.",
+          "Prints one per line, the newest first."
+        },
+        options = "node decisions --since --message --count",
+        optionTexts = "--message Only ids that begin with this.",
+        refuses = "--file --type --wait --from --workflow --instance ARGUMENTS",
+        example = "--rule large --since 1h")
     list
   }
 
   @Mixin private final NodeOption node = new NodeOption();
   @Mixin private final DecisionOptions decisions = new DecisionOptions();
 
-  @Parameters(index = "0", description = "${COMPLETION-CANDIDATES}")
-  private Verb verb = Verb.send;
-
-  @Parameters(index = "1", arity = "0..1", paramLabel = "JSON")
+  @Parameters(index = "0", arity = "0..1", paramLabel = "JSON", hidden = true)
   private @Nullable String text;
 
   @Option(
@@ -66,80 +98,85 @@ public final class MessageCommand implements CliCommand {
       names = "--type",
       paramLabel = "TYPE",
       description =
-          "Content type, such as image/png or 'application/x-protobuf; messageType=shop.v1.Order'"
-              + " (only send). Default: application/json.")
+          "Content type, such as image/png or 'application/x-protobuf;"
+              + " messageType=shop.v1.Order'. Default: application/json.")
   private String type = "application/json";
 
   @Option(
       names = "--endpoint",
       paramLabel = "NAME",
-      description = "Endpoint for which from_endpoint() is true (only trial).")
+      description = "Endpoint for which from_endpoint() is true.")
   private @Nullable String endpoint;
 
   @Option(
       names = "--roles",
       paramLabel = "ROLE",
       split = ",",
-      description = "Roles for which from_role() is true (only trial).")
+      description = "Roles for which from_role() is true.")
   private List<String> roles = new ArrayList<>();
 
-  @Option(names = "--from-workflow", description = "Make from_workflow() true (only trial).")
+  @Option(names = "--from-workflow", description = "Make from_workflow() true.")
   private boolean fromWorkflow;
 
-  @Option(names = "--wait", description = "Wait for the results (only send).")
+  @Option(names = "--wait", description = "Wait for the results.")
   private boolean wait;
 
   @Option(
       names = "--wait-state",
       description =
-          "Wait up to 30 s until an instance has used the signal of the message, and print its"
-              + " state (only send). The exit code is 1 if none has.")
+          "Wait up to 30 s until an instance has used the signal of the message, and print"
+              + " its state. The exit code is 1 if none has.")
   private boolean waitState;
 
   @Option(
       names = "--from",
       description =
-          "Where to begin: now, start (the oldest stored event), or the cursor of an event, to"
-              + " continue after it (only tail). Default: now.")
+          "Where to begin: now, start (the oldest stored event), or the cursor of an event,"
+              + " to continue after it. Default: now.")
   private String from = "now";
 
-  @Option(
-      names = "--message",
-      paramLabel = "ID",
-      description = "tail: only events of this message. list: only ids that begin with this.")
+  @Option(names = "--message", paramLabel = "ID", description = "Only events of this message.")
   private @Nullable String message;
 
-  @Option(
-      names = "--workflow",
-      paramLabel = "ID",
-      description = "Only events of this workflow (only tail).")
+  @Option(names = "--workflow", paramLabel = "ID", description = "Only events of this workflow.")
   private @Nullable String workflow;
 
   @Option(
       names = "--instance",
       paramLabel = "ID",
-      description = "Only events of this workflow instance (only tail).")
+      description = "Only events of this workflow instance.")
   private @Nullable String instance;
 
   @Option(names = "--children", description = "With --instance: also the events of its children.")
   private boolean children;
 
-  @Option(names = "--count", description = "End after this number of lines (only tail and list).")
+  @Option(names = "--count", description = "End after this number of lines.")
   private long count = Long.MAX_VALUE;
 
   @Option(
       names = "--since",
       paramLabel = "TIME",
-      description =
-          "Where to begin: 24h, or 2026-01-15T12:00:00Z (only export and list). Default: the"
-              + " oldest message.")
+      description = "Where to begin: 24h, or 2026-01-15T12:00:00Z. Default: the oldest message.")
   private @Nullable String since;
+
+  private final Verb verb;
+
+  private MessageCommand(Verb verb) {
+    this.verb = verb;
+  }
+
+  public static Verbs verbs() {
+    return Verbs.of(
+            Verb.values(),
+            MessageCommand::new,
+            "Sends and searches messages, and prints their events.")
+        .ignoring("--file --type --wait --from --message --workflow --instance --count ARGUMENTS");
+  }
 
   @Override
   public int run(Session session) throws Exception {
     Terminal terminal = session.terminal();
-    checkSelection();
-    checkOptionsOfVerb();
+    checkOptions();
     Client client = node.client();
     return switch (verb) {
       case send -> {
@@ -182,45 +219,19 @@ public final class MessageCommand implements CliCommand {
     };
   }
 
-  private void checkOptionsOfVerb() throws CliException {
-    if (endpoint != null && verb != Verb.trial) {
-      throw CliException.usage("--endpoint is only for trial; a real message needs its secret");
-    }
-    if ((!roles.isEmpty() || fromWorkflow) && verb != Verb.trial) {
-      throw CliException.usage(
-          "--roles and --from-workflow are only for trial; a real message has the roles of its"
-              + " key");
-    }
-    if (since != null && verb != Verb.export && verb != Verb.list) {
-      throw CliException.usage("--since is only for export and list; tail has --from");
-    }
-    if (decisions.isGiven() && verb != Verb.list) {
-      throw CliException.usage(
-          "--before, --rule, --reply, --text, --window and --window-key are only for list");
-    }
-    if (waitState && (wait || verb != Verb.send)) {
-      throw CliException.usage("--wait-state is only for send, and not together with --wait");
-    }
-  }
-
-  private void checkSelection() throws CliException {
+  private void checkOptions() throws CliException {
     if (count < 1) {
       throw CliException.usage("--count must be 1 or more");
     }
-    if (children && (instance == null || verb != Verb.tail)) {
-      throw CliException.usage("--children is only for tail with --instance");
+    if (children && instance == null) {
+      throw CliException.usage("--children needs --instance");
+    }
+    if (waitState && wait) {
+      throw CliException.usage("use either --wait or --wait-state, not both");
     }
   }
 
   private int list(Client client, Terminal terminal) throws CliException {
-    if (workflow != null || instance != null) {
-      throw CliException.usage("--workflow and --instance are only for tail; list has --rule");
-    }
-    boolean sends = text != null || file != null || wait || !type.equals("application/json");
-    if (sends || !from.equals("now")) {
-      throw CliException.usage(
-          "list takes no message, --file, --type, --wait or --from; it has --text and --since");
-    }
     Instant start = since == null ? null : PastMessages.time("--since", since);
     DecisionQuery query = decisions.narrow(DecisionQuery.ALL.since(start).id(message));
     DecisionOptions.print(client, query, count, terminal);
@@ -239,6 +250,11 @@ public final class MessageCommand implements CliCommand {
   }
 
   private byte[] body(Terminal terminal) throws IOException, CliException {
+    if (file != null && text != null) {
+      String unused = file.toString().equals("-") ? "--file" : "the argument";
+      terminal.printError(
+          "warning: both an argument and --file are given; " + unused + " has no effect");
+    }
     if (file != null && !file.toString().equals("-")) {
       return utf8(Files.readAllBytes(file), file.toString());
     }

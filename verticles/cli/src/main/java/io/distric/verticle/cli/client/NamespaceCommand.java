@@ -17,6 +17,8 @@ import io.distric.verticle.cli.session.ItemList;
 import io.distric.verticle.cli.session.OutputOption;
 import io.distric.verticle.cli.session.Session;
 import io.distric.verticle.cli.session.Terminal;
+import io.distric.verticle.cli.verbs.VerbSpec;
+import io.distric.verticle.cli.verbs.Verbs;
 import io.distric.verticle.diagnosis.Metrics;
 import io.distric.verticle.diagnosis.StoredExcess;
 import io.vertx.core.json.JsonArray;
@@ -25,80 +27,101 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code distric namespace create|list|place|limit|recover|delete}. */
-@Command(
-    description = {
-      "Manages namespaces. Each has its own rules, instances, workers and keys. Changes need an"
-          + " administrator of the namespace default.",
-      "create NAME: creates a namespace. list: shows the namespaces that your key may use. place"
-          + " NAME --on NODES: moves a namespace to other coordinators while it works, and waits"
-          + " for the end. limit NAME: changes its memory or rate, and first prints the"
-          + " data that less memory deletes. recover NAME: shows the"
-          + " copies of a namespace that has lost its majority; with --from NODE --confirm NAME, it"
-          + " continues with one of them. delete NAME --confirm NAME:"
-          + " deletes it with all its data and keys."
-    })
 public final class NamespaceCommand implements CliCommand {
 
   private static final Duration RETRY_TIME = Duration.ofSeconds(30);
   private static final Duration PROGRESS_TIMEOUT = Duration.ofSeconds(5);
 
+  /** The options that all verbs have. They take the namespace as an argument. */
+  private static final String COMMON = "output --url --key --data --authorities";
+
   enum Verb {
+    @VerbSpec(
+        description = {
+          "Creates a namespace.",
+          "NAME has up to 40 lower-case letters, digits and hyphens. By default, the"
+              + " cluster chooses up to three coordinators, --memory is 4, and --rate is 0."
+        },
+        arguments = "NAME",
+        options = COMMON + "  --on --memory --rate --partition-by",
+        example = "fraud --memory 10")
     create,
+
+    @VerbSpec(description = "Lists the namespaces that your key may use.", options = COMMON)
     list,
+
+    @VerbSpec(
+        description = {
+          "Moves a namespace to other coordinators while it works.",
+          "Waits for the end."
+        },
+        arguments = "NAME",
+        options = COMMON + "  --on --timeout",
+        example = "fraud --on n4,n5,n6")
     place,
+
+    @VerbSpec(
+        description = {
+          "Changes the memory or the rate of a namespace.",
+          "First prints the data that less memory deletes."
+        },
+        arguments = "NAME",
+        options = COMMON + "  --memory --rate --dry-run",
+        example = "fraud --rate 1000")
     limit,
+
+    @VerbSpec(
+        description = {
+          "Continues a namespace that has lost its majority.",
+          "Without --from and --confirm, it only shows the copies of the namespace."
+        },
+        arguments = "NAME",
+        options = COMMON + "  --from --confirm --accept-old",
+        example = "fraud --from n4 --confirm fraud")
     recover,
+
+    @VerbSpec(
+        description = "Deletes a namespace with all its data and keys.",
+        arguments = "NAME",
+        options = COMMON + "  --confirm",
+        example = "fraud --confirm fraud")
     delete
   }
 
   @Mixin private final NodeOption node = new NodeOption();
   @Mixin private final OutputOption output = new OutputOption();
 
-  @Parameters(index = "0", description = "${COMPLETION-CANDIDATES}")
-  private Verb verb = Verb.list;
-
-  @Parameters(
-      index = "1",
-      arity = "0..1",
-      paramLabel = "NAME",
-      description = "Name of the namespace: up to 40 lower-case letters, digits and hyphens.")
+  @Parameters(index = "0", arity = "0..1", paramLabel = "NAME", hidden = true)
   private @Nullable String name;
 
   @Option(
       names = "--on",
       paramLabel = "NODES",
-      description =
-          "create, place: node ids of its coordinators, separated by commas. Default for create:"
-              + " the cluster chooses up to three.")
+      description = "Node ids of its coordinators, separated by commas.")
   private @Nullable String on;
 
   @Option(
       names = "--memory",
       paramLabel = "PERCENT",
-      description =
-          "create, limit: its part of the memory of each of its coordinators. Default for create:"
-              + " 4.")
+      description = "Its part of the memory of each of its coordinators.")
   private @Nullable String memory;
 
   @Option(
       names = "--rate",
       paramLabel = "N",
-      description =
-          "create, limit: messages a second at each of its coordinators. Default for create: 0,"
-              + " which means no limit.")
+      description = "Messages a second at each of its coordinators; 0 means no limit.")
   private @Nullable Integer rate;
 
   @Option(
       names = "--partition-by",
       paramLabel = "FIELDS",
       description =
-          "create: fields that select the partition of a message, separated by commas. The list"
+          "Fields that select the partition of a message, separated by commas. The list"
               + " cannot be changed.")
   private @Nullable String partitionBy;
 
@@ -106,33 +129,46 @@ public final class NamespaceCommand implements CliCommand {
       names = "--timeout",
       paramLabel = "TIME",
       description =
-          "place: how long to wait for the end; 0s: do not wait. The placement continues in any"
+          "How long to wait for the end; 0s: do not wait. The placement continues in any"
               + " case. Default: 30m.")
   private @Nullable String timeout;
 
   @Option(
       names = "--confirm",
       paramLabel = "NAME",
-      description = "recover, delete: the name again, to accept the loss of data.")
+      description = "The name again, to accept the loss of data.")
   private @Nullable String confirm;
 
   @Option(
       names = "--dry-run",
-      description = "limit: only print the data that would be deleted; change nothing.")
+      description = "Only print the data that would be deleted; change nothing.")
   private boolean dryRun;
 
   @Option(
       names = "--from",
       paramLabel = "NODE",
-      description = "recover: node id of the coordinator whose copy is used.")
+      description = "Node id of the coordinator whose copy is used.")
   private @Nullable String from;
 
-  @Option(names = "--accept-old", description = "recover: use a copy although it may be old.")
+  @Option(names = "--accept-old", description = "Use a copy although it may be old.")
   private @Nullable Boolean acceptOld;
+
+  private final Verb verb;
+
+  private NamespaceCommand(Verb verb) {
+    this.verb = verb;
+  }
+
+  public static Verbs verbs() {
+    return Verbs.of(
+        Verb.values(),
+        NamespaceCommand::new,
+        "Manages namespaces. Each has its own rules, instances, workers and keys. Changes"
+            + " need an administrator of the namespace default.");
+  }
 
   @Override
   public int run(Session session) throws Exception {
-    checkOptions();
     Terminal terminal = session.terminal();
     switch (verb) {
       case list -> print(terminal, output, namespaces().list());
@@ -143,31 +179,6 @@ public final class NamespaceCommand implements CliCommand {
       case delete -> delete(terminal);
     }
     return ExitCode.OK;
-  }
-
-  private void checkOptions() throws CliException {
-    if (node.hasNamespaceOption()) {
-      throw CliException.usage(
-          "this command takes no --namespace; write the name after the verb: distric namespace"
-              + " create fraud");
-    }
-    allow("a name", name, Verb.create, Verb.place, Verb.limit, Verb.recover, Verb.delete);
-    allow("--from", from, Verb.recover);
-    allow("--accept-old", acceptOld, Verb.recover);
-    allow("--on", on, Verb.create, Verb.place);
-    allow("--memory", memory, Verb.create, Verb.limit);
-    allow("--rate", rate, Verb.create, Verb.limit);
-    allow("--partition-by", partitionBy, Verb.create);
-    allow("--dry-run", dryRun ? true : null, Verb.limit);
-    allow("--timeout", timeout, Verb.place);
-    allow("--confirm", confirm, Verb.recover, Verb.delete);
-  }
-
-  private void allow(String option, @Nullable Object value, Verb... verbs) throws CliException {
-    if (value != null && !List.of(verbs).contains(verb)) {
-      throw CliException.usage(
-          "'distric namespace %s' does not take %s; leave it out".formatted(verb, option));
-    }
   }
 
   private void create(Terminal terminal) throws CliException {

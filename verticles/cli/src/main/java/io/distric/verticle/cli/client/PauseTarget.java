@@ -4,7 +4,6 @@ import io.distric.access.VisibleText;
 import io.distric.client.Pauses;
 import io.distric.client.model.View;
 import io.distric.verticle.cli.session.AnswerJson;
-import io.distric.verticle.cli.session.CliException;
 import io.distric.verticle.cli.session.OutputOption;
 import io.distric.verticle.cli.session.Terminal;
 import java.util.Locale;
@@ -17,18 +16,15 @@ import org.jspecify.annotations.Nullable;
  */
 record PauseTarget(Pauses.@Nullable Kind kind, String name) {
 
-  static final String KINDS = "task-type, connection, schedule, workflow, instance";
-
-  static PauseTarget of(String word, String name) throws CliException {
+  static PauseTarget of(String word, String name) {
     Pauses.Kind kind =
         switch (word) {
-          case "task-type", "task_type" -> Pauses.Kind.TASK_TYPE;
+          case "task-type" -> Pauses.Kind.TASK_TYPE;
           case "connection" -> Pauses.Kind.CONNECTION;
           case "schedule" -> Pauses.Kind.SCHEDULE;
           case "workflow" -> Pauses.Kind.WORKFLOW;
           case "instance" -> null;
-          default ->
-              throw CliException.usage("'" + word + "' is no kind of work; use one of: " + KINDS);
+          default -> throw new IllegalArgumentException("no kind of work: " + word);
         };
     return new PauseTarget(kind, name);
   }

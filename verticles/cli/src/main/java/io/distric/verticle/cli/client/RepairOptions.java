@@ -25,94 +25,69 @@ final class RepairOptions {
 
   static final String CARRY_LABEL = "LOOP.NAME=EXPRESSION";
   static final String CARRY_DESCRIPTION =
-      "For move: a value that the new version adds to a loop, computed in the old version; null"
+      "A value that the new version adds to a loop, computed in the old version; null"
           + " drops a value. Can be repeated.";
 
   static final String ACCEPT_UNRECORDED = "--accept-unrecorded-effects";
   static final String ACCEPT_DESCRIPTION =
-      "accept the doubts about an instance from before engine level 8, whose effects have no"
+      "Accept the doubts about an instance from before engine level 8, whose effects have no"
           + " record.";
 
   @Option(
       names = "--from",
       paramLabel = "TASK",
-      description = "For retry: also run this task again, and all tasks after it.")
+      description = "Also run this task again, and all tasks after it.")
   private @Nullable String from;
 
   @Option(
       names = "--skip",
       paramLabel = "STEP",
-      description = "For retry: skip this failed step, and go on after it.")
+      description = "Skip this failed step, and go on after it.")
   private @Nullable String skip;
 
   @Option(
       names = "--complete",
       paramLabel = "STEP",
-      description = "For retry: give this failed step the result in --body or --file.")
+      description = "Give this failed step the result in --body or --file.")
   private @Nullable String complete;
 
   @Option(
       names = "--to",
       paramLabel = "VERSION",
-      description = "For move: version of the workflow; default: latest.")
+      description = "Version of the workflow; default: latest.")
   private @Nullable String to;
 
   @Option(
       names = "--run",
       paramLabel = "STEP",
       split = ",",
-      description = "For move: run these new steps, also if the instance has passed their place.")
+      description = "Run these new steps, also if the instance has passed their place.")
   private List<String> run = new ArrayList<>();
 
   @Option(names = "--carry", paramLabel = CARRY_LABEL, description = CARRY_DESCRIPTION)
   private List<String> carry = new ArrayList<>();
 
-  @Option(names = "--retry", description = "For move: also retry the failed instance.")
+  @Option(names = "--retry", description = "Also retry the failed instance.")
   private boolean retry;
 
-  @Option(
-      names = "--undo",
-      description = "For restart: first undo the effects of the failed instance.")
+  @Option(names = "--undo", description = "First undo the effects of the failed instance.")
   private boolean undo;
 
   @Option(
       names = "--keep-detached",
-      description =
-          "For restart: let detached instances stay, although they depend on changed input.")
+      description = "Let detached instances stay, although they depend on changed input.")
   private boolean keepDetached;
 
   @Option(
       names = "--resend-signals",
-      description = "For restart: also take the repeated signals whose effects stand.")
+      description = "Also take the repeated signals whose effects stand.")
   private boolean resendSignals;
 
-  @Option(names = ACCEPT_UNRECORDED, description = "For retry and move: " + ACCEPT_DESCRIPTION)
+  @Option(names = ACCEPT_UNRECORDED, description = ACCEPT_DESCRIPTION)
   private boolean acceptUnrecorded;
 
-  /** Refuses options that would have no effect, unless released versions have ignored them. */
-  void check(boolean isMove, boolean isRetry, boolean isRestart) throws CliException {
-    if (undo && !isRestart) {
-      throw CliException.usage("--undo is only for 'distric instance restart'");
-    }
-    if (keepDetached && !isRestart) {
-      throw CliException.usage("--keep-detached is only for 'distric instance restart'");
-    }
-    if (resendSignals && !isRestart) {
-      throw CliException.usage("--resend-signals is only for 'distric instance restart'");
-    }
-    if (acceptUnrecorded && !isMove && !isRetry) {
-      throw CliException.usage(
-          ACCEPT_UNRECORDED + " is only for 'distric instance retry' and 'move'");
-    }
-    if (!isMove && !carry.isEmpty()) {
-      throw CliException.usage("--carry is only for 'distric instance move'");
-    }
-    if (!isMove && (retry || !run.isEmpty())) {
-      throw CliException.usage("--run and --retry are only for 'distric instance move'");
-    }
-    if (!isRetry && (skip != null || complete != null)) {
-      throw CliException.usage("--skip and --complete are only for 'distric instance retry'");
-    }
+  /** Refuses options that contradict each other. */
+  void check() throws CliException {
     if (retry && from != null) {
       throw CliException.usage(
           "move the instance first, and then run 'distric instance retry ID --from TASK'");
@@ -123,14 +98,14 @@ final class RepairOptions {
   }
 
   Move move() throws CliException {
-    Move move = move(to == null ? "latest" : to, run, carry, retry);
+    Move move = move(to, run, carry, retry);
     return acceptUnrecorded ? move.acceptUnrecordedEffects() : move;
   }
 
   /** Returns the move for the options of a command. */
-  static Move move(String to, List<String> run, List<String> carry, boolean retry)
+  static Move move(@Nullable String to, List<String> run, List<String> carry, boolean retry)
       throws CliException {
-    Move move = Move.to(to).run(run);
+    Move move = Move.to(to == null ? "latest" : to).run(run);
     Set<String> names = new HashSet<>();
     for (String pair : carry) {
       int sign = pair.indexOf('=');
@@ -175,11 +150,6 @@ final class RepairOptions {
     }
     if (to != null && isRepair()) {
       throw CliException.usage("a repair does not change the version; move the instance first");
-    }
-    if (to != null) {
-      terminal.printError(
-          "warning: a retry ignores --to; for another version, run 'distric instance move ID"
-              + " --retry'");
     }
     if (complete == null && data.isGiven()) {
       terminal.printError(

@@ -7,30 +7,40 @@ import io.distric.verticle.cli.session.ItemList;
 import io.distric.verticle.cli.session.OutputOption;
 import io.distric.verticle.cli.session.Session;
 import io.distric.verticle.cli.session.Terminal;
-import picocli.CommandLine.Command;
+import io.distric.verticle.cli.verbs.VerbSpec;
+import io.distric.verticle.cli.verbs.Verbs;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Parameters;
 
 /** {@code distric source list|refused}. */
-@Command(
-    description = {
-      "Shows from which brokers a node reads messages.",
-      "list: the state of each source.",
-      "refused: the last messages that were refused, with the reason. Correct them, and send them"
-          + " again."
-    })
 public final class SourceCommand implements CliCommand {
 
   enum Verb {
+    @VerbSpec(description = "Shows the state of each source.", options = "node output")
     list,
+
+    @VerbSpec(
+        description = {
+          "Lists the last messages that were refused, with the reason.",
+          "Correct them, and send them again."
+        },
+        options = "node output",
+        example = "-o json")
     refused
   }
 
   @Mixin private final NodeOption node = new NodeOption();
   @Mixin private final OutputOption output = new OutputOption();
 
-  @Parameters(index = "0", description = "${COMPLETION-CANDIDATES}")
-  private Verb verb = Verb.list;
+  private final Verb verb;
+
+  private SourceCommand(Verb verb) {
+    this.verb = verb;
+  }
+
+  public static Verbs verbs() {
+    return Verbs.of(
+        Verb.values(), SourceCommand::new, "Shows from which brokers a node reads messages.");
+  }
 
   @Override
   public int run(Session session) throws Exception {

@@ -11,48 +11,57 @@ import io.distric.verticle.cli.session.ItemList;
 import io.distric.verticle.cli.session.OutputOption;
 import io.distric.verticle.cli.session.Session;
 import io.distric.verticle.cli.session.Terminal;
+import io.distric.verticle.cli.verbs.VerbSpec;
+import io.distric.verticle.cli.verbs.Verbs;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code distric token create|list|revoke|whoami}. */
-@Command(
-    description = {
-      "Manages the access keys of clients.",
-      "create CLIENT --role ROLE: prints a new key. list: shows all keys without their secrets."
-          + " revoke ID: makes a key invalid. whoami: shows the client, the roles and the namespace"
-          + " of your key.",
-      "A key belongs to one namespace. An administrator of the cluster chooses it with"
-          + " --namespace.",
-      "To replace a key, create another one for the same client, and revoke the old one when"
-          + " nothing uses it: list shows the last use of each key, to the hour."
-    })
 public final class TokenCommand implements CliCommand {
 
   enum Verb {
+    @VerbSpec(
+        description = {
+          "Prints a new key for a client.",
+          "A key belongs to one namespace. An administrator of the cluster chooses it with"
+              + " --namespace."
+        },
+        arguments = "CLIENT",
+        options = "node output --role --days --workflows --task-types --tables --rate --hide-data",
+        example = "orders --role client")
     create,
+
+    @VerbSpec(
+        description = {
+          "Lists all keys without their secrets.",
+          "Shows the last use of each key, to the hour."
+        },
+        options = "node output")
     list,
+
+    @VerbSpec(
+        description = {"Makes a key invalid.", "'distric token list' shows the ids."},
+        arguments = "ID",
+        options = "node output",
+        example = "\"$id\"")
     revoke,
+
+    @VerbSpec(
+        description = "Shows the client, the roles and the namespace of your key.",
+        options = "node output")
     whoami
   }
 
   @Mixin private final NodeOption node = new NodeOption();
   @Mixin private final OutputOption output = new OutputOption();
 
-  @Parameters(index = "0", description = "${COMPLETION-CANDIDATES}")
-  private Verb verb = Verb.list;
-
-  @Parameters(
-      index = "1",
-      arity = "0..1",
-      paramLabel = "CLIENT|ID",
-      description = "Name of the client that gets the key, or id of the key to revoke.")
+  @Parameters(index = "0", arity = "0..1", paramLabel = "CLIENT|ID", hidden = true)
   private @Nullable String subject;
 
   @Option(
@@ -103,12 +112,25 @@ public final class TokenCommand implements CliCommand {
               + " for the roles viewer and operator.")
   private boolean hideData;
 
+  private final Verb verb;
+
+  private TokenCommand(Verb verb) {
+    this.verb = verb;
+  }
+
+  public static Verbs verbs() {
+    return Verbs.of(
+            Verb.values(),
+            TokenCommand::new,
+            "Manages the access keys of clients.",
+            "To replace a key, create another one for the same client, and revoke the old one"
+                + " when nothing uses it.")
+        .ignoring("--role --days ARGUMENTS");
+  }
+
   @Override
   public int run(Session session) throws Exception {
     Terminal terminal = session.terminal();
-    if (verb != Verb.create && (hideData || !scope().equals(KeyScope.NONE))) {
-      throw CliException.usage("only create takes a scope; to change one, create a new key");
-    }
     switch (verb) {
       case create -> create(terminal);
       case list ->

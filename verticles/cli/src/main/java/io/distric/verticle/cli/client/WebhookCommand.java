@@ -9,39 +9,45 @@ import io.distric.verticle.cli.session.ItemList;
 import io.distric.verticle.cli.session.OutputOption;
 import io.distric.verticle.cli.session.Session;
 import io.distric.verticle.cli.session.Terminal;
+import io.distric.verticle.cli.verbs.VerbSpec;
+import io.distric.verticle.cli.verbs.Verbs;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code distric webhook create|list|delete}. */
-@Command(
-    description = {
-      "Manages webhooks, which send events to URLs.",
-      "create URL --type TYPE: prints the secret that signs the requests; it is not shown again."
-          + " list: shows all webhooks, and whether their requests fail. delete ID: ends a webhook."
-    })
 public final class WebhookCommand implements CliCommand {
 
   enum Verb {
+    @VerbSpec(
+        description = {
+          "Sends events to a URL.",
+          "Prints the secret that signs the requests; it is not shown again."
+        },
+        arguments = "URL",
+        options = "node output --type --from",
+        example = "https://example.com/events --type task.failed")
     create,
+
+    @VerbSpec(
+        description = "Lists the webhooks, and whether their requests fail.",
+        options = "node output")
     list,
+
+    @VerbSpec(
+        description = "Ends a webhook.",
+        arguments = "ID",
+        options = "node output",
+        example = "\"$id\"")
     delete
   }
 
   @Mixin private final NodeOption node = new NodeOption();
   @Mixin private final OutputOption output = new OutputOption();
 
-  @Parameters(index = "0", description = "${COMPLETION-CANDIDATES}")
-  private Verb verb = Verb.list;
-
-  @Parameters(
-      index = "1",
-      arity = "0..1",
-      paramLabel = "URL|ID",
-      description = "URL that gets the events, or id of the webhook to delete.")
+  @Parameters(index = "0", arity = "0..1", paramLabel = "URL|ID", hidden = true)
   private @Nullable String subject;
 
   @Option(
@@ -58,6 +64,18 @@ public final class WebhookCommand implements CliCommand {
           "Where to begin: now, start (the oldest stored event), or the cursor of an event, to"
               + " continue after it. Default: now.")
   private String from = "now";
+
+  private final Verb verb;
+
+  private WebhookCommand(Verb verb) {
+    this.verb = verb;
+  }
+
+  public static Verbs verbs() {
+    return Verbs.of(
+            Verb.values(), WebhookCommand::new, "Manages webhooks, which send events to URLs.")
+        .ignoring("--type --from ARGUMENTS");
+  }
 
   @Override
   public int run(Session session) throws Exception {

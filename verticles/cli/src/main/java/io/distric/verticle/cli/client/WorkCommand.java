@@ -21,6 +21,10 @@ import io.distric.verticle.cli.session.OutputOption;
 import io.distric.verticle.cli.session.Session;
 import io.distric.verticle.cli.session.Table;
 import io.distric.verticle.cli.session.Terminal;
+import io.distric.verticle.cli.verbs.Verbs;
+import io.distric.verticle.cli.work.WorkVerb;
+import io.distric.verticle.cli.work.WorkVerb.OfInstance;
+import io.distric.verticle.cli.work.WorkVerb.OfTask;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -29,32 +33,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine;
-import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code distric instance} and {@code distric task}. */
-@Command(
-    description = {
-      "Lists instances or tasks, newest first, or shows one.",
-      "task show: also prints the lines that the attempts of the task have logged.",
-      "task logs: prints only these lines; with --follow, also new ones until the task has ended.",
-      "task list --worker NAME: lists the running tasks of a worker.",
-      "task release: lets an attempt that hangs count for no limit any longer.",
-      "why: shows what an instance or task waits for, and its attempts.",
-      "instance cancel: stops an instance, and undoes its tasks if the workflow has compensate.",
-      "instance retry: continues a failed instance; it can skip or complete the failed step.",
-      "instance restart: starts an ended instance again with the input in --body or --file. Its"
-          + " tasks run again; only --undo undoes their effects first. Detached instances stay.",
-      "instance move: moves an instance to a corrected version of its workflow.",
-      "instance move --workflow ID --all: moves all open instances of a workflow.",
-      "instance count: counts the open instances and dead letters of each workflow.",
-      "instance signal ID NAME: sends a signal to an instance.",
-      "instance signal NAME --workflow ID --business-key KEY: finds the instance by its key.",
-      "instance state --workflow ID --business-key KEY: prints the state of an instance as JSON."
-    })
 public final class WorkCommand implements CliCommand {
 
   static final Duration STATE_WAIT = Duration.ofSeconds(30);
@@ -75,32 +58,30 @@ public final class WorkCommand implements CliCommand {
           "the signal may have had effects; check them before you send it with a new key or"
               + " id");
 
-  enum Verb {
-    list,
-    show,
-    why,
-    cancel,
-    retry,
-    restart,
-    signal,
-    move,
-    count,
-    state,
-    logs,
-    release
-  }
+  private static final String IGNORED =
+      "output filter data --idempotency-key --from --to --limit --cursor --reason --now"
+          + " ARGUMENTS";
+
+  private static final ItemList INSTANCE_COLUMNS =
+      new ItemList(
+          "workflow_instance_id",
+          "workflow_id",
+          "status",
+          "message_id",
+          "created_at",
+          "business_key",
+          "reason");
+  private static final ItemList TASK_COLUMNS =
+      new ItemList("task_instance_id", "task_definition_id", "status", "attempt", "started_at");
 
   @Mixin private final NodeOption node = new NodeOption();
   @Mixin private final OutputOption output = new OutputOption();
   @Mixin private final FilterOptions filter = new FilterOptions();
 
-  @Parameters(index = "0", description = "${COMPLETION-CANDIDATES}")
-  private Verb verb = Verb.list;
-
-  @Parameters(index = "1", arity = "0..1", paramLabel = "ID")
+  @Parameters(index = "0", arity = "0..1", paramLabel = "ID", hidden = true)
   private @Nullable String id;
 
-  @Parameters(index = "2", arity = "0..1", paramLabel = "NAME", description = "Name of the signal.")
+  @Parameters(index = "1", arity = "0..1", paramLabel = "NAME", hidden = true)
   private @Nullable String signal;
 
   @Mixin private final DataOption data = new DataOption();
@@ -108,135 +89,108 @@ public final class WorkCommand implements CliCommand {
   @Option(
       names = "--idempotency-key",
       paramLabel = "KEY",
-      description = "For signal: a repeated signal with the same key has no effect.")
+      description = "A repeated signal with the same key has no effect.")
   private @Nullable String idempotencyKey;
 
-  @Option(names = "--step", description = "For signal: the name or wait_id of the wait to answer.")
+  @Option(names = "--step", description = "The name or wait_id of the wait to answer.")
   private @Nullable String step;
 
   @Option(
       names = "--wait-state",
       description =
-          "For signal: wait up to 30 s until the instance has used the signal, and show its state."
-              + " The exit code is 1 if it has not.")
+          "Wait up to 30 s until the instance has used the signal, and show its state. The"
+              + " exit code is 1 if it has not.")
   private boolean waitState;
 
-  @Option(names = "--with-state", description = "For list: also show the state of each instance.")
+  @Option(names = "--with-state", description = "Also show the state of each instance.")
   private boolean withState;
 
   @Option(
       names = "--worker",
       paramLabel = "NAME",
-      description = "For task list: the running tasks of this worker.")
+      description = "The running tasks of this worker.")
   private @Nullable String worker;
 
-  @Option(names = "--follow", description = "For logs: print new lines until the task has ended.")
+  @Option(names = "--follow", description = "Print new lines until the task has ended.")
   private boolean follow;
 
   @Mixin private final RepairOptions repair = new RepairOptions();
 
-  @Option(
-      names = "--limit",
-      description = "For list: maximum number of results; default: ${DEFAULT-VALUE}.")
+  @Option(names = "--limit", description = "Maximum number of results; default: ${DEFAULT-VALUE}.")
   private int limit = 100;
 
   @Option(
       names = "--cursor",
-      description = "For list: show the next results, after the cursor that the last list printed.")
+      description = "Show the next results, after the cursor that the last list printed.")
   private @Nullable String cursor;
 
-  @Option(names = "--reason", description = "For cancel: a reason, which the instance then shows.")
+  @Option(names = "--reason", description = "A reason, which the instance then shows.")
   private @Nullable String reason;
 
-  @Option(names = "--now", description = "For cancel: end the instance without undoing its tasks.")
+  @Option(names = "--now", description = "End the instance without undoing its tasks.")
   private boolean now;
 
-  @Option(
-      names = "--all",
-      description = "For move: all open instances of the workflow in --workflow.")
+  @Option(names = "--all", description = "All open instances of the workflow in --workflow.")
   private boolean all;
 
-  @Option(
-      names = "--dry-run",
-      description = "For move, retry and restart: only print what would happen.")
+  @Option(names = "--dry-run", description = "Only print what would happen.")
   private boolean dryRun;
 
-  /** {@code instance} or {@code task}. */
-  private final String kind;
+  private final WorkVerb verb;
 
-  private final ItemList columns;
-
-  private WorkCommand(String kind, ItemList columns) {
-    this.kind = kind;
-    this.columns = columns;
+  private WorkCommand(WorkVerb verb) {
+    this.verb = verb;
   }
 
-  public static CommandLine instances() {
-    ItemList columns =
-        new ItemList(
-            "workflow_instance_id",
-            "workflow_id",
-            "status",
-            "message_id",
-            "created_at",
-            "business_key",
-            "reason");
-    return new CommandLine(new WorkCommand("instance", columns));
+  public static Verbs instances() {
+    return Verbs.of(OfInstance.values(), WorkCommand::new, "Shows and changes workflow instances.")
+        .ignoring(IGNORED)
+        .advising("For logs, see 'distric task'");
   }
 
-  public static CommandLine tasks() {
-    ItemList columns =
-        new ItemList("task_instance_id", "task_definition_id", "status", "attempt", "started_at");
-    return new CommandLine(new WorkCommand("task", columns));
+  public static Verbs tasks() {
+    return Verbs.of(OfTask.values(), WorkCommand::new, "Shows tasks, or runs a command on hosts.")
+        .ignoring(IGNORED)
+        .advising("To cancel or retry, see 'distric instance'");
   }
 
   @Override
   public int run(Session session) throws Exception {
     Terminal terminal = session.terminal();
-    repair.check(verb == Verb.move, verb == Verb.retry, verb == Verb.restart);
-    if ((waitState && verb != Verb.signal) || (withState && (verb != Verb.list || isTask()))) {
-      throw CliException.usage(
-          "--wait-state is only for 'instance signal', and --with-state only for 'instance list'");
-    }
-    if (step != null && verb != Verb.signal) {
-      throw CliException.usage("--step is only for 'instance signal'");
-    }
-    if ((follow && verb != Verb.logs) || (worker != null && (verb != Verb.list || !isTask()))) {
-      throw CliException.usage(
-          "--follow is only for 'task logs', and --worker only for 'task list'");
-    }
-    if (dryRun && !all && verb == Verb.retry) {
+    repair.check();
+    if (dryRun && verb == OfInstance.retry) {
       repair.previewRetry(instance(node.client()), data, terminal, output);
       return ExitCode.OK;
     }
-    if (dryRun && !all && verb == Verb.restart) {
+    if (dryRun && verb == OfInstance.restart) {
       repair.previewRestart(instance(node.client()), data, terminal, output);
       return ExitCode.OK;
     }
-    if (all || (dryRun && (verb != Verb.move || id == null))) {
+    if (all || (dryRun && id == null)) {
       return moveAll(terminal);
     }
     switch (verb) {
-      case count -> count(terminal);
-      case list -> list(terminal, node.client());
-      case show ->
-          show(
-              terminal,
-              isTask() ? node.client().instances().task(id()) : instance(node.client()).get());
-      case why -> why(terminal, node.client());
-      case logs -> logs(terminal);
-      case release -> release(terminal);
-      case cancel -> show(terminal, cancel(instance(node.client())));
-      case retry -> show(terminal, retry(terminal, node.client()));
-      case state -> state(terminal, node.client());
-      case signal -> {
+      case OfInstance.count ->
+          new WorkflowInstances(terminal, output, node.client().instances())
+              .count(filter.workflow());
+      case OfInstance.list, OfTask.list -> list(terminal, node.client());
+      case OfInstance.show -> show(terminal, instance(node.client()).get());
+      case OfTask.show -> show(terminal, node.client().instances().task(id()));
+      case OfInstance.why, OfTask.why -> why(terminal, node.client());
+      case OfTask.logs -> logs(terminal);
+      case OfTask.release -> release(terminal);
+      case OfInstance.cancel -> show(terminal, cancel(instance(node.client())));
+      case OfInstance.retry -> show(terminal, retry(terminal, node.client()));
+      case OfInstance.state -> state(terminal, node.client());
+      case OfInstance.signal -> {
         Instance answer = signal(terminal, node.client());
         show(terminal, answer);
         return exitCode(
             terminal, answer.waitOutcome(), answer.signalAdvice(), answer.failedSteps());
       }
-      case restart -> show(terminal, repair.restart(instance(node.client()), data, terminal));
-      case move -> move(terminal, instance(node.client()));
+      case OfInstance.restart ->
+          show(terminal, repair.restart(instance(node.client()), data, terminal));
+      case OfInstance.move -> move(terminal, instance(node.client()));
     }
     return ExitCode.OK;
   }
@@ -261,11 +215,6 @@ public final class WorkCommand implements CliCommand {
   }
 
   private void logs(Terminal terminal) throws CliException, InterruptedException {
-    if (!isTask()) {
-      throw CliException.usage(
-          "only tasks have logs: distric task logs ID; 'distric instance show ID -o json' has the"
-              + " ids of the tasks");
-    }
     String task = id();
     Instances instances = node.client().instances();
     TaskLogText text = new TaskLogText(terminal, output.json());
@@ -277,9 +226,6 @@ public final class WorkCommand implements CliCommand {
   }
 
   private void release(Terminal terminal) throws CliException {
-    if (!isTask()) {
-      throw CliException.usage("only tasks can be released: distric task release ID");
-    }
     Task.Released released = node.client().workers().release(id());
     terminal.print(
         output.json()
@@ -288,9 +234,8 @@ public final class WorkCommand implements CliCommand {
   }
 
   private void state(Terminal terminal, Client client) throws CliException {
-    requireInstances();
     String key = filter.businessKey();
-    if (key == null || id != null) {
+    if (key == null) {
       throw CliException.usage(
           "name the instance by its key: distric instance state --workflow ID --business-key KEY;"
               + " 'instance show ID' also has the state");
@@ -300,6 +245,9 @@ public final class WorkCommand implements CliCommand {
   }
 
   private void move(Terminal terminal, InstanceHandle instance) throws CliException {
+    if (filter.workflow() != null) {
+      terminal.printError("warning: --workflow has no effect without --all");
+    }
     if (dryRun) {
       MoveEffectText.print(terminal, output, instance.previewMove(repair.move()), "moved");
     } else {
@@ -309,27 +257,18 @@ public final class WorkCommand implements CliCommand {
 
   private int moveAll(Terminal terminal) throws CliException {
     String workflow = filter.onlyWorkflow("instance move --all");
-    if (isTask() || verb != Verb.move || !all || id != null || workflow == null) {
+    if (!all || id != null || workflow == null) {
       throw CliException.usage(
-          "--all is only for 'distric instance move --workflow ID --all'; --dry-run is only for a"
-              + " move, a retry and a restart");
+          "give either an id or a workflow: distric instance move ID, or distric instance"
+              + " move --workflow ID --all");
     }
     WorkflowInstances instances =
         new WorkflowInstances(terminal, output, node.client().instances());
     return instances.move(workflow, repair.move(), dryRun) ? ExitCode.OK : ExitCode.FAILED;
   }
 
-  private void count(Terminal terminal) throws CliException {
-    requireInstances();
-    if (id != null) {
-      throw CliException.usage("'instance count' takes no id; use --workflow " + id);
-    }
-    new WorkflowInstances(terminal, output, node.client().instances())
-        .count(filter.onlyWorkflow("instance count"));
-  }
-
   private boolean isTask() {
-    return kind.equals("task");
+    return verb instanceof OfTask;
   }
 
   private void list(Terminal terminal, Client client) throws CliException {
@@ -339,10 +278,11 @@ public final class WorkCommand implements CliCommand {
     }
     Listing<? extends View> found =
         isTask()
-            ? client.instances().tasks(filter.taskFilter())
+            ? client.instances().tasks(filter.filter())
             : client
                 .instances()
                 .list(filter.filter().where("with_state", withState ? "true" : null));
+    ItemList columns = isTask() ? TASK_COLUMNS : INSTANCE_COLUMNS;
     ItemList shown =
         withState
             ? new ItemList("workflow_instance_id", "workflow_id", "status", "business_key", "state")
@@ -375,7 +315,8 @@ public final class WorkCommand implements CliCommand {
   }
 
   private String id() throws CliException {
-    return CliException.required(id, "give an id: distric %s %s ID".formatted(kind, verb));
+    return CliException.required(
+        id, "give an id: distric %s %s ID".formatted(isTask() ? "task" : "instance", verb));
   }
 
   private Instance cancel(InstanceHandle instance) {
@@ -416,7 +357,9 @@ public final class WorkCommand implements CliCommand {
               + " distric instance signal ID NAME, or distric instance signal NAME --workflow ID"
               + " --business-key KEY");
     }
-    requireInstances();
+    if (businessKey == null && filter.workflow() != null) {
+      terminal.printError("warning: --workflow has no effect without --business-key");
+    }
     Signal sent = new Signal(name, Json.raw(data.read(terminal)), idempotencyKey).step(step);
     if (waitState) {
       return businessKey == null
@@ -429,14 +372,7 @@ public final class WorkCommand implements CliCommand {
   }
 
   private InstanceHandle instance(Client client) throws CliException {
-    requireInstances();
     return client.instance(id());
-  }
-
-  private void requireInstances() throws CliException {
-    if (isTask()) {
-      throw CliException.usage("this is only possible for instances: distric instance " + verb);
-    }
   }
 
   private void why(Terminal terminal, Client client) throws CliException {

@@ -8,36 +8,46 @@ import io.distric.verticle.cli.session.ExitCode;
 import io.distric.verticle.cli.session.ItemList;
 import io.distric.verticle.cli.session.OutputOption;
 import io.distric.verticle.cli.session.Session;
+import io.distric.verticle.cli.verbs.VerbSpec;
+import io.distric.verticle.cli.verbs.Verbs;
 import java.util.List;
-import java.util.Locale;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine;
-import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /** {@code distric worker list|deploy|scale|remove}. */
-@Command(sortOptions = false)
 public final class WorkerControlCommand implements CliCommand {
 
-  private enum Verb {
-    LIST("Lists the workers that are connected to a coordinator."),
-    DEPLOY("Starts instances of a worker that has none: one, or the number in --instances."),
-    SCALE("Sets the number of instances of a worker."),
-    REMOVE("Ends all instances of a worker. Its running tasks start again on other workers.");
+  enum Verb {
+    @VerbSpec(
+        description = "Lists the workers that are connected to a coordinator.",
+        options = "node output")
+    list,
 
-    private final String description;
+    @VerbSpec(
+        description =
+            "Starts instances of a worker that has none: one, or the number in --instances.",
+        options = "node output --host --instances",
+        example = "--host w1")
+    deploy,
 
-    Verb(String description) {
-      this.description = description;
-    }
+    @VerbSpec(
+        description = "Sets the number of instances of a worker.",
+        options = "node output --host --instances",
+        example = "--host w1 --instances 2")
+    scale,
 
-    @Override
-    public String toString() {
-      return name().toLowerCase(Locale.ROOT);
-    }
+    @VerbSpec(
+        description = {
+          "Ends all instances of a worker.",
+          "Its running tasks start again on other workers."
+        },
+        options = "node output --host",
+        refuses = "--instances",
+        example = "--host w1")
+    remove
   }
 
   @Option(names = "--host", paramLabel = "NAME", description = "The node.id of the worker.")
@@ -61,14 +71,8 @@ public final class WorkerControlCommand implements CliCommand {
     this.verb = verb;
   }
 
-  /** Adds the commands below {@code distric worker}. */
-  public static CommandLine addTo(CommandLine worker) {
-    for (Verb verb : Verb.values()) {
-      CommandLine line = new CommandLine(new WorkerControlCommand(verb));
-      line.getCommandSpec().usageMessage().description(verb.description);
-      worker.addSubcommand(verb.toString(), line);
-    }
-    return worker;
+  public static Verbs verbs() {
+    return Verbs.of(Verb.values(), WorkerControlCommand::new).ignoring("--host --instances");
   }
 
   @Override
@@ -77,16 +81,12 @@ public final class WorkerControlCommand implements CliCommand {
         && spec.parent().commandLine().getParseResult().hasMatchedOption("--namespace")) {
       throw CliException.usage("write --namespace after 'distric worker " + verb + "'");
     }
-    if (verb == Verb.REMOVE && instances != null) {
-      throw CliException.usage(
-          "distric worker remove ends all instances; to keep some, use distric worker scale");
-    }
     List<Worker> workers =
         switch (verb) {
-          case LIST -> workers();
-          case DEPLOY -> deploy(instances == null ? 1 : instances);
-          case SCALE -> scale(required(instances, "--instances, such as --instances 2"));
-          case REMOVE -> scale(0);
+          case list -> workers();
+          case deploy -> deploy(instances == null ? 1 : instances);
+          case scale -> scale(required(instances, "--instances, such as --instances 2"));
+          case remove -> scale(0);
         };
     new ItemList(
             "worker",

@@ -24,36 +24,55 @@ import io.distric.verticle.cli.session.ItemList;
 import io.distric.verticle.cli.session.OutputOption;
 import io.distric.verticle.cli.session.Session;
 import io.distric.verticle.cli.session.Terminal;
+import io.distric.verticle.cli.verbs.VerbSpec;
+import io.distric.verticle.cli.verbs.Verbs;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code distric workflow run|list|show|graph|watch}. */
-@Command(
-    description = {
-      "Starts or shows workflows.",
-      "run ID: starts a workflow without a rule.",
-      "show ID: prints its definition and its latest instances.",
-      "graph ID: prints its steps with their order, and its inputs.",
-      "watch INSTANCE: prints the events of a workflow instance until it ends."
-    })
 public final class WorkflowCommand implements CliCommand {
 
   private static final Set<String> ENDS =
       Set.of("instance.completed", "instance.failed", "instance.compensated", "instance.cancelled");
 
   enum Verb {
+    @VerbSpec(
+        description = "Starts a workflow without a rule.",
+        arguments = "ID",
+        options = "node output data --wait --business-key --message-key",
+        optionTexts = "--body Input of the workflow; default: {}.",
+        example = "review -d '{\"amount\": 1500}' --wait")
     run,
+
+    @VerbSpec(description = "Lists the workflows.", options = "node output")
     list,
+
+    @VerbSpec(
+        description = "Prints the definition of a workflow, and its latest instances.",
+        arguments = "ID",
+        options = "node output",
+        example = "review")
     show,
+
+    @VerbSpec(
+        description = "Prints the steps of a workflow with their order, and its inputs.",
+        arguments = "ID",
+        options = "node output",
+        example = "review")
     graph,
+
+    @VerbSpec(
+        description = "Prints the events of a workflow instance until it ends.",
+        arguments = "INSTANCE",
+        options = "node",
+        example = "\"$id\"")
     watch
   }
 
@@ -61,26 +80,34 @@ public final class WorkflowCommand implements CliCommand {
   @Mixin private final OutputOption output = new OutputOption();
   @Mixin private final DataOption data = new DataOption();
 
-  @Parameters(index = "0", description = "${COMPLETION-CANDIDATES}")
-  private Verb verb = Verb.list;
-
-  @Parameters(index = "1", arity = "0..1", paramLabel = "ID")
+  @Parameters(index = "0", arity = "0..1", paramLabel = "ID", hidden = true)
   private @Nullable String id;
 
-  @Option(names = "--wait", description = "For run: wait for the result.")
+  @Option(names = "--wait", description = "Wait for the result.")
   private boolean wait;
 
   @Option(
       names = "--business-key",
       paramLabel = "KEY",
-      description = "For run: business key of the instance, by which signals can find it.")
+      description = "Business key of the instance, by which signals can find it.")
   private @Nullable String businessKey;
 
   @Option(
       names = "--message-key",
       paramLabel = "KEY",
-      description = "For run: selects the partition, as the header Message-Key does.")
+      description = "Selects the partition, as the header Message-Key does.")
   private @Nullable String messageKey;
+
+  private final Verb verb;
+
+  private WorkflowCommand(Verb verb) {
+    this.verb = verb;
+  }
+
+  public static Verbs verbs() {
+    return Verbs.of(Verb.values(), WorkflowCommand::new, "Starts or shows workflows.")
+        .ignoring("output data --wait --business-key --message-key ARGUMENTS");
+  }
 
   @Override
   public int run(Session session) throws Exception {

@@ -27,21 +27,16 @@ import picocli.CommandLine.Option;
 /** {@code distric cluster confirm-clock} and its options. */
 public final class ClockConfirmation {
 
-  @Option(names = "--dry-run", description = "For confirm-clock: only show what will expire.")
+  @Option(names = "--dry-run", description = "Only show what will expire.")
   private boolean dryRun;
 
-  @Option(names = "--yes", description = "For confirm-clock: do not ask.")
+  @Option(names = "--yes", description = "Do not ask.")
   private boolean yes;
 
   @Option(
       names = "--force",
-      description = "For confirm-clock: do not wait for running tasks, which can then time out.")
+      description = "Do not wait for running tasks, which can then time out.")
   private boolean force;
-
-  /** Whether the user has given one of the options. */
-  public boolean hasOptions() {
-    return dryRun || yes || force;
-  }
 
   /**
    * Shows the previews, asks, and confirms. Returns the exit code.

@@ -16,6 +16,8 @@ import io.distric.verticle.cli.session.OutputOption;
 import io.distric.verticle.cli.session.Session;
 import io.distric.verticle.cli.session.Table;
 import io.distric.verticle.cli.session.Terminal;
+import io.distric.verticle.cli.verbs.VerbSpec;
+import io.distric.verticle.cli.verbs.Verbs;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -25,7 +27,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Command;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -33,25 +34,56 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.TypeConversionException;
 
 /** {@code distric table}. */
-@Command(
-    description = {
-      "Reads and changes the rows of live tables. 'load' replaces all rows at once, and 'rows'"
-          + " prints them as a file for 'load'.",
-      "Examples: distric table put blocked 4111 --row '{\"reason\":\"stolen\"}' --ttl 30d",
-      "          distric table load blocked -f blocked.csv"
-    })
 public final class TableCommand implements CliCommand {
 
   private static final int PROGRESS_ROWS = 200_000;
   private static final int PAGE_ROWS = 1000;
 
   enum Verb {
+    @VerbSpec(description = "Lists the live tables with their sizes.", options = "node output")
     list,
+
+    @VerbSpec(
+        description = "Prints all rows of a table, as a file for 'load'.",
+        arguments = "NAME",
+        options = "node",
+        example = "blocked > blocked.jsonl")
     rows,
+
+    @VerbSpec(
+        description = {"Prints a row.", "Give one KEY for each key column."},
+        arguments = "NAME KEY...",
+        options = "node output",
+        example = "blocked 4111")
     get,
+
+    @VerbSpec(
+        description = {"Adds or replaces a row.", "Give one KEY for each key column."},
+        arguments = "NAME KEY...",
+        options = "node output --row --ttl",
+        optionTexts = "--ttl The row expires after this time.",
+        example = "blocked 4111 --row '{\"reason\":\"stolen\"}' --ttl 30d")
     put,
+
+    @VerbSpec(
+        description = {"Deletes a row.", "Give one KEY for each key column."},
+        arguments = "NAME KEY...",
+        options = "node",
+        example = "blocked 4111")
     delete,
+
+    @VerbSpec(
+        description = "Replaces all rows of a table at once with those in --file.",
+        arguments = "NAME",
+        options = "node output --file --ttl",
+        example = "blocked -f blocked.csv")
     load,
+
+    @VerbSpec(
+        description = "Deletes all rows of a table.",
+        arguments = "NAME",
+        options = "node",
+        example = "blocked")
     clear
   }
 
@@ -71,34 +103,38 @@ public final class TableCommand implements CliCommand {
   @Mixin private final NodeOption node = new NodeOption();
   @Mixin private final OutputOption output = new OutputOption();
 
-  @Parameters(index = "0", description = "${COMPLETION-CANDIDATES}")
-  private Verb verb = Verb.list;
-
-  @Parameters(index = "1", arity = "0..1", paramLabel = "NAME", description = "Name of the table.")
+  @Parameters(index = "0", arity = "0..1", paramLabel = "NAME", hidden = true)
   private @Nullable String name;
 
-  @Parameters(
-      index = "2..*",
-      paramLabel = "KEY",
-      description = "For get, put and delete: one value for each key column.")
+  @Parameters(index = "1..*", paramLabel = "KEY", hidden = true)
   private List<String> key = List.of();
 
-  @Option(names = "--row", paramLabel = "JSON", description = "For put: the other cells.")
+  @Option(names = "--row", paramLabel = "JSON", description = "The other cells.")
   private @Nullable String row;
 
   @Option(
       names = {"-f", "--file"},
       paramLabel = "FILE",
-      description = "For load: a CSV or xlsx file, or a file with one JSON object per line.")
+      description = "A CSV or xlsx file, or a file with one JSON object per line.")
   private @Nullable Path file;
 
   @Option(
       names = "--ttl",
       converter = TtlConverter.class,
       description =
-          "For put and load: the rows expire after this time. In a load, the field $expires_at of"
-              + " a row takes precedence.")
+          "The rows expire after this time. The field $expires_at of a row takes" + " precedence.")
   private @Nullable Duration ttl;
+
+  private final Verb verb;
+
+  private TableCommand(Verb verb) {
+    this.verb = verb;
+  }
+
+  public static Verbs verbs() {
+    return Verbs.of(Verb.values(), TableCommand::new, "Reads and changes the rows of live tables.")
+        .ignoring("output");
+  }
 
   @Override
   public int run(Session session) throws CliException, IOException {
@@ -135,18 +171,14 @@ public final class TableCommand implements CliCommand {
 
   private void checkArguments() throws CliException {
     boolean oneRow = verb == Verb.get || verb == Verb.put || verb == Verb.delete;
-    require("the name of a table", name != null, verb != Verb.list, verb != Verb.list);
-    require("a key", !key.isEmpty(), oneRow, oneRow);
-    require("--file", file != null, verb == Verb.load, verb == Verb.load);
-    require("--row", row != null, false, verb == Verb.put);
-    require("--ttl", ttl != null, false, verb == Verb.put || verb == Verb.load);
+    require("the name of a table", name != null, verb != Verb.list);
+    require("a key", !key.isEmpty(), oneRow);
+    require("--file", file != null, verb == Verb.load);
   }
 
-  private void require(String what, boolean given, boolean needed, boolean allowed)
-      throws CliException {
-    if (given ? !allowed : needed) {
-      throw CliException.usage(
-          "'table %s' %s %s".formatted(verb, given ? "does not take" : "needs", what));
+  private void require(String what, boolean given, boolean needed) throws CliException {
+    if (needed && !given) {
+      throw CliException.usage("'table %s' needs %s".formatted(verb, what));
     }
   }
 

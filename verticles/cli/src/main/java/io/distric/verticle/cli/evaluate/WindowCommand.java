@@ -13,6 +13,8 @@ import io.distric.verticle.cli.session.OutputOption;
 import io.distric.verticle.cli.session.Session;
 import io.distric.verticle.cli.session.Table;
 import io.distric.verticle.cli.session.Terminal;
+import io.distric.verticle.cli.verbs.VerbSpec;
+import io.distric.verticle.cli.verbs.Verbs;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -21,48 +23,57 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code distric window}. */
-@Command(
-    description = {
-      "Reads and corrects time windows. 'list' says since when each one is complete, 'show' prints"
-          + " the values of a key, and 'reset' forgets its messages. 'fill' adds the messages from"
-          + " before the window began to count, runs no rule, and replaces an earlier fill.",
-      "Examples: distric window show per_card 4711",
-      "          distric window fill per_card -m payments.jsonl --time-field at"
-    })
 public final class WindowCommand implements CliCommand {
 
   enum Verb {
+    @VerbSpec(
+        description = "Lists the windows, and since when each one is complete.",
+        options = "node output")
     list,
+
+    @VerbSpec(
+        description = {"Prints the values of a key.", "Give one KEY for each field of the key."},
+        arguments = "NAME [KEY...]",
+        options = "node output",
+        example = "per_card 4711")
     show,
+
+    @VerbSpec(
+        description = {"Forgets the messages of a key.", "Give one KEY for each field of the key."},
+        arguments = "NAME [KEY...]",
+        options = "node output",
+        example = "per_card 4711")
     reset,
+
+    @VerbSpec(
+        description = {
+          "Adds the messages from before the window began to count.",
+          "Runs no rule, and replaces an earlier fill."
+        },
+        arguments = "NAME",
+        options = "node output from --message --time-field --type --since",
+        example = "per_card -m payments.jsonl --time-field at")
     fill
   }
 
   @Mixin private final NodeOption node = new NodeOption();
   @Mixin private final OutputOption output = new OutputOption();
 
-  @Parameters(index = "0", description = "${COMPLETION-CANDIDATES}")
-  private Verb verb = Verb.show;
-
-  @Parameters(index = "1", arity = "0..1", paramLabel = "NAME", description = "Name of the window.")
+  @Parameters(index = "0", arity = "0..1", paramLabel = "NAME", hidden = true)
   private @Nullable String name;
 
-  @Parameters(
-      index = "2..*",
-      paramLabel = "KEY",
-      description = "For show and reset: one value for each field of the key.")
+  @Parameters(index = "1..*", paramLabel = "KEY", hidden = true)
   private List<String> key = new ArrayList<>();
 
   @Option(
       names = {"-m", "--message"},
       paramLabel = "FILE",
-      description = "For fill: a file with one message per line; -: standard input.")
+      description = "A file with one message per line; -: standard input.")
   private @Nullable Path messages;
 
   @Option(
@@ -84,9 +95,18 @@ public final class WindowCommand implements CliCommand {
   @Option(
       names = "--since",
       paramLabel = "TIME",
-      description =
-          "For fill: use the stored messages since this time: 7d, or 2026-01-15T12:00:00Z.")
+      description = "Use the stored messages since this time: 7d, or 2026-01-15T12:00:00Z.")
   private @Nullable String since;
+
+  private final Verb verb;
+
+  private WindowCommand(Verb verb) {
+    this.verb = verb;
+  }
+
+  public static Verbs verbs() {
+    return Verbs.of(Verb.values(), WindowCommand::new, "Reads and corrects time windows.");
+  }
 
   @Override
   public int run(Session session) throws CliException, IOException {
@@ -104,17 +124,11 @@ public final class WindowCommand implements CliCommand {
   }
 
   private void checkArguments() throws CliException {
-    if ((name == null) != (verb == Verb.list)) {
-      throw usage(name == null ? "needs the name of a window" : "does not take a name");
-    }
-    if (verb == Verb.fill && !key.isEmpty()) {
-      throw usage("does not take a key");
+    if (name == null && verb != Verb.list) {
+      throw usage("needs the name of a window");
     }
     if (verb == Verb.fill && (since == null) == (messages == null)) {
       throw usage("needs either -m FILE, or --since 7d for stored messages");
-    }
-    if (verb != Verb.fill && (since != null || messages != null)) {
-      throw usage("does not take -m or --since");
     }
     if (messages == null && (timeField != null || type != null)) {
       throw CliException.usage("--time-field and --type are only for 'window fill' with -m");

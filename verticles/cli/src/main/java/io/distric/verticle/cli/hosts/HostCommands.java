@@ -1,10 +1,9 @@
 package io.distric.verticle.cli.hosts;
 
 import io.distric.verticle.cli.session.Terminal;
+import io.distric.verticle.cli.verbs.Verbs;
 import java.nio.file.Path;
 import java.util.List;
-import picocli.CommandLine;
-import picocli.CommandLine.Model.CommandSpec;
 
 /** The subcommands of {@code distric cluster} that write the folders of hosts, and revoke them. */
 public final class HostCommands {
@@ -14,28 +13,15 @@ public final class HostCommands {
   private HostCommands() {}
 
   /** Adds them to the command {@code cluster}. */
-  public static CommandLine addTo(CommandLine cluster) {
-    cluster
-        .getCommandSpec()
-        .preprocessor((arguments, spec, _, _) -> keepAsNodeIds(arguments, spec));
+  public static Verbs addTo(Verbs cluster) {
     return cluster
-        .addSubcommand("init", new InitClusterCommand())
-        .addSubcommand("add-coordinator", new AddCoordinatorCommand())
-        .addSubcommand("add-worker", new AddWorkerCommand())
-        .addSubcommand("add-host", new AddHostCommand())
-        .addSubcommand("renew", new RenewCommand())
-        .addSubcommand("revoke", new RevokeCommand());
-  }
-
-  /** The name of a subcommand counts only as the first word, because it can also be a node id. */
-  static boolean keepAsNodeIds(List<String> lastFirst, CommandSpec cluster) {
-    if (!lastFirst.isEmpty() && !cluster.subcommands().containsKey(lastFirst.getLast())) {
-      lastFirst.stream()
-          .filter(cluster.subcommands()::containsKey)
-          .distinct()
-          .forEach(cluster::removeSubcommand);
-    }
-    return false;
+        .add(
+            "init", InitClusterCommand::new, "--coordinators n1.lan,n2.lan,n3.lan --workers w1.lan")
+        .add("add-coordinator", AddCoordinatorCommand::new, "n4.example.com --dir cluster")
+        .add("add-worker", AddWorkerCommand::new, "w3.example.com --dir cluster")
+        .add("add-host", AddHostCommand::new, "web1.example.com --label role=web")
+        .add("renew", RenewCommand::new, "--dir cluster")
+        .add("revoke", RevokeCommand::new, "web1.example.com");
   }
 
   /** Lists the folders of hosts, with the role and the node id of each. */

@@ -10,6 +10,7 @@ import io.distric.verticle.cli.session.CliCommand;
 import io.distric.verticle.cli.session.CliException;
 import io.distric.verticle.cli.session.OutputOption;
 import io.distric.verticle.cli.session.Session;
+import io.distric.verticle.cli.verbs.Verbs;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -18,10 +19,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -29,7 +28,8 @@ import picocli.CommandLine.Parameters;
 @Command(
     sortOptions = false,
     description = {
-      "Runs a command on the agents of many hosts, and prints the exit code and the output of each."
+      "Runs a command on the agents of many hosts.",
+      "Prints the exit code and the output of each."
           + " --body has its parameters. Needs the role admin.",
       "Exits with 1 if a host has failed, is absent, or lacks the command."
     })
@@ -83,18 +83,8 @@ public final class TaskRunCommand implements CliCommand {
   private TaskRunCommand() {}
 
   /** Adds this command below {@code distric task}. */
-  public static CommandLine addTo(CommandLine task) {
-    task.getCommandSpec().preprocessor((arguments, spec, _, _) -> prepare(arguments, spec));
-    return task.addSubcommand("run", new TaskRunCommand());
-  }
-
-  private static boolean prepare(List<String> lastFirst, CommandSpec task) {
-    if (!lastFirst.isEmpty() && lastFirst.getLast().equals("run")) {
-      // The parser needs a verb of the parent, but only the subcommand runs.
-      lastFirst.add("list");
-      return false;
-    }
-    return HostCommands.keepAsNodeIds(lastFirst, task);
+  public static Verbs addTo(Verbs task) {
+    return task.add("run", TaskRunCommand::new, "host.uptime --on role=web");
   }
 
   @Override

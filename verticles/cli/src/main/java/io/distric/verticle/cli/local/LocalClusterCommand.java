@@ -6,6 +6,8 @@ import io.distric.verticle.cli.session.ExitCode;
 import io.distric.verticle.cli.session.Session;
 import io.distric.verticle.cli.session.Table;
 import io.distric.verticle.cli.session.Terminal;
+import io.distric.verticle.cli.verbs.VerbSpec;
+import io.distric.verticle.cli.verbs.Verbs;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -14,41 +16,52 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code distric local-cluster}, which the script {@code deploy/local/cluster} calls. */
-@Command(
-    description = {
-      "Runs a cluster on this machine, with a process for each node.",
-      "  up      start all nodes that do not run, and wait until they are ready",
-      "  status  show the nodes, and which replicated logs they lead",
-      "  kill    end a node with SIGKILL",
-      "  pause   stop the process of a node for some time",
-      "  resume  continue it",
-      "  down    stop all nodes; the next up continues with their data"
-    },
-    sortOptions = false)
 public final class LocalClusterCommand implements CliCommand {
 
-  enum Action {
+  enum Verb {
+    @VerbSpec(
+        description = "Starts all nodes that do not run, and waits until they are ready.",
+        options = "--data --coordinators --workers --catalog --insecure --set",
+        example = "--catalog rules")
     up,
+
+    @VerbSpec(
+        description = "Shows the nodes, and which replicated logs they lead.",
+        options = "--data")
     status,
+
+    @VerbSpec(
+        description = "Ends a node with SIGKILL.",
+        arguments = "NODE",
+        options = "--data",
+        example = "n1")
     kill,
+
+    @VerbSpec(
+        description = "Stops the process of a node until 'resume'.",
+        arguments = "NODE",
+        options = "--data",
+        example = "w1")
     pause,
+
+    @VerbSpec(
+        description = "Continues the process of a paused node.",
+        arguments = "NODE",
+        options = "--data",
+        example = "w1")
     resume,
+
+    @VerbSpec(
+        description = "Stops all nodes. The next 'up' continues with their data.",
+        options = "--data")
     down
   }
 
-  @Parameters(index = "0", description = "${COMPLETION-CANDIDATES}")
-  private Action action = Action.status;
-
-  @Parameters(
-      index = "1",
-      arity = "0..1",
-      paramLabel = "NAME",
-      description = "Node for kill, pause and resume, such as n1 or w1.")
+  @Parameters(index = "0", arity = "0..1", paramLabel = "NAME", hidden = true)
   private @Nullable String name;
 
   @Option(
@@ -84,11 +97,25 @@ public final class LocalClusterCommand implements CliCommand {
       description = "Folder of the cluster; default: ${DEFAULT-VALUE}.")
   private Path data = Path.of("data", "cluster");
 
+  private final Verb verb;
+
+  private LocalClusterCommand(Verb verb) {
+    this.verb = verb;
+  }
+
+  public static Verbs verbs() {
+    return Verbs.of(
+            Verb.values(),
+            LocalClusterCommand::new,
+            "Runs a cluster on this machine, with a process for each node.")
+        .ignoring("--coordinators --workers --catalog --insecure --set ARGUMENTS");
+  }
+
   @Override
   public int run(Session session) throws Exception {
     Terminal terminal = session.terminal();
     LocalCluster cluster = new LocalCluster(data);
-    switch (action) {
+    switch (verb) {
       case up -> {
         String rules = catalog == null ? "" : catalog.toAbsolutePath().normalize().toString();
         if (terminal.interactive()) {
@@ -108,7 +135,7 @@ public final class LocalClusterCommand implements CliCommand {
 
   private LocalNode named(LocalCluster cluster) throws IOException, CliException {
     return cluster.node(
-        CliException.required(name, action + " needs the name of a node, such as n1 or w1"));
+        CliException.required(name, verb + " needs the name of a node, such as n1 or w1"));
   }
 
   private void print(Terminal terminal, LocalCluster cluster)

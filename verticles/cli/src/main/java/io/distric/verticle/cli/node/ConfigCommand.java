@@ -8,35 +8,53 @@ import io.distric.verticle.cli.session.OutputOption;
 import io.distric.verticle.cli.session.Session;
 import io.distric.verticle.cli.session.Table;
 import io.distric.verticle.cli.session.Terminal;
+import io.distric.verticle.cli.verbs.VerbSpec;
+import io.distric.verticle.cli.verbs.Verbs;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Map;
-import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
 /** {@code distric config show|validate}. */
-@Command(
-    description = "Shows or validates the configuration of a node that is started in this folder.")
 public final class ConfigCommand implements CliCommand {
 
   enum Verb {
+    @VerbSpec(
+        description = "Prints the settings of a node that is started in this folder.",
+        options = "flags output --effective --origin",
+        example = "--config distric.yaml --origin")
     show,
+
+    @VerbSpec(
+        description = "Reports all errors in the configuration.",
+        options = "flags",
+        example = "--config distric.yaml")
     validate
   }
 
   @Mixin private final NodeFlags flags = new NodeFlags();
   @Mixin private final OutputOption output = new OutputOption();
 
-  @Parameters(index = "0", description = "${COMPLETION-CANDIDATES}")
-  private Verb verb = Verb.show;
-
   @Option(names = "--effective", description = "Also print settings that have their default value.")
   private boolean effective;
 
   @Option(names = "--origin", description = "Print the source of each value.")
   private boolean origin;
+
+  private final Verb verb;
+
+  private ConfigCommand(Verb verb) {
+    this.verb = verb;
+  }
+
+  public static Verbs verbs() {
+    return Verbs.of(
+            Verb.values(),
+            ConfigCommand::new,
+            "Shows or validates the configuration of a node that is started in this folder.")
+        .ignoring("output --effective --origin");
+  }
 
   @Override
   public int run(Session session) throws Exception {

@@ -12,6 +12,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -23,8 +24,7 @@ import picocli.CommandLine.Option;
           + " line.",
       "It runs no tasks and stores no data. Ctrl-C or SIGTERM makes it leave the cluster."
     },
-    sortOptions = false,
-    subcommands = GossipKeysCommand.class)
+    sortOptions = false)
 public final class GossipCommand implements CliCommand {
 
   /** Role that other members see. */
@@ -81,6 +81,11 @@ public final class GossipCommand implements CliCommand {
   private @Nullable Path faults;
 
   @Mixin private final MemberFlags flags = new MemberFlags();
+
+  public static CommandLine line() {
+    return new CommandLine(new GossipCommand())
+        .addSubcommand("keys", GossipKeysCommand.verbs().line());
+  }
 
   @Override
   public int run(Session session) throws Exception {

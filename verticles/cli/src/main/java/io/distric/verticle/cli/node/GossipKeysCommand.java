@@ -9,6 +9,8 @@ import io.distric.verticle.cli.session.OutputOption;
 import io.distric.verticle.cli.session.Session;
 import io.distric.verticle.cli.session.Table;
 import io.distric.verticle.cli.session.Terminal;
+import io.distric.verticle.cli.verbs.VerbSpec;
+import io.distric.verticle.cli.verbs.Verbs;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -19,48 +21,74 @@ import java.security.SecureRandom;
 import java.util.Base64;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code distric gossip keys}. */
-@Command(
-    name = "keys",
-    description = {
-      "Creates and changes the encryption keys of gossip. Members read the file every second.",
-      "generate: prints a new key, or adds it to the file in --keyring. install: adds a key that it"
-          + " reads from standard input. use NAME: encrypts with this key from now on. remove NAME:"
-          + " deletes a key.",
-      "To replace a key without losing packets: install the new key on all members, then use it on"
-          + " all members, then remove the old key."
-    },
-    sortOptions = false)
 final class GossipKeysCommand implements CliCommand {
 
   enum Verb {
-    /** Prints a new key, or adds it to the file. */
+    @VerbSpec(
+        description = "Prints a new key, or adds it to the file in --keyring.",
+        options = "output --keyring",
+        example = "--keyring gossip.keys")
     generate,
-    /** Adds the key from standard input. Members decrypt with it, but do not encrypt yet. */
+
+    @VerbSpec(
+        description = {
+          "Adds a key that it reads from standard input.",
+          "Members decrypt with it, but do not encrypt with it yet."
+        },
+        options = "output --keyring",
+        example = "--keyring gossip.keys < new.key")
     install,
-    /** Encrypts with this key from now on. */
+
+    @VerbSpec(
+        description = "Encrypts with this key from now on.",
+        arguments = "NAME",
+        options = "output --keyring",
+        example = "3fa1c29b --keyring gossip.keys")
     use,
-    /** Removes a key. */
+
+    @VerbSpec(
+        description = "Deletes a key.",
+        arguments = "NAME",
+        options = "output --keyring",
+        example = "3fa1c29b --keyring gossip.keys")
     remove,
-    /** Lists the names of the keys. The first one encrypts. */
+
+    @VerbSpec(
+        description = "Lists the names of the keys. The first one encrypts.",
+        options = "output --keyring",
+        example = "--keyring gossip.keys")
     list
   }
 
   @Mixin private final OutputOption output = new OutputOption();
 
-  @Parameters(index = "0", description = "${COMPLETION-CANDIDATES}")
-  private Verb verb = Verb.list;
-
-  @Parameters(index = "1", arity = "0..1", paramLabel = "NAME", description = "Name of a key.")
+  @Parameters(index = "0", arity = "0..1", paramLabel = "NAME", hidden = true)
   private @Nullable String name;
 
   @Option(names = "--keyring", paramLabel = "FILE", description = "File with one key per line.")
   private @Nullable Path file;
+
+  private final Verb verb;
+
+  private GossipKeysCommand(Verb verb) {
+    this.verb = verb;
+  }
+
+  static Verbs verbs() {
+    return Verbs.of(
+            Verb.values(),
+            GossipKeysCommand::new,
+            "Creates and changes the encryption keys of gossip. Members read the file every"
+                + " second.",
+            "To replace a key without losing packets: install the new key on all members,"
+                + " then use it on all members, then remove the old key.")
+        .ignoring("ARGUMENTS");
+  }
 
   @Override
   public int run(Session session) throws Exception {

@@ -45,7 +45,7 @@ public final class WorkerCommand implements CliCommand {
   @Mixin private final SetFlag set = new SetFlag();
 
   public static CommandLine line() {
-    return WorkerControlCommand.addTo(new CommandLine(new WorkerCommand()));
+    return WorkerControlCommand.verbs().below(new WorkerCommand());
   }
 
   @Override

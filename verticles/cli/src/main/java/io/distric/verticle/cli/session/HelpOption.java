@@ -1,9 +1,9 @@
-package io.distric.verticle.cli;
+package io.distric.verticle.cli.session;
 
 import picocli.CommandLine.Option;
 
 /** The option {@code --help} of each command. */
-final class HelpOption {
+public final class HelpOption {
 
   @Option(
       names = {"-h", "--help"},
