@@ -10,7 +10,8 @@ import java.util.Arrays;
 
 /**
  * Reads JSON messages from a stream. A message can take one line or, when formatted, several. The
- * messages can also be the elements of one JSON array. Skips blank lines.
+ * messages can also be the elements of one JSON array. Skips blank lines. Lines end with LF, CRLF
+ * or CR.
  */
 final class MessageLines {
 
@@ -36,6 +37,12 @@ final class MessageLines {
    * memory, so an array whose first line is only a bracket is read line by line instead.
    */
   private boolean split;
+
+  /** Whether the input has had an LF. From then on, a single CR is a space inside its line. */
+  private boolean hasLineFeeds;
+
+  /** Whether the last byte was a CR that has ended a line. */
+  private boolean afterReturn;
 
   MessageLines(InputStream in) {
     this.in = in;
@@ -128,18 +135,34 @@ final class MessageLines {
       if (chunkAt == chunkEnd && !fill()) {
         return any;
       }
+      if (skipLineFeed()) {
+        continue;
+      }
       any = true;
       int end = chunkAt;
-      while (end < chunkEnd && chunk[end] != '\n') {
+      while (end < chunkEnd && chunk[end] != '\n' && (hasLineFeeds || chunk[end] != '\r')) {
         end++;
       }
       append(end);
       if (end < chunkEnd) {
+        afterReturn = chunk[end] == '\r';
+        hasLineFeeds = !afterReturn;
         chunkAt = end + 1;
         return true;
       }
       chunkAt = end;
     }
+  }
+
+  /** Skips the second byte of a CRLF, which can arrive in another chunk than the first. */
+  private boolean skipLineFeed() {
+    boolean found = afterReturn && chunk[chunkAt] == '\n';
+    afterReturn = false;
+    if (found) {
+      hasLineFeeds = true;
+      chunkAt++;
+    }
+    return found;
   }
 
   private boolean fill() throws IOException {

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.SequenceInputStream;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,6 +32,31 @@ final class MessageLinesTest {
     // then
     assertEquals(MESSAGES, read(file));
     assertEquals(MESSAGES, read("\uFEFF" + file));
+    assertEquals(MESSAGES, read(file.replace("\n", "\r\n")));
+    assertEquals(MESSAGES, read(file.replace("\n", "\r")));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"\n", "\r\n", "\r"})
+  void shouldCountLinesWithAnyLineEndInAnyChunks(String end) throws IOException {
+    byte[] file = String.join(end, "{}", "", "{", "}", "x", "").getBytes(UTF_8);
+    for (int cut = 1; cut < file.length; cut++) {
+      // given
+      MessageLines lines =
+          new MessageLines(
+              new SequenceInputStream(
+                  new ByteArrayInputStream(file, 0, cut),
+                  new ByteArrayInputStream(file, cut, file.length - cut)));
+
+      // when
+      List<String> read = new ArrayList<>();
+      while (lines.next()) {
+        read.add(lines.number() + " " + new String(lines.copy(), UTF_8));
+      }
+
+      // then
+      assertEquals(List.of("1 {}", "3 {\n}", "5 x"), read);
+    }
   }
 
   @ParameterizedTest
