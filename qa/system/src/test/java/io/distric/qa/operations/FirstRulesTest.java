@@ -97,7 +97,13 @@ final class FirstRulesTest {
   @Test
   void shouldNotWaitOnASingleNodeWithoutAWatchedFolder() throws Exception {
     try (LocalNode node = LocalNode.start(dir, "", "catalog.dir", "")) {
+      String url = node.node().url();
+      assertEquals("No problems found.", doctor(url, 0).strip());
       assertEquals("unmatched", LocalNode.object(node.send(MESSAGE)).getString("status"));
+      LocalCluster.await(
+          "a hint", () -> doctor(url, 0).contains("has no rules, and has confirmed"));
+      apply(node, RULE);
+      assertEquals("No problems found.", doctor(url, 0).strip());
     }
   }
 
