@@ -185,6 +185,14 @@ public final class Checker {
             .forEach(it -> own.warning(it.code(), it.span(), it.message(), it.hint()));
       }
     }
+    for (Schedule schedule : model.schedules()) {
+      ItemDiagnostics own = diagnosticsOf(Sources.Part.SCHEDULE, schedule.id());
+      if (own.showsWarnings()) {
+        flows
+            .ofSchedule(schedule)
+            .ifPresent(it -> own.warning(it.code(), it.span(), it.message(), it.hint()));
+      }
+    }
   }
 
   private void checkFieldNames(Model model, ChangedRules fresh) {

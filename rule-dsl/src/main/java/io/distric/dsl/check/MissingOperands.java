@@ -5,6 +5,7 @@ import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Rule;
 import io.distric.dsl.ast.Schema;
 import io.distric.dsl.ast.StartOptions;
+import io.distric.dsl.expand.Calls;
 import io.distric.dsl.expand.SubExpressions;
 import io.distric.dsl.print.ExpressionPrinter;
 import io.distric.dsl.source.DiagnosticCode;
@@ -19,7 +20,7 @@ import java.util.Set;
 /**
  * Finds {@code set} clauses that compute with a row of a table or with an optional field. If that
  * value is missing, the result is missing too, and {@code set} removes the field. Also finds such
- * values in the required inputs of workflows. Used for one rule.
+ * values in the required inputs of workflows, and in sums. Used for one rule.
  */
 final class MissingOperands {
 
@@ -45,8 +46,11 @@ final class MissingOperands {
     new MissingOperands(rule, declared).check(diagnostics);
   }
 
-  /** Whether a rule has an action that this class checks. */
+  /** Whether a rule has an action or a sum that this class checks. */
   static boolean concerns(Rule rule, DeclaredNames declared) {
+    if (!sums(rule).isEmpty()) {
+      return true;
+    }
     return Effect.parts(rule.effects()).stream()
         .anyMatch(
             effect ->
@@ -72,6 +76,7 @@ final class MissingOperands {
       }
       lets.put(let.key(), uncertain(let.value()));
     }
+    sums(rule).forEach(sum -> checkSum(sum, diagnostics));
     for (Effect effect : Effect.parts(rule.effects())) {
       if (effect instanceof Effect.Run run) {
         boolean isItem = run.options().find(StartOptions.BATCH).isPresent();
@@ -95,6 +100,67 @@ final class MissingOperands {
                             .formatted(value)));
       }
     }
+  }
+
+  /** Only a schema tells which fields are optional. */
+  private static List<Expr.Call> sums(Rule rule) {
+    return rule.on().isEmpty()
+        ? List.of()
+        : Calls.in(rule).stream()
+            .filter(it -> it.function().equals("sum") && it.arguments().size() == 2)
+            .toList();
+  }
+
+  private void checkSum(Expr.Call sum, ItemDiagnostics diagnostics) {
+    if (!(sum.arguments().getFirst() instanceof Expr.Path list)
+        || !(sum.arguments().getLast() instanceof Expr.Lambda each)
+        || lets.containsKey(list.head())) {
+      return;
+    }
+    List<Schema.Field> fields = elementFields(list);
+    for (Expr operand : operands(each.body())) {
+      if (operand instanceof Expr.Member(Expr.Element(String element, _), String name, _)
+          && element.equals(each.name())
+          && named(fields, name)
+              .filter(it -> it.optional() && it.fallback().isEmpty())
+              .isPresent()) {
+        String shown = ExpressionPrinter.shown(operand);
+        diagnostics.doubt(
+            DiagnosticCode.SUM_CAN_BE_MISSING,
+            operand.span(),
+            "if %s is missing in one element, the whole sum is missing".formatted(shown),
+            "give it a default, as in (%s ?? 0)".formatted(shown));
+      }
+    }
+  }
+
+  /** Returns the values without which a calculation has no result. */
+  private static List<Expr> operands(Expr expr) {
+    return expr instanceof Expr.Binary binary && ArithmeticKinds.isArithmetic(binary)
+        ? binary.operands().stream().flatMap(it -> operands(it).stream()).toList()
+        : List.of(expr);
+  }
+
+  private List<Schema.Field> elementFields(Expr.Path list) {
+    Schema.Type type = new Schema.Type.ObjectType(messageFields());
+    for (Expr.Segment segment : list.field()) {
+      if (!(type instanceof Schema.Type.ObjectType(var fields))
+          || !(segment instanceof Expr.Segment.Name(String name))) {
+        return List.of();
+      }
+      type = named(fields, name).map(Schema.Field::type).orElse(Schema.Type.Scalar.ANY);
+    }
+    return type instanceof Schema.Type.ListType(Schema.Type.ObjectType(var fields))
+        ? fields
+        : List.of();
+  }
+
+  private List<Schema.Field> messageFields() {
+    return rule.on().flatMap(declared::schema).map(Schema::fields).orElse(List.of());
+  }
+
+  private static Optional<Schema.Field> named(List<Schema.Field> fields, String name) {
+    return fields.stream().filter(it -> it.name().equals(name)).findFirst();
   }
 
   private boolean isTested(String let) {
@@ -182,8 +248,7 @@ final class MissingOperands {
     if (declared.constant(path.head()).isPresent()) {
       return false;
     }
-    List<Schema.Field> fields =
-        rule.on().flatMap(declared::schema).map(Schema::fields).orElse(List.of());
+    List<Schema.Field> fields = messageFields();
     int length = path.segments().size() - path.field().size();
     for (Expr.Segment segment : path.field()) {
       length++;

@@ -20,7 +20,14 @@ public final class Accounts {
     return around.stream().dropWhile(it -> !(it instanceof Step.Wait)).anyMatch(Accounts::carries);
   }
 
-  private static boolean carries(Step step) {
+  /** Returns whether a step is a loop with {@code carry} that takes signals. */
+  static boolean isAccount(Step step) {
+    return carries(step)
+        && Step.all(List.of(step)).stream()
+            .anyMatch(it -> it instanceof Step.Wait wait && !wait.signals().isEmpty());
+  }
+
+  static boolean carries(Step step) {
     return step instanceof Step.Repeat loop && !loop.values().isEmpty();
   }
 }

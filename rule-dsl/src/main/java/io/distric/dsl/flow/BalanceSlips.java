@@ -2,6 +2,7 @@ package io.distric.dsl.flow;
 
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Step;
+import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.expand.ReadPaths;
 import io.distric.dsl.expand.SubExpressions;
 import io.distric.dsl.expand.WorkflowConstants;
@@ -21,10 +22,43 @@ record BalanceSlips(Flow flow, Slips slips) {
             .filter(it -> it.source instanceof Step.Repeat loop && !loop.values().isEmpty())
             .forEach(loop -> checkFinish(step, loop));
       }
+      if (step.source instanceof Step.Wait) {
+        checkPeriod(step);
+      }
       step.expressions().forEach(expr -> checkStatus(expr, step));
     }
     Stream.concat(flow.workflow.output().stream(), flow.workflow.state().stream())
         .forEach(entry -> checkStatus(entry.value(), null));
+  }
+
+  /** A wait between two loops with carry ends a period of an account, such as a month. */
+  private void checkPeriod(FlowStep wait) {
+    boolean compensates =
+        flow.workflow.onFailure().filter(Workflow.OnFailure::compensate).isPresent();
+    if (!(undoes(wait) || compensates)
+        || wait.owners().stream().noneMatch(it -> Accounts.carries(it.source))) {
+      return;
+    }
+    String message =
+        undoes(wait)
+            ? "a signal in undo_on undoes '%s' for all rounds inside '%s', also the finished ones"
+            : "after a failure or cancellation, compensate undoes '%s' for all rounds, also those"
+                  + " before the last '%s'";
+    String remedy =
+        "to keep these effects, remove %s, and keep the undo"
+            .formatted(undoes(wait) ? "undo_on" : "compensate");
+    Step.all(List.of(wait.source)).stream()
+        .filter(Accounts::isAccount)
+        .flatMap(loop -> Step.all(List.of(loop)).stream())
+        .filter(it -> it instanceof Step.Task task && task.undo().isPresent())
+        .findFirst()
+        .ifPresent(
+            task ->
+                slips.add(
+                    DiagnosticCode.ACCOUNT_REVERSED,
+                    wait,
+                    message.formatted(task.id(), wait.id()),
+                    remedy));
   }
 
   private void checkFinish(FlowStep finish, FlowStep loop) {

@@ -39,7 +39,11 @@ final class Bookings {
    * @param isRead whether other steps read it. A task that gets an amount may then only compute
    */
   static boolean isWithoutUndo(Step step, boolean isRead) {
-    if (!(step instanceof Step.Task task) || task.undo().isPresent() || !FlowStep.hasEffect(task)) {
+    return step instanceof Step.Task task && task.undo().isEmpty() && movesMoney(task, isRead);
+  }
+
+  static boolean movesMoney(Step.Task task, boolean isRead) {
+    if (!FlowStep.hasEffect(task)) {
       return false;
     }
     List<String> words = words(task);

@@ -1,11 +1,14 @@
 package io.distric.dsl.flow;
 
 import io.distric.dsl.ast.Model;
+import io.distric.dsl.ast.Schedule;
 import io.distric.dsl.ast.Workflow;
+import io.distric.dsl.expand.ReadPaths;
 import io.distric.dsl.expand.WorkflowConstants;
 import io.distric.dsl.source.DiagnosticCode;
 import io.distric.dsl.source.Span;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /** Finds the slips in the flow of the workflows of a model without errors. Not thread-safe. */
@@ -17,6 +20,8 @@ public final class FlowWarnings {
           DiagnosticCode.APPROVAL_OPTIONAL,
           DiagnosticCode.APPROVAL_IDLE,
           DiagnosticCode.ANSWER_UNREAD);
+
+  private static final Set<String> PLANNED_TIME = Set.of("day", "planned_at");
 
   private final WorkflowConstants constants;
   private final Surroundings surroundings;
@@ -49,5 +54,30 @@ public final class FlowWarnings {
     new BalanceSlips(flow, slips).find();
     new AnswerSlips(flow, surroundings, slips).find();
     return slips.list();
+  }
+
+  /**
+   * Warns of a schedule that books for its planned time, and does not say what a missed one means.
+   */
+  public Optional<Warning> ofSchedule(Schedule schedule) {
+    DiagnosticCode code = DiagnosticCode.MISSED_BOOKINGS;
+    if (schedule.options().find(Schedule.MISSED).isPresent()
+        || schedule.comments().intends(code.code())
+        || schedule.params().stream()
+            .flatMap(it -> ReadPaths.of(it.value()).stream())
+            .noneMatch(it -> PLANNED_TIME.contains(it.head()))) {
+      return Optional.empty();
+    }
+    return surroundings
+        .bookingIn(schedule.workflow())
+        .map(
+            task ->
+                new Warning(
+                    code,
+                    schedule.span(),
+                    "after a stop or a pause, schedule '%s' runs '%s' only for the last missed time"
+                        .formatted(schedule.id(), task.id()),
+                    "add with { missed: \"each\", overlap: \"wait\" }, or missed: \"once\" if one"
+                        + " run is enough"));
   }
 }

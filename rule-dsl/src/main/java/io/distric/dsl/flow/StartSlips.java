@@ -19,6 +19,7 @@ record StartSlips(Flow flow, Reads reads, Surroundings surroundings, Slips slips
     for (FlowStep step : flow.steps) {
       if (step.source instanceof Step.Detached start) {
         checkStatus(step, start);
+        checkAccount(step, start);
       }
       if (isChild && step.hasEffect()) {
         checkId(step);
@@ -52,6 +53,17 @@ record StartSlips(Flow flow, Reads reads, Surroundings surroundings, Slips slips
                     "%s only tells whether workflow '%s' has started, and not how it ends"
                         .formatted(ExpressionPrinter.shown(path), start.workflow()),
                     "to wait for its end, remove 'detached'"));
+  }
+
+  private void checkAccount(FlowStep step, Step.Detached start) {
+    if (start.onRunning().isEmpty() && surroundings.isAccountWithKey(start.workflow())) {
+      slips.add(
+          DiagnosticCode.SECOND_ACCOUNT,
+          step,
+          "'%s' starts workflow '%s' also if its key has an open instance; each then carries its own values"
+              .formatted(step.id(), start.workflow()),
+          "add on_running: \"skip\" or \"fail\"");
+    }
   }
 
   /** A key of the author decides whether the effect happens again. */

@@ -26,6 +26,7 @@ final class Surroundings {
 
   private final Map<String, List<Step>> steps = new HashMap<>();
   private final Set<String> children = new HashSet<>();
+  private final Set<String> keyed = new HashSet<>();
   private final Map<String, Decision> decisions = new HashMap<>();
 
   /** For each workflow: those that start it, as a child or detached. */
@@ -47,6 +48,7 @@ final class Surroundings {
     model.decisions().forEach(decision -> decisions.put(decision.name(), decision));
     model.workflows().forEach(workflow -> steps.put(workflow.id(), workflow.allSteps()));
     for (Workflow workflow : model.workflows()) {
+      workflow.key().ifPresent(_ -> keyed.add(workflow.id()));
       for (Step step : workflow.allSteps()) {
         if (step instanceof Step.Child child) {
           children.add(child.workflow());
@@ -69,6 +71,20 @@ final class Surroundings {
     return children.contains(workflow.id());
   }
 
+  boolean isAccountWithKey(String workflow) {
+    return keyed.contains(workflow)
+        && steps.getOrDefault(workflow, List.of()).stream().anyMatch(Accounts::isAccount);
+  }
+
+  /**
+   * Returns the first task of a workflow or of its children whose name says that it moves money.
+   */
+  Optional<Step> bookingIn(String workflow) {
+    return withChildren(steps.getOrDefault(workflow, List.of())).stream()
+        .filter(it -> it instanceof Step.Task task && Bookings.movesMoney(task, true))
+        .findFirst();
+  }
+
   /** Returns the id of the first approval in a step, in its loops or in its children. */
   Optional<String> approvalIn(Step outer) {
     return firstIn(outer, it -> it instanceof Step.Wait wait && wait.answer().isApproval())
@@ -82,9 +98,13 @@ final class Surroundings {
 
   /** Returns a step, the steps inside it, and those of its children. */
   List<Step> allIn(Step outer) {
+    return withChildren(Step.all(List.of(outer)));
+  }
+
+  private List<Step> withChildren(List<Step> own) {
     List<Step> all = new ArrayList<>();
     Set<String> visited = new HashSet<>();
-    ArrayDeque<Step> open = new ArrayDeque<>(Step.all(List.of(outer)));
+    ArrayDeque<Step> open = new ArrayDeque<>(own);
     while (!open.isEmpty()) {
       Step step = open.remove();
       all.add(step);

@@ -251,7 +251,11 @@ public enum DiagnosticCode {
   ANSWER_OF_RULE_AMBIGUOUS("R842", "a rule cannot tell an approval which wait it answers"),
   OPTION_LOST("R850", "a required label or a concurrency key does not reach a task"),
   UNDO_GIVES_UP("R851", "an undo inherits a start_timeout"),
-  KEY_IS_NO_LOCK("R852", "concurrency does not hold while a workflow waits");
+  KEY_IS_NO_LOCK("R852", "concurrency does not hold while a workflow waits"),
+  ACCOUNT_REVERSED("R860", "an undo reverses the earlier bookings of an account"),
+  SECOND_ACCOUNT("R861", "a detached step can open a second account for a key"),
+  MISSED_BOOKINGS("R862", "a schedule leaves out the bookings of missed times"),
+  SUM_CAN_BE_MISSING("R863", "a sum reads an optional field of its elements");
 
   private final String code;
   private final String title;

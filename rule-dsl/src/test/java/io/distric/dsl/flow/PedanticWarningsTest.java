@@ -93,9 +93,7 @@ final class PedanticWarningsTest {
     String others =
         "workflow middle { workflow k: c with { detached: true } }\nworkflow c { " + steps + " }";
 
-    List<Diagnostic> found = Checker.check(model(starter, others), Sources.of("a.distric"));
-
-    assertEquals(expected, found.stream().map(Diagnostic::code).collect(Collectors.joining(" ")));
+    assertEquals(expected, found(starter, others));
   }
 
   @Test
@@ -105,6 +103,86 @@ final class PedanticWarningsTest {
 
     assertEquals(List.of("R807"), codes(account.formatted("")));
     assertEquals(List.of(), codes(account.formatted("FREE")));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          with { undo_on: ["end"] } | PAID       | ''   | R860
+          ''                        | PAID       | UNDO | R860
+          ''                        | PAID       | ''   | ''
+          with { undo_on: ["end"] } | wait p: 1d | UNDO | ''
+          """)
+  void shouldFindAPeriodThatReversesItsBookings(
+      String options, String wait, String end, String expected) {
+    String steps =
+        """
+        repeat months: until months.round > 3 with { max: 9 } {
+          carry total: 0 then months.total + (r.n ?? 0)
+          wait e: signal("end") %s while { CARRY r.n + 1 %s task t: bank.pay after p FREE } }
+        } %s
+        """
+            .formatted(options, wait, end);
+
+    assertEquals(expected, found(steps, ""));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          ''                   | key input.id CARRY r.n + 1 PAID } | R861
+          , on_running: "skip" | key input.id CARRY r.n + 1 PAID } | ''
+          ''                   | CARRY r.n + input.id PAID }       | ''
+          ''                   | key input.id PAID                 | ''
+          """)
+  void shouldFindASecondAccountForAKey(String option, String started, String expected) {
+    String start = "workflow k: c { id: 1 } with { detached: true %s }".formatted(option);
+
+    assertEquals(expected, found(start, "workflow c { " + started + " }"));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          { at: day }                         | task t: bank.charge | R862
+          { at: planned_at - 1d }             | workflow k: pays    | R862
+          { at: day } with { missed: "each" } | task t: bank.charge | ''
+          { at: day } with { missed: "once" } | task t: bank.charge | ''
+          { at: 1 }                           | task t: bank.charge | ''
+          { at: day }                         | task t: bill.report | ''
+          """)
+  void shouldFindAScheduleThatMissesBookings(String run, String step, String expected) {
+    String others = "workflow pays { task t: bank.pay }\nschedule s \"0 2 * * *\" run w " + run;
+
+    assertEquals(expected, found(step + " { at: input.at }", others));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          cart.items, i => i.fee                           | R863
+          cart.items, i => 2 * (i.price + i.fee)           | R863
+          cart.items, i => i.price + (i.fee ?? 0)          | ''
+          cart.items, i => i.fee is present ? i.fee : 0    | ''
+          filter(cart.items, i => i.fee > 0), i => i.fee   | ''
+          """)
+  void shouldFindASumOfAnOptionalField(String arguments, String expected) {
+    String rule =
+        """
+        schema Order { cart: { items: list<{ price: decimal, fee?: decimal }> } }
+        rule large { on Order when sum(%s) > 200 run w }
+        """
+            .formatted(arguments);
+
+    assertEquals(expected, found("task t: x.y", rule));
   }
 
   @Test
@@ -142,6 +220,12 @@ final class PedanticWarningsTest {
     return Checker.check(model(steps, others), Sources.of("a.distric")).stream()
         .map(Diagnostic::code)
         .toList();
+  }
+
+  private static String found(String steps, String others) {
+    return Checker.check(model(steps, others), Sources.of("a.distric")).stream()
+        .map(Diagnostic::code)
+        .collect(Collectors.joining(" "));
   }
 
   private static Model model(String steps, String others) {
