@@ -105,6 +105,12 @@ final class SearchedTablesNodeTest {
     Files.writeString(file, "table plain key network live");
 
     assertTrue(run("apply -f " + file).contains("R284"));
+    for (String keys : List.of("network, site", "site, network")) {
+      Files.writeString(file, "table plain key " + keys + " live");
+      assertTrue(run("apply -f " + file).contains("R284"), keys);
+    }
+    Files.writeString(file, "table plain key place, network live");
+    assertFalse(run("apply -f " + file).contains("R284"));
   }
 
   @Test

@@ -50,19 +50,27 @@ final class WindowEdits {
                 CatalogFault.TABLE_NEEDS_LOAD.at(
                     files.getOrDefault(new ItemKey(ItemKind.TABLE, table.name()), CATALOG),
                     table.span(),
-                    "live table '%s' finds none of its present rows, because its 'by' changed"
+                    "live table '%s' does not find its present rows, because its key columns or its 'by' changed"
                         .formatted(table.name()),
                     "load it again; to avoid a gap, declare and load a table with another name"))
         .toList();
   }
 
   private static boolean losesRows(Table old, Table table) {
-    List<KeyMatch> asWritten = List.of(KeyMatch.EXACT, KeyMatch.PREFIX);
     return old.live()
         && table.live()
         && old.name().equals(table.name())
-        && old.by() != table.by()
-        && !asWritten.containsAll(List.of(old.by(), table.by()));
+        && (changesForm(old.by(), table.by()) || movesColumns(old.keys(), table.keys()));
+  }
+
+  private static boolean changesForm(KeyMatch old, KeyMatch by) {
+    return old != by && !List.of(KeyMatch.EXACT, KeyMatch.PREFIX).containsAll(List.of(old, by));
+  }
+
+  /** A stored key has only the values, so a column can get another name. */
+  private static boolean movesColumns(List<String> old, List<String> keys) {
+    return old.size() != keys.size()
+        || keys.stream().anyMatch(it -> old.contains(it) && old.indexOf(it) != keys.indexOf(it));
   }
 
   static boolean isRollback(CatalogChange change) {
