@@ -162,7 +162,8 @@ final class ApplicationsIT {
             .findFirst()
             .orElseThrow()
             .getString("version");
-    assertTrue(version.endsWith(MavenApplication.version()), version);
+    // The verticle of a worker adds the commit, and the libraries do not.
+    assertTrue(version.split("\\+", 2)[0].endsWith(MavenApplication.version()), version);
   }
 
   private static void assertStopsQuietly(MavenApplication shop) throws InterruptedException {
