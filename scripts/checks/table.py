@@ -212,8 +212,10 @@ SHARDS = [
           "deploy/monitoring scripts/check-monitoring config/tools", "promtool"),
     Shard("chart", "packages", "scripts/chart-test",
           "pom.xml config deploy docs/operate scripts/chart-test", "openssl kubernetes"),
+    # The jar has the commit, which can have changed since an earlier build although no file has.
     Shard("release", "packages",
-          "scripts/release --unchecked; scripts/package-test --jar verticles/target/distric.jar",
+          "config/tools/build; scripts/release --unchecked;"
+          " scripts/package-test --jar verticles/target/distric.jar",
           f"{OF_SERVER} runtime grammar console scripts !scripts/checks",
           "linux npm openssl dpkg-deb python bwrap chromium code-server build"),
     Shard("hosts", "packages", "scripts/hosts-test --jar verticles/target/distric.jar",
