@@ -17,6 +17,10 @@
       <!-- scripts/libraries writes the libraries of DistriC to this folder. -->
       <id>distric</id>
       <url>${project.baseUri}../../target/libraries/java</url>
+      <releases>
+        <!-- Otherwise Maven remembers for a day that a library was missing. -->
+        <updatePolicy>always</updatePolicy>
+      </releases>
       <snapshots>
         <updatePolicy>always</updatePolicy>
       </snapshots>
