@@ -3,6 +3,7 @@ package io.distric.dsl.check;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Expr.BinaryOperator;
 import io.distric.dsl.ast.Schema;
+import io.distric.dsl.hint.FixHint;
 import io.distric.dsl.print.ExpressionPrinter;
 import io.distric.dsl.source.DiagnosticCode;
 import io.distric.dsl.source.Suggestion;
@@ -264,7 +265,7 @@ record ComparisonChecker(Scope scope, ItemDiagnostics diagnostics) {
       // A code such as 00544 has more characters than the number 544.
       String number = ExpressionPrinter.shown(right);
       return Misreadings.width(right.span()) == number.length()
-          ? "write \"" + number + "\" with quotes"
+          ? FixHint.WITH_QUOTES.of("\"" + number + "\"")
           : "write it in quotes, with all its digits";
     }
     if (right instanceof Expr.ListOf) {
@@ -275,7 +276,7 @@ record ComparisonChecker(Scope scope, ItemDiagnostics diagnostics) {
 
   private static String withoutQuotes(Expr text) {
     String shown = ExpressionPrinter.shown(text);
-    return "write " + shown.substring(1, shown.length() - 1).replace("_", "") + " without quotes";
+    return FixHint.WITHOUT_QUOTES.of(shown.substring(1, shown.length() - 1).replace("_", ""));
   }
 
   private void checkEnumValue(Expr.Path path, Expr value) {

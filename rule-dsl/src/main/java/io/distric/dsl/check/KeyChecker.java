@@ -11,6 +11,7 @@ import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.expand.ReadPaths;
 import io.distric.dsl.expand.WorkflowConstants;
+import io.distric.dsl.hint.FixHint;
 import io.distric.dsl.print.ExpressionPrinter;
 import io.distric.dsl.source.DiagnosticCode;
 import io.distric.dsl.value.Value;
@@ -69,7 +70,8 @@ record KeyChecker(Model model, DeclaredNames declared, Rule rule, ItemDiagnostic
         DiagnosticCode.WITHOUT_EFFECT,
         key.span(),
         "idempotency_key has no effect in defaults, so the tasks get their default keys",
-        "remove it, or write it in 'with' of each task that needs it, or of the rule's 'run'");
+        FixHint.REMOVE.of(
+            ", or write it in 'with' of each task that needs it, or of the rule's 'run'"));
   }
 
   private void check(Effect effect) {

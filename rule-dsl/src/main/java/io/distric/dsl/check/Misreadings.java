@@ -3,6 +3,7 @@ package io.distric.dsl.check;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Expr.BinaryOperator;
 import io.distric.dsl.flow.LooseFallback;
+import io.distric.dsl.hint.FixHint;
 import io.distric.dsl.print.ExpressionPrinter;
 import io.distric.dsl.source.DiagnosticCode;
 import io.distric.dsl.source.Span;
@@ -266,7 +267,7 @@ final class Misreadings {
                       path,
                       "there is no list '%s', so a field of the message is read"
                           .formatted(path.head()),
-                      "did you mean " + name + "?"));
+                      FixHint.MEANT.of(name)));
     }
   }
 

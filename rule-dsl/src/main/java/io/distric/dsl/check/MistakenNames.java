@@ -3,6 +3,7 @@ package io.distric.dsl.check;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Macro;
 import io.distric.dsl.ast.Rule;
+import io.distric.dsl.hint.FixHint;
 import io.distric.dsl.source.DiagnosticCode;
 import io.distric.dsl.source.Suggestion;
 import java.util.HashSet;
@@ -66,7 +67,7 @@ record MistakenNames(DeclaredNames declared) {
     boolean capitals =
         name.length() >= NAME_LENGTH_MIN && name.equals(name.toUpperCase(Locale.ROOT));
     return capitals
-        ? Suggestion.nearest(name, declared.constantNames()).map(n -> "did you mean " + n + "?")
+        ? Suggestion.nearest(name, declared.constantNames()).map(FixHint.MEANT::of)
         : Optional.empty();
   }
 }

@@ -4,6 +4,7 @@ import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.OptionWord;
 import io.distric.dsl.ast.Schedule;
 import io.distric.dsl.expand.ScheduledRule;
+import io.distric.dsl.hint.FixHint;
 import io.distric.dsl.print.ExpressionPrinter;
 import io.distric.dsl.source.DiagnosticCode;
 import io.distric.dsl.source.Suggestion;
@@ -114,7 +115,7 @@ final class ScheduleChecker {
           + " Europe/Berlin, or write UTC";
     }
     return Suggestion.nearest(unknown, ZoneId.getAvailableZoneIds())
-        .map(zone -> "did you mean " + zone + "?")
+        .map(FixHint.MEANT::of)
         .orElse("write a name such as Europe/Berlin or UTC");
   }
 

@@ -2,6 +2,7 @@ package io.distric.dsl.check;
 
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.StartOptions;
+import io.distric.dsl.hint.FixHint;
 import io.distric.dsl.source.DiagnosticCode;
 import io.distric.dsl.source.Suggestion;
 import io.distric.dsl.value.Value;
@@ -109,13 +110,13 @@ record ShapeParts(ShapeWarnings warnings) {
       if (fields.known().get(StartOptions.ITEMS)
               instanceof ValueShape.Items(ValueShape.Fields item, _)
           && item.known().containsKey(name)) {
-        return "did you mean %s.items[0].%s?".formatted(target.shown(), name);
+        return FixHint.MEANT.of("%s.items[0].%s".formatted(target.shown(), name));
       }
       for (String level : List.of(RESULT, "body")) {
         ValueShape inner = fields.known().get(level);
         if (inner instanceof ValueShape.Unknown
             || (inner instanceof ValueShape.Fields map && map.known().containsKey(name))) {
-          return "did you mean %s.%s.%s?".formatted(target.shown(), level, name);
+          return FixHint.MEANT.of("%s.%s.%s".formatted(target.shown(), level, name));
         }
       }
     }

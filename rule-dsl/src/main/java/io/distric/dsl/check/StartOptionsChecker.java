@@ -4,6 +4,7 @@ import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.OptionWord;
 import io.distric.dsl.ast.Options;
 import io.distric.dsl.ast.StartOptions;
+import io.distric.dsl.hint.FixHint;
 import io.distric.dsl.source.DiagnosticCode;
 import io.distric.dsl.source.Suggestion;
 import io.distric.dsl.value.Times;
@@ -100,7 +101,7 @@ record StartOptionsChecker(ExpressionChecker expressions, ItemDiagnostics diagno
                   wrong(
                       it,
                       "a run cannot have both batch and " + other,
-                      "remove it; quiet and within decide when a batch starts"));
+                      FixHint.REMOVE.of("; quiet and within decide when a batch starts")));
     }
   }
 
@@ -153,7 +154,7 @@ record StartOptionsChecker(ExpressionChecker expressions, ItemDiagnostics diagno
           value,
           "on_running must be \"wait\", \"skip\", \"replace\" or \"postpone\"",
           Suggestion.nearest(word, ON_RUNNING)
-              .map(near -> "did you mean \"" + near + "\"?")
+              .map(near -> FixHint.MEANT.of("\"" + near + "\""))
               .orElse("write on_running: \"wait\""));
     }
   }

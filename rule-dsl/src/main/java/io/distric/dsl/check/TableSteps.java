@@ -7,6 +7,7 @@ import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.Table;
 import io.distric.dsl.ast.TaskConnection;
 import io.distric.dsl.ast.Workflow;
+import io.distric.dsl.hint.FixHint;
 import io.distric.dsl.source.DiagnosticCode;
 import io.distric.dsl.source.Suggestion;
 import io.distric.dsl.task.TaskDescriptions;
@@ -44,7 +45,7 @@ record TableSteps(Model model, ItemDiagnostics diagnostics) {
           span,
           "there is no live table '%s', so %s fails".formatted(name, type),
           Suggestion.nearest(name, live)
-              .map(near -> "did you mean " + near + "?")
+              .map(FixHint.MEANT::of)
               .orElse("declare it as in table " + name + " key id live"));
     } else if (type.equals(TaskDescriptions.TABLE_GET)) {
       Table table =

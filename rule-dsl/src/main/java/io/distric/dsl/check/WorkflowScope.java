@@ -5,6 +5,7 @@ import io.distric.dsl.ast.Schema;
 import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.expand.FieldPaths;
+import io.distric.dsl.hint.FixHint;
 import io.distric.dsl.source.DiagnosticCode;
 import io.distric.dsl.source.Suggestion;
 import java.util.ArrayList;
@@ -284,7 +285,7 @@ final class WorkflowScope implements Scope {
         path.span(),
         "unknown name '%s' in workflow '%s'".formatted(head, workflow.id()),
         Suggestion.nearest(head, names)
-            .map(n -> "did you mean " + n + "?")
+            .map(FixHint.MEANT::of)
             .orElse("to read a field of the message, write message." + head));
   }
 

@@ -1,5 +1,6 @@
 package io.distric.dsl.editor;
 
+import io.distric.dsl.hint.FixHint;
 import io.distric.dsl.source.Diagnostic;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -8,13 +9,6 @@ import java.util.regex.Pattern;
 /** Turns the hints of diagnostics into changes that an editor can apply. */
 public final class QuickFixes {
 
-  private static final Pattern MEANT = Pattern.compile(".*?did you mean ([^?]+)\\?.*");
-  private static final Pattern WITHOUT_QUOTES = Pattern.compile("write (\\S+) without quotes");
-  private static final Pattern WITH_QUOTES = Pattern.compile("write (\".*\") with quotes");
-  private static final Pattern CLOSE = Pattern.compile("close it with (.)");
-  private static final Pattern WRITE =
-      Pattern.compile("write (==|!=|<=|>=|<|>|and|or|not|in|matches|is present|[a-z]+_[a-z_]+)");
-  private static final Pattern REMOVE = Pattern.compile("(remove it).*");
   private static final Pattern WORD = Pattern.compile("[\\p{L}\\p{N}_.$-]+");
 
   private QuickFixes() {}
@@ -35,22 +29,21 @@ public final class QuickFixes {
       return Optional.empty();
     }
     String hint = diagnostic.hint();
-    return match(MEANT, hint)
+    return FixHint.MEANT
+        .argumentIn(hint)
         .flatMap(name -> replaceWord(text, place, name))
         .or(
             () ->
-                match(WITHOUT_QUOTES, hint)
+                FixHint.WITHOUT_QUOTES
+                    .argumentIn(hint)
                     .filter(_ -> isQuoted(text, place))
                     .map(value -> write(value, place)))
-        .or(() -> match(WITH_QUOTES, hint).map(value -> write(value, word(text, place))))
-        .or(() -> match(CLOSE, hint).map(sign -> closing(lines, place, sign)))
-        .or(() -> match(WRITE, hint).map(word -> write(word, place)))
-        .or(() -> match(REMOVE, hint).map(_ -> new FixIt("Remove it", place, "")));
-  }
-
-  private static Optional<String> match(Pattern pattern, String hint) {
-    Matcher matcher = pattern.matcher(hint);
-    return matcher.matches() ? Optional.of(matcher.group(1)) : Optional.empty();
+        .or(
+            () ->
+                FixHint.WITH_QUOTES.argumentIn(hint).map(value -> write(value, word(text, place))))
+        .or(() -> FixHint.CLOSE.argumentIn(hint).map(sign -> closing(lines, place, sign)))
+        .or(() -> FixHint.OPERATOR.argumentIn(hint).map(word -> write(word, place)))
+        .or(() -> FixHint.REMOVE.argumentIn(hint).map(_ -> new FixIt("Remove it", place, "")));
   }
 
   private static FixIt write(String text, TextRange place) {

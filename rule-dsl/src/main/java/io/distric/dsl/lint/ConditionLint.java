@@ -3,6 +3,7 @@ package io.distric.dsl.lint;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Expr.BinaryOperator;
 import io.distric.dsl.ast.Rule;
+import io.distric.dsl.hint.FixHint;
 import io.distric.dsl.print.ExpressionPrinter;
 import io.distric.dsl.source.DiagnosticCode;
 import io.distric.dsl.value.Value;
@@ -56,7 +57,7 @@ record ConditionLint(AtomReader atoms, Findings findings) {
             atom.expr().span(),
             "%s is implied by the other conditions of rule '%s'"
                 .formatted(ExpressionPrinter.shown(atom.expr()), rule.id()),
-            "remove it");
+            FixHint.REMOVE.of(""));
         return;
       }
     }
@@ -100,7 +101,7 @@ record ConditionLint(AtomReader atoms, Findings findings) {
           expr.span(),
           "this condition of rule '%s' is always true: %s"
               .formatted(rule.id(), ExpressionPrinter.shown(expr)),
-          "remove it");
+          FixHint.REMOVE.of(""));
     }
   }
 

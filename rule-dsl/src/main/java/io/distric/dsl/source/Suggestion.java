@@ -1,5 +1,6 @@
 package io.distric.dsl.source;
 
+import io.distric.dsl.hint.FixHint;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.Locale;
@@ -21,7 +22,7 @@ public final class Suggestion {
   public static String hint(String written, Collection<String> known) {
     Optional<String> nearest = nearest(written, known);
     if (nearest.isPresent()) {
-      return "did you mean " + nearest.get() + "?";
+      return FixHint.MEANT.of(nearest.get());
     }
     if (known.size() == 1) {
       return "only " + known.iterator().next() + " is valid here";

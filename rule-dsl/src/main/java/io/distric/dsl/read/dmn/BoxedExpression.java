@@ -54,7 +54,7 @@ record BoxedExpression(XmlElement logic, Names names) {
           logic.name().equals("literalExpression") ? FeelParser.read(logic.feel(), names) : boxed();
       return typed(value, logic, logic.attribute("typeRef"), "the expression", names);
     } catch (DmnRefusal e) {
-      throw e.at(logic, "'" + names.owner().label() + "'");
+      throw e.in(names.owner(), logic, "'" + names.owner().label() + "'");
     }
   }
 

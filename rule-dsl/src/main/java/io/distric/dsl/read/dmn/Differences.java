@@ -83,8 +83,8 @@ record Differences(Translated earlier, Translated today) {
     for (String way : only(today.translator().departures(), earlier.translator().departures())) {
       phrases.add(engine.title() + " " + way);
     }
-    Collection<String> before = earlier.result().faults().values();
-    Collection<String> after = today.result().faults().values();
+    Collection<FaultReason> before = earlier.result().faults().values();
+    Collection<FaultReason> after = today.result().faults().values();
     only(before, after).forEach(reason -> phrases.add(dropped(reason, engine)));
     phrases.addAll(only(today.translator().traits(), earlier.translator().traits()));
     only(after, before).forEach(reason -> phrases.add(added(reason)));
@@ -97,23 +97,23 @@ record Differences(Translated earlier, Translated today) {
     return phrases;
   }
 
-  private static List<String> only(Collection<String> some, Collection<String> others) {
+  private static <T> List<T> only(Collection<T> some, Collection<T> others) {
     return some.stream().filter(it -> !others.contains(it)).toList();
   }
 
-  private static String dropped(String reason, DmnEngine engine) {
-    if (Names.isRestriction(reason) && !engine.enforcesValues()) {
+  private static String dropped(FaultReason reason, DmnEngine engine) {
+    if (reason.kind() == FaultReason.Kind.RESTRICTION && !engine.enforcesValues()) {
       return engine.title() + " ignores lists of values";
     }
-    return engine.isCamunda() && ItemTypes.isMismatch(reason)
+    return engine.isCamunda() && reason.kind() == FaultReason.Kind.MISMATCH
         ? otherTypes(engine)
-        : "it does not fail if " + reason;
+        : "it does not fail if " + reason.text();
   }
 
-  private static String added(String reason) {
-    return ItemTypes.isFailedConversion(reason)
+  private static String added(FaultReason reason) {
+    return reason.kind() == FaultReason.Kind.NOT_CONVERTED
         ? otherTypes(DmnEngine.CAMUNDA_7)
-        : "it fails if " + reason;
+        : "it fails if " + reason.text();
   }
 
   private static String otherTypes(DmnEngine engine) {

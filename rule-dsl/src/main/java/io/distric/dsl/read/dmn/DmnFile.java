@@ -242,7 +242,7 @@ public final class DmnFile {
             source.declared("d" + supported.size(), element.label(), Optional.empty(), Span.NONE));
       } catch (DmnRefusal e) {
         refused.put(element.label(), "line " + e.line() + ": " + e.getMessage());
-        report(e, naming(element.label(), String.valueOf(e.getMessage())), diagnostics);
+        report(e, naming(element.label(), e), diagnostics);
       }
     }
     return new Decisions(elements.stream().map(XmlElement::label).toList(), supported, refused);
@@ -261,11 +261,9 @@ public final class DmnFile {
   }
 
   /** The place of a refusal can be in a decision or knowledge model that the decision reads. */
-  private static String naming(String decision, String problem) {
-    String quoted = "'" + decision + "'";
-    return problem.startsWith(quoted) || problem.startsWith("decision " + quoted)
-        ? problem
-        : "decision " + quoted + " needs " + problem;
+  private static String naming(String decision, DmnRefusal refusal) {
+    return (refusal.isIn(decision) ? "" : "decision '" + decision + "' needs ")
+        + refusal.getMessage();
   }
 
   private static void report(DmnRefusal refusal, String message, Diagnostics diagnostics) {
@@ -280,7 +278,8 @@ public final class DmnFile {
         .faults()
         .forEach(
             (when, why) ->
-                reasons.add(Exprs.choice(when, Exprs.literal(new Value.Text(why)), Exprs.NULL)));
+                reasons.add(
+                    Exprs.choice(when, Exprs.literal(new Value.Text(why.text())), Exprs.NULL)));
     return new Expr.MapOf(
         List.of(
             new Expr.Entry(DmnSource.VALUE, result.value().expr()),

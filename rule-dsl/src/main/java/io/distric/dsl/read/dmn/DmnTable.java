@@ -126,7 +126,7 @@ final class DmnTable {
           || rule.all("outputEntry").size() != labels.size()) {
         throw DmnRefusal.invalid(
                 "a rule lacks an entry, or has too many", "give it one for each column")
-            .at(rule, "decision '" + names.owner().label() + "'");
+            .in(names.owner(), rule, "decision '" + names.owner().label() + "'");
       }
     }
   }

@@ -8,14 +8,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.regex.Pattern;
 
 /** The types of a DMN file. */
 record ItemTypes(List<XmlElement> definitions) {
   private static final int NESTING_MAX = 64;
-
-  private static final String NOT_CONVERTED = " is not of the type ";
-  private static final Pattern MISMATCH = Pattern.compile("(?s).* is (a list|not an? [a-z ]+)");
 
   private static final Map<String, FeelType> OF_CAMUNDA =
       Map.of(
@@ -25,16 +21,6 @@ record ItemTypes(List<XmlElement> definitions) {
           "long", FeelType.NUMBER,
           "double", FeelType.NUMBER,
           "date", FeelType.temporal(Temporals.DATE_AND_TIME));
-
-  /** Whether the reason of a fault is that a value does not have its type. */
-  static boolean isMismatch(String reason) {
-    return MISMATCH.matcher(reason).matches();
-  }
-
-  /** Whether the reason of a fault is that Camunda 7 cannot convert a value. */
-  static boolean isFailedConversion(String reason) {
-    return reason.contains(NOT_CONVERTED);
-  }
 
   /** As {@link #conform}, for the places at which Camunda 7 converts a value to its type. */
   Term convert(Term value, String typeRef, String what, Names names) throws DmnRefusal {
@@ -61,7 +47,7 @@ record ItemTypes(List<XmlElement> definitions) {
     if (converted.constant() == null || converted.is(FeelType.Kind.NULL)) {
       names.failIf(
           Exprs.and(Exprs.hasValue(value.expr()), Exprs.isNull(converted.expr())),
-          what + NOT_CONVERTED + name);
+          FaultReason.Kind.NOT_CONVERTED.saying(what + " is not of the type " + name));
     }
     return converted;
   }

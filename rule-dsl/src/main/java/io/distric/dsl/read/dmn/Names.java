@@ -27,10 +27,8 @@ record Names(
     XmlElement owner,
     Map<String, Term> locals,
     Map<String, XmlElement> required,
-    Map<Expr, String> faults,
-    Map<Expr, String> wholeFaults) {
-
-  private static final String NOT_ALLOWED = " is not one of its allowed values";
+    Map<Expr, FaultReason> faults,
+    Map<Expr, FaultReason> wholeFaults) {
 
   Budget budget() {
     return translator.budget();
@@ -65,7 +63,7 @@ record Names(
   }
 
   /** The same names, with another place for the faults. */
-  Names failingInto(Map<Expr, String> other) {
+  Names failingInto(Map<Expr, FaultReason> other) {
     return new Names(translator, owner, locals, required, other, wholeFaults);
   }
 
@@ -76,7 +74,7 @@ record Names(
 
   /** Lets the faults of a branch count if the branch is taken. */
   void join(Names branch, Expr isTaken) throws DmnRefusal {
-    for (Map.Entry<Expr, String> fault : branch.faults().entrySet()) {
+    for (Map.Entry<Expr, FaultReason> fault : branch.faults().entrySet()) {
       failIf(Exprs.and(isTaken, fault.getKey()), fault.getValue());
     }
   }
@@ -190,7 +188,7 @@ record Names(
     if (!term.type().temporal().isEmpty() && !Value.Bool.TRUE.equals(fits.constant())) {
       failIf(
           Exprs.and(Exprs.hasValue(term.expr()), Exprs.not(fits.expr())),
-          what + " is not " + term.type().words());
+          FaultReason.Kind.MISMATCH.saying(what + " is not " + term.type().words()));
     }
     return term;
   }
@@ -202,11 +200,11 @@ record Names(
           reading().longForms()
               ? Exprs.and(Exprs.hasValue(value), Exprs.not(type.test(value)))
               : operators().expr(FeelOperation.IS_LIST, value),
-          what + " is a list");
+          FaultReason.Kind.MISMATCH.saying(what + " is a list"));
     } else if (type.kind() != FeelType.Kind.TEMPORAL) {
       failIf(
           Exprs.and(Exprs.hasValue(value), Exprs.not(type.test(value))),
-          what + " is not " + type.words());
+          FaultReason.Kind.MISMATCH.saying(what + " is not " + type.words()));
     }
     return new Term(value, type);
   }
@@ -225,7 +223,7 @@ record Names(
     }
     failIf(
         Exprs.and(Exprs.hasValue(value.expr()), Exprs.isNotTrue(tests.condition())),
-        what + NOT_ALLOWED);
+        FaultReason.Kind.RESTRICTION.saying(what + " is not one of its allowed values"));
   }
 
   /** Whether some values of a type cannot occur. */
@@ -233,15 +231,15 @@ record Names(
     return hasRestrictions(faults);
   }
 
-  static boolean hasRestrictions(Map<Expr, String> faults) {
-    return faults.values().stream().anyMatch(Names::isRestriction);
-  }
-
-  static boolean isRestriction(String reason) {
-    return reason.endsWith(NOT_ALLOWED);
+  static boolean hasRestrictions(Map<Expr, FaultReason> faults) {
+    return faults.values().stream().anyMatch(it -> it.kind() == FaultReason.Kind.RESTRICTION);
   }
 
   void failIf(Expr condition, String reason) throws DmnRefusal {
+    failIf(condition, FaultReason.Kind.OTHER.saying(reason));
+  }
+
+  void failIf(Expr condition, FaultReason reason) throws DmnRefusal {
     budget().check(condition);
     faults.putIfAbsent(condition, reason);
   }

@@ -12,4 +12,4 @@ import java.util.Set;
  * @param faults the conditions under which the values do not fit the outputs, with their reasons;
  *     read them with {@code TableOutputs.faults}
  */
-record Outcome(List<Term> values, Set<Integer> skipped, Map<Expr, String> faults) {}
+record Outcome(List<Term> values, Set<Integer> skipped, Map<Expr, FaultReason> faults) {}

@@ -120,7 +120,7 @@ final class TableConditions {
         String text = isJuel ? FlowableText.test(entry.feel()) : entry.feel();
         tests.add(FeelTests.read(text, value, inCells));
       } catch (DmnRefusal e) {
-        throw e.at(entry, DmnTable.place(names, rule, "input", position));
+        throw e.in(names.owner(), entry, DmnTable.place(names, rule, "input", position));
       }
     }
     return tests;
@@ -152,8 +152,10 @@ final class TableConditions {
       }
       return value;
     } catch (DmnRefusal e) {
-      throw e.at(
-          expression, "decision '%s', input %s".formatted(names.owner().label(), position + 1));
+      throw e.in(
+          names.owner(),
+          expression,
+          "decision '%s', input %s".formatted(names.owner().label(), position + 1));
     }
   }
 

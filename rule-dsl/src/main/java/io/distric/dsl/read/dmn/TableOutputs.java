@@ -23,7 +23,7 @@ final class TableOutputs {
   private final Map<Expr, Outcome> shared = new HashMap<>();
 
   /** The faults of all rules that share an outcome, by its result. */
-  private final Map<Expr, Map<Expr, String>> sharedFaults = new HashMap<>();
+  private final Map<Expr, Map<Expr, FaultReason>> sharedFaults = new HashMap<>();
 
   TableOutputs(List<XmlElement> outputs, Names names) {
     this.outputs = outputs;
@@ -64,7 +64,7 @@ final class TableOutputs {
         }
         values.add(value(entry, values.size(), checks));
       } catch (DmnRefusal e) {
-        throw e.at(entry, DmnTable.place(names, number, "output", values.size()));
+        throw e.in(names.owner(), entry, DmnTable.place(names, number, "output", values.size()));
       }
     }
     return outcome(values, skipped, checks);
@@ -80,7 +80,7 @@ final class TableOutputs {
   }
 
   /** The conditions under which an outcome fails. Call it after all outcomes have been read. */
-  Map<Expr, String> faults(Outcome outcome) {
+  Map<Expr, FaultReason> faults(Outcome outcome) {
     return sharedFaults.getOrDefault(result(outcome), outcome.faults());
   }
 

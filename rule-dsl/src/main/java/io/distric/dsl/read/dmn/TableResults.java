@@ -67,9 +67,9 @@ record TableResults(List<Outcome> outcomes, TableOutputs outputs, String policy,
    * @param anyHit turns a condition on one hit into a condition on the table
    */
   private void check(Expr hit, Function<Expr, Expr> anyHit) throws DmnRefusal {
-    Map<String, Map<Integer, List<Expr>>> byReason = new LinkedHashMap<>();
+    Map<FaultReason, Map<Integer, List<Expr>>> byReason = new LinkedHashMap<>();
     for (int i = 0; i < outcomes.size(); i++) {
-      for (Map.Entry<Expr, String> fault : outputs.faults(outcomes.get(i)).entrySet()) {
+      for (Map.Entry<Expr, FaultReason> fault : outputs.faults(outcomes.get(i)).entrySet()) {
         if (names.reading().longForms()) {
           Expr isHit = anyHit.apply(Exprs.binary(BinaryOperator.EQUAL, hit, Exprs.number(i)));
           names.failIf(Exprs.and(fault.getKey(), isHit), fault.getValue());
@@ -126,7 +126,7 @@ record TableResults(List<Outcome> outcomes, TableOutputs outputs, String policy,
     Outcome ifNone =
         fallback.orElseGet(
             () -> new Outcome(Collections.nCopies(outputs.count(), Term.NULL), Set.of(), Map.of()));
-    for (Map.Entry<Expr, String> fault : outputs.faults(ifNone).entrySet()) {
+    for (Map.Entry<Expr, FaultReason> fault : outputs.faults(ifNone).entrySet()) {
       names.failIf(Exprs.and(fault.getKey(), isEmpty(hits)), fault.getValue());
     }
     if (fallback.isEmpty()) {
@@ -169,7 +169,8 @@ record TableResults(List<Outcome> outcomes, TableOutputs outputs, String policy,
     if (untyped || (engine.isCamunda() && canBeNull(0))) {
       names.failIf(
           Exprs.and(Exprs.not(isEmpty(hits)), Exprs.isNull(result)),
-          "an output of '" + names.owner().label() + "' is not a number");
+          FaultReason.Kind.MISMATCH.saying(
+              "an output of '" + names.owner().label() + "' is not a number"));
     }
     return new Term(result, type);
   }

@@ -45,7 +45,7 @@ final class Translator {
    * @param faults the conditions under which it fails, each with its reason
    * @param assignments those of all decisions that it needs and its own, in the order of evaluation
    */
-  record Result(Term value, Map<Expr, String> faults, Set<Assignment> assignments) {}
+  record Result(Term value, Map<Expr, FaultReason> faults, Set<Assignment> assignments) {}
 
   /**
    * Prepares the translation.
@@ -182,7 +182,7 @@ final class Translator {
       return known;
     }
     try {
-      Map<Expr, String> faults = new LinkedHashMap<>();
+      Map<Expr, FaultReason> faults = new LinkedHashMap<>();
       Names names = begin(decision, faults, faults);
       Set<Assignment> assignments = evaluateRequired(decision, faults);
       TableResults.Decided decided = decided(decision, names);
@@ -195,12 +195,12 @@ final class Translator {
       translated.add(decision);
       return result;
     } catch (DmnRefusal e) {
-      throw e.at(decision, "decision '" + decision.label() + "'");
+      throw e.in(decision, decision, "decision '" + decision.label() + "'");
     }
   }
 
   /** Engines evaluate all required decisions, so one that is not read can fail too. */
-  private Set<Assignment> evaluateRequired(XmlElement decision, Map<Expr, String> faults)
+  private Set<Assignment> evaluateRequired(XmlElement decision, Map<Expr, FaultReason> faults)
       throws DmnRefusal {
     Set<Assignment> assignments = new LinkedHashSet<>();
     for (XmlElement other : requiredDecisions(decision)) {
@@ -267,7 +267,8 @@ final class Translator {
     }
   }
 
-  private Names begin(XmlElement owner, Map<Expr, String> faults, Map<Expr, String> wholeFaults)
+  private Names begin(
+      XmlElement owner, Map<Expr, FaultReason> faults, Map<Expr, FaultReason> wholeFaults)
       throws DmnRefusal {
     if (open.put(owner, true) != null) {
       throw DmnRefusal.unsupported("reading itself", "remove the cycle");

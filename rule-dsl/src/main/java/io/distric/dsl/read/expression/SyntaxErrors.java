@@ -1,5 +1,6 @@
 package io.distric.dsl.read.expression;
 
+import io.distric.dsl.hint.FixHint;
 import io.distric.dsl.source.DiagnosticCode;
 import io.distric.dsl.source.Diagnostics;
 import io.distric.dsl.source.Span;
@@ -152,10 +153,12 @@ public final class SyntaxErrors extends BaseErrorListener {
     return switch (token.getType()) {
       case DistricLexer.FOREIGN, DistricLexer.ASSIGN, DistricLexer.ANSWER, DistricLexer.ARROW ->
           foreign(word);
-      case DistricLexer.UNCLOSED_TEXT -> new Sentence("the text is not closed", "close it with \"");
+      case DistricLexer.UNCLOSED_TEXT ->
+          new Sentence("the text is not closed", FixHint.CLOSE.of("\""));
       case DistricLexer.UNCLOSED_RAW_TEXT ->
-          new Sentence("the text is not closed", "close it with '");
-      case DistricLexer.UNCLOSED_NAME -> new Sentence("the name is not closed", "close it with `");
+          new Sentence("the text is not closed", FixHint.CLOSE.of("'"));
+      case DistricLexer.UNCLOSED_NAME ->
+          new Sentence("the name is not closed", FixHint.CLOSE.of("`"));
       case DistricLexer.UNKNOWN ->
           TypingMistakes.afterNumber(parser, token)
               .or(() -> UnexpectedCharacters.at(parser.getTokenStream(), token))
@@ -171,38 +174,45 @@ public final class SyntaxErrors extends BaseErrorListener {
 
   private static Sentence foreign(String word) {
     return switch (word) {
-      case "=", "===" -> new Sentence("'" + word + "' is not a comparison operator", "write ==");
-      case "&&" -> new Sentence("'&&' is not an operator of the rule language", "write and");
-      case "||" -> new Sentence("'||' is not an operator of the rule language", "write or");
-      case "!" -> new Sentence("'!' is not an operator of the rule language", "write not");
-      case "<>", "!==" -> new Sentence("'" + word + "' is not a comparison operator", "write !=");
-      case "=<" -> new Sentence("'=<' is not a comparison operator", "write <=");
-      case "=>" -> new Sentence("'=>' is not a comparison operator", "write >=");
+      case "=", "===" ->
+          new Sentence("'" + word + "' is not a comparison operator", FixHint.OPERATOR.of("=="));
+      case "&&" ->
+          new Sentence("'&&' is not an operator of the rule language", FixHint.OPERATOR.of("and"));
+      case "||" ->
+          new Sentence("'||' is not an operator of the rule language", FixHint.OPERATOR.of("or"));
+      case "!" ->
+          new Sentence("'!' is not an operator of the rule language", FixHint.OPERATOR.of("not"));
+      case "<>", "!==" ->
+          new Sentence("'" + word + "' is not a comparison operator", FixHint.OPERATOR.of("!="));
+      case "=<" -> new Sentence("'=<' is not a comparison operator", FixHint.OPERATOR.of("<="));
+      case "=>" -> new Sentence("'=>' is not a comparison operator", FixHint.OPERATOR.of(">="));
       case "->" ->
           new Sentence(
               "'->' is only allowed between the rules of a chain", "write a comparison such as ==");
       // The only other operator is =~.
-      default -> new Sentence("'" + word + "' is not a comparison operator", "write matches");
+      default ->
+          new Sentence(
+              "'" + word + "' is not a comparison operator", FixHint.OPERATOR.of("matches"));
     };
   }
 
   private static Sentence atEnd(Parser parser, @Nullable RecognitionException cause) {
     IntervalSet expected = expected(parser, cause);
     if (expected.contains(DistricLexer.CLOSE_TEXT)) {
-      return new Sentence("the text is not closed", "close it with \"");
+      return new Sentence("the text is not closed", FixHint.CLOSE.of("\""));
     }
     if (expectsValue(expected)) {
       return new Sentence(
           "a value is missing at the end of the expression", "add a field or a constant");
     }
     if (expected.contains(DistricLexer.RIGHT_PARENTHESIS)) {
-      return new Sentence("a parenthesis is not closed", "close it with )");
+      return new Sentence("a parenthesis is not closed", FixHint.CLOSE.of(")"));
     }
     if (expected.contains(DistricLexer.RIGHT_BRACKET)) {
-      return new Sentence("a bracket is not closed", "close it with ]");
+      return new Sentence("a bracket is not closed", FixHint.CLOSE.of("]"));
     }
     if (expected.contains(DistricLexer.RIGHT_BRACE)) {
-      return new Sentence("a brace is not closed", "close it with }");
+      return new Sentence("a brace is not closed", FixHint.CLOSE.of("}"));
     }
     boolean afterIs =
         expected.contains(DistricLexer.MISSING) && !expected.contains(DistricLexer.NAME);
@@ -239,11 +249,13 @@ public final class SyntaxErrors extends BaseErrorListener {
     }
     return switch (token.getType()) {
       case DistricLexer.RIGHT_PARENTHESIS ->
-          new Sentence("')' has no matching '('", "remove it, or add the opening parenthesis");
+          new Sentence(
+              "')' has no matching '('", FixHint.REMOVE.of(", or add the opening parenthesis"));
       case DistricLexer.RIGHT_BRACKET ->
-          new Sentence("']' has no matching '['", "remove it, or add the opening bracket");
+          new Sentence(
+              "']' has no matching '['", FixHint.REMOVE.of(", or add the opening bracket"));
       case DistricLexer.RIGHT_BRACE ->
-          new Sentence("'}' has no matching '{'", "remove it, or add the opening brace");
+          new Sentence("'}' has no matching '{'", FixHint.REMOVE.of(", or add the opening brace"));
       case DistricLexer.EQUAL,
           DistricLexer.NOT_EQUAL,
           DistricLexer.LESS,
@@ -263,13 +275,14 @@ public final class SyntaxErrors extends BaseErrorListener {
     String meant = ForeignWords.operator(word);
     if (!meant.isEmpty()) {
       return new Sentence(
-          "'" + word + "' is not an operator of the rule language", "write " + meant);
+          "'" + word + "' is not an operator of the rule language", FixHint.OPERATOR.of(meant));
     }
     Token before = parser.getTokenStream().LT(-1);
     meant = before == null ? "" : ForeignWords.operator(before.getText());
     if (before != null && !meant.isEmpty()) {
       return new Sentence(
-          "'" + before.getText() + "' is not an operator of the rule language", "write " + meant);
+          "'" + before.getText() + "' is not an operator of the rule language",
+          FixHint.OPERATOR.of(meant));
     }
     String shown = token.getType() == DistricLexer.OPEN_TEXT ? "a text" : "'" + word + "'";
     return new Sentence(

@@ -1,5 +1,6 @@
 package io.distric.dsl.read.expression;
 
+import io.distric.dsl.hint.FixHint;
 import io.distric.dsl.read.expression.SyntaxErrors.Sentence;
 import io.distric.dsl.source.Suggestion;
 import io.distric.grammar.DistricLexer;
@@ -61,8 +62,7 @@ final class TypingMistakes {
       Optional<String> meant = Suggestion.nearest(before.getText(), EXPECTED);
       if (meant.filter(other -> !other.equals(before.getText())).isPresent()) {
         return sentence(
-            "'" + before.getText() + "' is not a valid expectation",
-            "did you mean " + meant.get() + "?");
+            "'" + before.getText() + "' is not a valid expectation", FixHint.MEANT.of(meant.get()));
       }
     }
     if (before(tokens, token) == DistricLexer.NOT
@@ -70,7 +70,7 @@ final class TypingMistakes {
       return sentence("'not' must be before the whole comparison", "write not a " + word + " b");
     }
     if (word.equals("then")) {
-      return sentence("the rule language has no 'then'", "remove it");
+      return sentence("the rule language has no 'then'", FixHint.REMOVE.of(""));
     }
     return bracket(tokens, token);
   }
@@ -119,8 +119,7 @@ final class TypingMistakes {
       return clause.flatMap(
           c ->
               sentence(
-                  "'" + token.getText() + "' is not an operator or a clause",
-                  "did you mean " + c + "?"));
+                  "'" + token.getText() + "' is not an operator or a clause", FixHint.MEANT.of(c)));
     }
     if (type == DistricLexer.COMMA && open.getType() == DistricLexer.LEFT_PARENTHESIS) {
       return sentence("',' is not allowed in parentheses", "write a list in brackets: [a, b]");
@@ -141,7 +140,7 @@ final class TypingMistakes {
       return sentence(
           "the '%s' in column %d is not closed before '%s'"
               .formatted(open.getText(), open.getCharPositionInLine() + 1, token.getText()),
-          "close it with " + closing(open));
+          FixHint.CLOSE.of(closing(open)));
     }
     return Optional.empty();
   }
@@ -261,12 +260,12 @@ final class TypingMistakes {
     return switch (character) {
       case "\u201C", "\u201D", "\u201E", "\u00AB", "\u00BB" -> "write a straight quote: \"";
       case "\u2018", "\u2019", "\u201A" -> "write a straight quote: '";
-      case ";" -> "remove it; clauses do not end with a semicolon";
+      case ";" -> FixHint.REMOVE.of("; clauses do not end with a semicolon");
       case "\u2212", "\u2013", "\u2014" -> "write an ordinary hyphen: -";
-      case "\u2265" -> "write >=";
-      case "\u2264" -> "write <=";
-      case "\u2260" -> "write !=";
-      default -> "remove it";
+      case "\u2265" -> FixHint.OPERATOR.of(">=");
+      case "\u2264" -> FixHint.OPERATOR.of("<=");
+      case "\u2260" -> FixHint.OPERATOR.of("!=");
+      default -> FixHint.REMOVE.of("");
     };
   }
 

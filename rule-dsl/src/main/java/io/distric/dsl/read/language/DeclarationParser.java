@@ -2,6 +2,7 @@ package io.distric.dsl.read.language;
 
 import io.distric.dsl.ast.Clause;
 import io.distric.dsl.ast.DeclarationKind;
+import io.distric.dsl.hint.FixHint;
 import io.distric.dsl.read.expression.ParserLimits;
 import io.distric.dsl.read.expression.SyntaxErrors;
 import io.distric.dsl.read.expression.TokenTypes;
@@ -83,7 +84,9 @@ final class DeclarationParser {
         word
             ? "'" + first.getText() + "' is not the beginning of a declaration"
             : "'" + first.getText() + "' is outside of all declarations",
-        word ? Suggestion.hint(first.getText(), WORDS) : "remove it, or check the braces above");
+        word
+            ? Suggestion.hint(first.getText(), WORDS)
+            : FixHint.REMOVE.of(", or check the braces above"));
     if (!word || meant.isEmpty()) {
       return false;
     }
@@ -141,7 +144,7 @@ final class DeclarationParser {
         DiagnosticCode.UNCLOSED_BRACE,
         brace,
         "this { is not closed before the next declaration",
-        "close it with }");
+        FixHint.CLOSE.of("}"));
   }
 
   private void reportOutside(Token token) {
@@ -150,7 +153,7 @@ final class DeclarationParser {
         token,
         "'" + token.getText() + "' is after the end of the declaration",
         switch (token.getText()) {
-          case "}" -> "remove it";
+          case "}" -> FixHint.REMOVE.of("");
           case "/" -> "comments begin with //";
           case String word when DeclarationKind.ofKeyword(word).isPresent() ->
               "to begin a new declaration, add its name and its body";
@@ -180,7 +183,7 @@ final class DeclarationParser {
   private static String clauseMeant(List<Token> clause, ClauseSplitter.Kind kind) {
     Token first = clause.getFirst();
     if (!TokenTypes.isName(first.getType()) && !TokenTypes.isOperatorWord(first.getType())) {
-      return "remove it";
+      return FixHint.REMOVE.of("");
     }
     boolean labelled = clause.size() > 1 && clause.get(1).getType() == DistricLexer.COLON;
     if (labelled && kind == ClauseSplitter.Kind.WORKFLOW) {

@@ -3,6 +3,7 @@ package io.distric.dsl.read.mapping;
 import io.distric.dsl.ast.ConditionOperator;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.expand.ExpressionDepth;
+import io.distric.dsl.hint.FixHint;
 import io.distric.dsl.source.DiagnosticCode;
 import io.distric.dsl.source.Span;
 import io.distric.dsl.source.Suggestion;
@@ -152,7 +153,9 @@ record ConditionReader(ReadContext context, ParameterReader parameters) {
       return "write greater_than; in YAML, > and | begin a text of several lines";
     }
     String meant = SYMBOLS.get(word);
-    return meant == null ? Suggestion.hint(word, ConditionOperator.words()) : "write " + meant;
+    return meant == null
+        ? Suggestion.hint(word, ConditionOperator.words())
+        : FixHint.OPERATOR.of(meant);
   }
 
   private Expr comparison(

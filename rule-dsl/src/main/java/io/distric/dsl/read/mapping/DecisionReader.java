@@ -8,6 +8,7 @@ import io.distric.dsl.ast.DmnSource;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Schema;
 import io.distric.dsl.feel.DmnEngine;
+import io.distric.dsl.hint.FixHint;
 import io.distric.dsl.source.DiagnosticCode;
 import io.distric.dsl.value.Json;
 import io.distric.dsl.value.Value;
@@ -88,7 +89,7 @@ record DecisionReader(ReadContext context, ParameterReader parameters) {
                       DiagnosticCode.CONFLICTING_KEYS,
                       node,
                       "'" + key + "' " + reason,
-                      "remove it"));
+                      FixHint.REMOVE.of("")));
     }
   }
 

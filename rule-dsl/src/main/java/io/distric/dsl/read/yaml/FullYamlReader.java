@@ -1,5 +1,6 @@
 package io.distric.dsl.read.yaml;
 
+import io.distric.dsl.hint.FixHint;
 import io.distric.dsl.source.DiagnosticCode;
 import io.distric.dsl.source.SourceText;
 import io.distric.dsl.source.Span;
@@ -207,7 +208,7 @@ final class FullYamlReader implements EventReader {
           DiagnosticCode.MALFORMED_FILE,
           span(),
           "the tag '" + tag.get() + "' is not supported",
-          tag.get().equals("!=") ? "write not_equals" : "leave out the tag");
+          tag.get().equals("!=") ? FixHint.OPERATOR.of("not_equals") : "leave out the tag");
     }
     return event;
   }

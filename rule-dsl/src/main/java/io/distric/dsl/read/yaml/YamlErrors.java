@@ -1,5 +1,6 @@
 package io.distric.dsl.read.yaml;
 
+import io.distric.dsl.hint.FixHint;
 import io.distric.dsl.source.DiagnosticCode;
 import io.distric.dsl.source.Span;
 import java.util.Optional;
@@ -65,7 +66,7 @@ final class YamlErrors {
         DiagnosticCode.MALFORMED_FILE,
         new Span(line, column, line, column + 1),
         "YAML does not allow the character U+%04X".formatted(e.getCodePoint()),
-        "remove it, or write it as an escape in double quotes");
+        FixHint.REMOVE.of(", or write it as an escape in double quotes"));
   }
 
   private static Sentence sentence(String problem, String context) {

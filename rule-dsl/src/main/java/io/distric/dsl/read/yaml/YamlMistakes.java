@@ -1,5 +1,6 @@
 package io.distric.dsl.read.yaml;
 
+import io.distric.dsl.hint.FixHint;
 import io.distric.dsl.source.DiagnosticCode;
 import io.distric.dsl.source.Span;
 import java.util.List;
@@ -34,7 +35,7 @@ final class YamlMistakes {
             at, space, shown + " is not an ordinary space", "write an ordinary space here");
       }
       if (lines.get(at).startsWith("```")) {
-        return fault(at, 0, "this line is Markdown, not YAML", "remove it");
+        return fault(at, 0, "this line is Markdown, not YAML", FixHint.REMOVE.of(""));
       }
     }
     return ofProblem(e, lines, problem);
@@ -63,7 +64,10 @@ final class YamlMistakes {
     }
     if (sentence.startsWith("expected ' '") && line.substring(0, column).endsWith("!=")) {
       return fault(
-          problem, column - 2, "a value that begins with ! needs quotes", "write not_equals");
+          problem,
+          column - 2,
+          "a value that begins with ! needs quotes",
+          FixHint.OPERATOR.of("not_equals"));
     }
     boolean field = column < line.length() && line.charAt(column) == '@';
     if (sentence.contains("cannot start any token") && field) {

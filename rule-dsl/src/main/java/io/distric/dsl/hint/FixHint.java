@@ -1,0 +1,44 @@
+package io.distric.dsl.hint;
+
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * A kind of hint that describes one change of the text. {@code Diagnostic} is a public record, and
+ * cannot get a component for the change. So each kind writes and reads its hint with the same
+ * words.
+ */
+public enum FixHint {
+  /** Replaces a name. Other advice can stand around this hint. */
+  MEANT("did you mean ", "?", ".*?%s([^?]+)%s.*"),
+  WITHOUT_QUOTES("write ", " without quotes", "%s(\\S+)%s"),
+  WITH_QUOTES("write ", " with quotes", "%s(\".*\")%s"),
+  /** Adds a quote or a bracket. */
+  CLOSE("close it with ", "", "%s(.)%s"),
+  /** Replaces an operator. */
+  OPERATOR("write ", "", "%s(==|!=|<=|>=|<|>|and|or|not|in|matches|is present|[a-z]+_[a-z_]+)%s"),
+  /** Removes the marked text. Its argument is further advice, and can be empty. */
+  REMOVE("remove it", "", "%s(.*)%s");
+
+  private final String before;
+  private final String after;
+  private final Pattern pattern;
+
+  FixHint(String before, String after, String form) {
+    this.before = before;
+    this.after = after;
+    this.pattern = Pattern.compile(form.formatted(Pattern.quote(before), Pattern.quote(after)));
+  }
+
+  /** Writes the hint. */
+  public String of(String argument) {
+    return before + argument + after;
+  }
+
+  /** Returns the argument of a hint; empty if the hint is of another kind. */
+  public Optional<String> argumentIn(String hint) {
+    Matcher matcher = pattern.matcher(hint);
+    return matcher.matches() ? Optional.of(matcher.group(1)) : Optional.empty();
+  }
+}
