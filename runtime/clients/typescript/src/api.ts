@@ -2781,6 +2781,8 @@ export interface components {
         Finding: {
             /** @description problem or hint */
             kind: string;
+            /** @description namespace, backup, old_copy, late_timers or other */
+            topic?: string;
             what: string;
             advice: string;
         };
@@ -4253,6 +4255,10 @@ export interface components {
             /** @enum {string} */
             status: "up" | "down";
             detail: string;
+            /** @description the parts of the detail that distric doctor shows separately */
+            parts?: {
+                [key: string]: string;
+            };
         };
         EndpointList: {
             endpoints: components["schemas"]["Endpoint"][];
@@ -4746,6 +4752,8 @@ export interface components {
             retry_after?: number;
             /** @description unknown, if the request may have been accepted */
             outcome?: string;
+            /** @description accept_unrecorded_effects, if the request needs this parameter */
+            confirm_with?: string;
             diagnostics?: components["schemas"]["Diagnostic"][];
             /** Format: int32 */
             diagnostics_left_out?: number;

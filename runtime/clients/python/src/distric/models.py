@@ -341,6 +341,7 @@ class Problem(TypedDict):
     pointer: NotRequired[str]
     retry_after: NotRequired[int]
     outcome: NotRequired[str]
+    confirm_with: NotRequired[str]
     diagnostics: NotRequired[list[Diagnostic]]
     diagnostics_left_out: NotRequired[int]
 

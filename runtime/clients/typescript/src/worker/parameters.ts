@@ -71,7 +71,7 @@ const READERS: Record<Kind, Reader> = {
     expected: "true or false",
     read: (value) => (typeof value === "boolean" ? value : undefined),
   },
-  object: { shape: SHAPE.map, expected: "a map", read: (value) => (describe(value) === "a map" ? value : undefined) },
+  object: { shape: SHAPE.map, expected: "a map", read: (value) => (isMap(value) ? value : undefined) },
   any: { shape: SHAPE.any, expected: "any value", read: (value) => value },
 };
 
@@ -161,6 +161,10 @@ function hasFraction({ text }: Decimal): boolean {
 function toBigInt(value: Json): bigint | undefined {
   if (typeof value === "bigint") return value;
   return typeof value === "number" && Number.isSafeInteger(value) ? BigInt(value) : undefined;
+}
+
+function isMap(value: Json): boolean {
+  return typeof value === "object" && value !== null && !isNumber(value) && !Array.isArray(value);
 }
 
 function describe(value: Json): string {

@@ -23,6 +23,7 @@ import java.util.stream.Stream;
 record DependencyRules(String root) {
 
   private static final String[] CORE = {
+    "cause",
     "codec",
     "command",
     "api",

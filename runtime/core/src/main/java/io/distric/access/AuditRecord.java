@@ -1,5 +1,9 @@
 package io.distric.access;
 
+import static io.distric.cause.ReleasedTexts.IN_NAMESPACE;
+import static io.distric.cause.ReleasedTexts.WITH_VERSION;
+
+import io.distric.cause.ReleasedTexts;
 import java.util.Locale;
 
 /**
@@ -28,9 +32,6 @@ public record AuditRecord(
     String previous,
     String hash,
     AuditDetails details) {
-
-  private static final String IN_NAMESPACE = "in namespace ";
-  private static final String WITH_VERSION = ", catalog version ";
 
   /** Creates a record without details. */
   public AuditRecord(
@@ -85,21 +86,14 @@ public record AuditRecord(
       return kind(version > 0, what);
     }
     int end = what.indexOf(": ");
-    return kind(what.lastIndexOf(WITH_VERSION, end) >= 0, what.substring(end + 2));
+    return kind(ReleasedTexts.hasCatalogVersion(what), what.substring(end + 2));
   }
 
   private static Kind kind(boolean hasVersion, String what) {
-    if (hasVersion
-        || what.startsWith("propose ")
-        || what.startsWith("proposal ")
-        || what.startsWith("require approval ")) {
+    if (hasVersion || ReleasedTexts.isReview(what)) {
       return Kind.CATALOG;
     }
-    return what.startsWith("create key ")
-            || what.startsWith("revoke key ")
-            || what.startsWith("revoke certificates ")
-        ? Kind.KEYS
-        : Kind.ACTION;
+    return ReleasedTexts.changesKeys(what) ? Kind.KEYS : Kind.ACTION;
   }
 
   /**
@@ -113,7 +107,7 @@ public record AuditRecord(
 
   /** Returns whether the record is in the log of the cluster, and about another namespace. */
   public boolean isOfNamespace() {
-    return version == 0 && what.startsWith(IN_NAMESPACE);
+    return version == 0 && ReleasedTexts.isInNamespace(what);
   }
 
   /** Returns the namespace that the record names. Requires {@link #isOfNamespace}. */

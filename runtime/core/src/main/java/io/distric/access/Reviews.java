@@ -3,6 +3,7 @@ package io.distric.access;
 import io.distric.access.Proposal.Decision;
 import io.distric.access.Proposal.Status;
 import io.distric.api.Problem;
+import io.distric.cause.ReleasedTexts;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,7 +46,7 @@ public final class Reviews {
     return switch (step) {
       case ReviewStep.Require _ -> {
         if (!state.approvals().required()) {
-          String what = "require approval of catalog changes by a second person";
+          String what = ReleasedTexts.REQUIRE_APPROVAL + "of catalog changes by a second person";
           state = state.recorded(when, who, what, from);
           state = state.with(state.approvals().withRequired(true));
         }
@@ -70,7 +71,8 @@ public final class Reviews {
     Problem refusal = state.approvals().refusal(content);
     if (refusal == null) {
       state = state.with(state.approvals().with(who, from, when, step, content));
-      String what = "propose %d: %s".formatted(state.approvals().last(), step.what());
+      String what =
+          ReleasedTexts.PROPOSE + "%d: %s".formatted(state.approvals().last(), step.what());
       state = state.recorded(when, who, what, from);
     }
     return refusal;
@@ -93,9 +95,14 @@ public final class Reviews {
   private void close(Proposal proposal, Decision decision, String from) {
     String comment = decision.comment().isEmpty() ? "" : " (" + decision.comment() + ")";
     String what =
-        "proposal %d by '%s' %s: %s%s"
-            .formatted(
-                proposal.id(), proposal.who(), decision.status().verb(), proposal.what(), comment);
+        ReleasedTexts.PROPOSAL
+            + "%d by '%s' %s: %s%s"
+                .formatted(
+                    proposal.id(),
+                    proposal.who(),
+                    decision.status().verb(),
+                    proposal.what(),
+                    comment);
     state = state.recorded(decision.when(), decision.who(), what, from);
     state = state.with(state.approvals().decided(proposal.id(), decision));
   }

@@ -1,5 +1,6 @@
 package io.distric.api;
 
+import io.distric.cause.Cause;
 import io.distric.codec.JsonText;
 import io.distric.dsl.source.Diagnostic;
 import io.distric.dsl.source.Severity;
@@ -41,6 +42,9 @@ public final class ProblemJson {
     }
     if (problem.outcomeUnknown()) {
       out.name("outcome").text("unknown");
+    }
+    if (problem.cause() == Cause.UNRECORDED_EFFECTS) {
+      out.name("confirm_with").text("accept_unrecorded_effects");
     }
     if (!problem.diagnostics().isEmpty()) {
       diagnostics(out, problem.diagnostics());

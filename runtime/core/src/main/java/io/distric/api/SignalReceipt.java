@@ -1,5 +1,7 @@
 package io.distric.api;
 
+import io.distric.cause.Cause;
+import io.distric.cause.ReleasedTexts;
 import io.distric.codec.WireReader;
 import io.distric.codec.WireWriter;
 import java.util.List;
@@ -13,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param reason why the signal was refused or has an invalid label; null otherwise, and below
  *     engine level 7
  * @param counts the results of an action for all selected instances; null for a signal with a key
+ * @param cause why a restart has refused the signal; {@code OTHER} below engine level 10
  */
 public record SignalReceipt(
     String workflow,
@@ -20,18 +23,17 @@ public record SignalReceipt(
     SignalStatus status,
     @Nullable UUID instance,
     @Nullable String reason,
-    @Nullable Counts counts) {
-
-  /** The beginning of the reason for which a restart refuses a repeated answer. It is stored. */
-  public static final String REPEATED_ANSWER = "a repetition does not answer an approval: ";
-
-  /** The beginning of the reason for which a restart does not get a signal whose effects stand. */
-  public static final String WITHHELD = "check_effects: ";
+    @Nullable Counts counts,
+    Cause cause) {
 
   private static final SignalStatus[] STATUSES = SignalStatus.values();
 
-  /** Is stored instead of the status {@code REFUSED} if a reason follows. */
+  /** With the position of the cause added, replaces {@code REFUSED} if a reason follows. */
   private static final int WITH_REASON = 64;
+
+  /** The positions are stored. */
+  private static final List<Cause> CAUSES =
+      List.of(Cause.OTHER, Cause.REPEATED_ANSWER, Cause.WITHHELD_SIGNAL);
 
   /** Added to the stored status if counts follow. */
   private static final int COUNTED = 128;
@@ -45,6 +47,25 @@ public record SignalReceipt(
    */
   public record Counts(boolean cancels, int reached, int refused) {}
 
+  /** Creates a receipt without a special cause. */
+  public SignalReceipt(
+      String workflow,
+      String name,
+      SignalStatus status,
+      @Nullable UUID instance,
+      @Nullable String reason,
+      @Nullable Counts counts) {
+    this(workflow, name, status, instance, reason, counts, Cause.OTHER);
+  }
+
+  /** Adds the cause for which a restart has refused the signal. */
+  public SignalReceipt because(Cause why) {
+    if (reason == null || counts != null || !CAUSES.contains(why)) {
+      throw new IllegalArgumentException("this receipt cannot store the cause " + why);
+    }
+    return new SignalReceipt(workflow, name, status, instance, reason, null, why);
+  }
+
   /** Returns whether the action is a cancellation. */
   public boolean cancels() {
     return counts != null && counts.cancels;
@@ -52,12 +73,13 @@ public record SignalReceipt(
 
   /** Returns whether a restart has refused the signal, because it would answer an approval. */
   public boolean isRepeatedAnswer() {
-    return reason != null && reason.startsWith(REPEATED_ANSWER);
+    return cause == Cause.REPEATED_ANSWER
+        || (reason != null && ReleasedTexts.isRepeatedAnswer(reason));
   }
 
   /** Returns whether a restart has not got the signal, because it would repeat an effect. */
   public boolean isWithheld() {
-    return reason != null && reason.startsWith(WITHHELD);
+    return cause == Cause.WITHHELD_SIGNAL;
   }
 
   /** Writes the signals of a receipt. Writes nothing if there are none. */
@@ -70,7 +92,10 @@ public record SignalReceipt(
     for (SignalReceipt signal : signals) {
       out.text(signal.workflow);
       out.text(signal.name);
-      int plain = signal.reason == null ? signal.status.ordinal() : WITH_REASON;
+      int plain =
+          signal.reason == null
+              ? signal.status.ordinal()
+              : WITH_REASON + CAUSES.indexOf(signal.cause);
       out.varint(signal.counts == null ? plain : COUNTED + signal.status.ordinal());
       out.flag(signal.instance != null);
       if (signal.instance != null) {
@@ -104,8 +129,15 @@ public record SignalReceipt(
       return new SignalReceipt(
           workflow, name, STATUSES[stored - COUNTED], instance, in.textOrNull(), counts);
     }
-    return stored == WITH_REASON
-        ? new SignalReceipt(workflow, name, SignalStatus.REFUSED, instance, in.text(), null)
+    return stored >= WITH_REASON
+        ? new SignalReceipt(
+            workflow,
+            name,
+            SignalStatus.REFUSED,
+            instance,
+            in.text(),
+            null,
+            CAUSES.get(stored - WITH_REASON))
         : new SignalReceipt(workflow, name, STATUSES[stored], instance, null, null);
   }
 }

@@ -70,11 +70,17 @@ final class EarlierResults {
 
   /** Adds a line for each of the first items to the detail of a health check. */
   Health.Result addTo(Health.Result health) {
+    if (!health.up() || found.isEmpty()) {
+      return health;
+    }
     String lines =
         found.stream()
             .limit(SHOWN_MAX)
-            .map(it -> "\n  " + it.message())
-            .collect(Collectors.joining());
-    return health.up() ? Health.Result.ok(health.detail() + lines) : health;
+            .map(it -> "  " + it.message())
+            .collect(Collectors.joining("\n"));
+    return new Health.Result(
+        true,
+        health.detail() + "\n" + lines,
+        Map.of(EarlierResult.STATE_PART, health.detail(), EarlierResult.ITEMS_PART, lines));
   }
 }

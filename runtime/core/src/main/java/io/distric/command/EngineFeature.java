@@ -664,6 +664,9 @@ public enum EngineFeature {
   /** A child workflow names the instances around it, so that a stream can select its events. */
   CHILD_EVENTS(10),
 
+  /** The receipt of a signal that a restart has refused stores the cause. */
+  STORED_CAUSES(10),
+
   /** The leader stores logs of attempts that exceed {@link LogLines#BYTES_MAX}. */
   LONG_LOGS(10),
 

@@ -1,5 +1,6 @@
 package io.distric.packages;
 
+import io.distric.cause.ReleasedTexts;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -15,8 +16,6 @@ public record PackageFault(String what, String advice) {
 
   /** The name of the health check of a broken package is this, and the name of the package. */
   public static final String CHECK_PREFIX = "package-";
-
-  private static final String SEPARATOR = ". To repair this, ";
 
   /** Causes can form a cycle. */
   private static final int CAUSES_MAX = 20;
@@ -45,15 +44,6 @@ public record PackageFault(String what, String advice) {
   static PackageFault of(OptionalPackage broken, String error) {
     return new PackageFault(
         "%s cannot load its classes: %s".formatted(subject(broken), error), INSTALL_AGAIN);
-  }
-
-  /** Reads the text of {@link #toString}, which is the detail of a health check. */
-  public static Optional<PackageFault> parse(String text) {
-    int end = text.lastIndexOf(SEPARATOR);
-    return end < 0
-        ? Optional.empty()
-        : Optional.of(
-            new PackageFault(text.substring(0, end), text.substring(end + SEPARATOR.length())));
   }
 
   /** Returns the outermost error of the JVM about a class among an error and its causes. */
@@ -85,6 +75,6 @@ public record PackageFault(String what, String advice) {
 
   @Override
   public String toString() {
-    return what + SEPARATOR + advice;
+    return what + ReleasedTexts.PACKAGE_ADVICE + advice;
   }
 }

@@ -65,11 +65,10 @@ public final class PackageFaults {
     }
   }
 
-  /** Returns the texts of the faults, by the names of their health checks. */
-  public static Map<String, String> checks() {
-    Map<String, String> checks = new TreeMap<>();
-    FAULTS.forEach(
-        (broken, fault) -> checks.put(PackageFault.CHECK_PREFIX + broken.name(), fault.toString()));
+  /** Returns the faults, by the names of their health checks. */
+  public static Map<String, PackageFault> checks() {
+    Map<String, PackageFault> checks = new TreeMap<>();
+    FAULTS.forEach((broken, fault) -> checks.put(PackageFault.CHECK_PREFIX + broken.name(), fault));
     return checks;
   }
 

@@ -9,8 +9,9 @@ import org.apache.ratis.proto.RaftProtos.RoleInfoProto;
  * @param entry the entry that cannot be applied, as {@code GROUP:INDEX}; empty if the disk or
  *     another part of the environment failed
  * @param removed whether the other members have removed this one, so that the logs stay closed
+ * @param lacksHeap whether the heap is too small for the stored data
  */
-record Fault(String why, String entry, boolean removed) {
+record Fault(String why, String entry, boolean removed, boolean lacksHeap) {
 
   private static final long ELECTION_MILLIS_MAX = 10_000;
 
@@ -19,11 +20,20 @@ record Fault(String why, String entry, boolean removed) {
         "the other coordinators have removed this node from the cluster. Stop it, or restart it to"
             + " join again as a new member",
         "",
-        true);
+        true,
+        false);
   }
 
   static Fault ofEnvironment(String why) {
-    return new Fault(why, "", false);
+    return new Fault(why, "", false, false);
+  }
+
+  static Fault ofEnvironment(String why, Throwable failure) {
+    return new Fault(why, "", false, HeapRoom.isLack(failure));
+  }
+
+  static Fault ofEntry(String why, String entry) {
+    return new Fault(why, entry, false, false);
   }
 
   /**

@@ -35,9 +35,28 @@ public record HeapRoom(long heapBytes, LongSupplier used, Runnable collect) {
   private static final int STEP_BYTES = 1 << 16;
   private static final long ROUNDED_MIB = 64;
 
-  /** Returns whether a reason for a stopped log is a lack of heap, which only a restart can end. */
-  public static boolean isLack(String why) {
-    return why.contains(TOO_SMALL);
+  /** Causes can form a cycle. */
+  private static final int CAUSES_MAX = 20;
+
+  /** The heap cannot hold the stored data. */
+  private static final class HeapFullException extends IOException {
+    private static final long serialVersionUID = 1L;
+
+    HeapFullException(String message) {
+      super(message);
+    }
+  }
+
+  /** Returns whether a failure comes from a lack of heap, which only a restart can end. */
+  static boolean isLack(Throwable failure) {
+    Throwable cause = failure;
+    for (int depth = 0; cause != null && depth < CAUSES_MAX; depth++) {
+      if (cause instanceof HeapFullException) {
+        return true;
+      }
+      cause = cause.getCause();
+    }
+    return false;
   }
 
   /**
@@ -51,7 +70,7 @@ public record HeapRoom(long heapBytes, LongSupplier used, Runnable collect) {
   void require(String group, long read, long left, long room) throws IOException {
     for (int i = 0; used.getAsLong() + room > heapBytes / 100 * FULL_PERCENT; i++) {
       if (i == COLLECTIONS) {
-        throw new IOException(
+        throw new HeapFullException(
             ("%s: its %d MiB were full while replicated log '%s' was loaded. Nothing was deleted."
                     + " Start the node with DISTRIC_JAVA_OPTS=-Xmx%dm or more")
                 .formatted(TOO_SMALL, heapBytes >> 20, group, neededMib(read, left, room)));

@@ -280,7 +280,7 @@ final class RatisGroup {
   Status status() {
     RaftServer.Division division = division();
     if (division == null) {
-      return Status.stopped(List.of(), "the log is being opened");
+      return Status.stopped(List.of(), "the log is being opened", false);
     }
     Fault fault = fault(division);
     DivisionInfo info = division.getInfo();
@@ -297,7 +297,8 @@ final class RatisGroup {
             .map(peer -> peer.getId().toString())
             .sorted()
             .toList(),
-        fault == null ? "" : fault.why());
+        fault == null ? "" : fault.why(),
+        fault != null && fault.lacksHeap());
   }
 
   /**

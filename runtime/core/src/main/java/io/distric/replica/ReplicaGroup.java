@@ -85,6 +85,7 @@ public interface ReplicaGroup {
    * @param applied last index that this member has applied
    * @param members node ids of the members
    * @param detail reason why the log does not run, or empty
+   * @param lacksHeap it does not run because the heap is too small for the stored data
    */
   record Status(
       boolean running,
@@ -95,11 +96,12 @@ public interface ReplicaGroup {
       long commit,
       long applied,
       List<String> members,
-      String detail) {
+      String detail,
+      boolean lacksHeap) {
 
     /** The status of a log that does not run. */
-    static Status stopped(List<String> members, String why) {
-      return new Status(false, false, false, "", 0, 0, 0, members, why);
+    static Status stopped(List<String> members, String why, boolean lacksHeap) {
+      return new Status(false, false, false, "", 0, 0, 0, members, why, lacksHeap);
     }
   }
 

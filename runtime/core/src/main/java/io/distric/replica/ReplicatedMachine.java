@@ -311,7 +311,7 @@ final class ReplicatedMachine extends BaseStateMachine {
         watch.beforeEntry(index, bytes);
       }
     } catch (IOException failed) {
-      fail(Fault.ofEnvironment(String.valueOf(failed.getMessage())), failed);
+      fail(Fault.ofEnvironment(String.valueOf(failed.getMessage()), failed), failed);
       throw new UncheckedIOException(failed);
     }
   }
@@ -322,10 +322,10 @@ final class ReplicatedMachine extends BaseStateMachine {
 
   private static Fault fault(String entry, Throwable failed) {
     if (causedByFiles(failed)) {
-      return Fault.ofEnvironment("applying entry " + entry + " failed: " + failed);
+      return Fault.ofEnvironment("applying entry " + entry + " failed: " + failed, failed);
     }
     if (failed instanceof LogMachine.NewerDataException) {
-      return new Fault(String.valueOf(failed.getMessage()), entry, false);
+      return Fault.ofEntry(String.valueOf(failed.getMessage()), entry);
     }
     // Errors of the JVM, such as a class that could not be loaded, do not come from the entry.
     String advice =
@@ -333,7 +333,7 @@ final class ReplicatedMachine extends BaseStateMachine {
             ? "applying entry %s failed: %s"
             : "entry %s cannot be applied: %s; see 'An entry that cannot be applied' in"
                 + " docs/reference/nodes.md";
-    return new Fault(advice.formatted(entry, failed), entry, false);
+    return Fault.ofEntry(advice.formatted(entry, failed), entry);
   }
 
   private static boolean causedByFiles(Throwable failed) {
@@ -396,7 +396,7 @@ final class ReplicatedMachine extends BaseStateMachine {
       first = first.getCause();
     }
     String why = "writing replicated log '%s' failed (%s); check the disk".formatted(group, first);
-    fail(Fault.ofEnvironment(why), cause);
+    fail(Fault.ofEnvironment(why, cause), cause);
   }
 
   /** Size of the longest entry whose write has failed; 0 if none has. */

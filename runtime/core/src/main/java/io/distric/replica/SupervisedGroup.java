@@ -206,7 +206,9 @@ public final class SupervisedGroup implements ReplicaGroup {
   @Override
   public Status status() {
     RatisGroup group = group();
-    return group == null ? Status.stopped(members, supervisor.stopped()) : group.status();
+    return group == null
+        ? Status.stopped(members, supervisor.stopped(), supervisor.lacksHeap())
+        : group.status();
   }
 
   @Override

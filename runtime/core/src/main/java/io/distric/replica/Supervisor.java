@@ -60,6 +60,7 @@ final class Supervisor {
   private volatile long recoveredAt;
   private volatile boolean gaveUp;
   private volatile boolean removed;
+  private volatile boolean lacksHeap;
   private volatile String address = "";
   private int port;
 
@@ -128,6 +129,11 @@ final class Supervisor {
     return gaveUp;
   }
 
+  /** Whether the logs have stopped because the heap is too small. Any thread. */
+  boolean lacksHeap() {
+    return lacksHeap;
+  }
+
   /** Whether the other members have removed this one. Any thread. */
   boolean removed() {
     return removed;
@@ -189,7 +195,7 @@ final class Supervisor {
       // The server may have a part of the log, and would refuse the next attempt.
       stop(
           Fault.ofEnvironment(
-              "replicated log '%s' was not created: %s".formatted(spec.name(), failed)));
+              "replicated log '%s' was not created: %s".formatted(spec.name(), failed), failed));
       throw failed;
     }
     specs.add(spec);
@@ -235,6 +241,7 @@ final class Supervisor {
   }
 
   private void stop(Fault fault) {
+    lacksHeap = fault.lacksHeap();
     stopped = fault.why();
     removed = fault.removed();
     lastFault = removed ? "" : fault.why();
@@ -244,7 +251,7 @@ final class Supervisor {
     // An error in memory can disappear when the log is opened again. If the same entry fails again,
     // it is permanent.
     gaveUp = !fault.entry().isEmpty() && fault.entry().equals(badEntry);
-    gaveUp |= HeapRoom.isLack(fault.why());
+    gaveUp |= lacksHeap;
     badEntry = fault.entry().isEmpty() ? badEntry : fault.entry();
     if (removed && host != null) {
       stopped = "the other coordinators of the namespace have removed this node from it";
@@ -302,7 +309,8 @@ final class Supervisor {
           failed.toString());
     }
     stopped = why;
-    gaveUp |= HeapRoom.isLack(why);
+    lacksHeap = HeapRoom.isLack(failed);
+    gaveUp |= lacksHeap;
     retryAt = System.nanoTime() + wait.toNanos();
     if (host != null && host.logs() == null) {
       // The host decides how long to try. These logs follow it without a growing delay.

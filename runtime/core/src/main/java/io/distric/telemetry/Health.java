@@ -15,7 +15,7 @@ public final class Health {
 
   private final Map<String, Supplier<Result>> checks = new ConcurrentSkipListMap<>();
   private final Map<String, Supplier<Result>> vital = new ConcurrentSkipListMap<>();
-  private final Supplier<Map<String, String>> notes;
+  private final Supplier<Map<String, Result>> notes;
 
   public Health() {
     this(Map::of);
@@ -26,7 +26,7 @@ public final class Health {
    *
    * @param notes returns the current faults, by the names of their checks
    */
-  public Health(Supplier<Map<String, String>> notes) {
+  public Health(Supplier<Map<String, Result>> notes) {
     this.notes = notes;
   }
 
@@ -46,7 +46,7 @@ public final class Health {
   /** Runs all checks, sorted by name. A check that throws an exception has failed. */
   public Report report() {
     Map<String, Supplier<Result>> all = new TreeMap<>(checks);
-    notes.get().forEach((name, detail) -> all.put(name, () -> Result.ok(detail)));
+    notes.get().forEach((name, result) -> all.put(name, () -> result));
     return run(all);
   }
 
@@ -79,10 +79,20 @@ public final class Health {
    *
    * @param up whether the check has succeeded
    * @param detail explanation in one sentence; can be empty if the check has succeeded
+   * @param parts the parts of the detail that {@code doctor} shows separately, by their names
    */
-  public record Result(boolean up, String detail) {
+  public record Result(boolean up, String detail, Map<String, String> parts) {
 
     private static final Result UP = new Result(true, "");
+
+    public Result {
+      parts = Map.copyOf(parts);
+    }
+
+    /** Creates a result whose detail has no parts. */
+    public Result(boolean up, String detail) {
+      this(up, detail, Map.of());
+    }
 
     /** Returns success. */
     public static Result ok() {

@@ -90,7 +90,7 @@ public final class FakeGroup implements ReplicaGroup {
   @Override
   public Status status() {
     return reported == null
-        ? new Status(true, true, true, "a", 1, entries.size(), entries.size(), members, "")
+        ? new Status(true, true, true, "a", 1, entries.size(), entries.size(), members, "", false)
         : reported;
   }
 

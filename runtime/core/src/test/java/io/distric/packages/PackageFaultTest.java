@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.distric.cause.ReleasedTexts;
 import java.io.IOException;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -26,7 +27,7 @@ final class PackageFaultTest {
     assertEquals(
         "the package 'kafka' in the folder '/opt/kafka' (kafka.packageDir) cannot load its classes:"
             + " java.lang.NoClassDefFoundError: a/Codec",
-        PackageFault.parse(text).orElseThrow().what());
+        ReleasedTexts.packageFault(text).orElseThrow().first());
   }
 
   @Test
@@ -57,7 +58,9 @@ final class PackageFaultTest {
     OptionalPackage odd = new OptionalPackage("s3", "/a. To repair this, b", "backup.packageDir");
     PackageFault fault = PackageFault.of(odd, new NoSuchMethodError("a.Client.get()"));
 
-    assertEquals(Optional.of(fault), PackageFault.parse(fault.toString()));
+    assertEquals(
+        Optional.of(new ReleasedTexts.Parts(fault.what(), fault.advice())),
+        ReleasedTexts.packageFault(fault.toString()));
   }
 
   @Test

@@ -1,6 +1,7 @@
 package io.distric.replica;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -31,7 +32,9 @@ final class HeapRoomTest {
 
     IOException lack = assertThrows(IOException.class, () -> snapshot().readAllBytes());
 
-    assertTrue(HeapRoom.isLack(lack.getMessage()), lack::getMessage);
+    assertTrue(
+        Fault.ofEnvironment("stopped", new IllegalStateException("other words", lack)).lacksHeap());
+    assertFalse(HeapRoom.isLack(new IOException(lack.getMessage())));
   }
 
   @Test

@@ -257,7 +257,7 @@ final class BranchTest {
 
   private static void assertRefused(EngineRig rig, String workflow, String why) {
     Applied refused = rig.start(workflow, "{}");
-    if (refused.outcomes().getFirst() instanceof Outcome.Rejection(var reason, String message)) {
+    if (refused.outcomes().getFirst() instanceof Outcome.Rejection(var reason, String message, _)) {
       assertEquals(Outcome.Reason.BAD_DEFINITION, reason);
       assertTrue(message.contains(why), message);
       return;

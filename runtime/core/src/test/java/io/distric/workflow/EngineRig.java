@@ -243,7 +243,7 @@ public final class EngineRig {
   }
 
   public static Outcome.Reason refusal(Applied applied) {
-    if (applied.outcomes().getFirst() instanceof Outcome.Rejection(var reason, String _)) {
+    if (applied.outcomes().getFirst() instanceof Outcome.Rejection(var reason, String _, _)) {
       return reason;
     }
     throw new AssertionError("expected a rejection, but found " + applied.outcomes());

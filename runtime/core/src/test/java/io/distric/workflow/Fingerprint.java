@@ -1,5 +1,6 @@
 package io.distric.workflow;
 
+import io.distric.cause.Cause;
 import io.distric.codec.WireWriter;
 import io.distric.command.LogLines;
 import io.distric.command.TaggedFields;
@@ -35,6 +36,8 @@ public final class Fingerprint {
       case Boolean flag -> flag ? 1 : 0;
       case Number number -> number.longValue();
       case String text -> text.hashCode();
+      // Older releases have no causes. The bytes of a snapshot show a stored one.
+      case Cause _ -> 0;
       case Enum<?> constant -> constant.name().hashCode();
       case UUID id -> mix(id.getMostSignificantBits(), id.getLeastSignificantBits());
       case byte[] bytes -> Arrays.hashCode(bytes);

@@ -112,7 +112,7 @@ final class ScriptedGroup implements ReplicaGroup, AutoCloseable {
 
   @Override
   public Status status() {
-    return new Status(true, true, true, "n", 1, index, index, members, "");
+    return new Status(true, true, true, "n", 1, index, index, members, "", false);
   }
 
   @Override

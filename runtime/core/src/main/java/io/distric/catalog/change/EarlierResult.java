@@ -5,6 +5,7 @@ import io.distric.catalog.item.Declaration;
 import io.distric.catalog.item.DeclaredItems;
 import io.distric.catalog.item.ItemKey;
 import io.distric.catalog.item.ItemKind;
+import io.distric.cause.ReleasedTexts;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.meaning.Meaning;
 import io.distric.dsl.source.Diagnostic;
@@ -22,8 +23,11 @@ import java.util.function.Function;
  */
 public record EarlierResult(ItemKey key, Meaning meaning, List<String> differences) {
 
-  /** Each {@link #message} contains this text. */
-  public static final String KEEPS = " keeps the results of release ";
+  /** The part of the catalog's health check that lists such items. */
+  public static final String ITEMS_PART = "earlier_results";
+
+  /** The rest of that health check. */
+  public static final String STATE_PART = "state";
 
   /** The advice that follows a {@link #message}. */
   public static final String HINT =
@@ -89,7 +93,11 @@ public record EarlierResult(ItemKey key, Meaning meaning, List<String> differenc
 
   /** Returns a sentence for an item that keeps its meaning. */
   public String message() {
-    return key + KEEPS + meaning.release() + "; with today's meaning, " + change();
+    return key
+        + ReleasedTexts.EARLIER_RESULTS
+        + meaning.release()
+        + "; with today's meaning, "
+        + change();
   }
 
   /** Returns a sentence for an item that loses its meaning. */

@@ -6,6 +6,7 @@ import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.TaskConnection;
 import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.expand.SecretCalls;
+import io.distric.dsl.hint.FixHint;
 import io.distric.dsl.source.Diagnostic;
 import io.distric.dsl.source.DiagnosticCode;
 import io.distric.dsl.source.Severity;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -33,17 +35,19 @@ public final class TaskChecker {
   private final TaskTypes types;
   private final String file;
   private final boolean onNode;
+  private final Predicate<String> isChecked;
   private final List<Diagnostic> diagnostics = new ArrayList<>();
 
-  private TaskChecker(TaskTypes types, String file, boolean onNode) {
+  private TaskChecker(TaskTypes types, String file, boolean onNode, Predicate<String> isChecked) {
     this.types = types;
     this.file = file;
     this.onNode = onNode;
+    this.isChecked = isChecked;
   }
 
   /** Checks a workflow for this node. */
   public static List<Diagnostic> check(Workflow workflow, TaskTypes types, String file) {
-    return new TaskChecker(types, file, true).check(workflow);
+    return new TaskChecker(types, file, true, _ -> true).check(workflow);
   }
 
   /**
@@ -53,7 +57,14 @@ public final class TaskChecker {
    * @return warnings only
    */
   public static List<Diagnostic> checkOffline(Workflow workflow, TaskTypes types, String file) {
-    return new TaskChecker(types, file, false).check(workflow);
+    return new TaskChecker(types, file, false, _ -> true).check(workflow);
+  }
+
+  /** Checks only the tasks whose types workers have described. */
+  static List<Diagnostic> checkDescribed(Workflow workflow, TaskTypes types) {
+    Predicate<String> described =
+        type -> types.described().stream().anyMatch(task -> task.type().equals(type));
+    return new TaskChecker(types, "", false, described).check(workflow);
   }
 
   private List<Diagnostic> check(Workflow workflow) {
@@ -84,6 +95,9 @@ public final class TaskChecker {
   }
 
   private void task(String type, List<Expr.Entry> params, Span span) {
+    if (!isChecked.test(type)) {
+      return;
+    }
     Optional<TaskDescription> own =
         types.described().stream().filter(task -> task.type().equals(type)).findFirst();
     @Nullable TaskPlugin found = types.find(type);
@@ -155,7 +169,7 @@ public final class TaskChecker {
                     .map(TaskDescription::type)
                     .filter(name -> !name.equals(type))
                     .toList())
-            .map(nearest -> "did you mean " + nearest + "?")
+            .map(FixHint.MEANT::of)
             .orElse("its tasks wait until a worker supports it"));
   }
 

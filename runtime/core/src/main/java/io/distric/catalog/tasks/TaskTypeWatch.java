@@ -70,12 +70,8 @@ public final class TaskTypeWatch {
   }
 
   private static Stream<String> warnings(Workflow workflow, Changed changed) {
-    return TaskChecker.checkOffline(workflow, changed, "").stream()
+    return TaskChecker.checkDescribed(workflow, changed).stream()
         .filter(found -> found.code().equals(DiagnosticCode.BAD_PARAMETERS.code()))
-        .filter(
-            found ->
-                changed.described.stream()
-                    .anyMatch(task -> found.message().contains(task.type() + " ")))
         .map(
             found ->
                 "Workflow '%s' does not fit the parameters that workers have reported: %s%s"

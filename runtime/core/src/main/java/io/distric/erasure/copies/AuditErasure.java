@@ -3,7 +3,7 @@ package io.distric.erasure.copies;
 import io.distric.access.AccessState;
 import io.distric.access.AuditDetails;
 import io.distric.access.AuditRecord;
-import io.distric.workflow.decide.guards.PendingAuditEntry;
+import io.distric.cause.ReleasedTexts;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -13,8 +13,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -24,19 +22,10 @@ import java.util.stream.Collectors;
  */
 public record AuditErasure(Mentions mentions, Set<String> bulkActions) {
 
-  /** The beginning of the record of a bulk action's request. */
-  public static final String BULK_ACTION = "done: start bulk action ";
-
   private static final int NAMED_MAX = 20;
 
   /** Maximum number of lookups in the history, which can be slow. */
   private static final int LOOKUPS_MAX = 200;
-
-  private static final Pattern BULK_ID = Pattern.compile(BULK_ACTION + "(\\w+)");
-
-  /** The parameters that were free texts in records without a seal. */
-  private static final Pattern FREE_TEXT =
-      Pattern.compile("(?<=\\(|, )(?:carry|reason) '(.+?)'(?:\\)(?:;|\\z)|, \\w+ ')");
 
   public AuditErasure {
     bulkActions = Set.copyOf(bulkActions);
@@ -85,7 +74,7 @@ public record AuditErasure(Mentions mentions, Set<String> bulkActions) {
         log.auditWithArchive()
             .filter(it -> !it.details().isEmpty() && !hasErasedDetails(it))
             .toList()) {
-      Optional<String> action = startedAction(record.what());
+      Optional<String> action = ReleasedTexts.startedBulkAction(record.what());
       List<UUID> ids =
           action.map(ofBulkAction).orElseGet(() -> Mentions.instancesIn(record.what()).toList());
       if (action.isEmpty() && ids.isEmpty()) {
@@ -118,22 +107,19 @@ public record AuditErasure(Mentions mentions, Set<String> bulkActions) {
     String text = record.details().text();
     return mentions.hasInstance(record.what())
         || startsErasedAction(record.what())
-        || startedAction(record.what()).filter(mentions::hasBulkAction).isPresent()
+        || ReleasedTexts.startedBulkAction(record.what())
+            .filter(mentions::hasBulkAction)
+            .isPresent()
         || (record.hasFreeText() ? sought.isIn(text) : sought.isInJson(text));
   }
 
   private boolean startsErasedAction(String what) {
-    return startedAction(what).filter(bulkActions::contains).isPresent();
-  }
-
-  private static Optional<String> startedAction(String what) {
-    Matcher id = BULK_ID.matcher(what);
-    return id.lookingAt() ? Optional.of(id.group(1)) : Optional.empty();
+    return ReleasedTexts.startedBulkAction(what).filter(bulkActions::contains).isPresent();
   }
 
   private boolean hasChainedValues(String what) {
-    boolean answer = what.startsWith(PendingAuditEntry.ANSWER);
-    return (answer || what.startsWith(BULK_ACTION))
+    boolean answer = ReleasedTexts.isAnswer(what);
+    return (answer || ReleasedTexts.startedBulkAction(what).isPresent())
         && what.equals(AuditDetails.withoutSeal(what))
         && ((answer && mentions.hasInstance(what))
             || startsErasedAction(what)
@@ -141,11 +127,11 @@ public record AuditErasure(Mentions mentions, Set<String> bulkActions) {
   }
 
   private boolean hasChainedText(AuditRecord record) {
-    Matcher text = FREE_TEXT.matcher(record.what());
+    String text = ReleasedTexts.freeText(record.what()).orElse(null);
     return record.kind() == AuditRecord.Kind.ACTION
         && !record.isOfNamespace()
-        && text.find()
-        && !AuditDetails.isPlaceholder(text.group(1))
-        && (mentions.hasInstance(record.what()) || mentions.isIn(text.group(1)));
+        && text != null
+        && !AuditDetails.isPlaceholder(text)
+        && (mentions.hasInstance(record.what()) || mentions.isIn(text));
   }
 }

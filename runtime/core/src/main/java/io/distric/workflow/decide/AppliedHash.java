@@ -33,7 +33,7 @@ final class AppliedHash {
       case Outcome.Accepted accepted -> accepted.duplicate() ? 2 : 1;
       case Outcome.Done _ -> 3;
       case Outcome.DefinitionMissing _ -> 4;
-      case Outcome.Rejection(Outcome.Reason reason, String _) -> 5 + reason.ordinal();
+      case Outcome.Rejection(Outcome.Reason reason, String _, _) -> 5 + reason.ordinal();
     };
   }
 

@@ -57,7 +57,7 @@ final class SignalProcessor {
             : Signal.NO_ID;
     Signal signal =
         new Signal(command.name(), command.payload(), command.sender(), roles, signalId);
-    String refusal =
+    Outcome.Rejection refusal =
         command.afterRestart() && decision.has(EngineFeature.SIGNAL_ADVICE)
             ? SignalAdmission.refusalAfterRestart(state, receiver, signal)
             : null;
@@ -65,7 +65,7 @@ final class SignalProcessor {
       refusal = WithheldSignals.refusal(decision, receiver, signal.name(), signalId);
     }
     if (refusal != null) {
-      decision.reject(Outcome.Reason.NOT_POSSIBLE, refusal);
+      decision.answer(refusal);
       return;
     }
     String backlog = SignalAdmission.auditBacklog(state, receiver, signal);

@@ -4,6 +4,7 @@ import io.distric.api.InputViolation;
 import io.distric.api.SignalReceipt;
 import io.distric.api.SignalStatus;
 import io.distric.api.StartReceipt;
+import io.distric.cause.Cause;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -100,8 +101,15 @@ public sealed interface Outcome {
    * The current state does not allow the command. Nothing was changed.
    *
    * @param reason kind of the rejection
+   * @param cause the cause by which the sender decides; it is not part of any hash
    */
-  record Rejection(Reason reason, String message) implements Outcome {}
+  record Rejection(Reason reason, String message, Cause cause) implements Outcome {
+
+    /** Creates a rejection without a special cause. */
+    public Rejection(Reason reason, String message) {
+      this(reason, message, Cause.OTHER);
+    }
+  }
 
   /** Kinds of rejections. */
   enum Reason {

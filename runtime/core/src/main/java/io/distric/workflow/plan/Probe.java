@@ -1,6 +1,7 @@
 package io.distric.workflow.plan;
 
 import io.distric.api.Event;
+import io.distric.cause.ReleasedTexts;
 import io.distric.command.EngineFeature;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Options;
@@ -163,17 +164,14 @@ public final class Probe {
 
   /** Returns the failure of a strict step. */
   public Event.Failure failure(String fault) {
-    return new Event.Failure(INVALID, beginning() + fault);
+    return new Event.Failure(
+        INVALID, ReleasedTexts.strictFailure(step, coversParameters(use)) + fault);
   }
 
   /** Returns whether a failure comes from this expression, and not from inside its step. */
   boolean hasCaused(Event.Failure cause) {
-    return isStrict && cause.code().equals(INVALID) && cause.message().startsWith(beginning());
-  }
-
-  private String beginning() {
-    return coversParameters(use)
-        ? "a value of '" + step + "' cannot be computed: "
-        : "the condition of '" + step + "' cannot be decided: ";
+    return isStrict
+        && cause.code().equals(INVALID)
+        && ReleasedTexts.isStrictFailure(cause.message(), step, coversParameters(use));
   }
 }

@@ -121,6 +121,6 @@ final class LogFreshnessTest {
 
   private static ReplicaGroup.Status status(String leader, long commit, long applied) {
     return new ReplicaGroup.Status(
-        true, false, false, leader, 1, commit, applied, List.of("a", "b"), "");
+        true, false, false, leader, 1, commit, applied, List.of("a", "b"), "", false);
   }
 }

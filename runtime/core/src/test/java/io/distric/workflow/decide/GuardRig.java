@@ -174,7 +174,7 @@ public final class GuardRig {
 
   /** Returns {@link #DONE}, or the reason and the message of a rejection. */
   public static String text(Outcome outcome) {
-    return outcome instanceof Outcome.Rejection(var reason, String message)
+    return outcome instanceof Outcome.Rejection(var reason, String message, _)
         ? reason + ": " + message
         : DONE;
   }

@@ -224,7 +224,7 @@ final class AccountStory {
   private void apply(String name, Command command) {
     List<MoveEffect> named = partition.dryRun(command);
     Applied applied = partition.apply(command, List.of(), random.nextLong());
-    if (applied.outcomes().getFirst() instanceof Outcome.Rejection(var reason, String message)) {
+    if (applied.outcomes().getFirst() instanceof Outcome.Rejection(var reason, String message, _)) {
       journal.add(name + " -> " + reason + ": " + message);
       if (reason == Outcome.Reason.INTERNAL || reason == Outcome.Reason.BAD_DEFINITION) {
         journal.broke(Rule.INTERNAL_ERROR, message);

@@ -280,7 +280,7 @@ final class ClaimStory {
     boolean isKnown = partition.engine.hasDefinition("main", 1);
     Applied applied = partition.apply(command, isKnown ? List.of() : MAIN, random.nextLong());
     journal.add(name);
-    if (applied.outcomes().getFirst() instanceof Outcome.Rejection(var reason, String message)) {
+    if (applied.outcomes().getFirst() instanceof Outcome.Rejection(var reason, String message, _)) {
       journal.add("    " + reason + ": " + message);
       if (reason == Outcome.Reason.INTERNAL || reason == Outcome.Reason.BAD_DEFINITION) {
         journal.broke(Rule.INTERNAL_ERROR, message);

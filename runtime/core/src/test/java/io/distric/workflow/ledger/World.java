@@ -116,7 +116,7 @@ final class World {
   boolean apply(String name, Command command, Runnable ifAccepted) {
     List<MoveEffect> named = catalog.limits == null ? List.of() : partition.dryRun(command);
     Applied applied = partition.apply(command, List.of(), random.nextLong());
-    if (applied.outcomes().getFirst() instanceof Outcome.Rejection(var reason, String message)) {
+    if (applied.outcomes().getFirst() instanceof Outcome.Rejection(var reason, String message, _)) {
       journal.add(name + " -> " + reason + ": " + message);
       if (reason == Outcome.Reason.INTERNAL || reason == Outcome.Reason.BAD_DEFINITION) {
         journal.broke(Rule.INTERNAL_ERROR, message);

@@ -11,6 +11,7 @@ import io.distric.api.ProblemCode;
 import io.distric.catalog.keys.AccessService;
 import io.distric.catalog.keys.NamespaceAccess;
 import io.distric.catalog.log.Author;
+import io.distric.cause.ReleasedTexts;
 import io.distric.codec.JsonText;
 import io.distric.dsl.ast.RoleNames;
 import io.distric.dsl.value.Value;
@@ -147,7 +148,9 @@ final class AccessRoutes implements Routes {
     }
     String roles =
         String.join(", ", token.roleWords()) + (scope.isLimited() ? " (" + scope + ")" : "");
-    String what = "create key %s for client '%s' with the roles %s".formatted(id, client, roles);
+    String what =
+        ReleasedTexts.CREATE_KEY
+            + "%s for client '%s' with the roles %s".formatted(id, client, roles);
     RefusedException.ifPresent(
         access.changeKey(author, access.name(), what, new TokenChange.Create(token)));
     JsonText out = new JsonText(512);
@@ -225,7 +228,7 @@ final class AccessRoutes implements Routes {
                         ProblemCode.TOKEN_NOT_FOUND.problem(
                             "there is no access key with the id '" + id + "'")));
     String namespace = namespaceOf(token);
-    String what = "revoke key %s of client '%s'".formatted(id, token.client());
+    String what = ReleasedTexts.REVOKE_KEY + "%s of client '%s'".formatted(id, token.client());
     RefusedException.ifPresent(
         access.changeKey(author, namespace, what, new TokenChange.Revoke(id)));
     return write(new JsonText(512), token, namespace).endObject();

@@ -183,10 +183,10 @@ final class EngineTrial {
 
   private void report(Due due) {
     Applied applied = apply(List.of(), List.of(due.report().command().get()));
-    if (applied.outcomes().getFirst() instanceof Outcome.Rejection(var reason, String why)
+    if (applied.outcomes().getFirst() instanceof Outcome.Rejection(var reason, String why, _)
         && reason == Outcome.Reason.BAD_PAYLOAD) {
       due.run().refuse(why + "; correct the mock", now);
-    } else if (applied.outcomes().getFirst() instanceof Outcome.Rejection(var reason, String why)
+    } else if (applied.outcomes().getFirst() instanceof Outcome.Rejection(var reason, String why, _)
         && reason == Outcome.Reason.ROLE_MISSING) {
       due.run().refuse(why, now);
     }
@@ -241,7 +241,7 @@ final class EngineTrial {
         apply(
             TrialStarts.definitions(all.starts(), engine),
             List.of(command(id, message, List.of(), all)));
-    if (applied.outcomes().getFirst() instanceof Outcome.Rejection(_, String why)) {
+    if (applied.outcomes().getFirst() instanceof Outcome.Rejection(_, String why, _)) {
       notes.add("message " + (message.position() + 1) + " was refused: " + why);
     }
     follow(applied);
@@ -280,7 +280,7 @@ final class EngineTrial {
             sender.roles());
     Command command = message.step().map(step -> directed(direct, step)).orElse(direct);
     Applied applied = apply(List.of(), List.of(command));
-    if (applied.outcomes().getFirst() instanceof Outcome.Rejection(_, String why)) {
+    if (applied.outcomes().getFirst() instanceof Outcome.Rejection(_, String why, _)) {
       refusals.add(new Refusal(message.position(), false, why));
     }
     follow(applied);
@@ -310,11 +310,11 @@ final class EngineTrial {
     List<Entry.Definition> definitions = TrialStarts.definitions(List.of(command), engine);
     Applied applied = apply(definitions, List.of(command(id, message, List.of(command), actions)));
     Outcome outcome = applied.outcomes().getFirst();
-    if (outcome instanceof Outcome.Rejection(var reason, String why)
+    if (outcome instanceof Outcome.Rejection(var reason, String why, _)
         && reason == Outcome.Reason.START_NOT_ALLOWED) {
       refusals.add(new Refusal(message.position(), false, why));
       runs.remove(id);
-    } else if (outcome instanceof Outcome.Rejection(_, String why)) {
+    } else if (outcome instanceof Outcome.Rejection(_, String why, _)) {
       run.refuse(why, now);
     } else if (named(applied).isEmpty() || !instances.add(named(applied).getFirst())) {
       // The start was skipped, or has gone to another instance with its business key.

@@ -3,6 +3,7 @@ package io.distric.verticle.backup;
 import io.distric.backup.store.BackupName;
 import io.distric.backup.store.ClusterBackups;
 import io.distric.backup.store.ReadBack;
+import io.distric.cause.ReleasedTexts;
 import io.distric.config.BackupConfig;
 import io.distric.dsl.value.Times;
 import java.io.IOException;
@@ -60,7 +61,7 @@ record BackupCheck(ClusterBackups backups, BackupConfig config) {
                   + " lasts, raise this setting, or lower backup.keep")
               .formatted(Times.spell(config.checkWithin())));
     }
-    return parts.isEmpty() ? "" : BackupState.CHECK + String.join(". It ", parts);
+    return parts.isEmpty() ? "" : ReleasedTexts.BACKUP_CHECK + String.join(". It ", parts);
   }
 
   private String describe(List<String> damaged) {

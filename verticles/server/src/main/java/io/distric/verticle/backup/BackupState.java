@@ -2,6 +2,7 @@ package io.distric.verticle.backup;
 
 import io.distric.access.Sha256;
 import io.distric.backup.store.ClusterBackups;
+import io.distric.cause.ReleasedTexts;
 import io.distric.command.Command.SetValue;
 import io.distric.config.BackupConfig;
 import io.distric.verticle.running.RunningNamespace;
@@ -31,9 +32,6 @@ public record BackupState(
     Instant ended,
     int failures,
     String failure) {
-
-  /** Beginning of the report of a {@link BackupCheck}, which is the end of the failure. */
-  static final String CHECK = "the last backup check ";
 
   private static final String KEY = "backups";
   private static final Duration RETRY_FIRST = Duration.ofSeconds(10);
@@ -121,8 +119,7 @@ public record BackupState(
 
   /** Returns the report of the last check; empty if it found nothing. */
   String check() {
-    int at = failure.indexOf(CHECK);
-    return at < 0 ? "" : failure.substring(at);
+    return ReleasedTexts.backupCheck(failure);
   }
 
   /** Adds the report of a check to the result of an attempt, so that neither hides the other. */

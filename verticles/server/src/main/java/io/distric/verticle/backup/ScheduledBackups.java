@@ -3,6 +3,7 @@ package io.distric.verticle.backup;
 import io.distric.backup.store.BackupTarget;
 import io.distric.backup.store.ClusterBackups;
 import io.distric.backup.store.ReadBack;
+import io.distric.cause.ReleasedTexts;
 import io.distric.config.BackupConfig;
 import io.distric.config.NodeConfig;
 import io.distric.job.RunsOn;
@@ -130,7 +131,7 @@ final class ScheduledBackups {
       }
       report = check.report(found);
     } catch (IOException | RuntimeException failed) {
-      String why = BackupState.CHECK + "failed: " + reason(failed);
+      String why = ReleasedTexts.BACKUP_CHECK + "failed: " + reason(failed);
       // A store that fails the backup usually fails the check for the same reason.
       report = result.failures() == 0 ? why : before.check();
     }
@@ -189,7 +190,8 @@ final class ScheduledBackups {
           ? state.succeeded(began, Instant.now())
           : state.failed(logged(lacking(written.skipped())), Instant.now());
     } catch (IOException | RuntimeException failed) {
-      return state.failed(logged("the last backup failed: " + reason(failed)), Instant.now());
+      return state.failed(
+          logged(ReleasedTexts.LAST_BACKUP + "failed: " + reason(failed)), Instant.now());
     }
   }
 
@@ -209,8 +211,9 @@ final class ScheduledBackups {
 
   private static String lacking(Map<String, String> skipped) {
     Map.Entry<String, String> first = skipped.entrySet().iterator().next();
-    return "the last backup lacks the namespaces %s. '%s': %s"
-        .formatted(skipped.keySet(), first.getKey(), first.getValue());
+    return ReleasedTexts.LAST_BACKUP
+        + "lacks the namespaces %s. '%s': %s"
+            .formatted(skipped.keySet(), first.getKey(), first.getValue());
   }
 
   /** Also runs after a failure, because a full store needs the space. */
@@ -220,7 +223,7 @@ final class ScheduledBackups {
       backups.deleteOld(Instant.now(), config.keep());
       return state;
     } catch (IOException | RuntimeException failed) {
-      String why = "the last backup could not delete the old ones: " + reason(failed);
+      String why = ReleasedTexts.LAST_BACKUP + "could not delete the old ones: " + reason(failed);
       return state.failure().isEmpty() ? state.with(logged(why)) : state;
     }
   }

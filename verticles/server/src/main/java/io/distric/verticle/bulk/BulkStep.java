@@ -3,11 +3,11 @@ package io.distric.verticle.bulk;
 import io.distric.api.InstanceRecord;
 import io.distric.api.Problem;
 import io.distric.api.ProblemCode;
+import io.distric.cause.Cause;
 import io.distric.command.EngineFeature;
 import io.distric.verticle.instances.RetryOrder;
 import io.distric.verticle.refusal.RefusedException;
 import io.distric.workflow.outcome.MoveEffect;
-import io.distric.workflow.state.steps.Signal;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -174,6 +174,6 @@ record BulkStep(
   /** An instance can lack room for signals for months, and would hold up all others. */
   private static boolean isTemporary(Problem problem) {
     return problem.outcomeUnknown()
-        || (problem.retryAfterSeconds() > 0 && !problem.detail().endsWith(Signal.NO_ROOM));
+        || (problem.retryAfterSeconds() > 0 && problem.cause() != Cause.NO_ROOM_FOR_SIGNAL);
   }
 }

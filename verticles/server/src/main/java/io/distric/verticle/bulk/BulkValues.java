@@ -2,9 +2,9 @@ package io.distric.verticle.bulk;
 
 import io.distric.access.AuditText;
 import io.distric.access.Sha256;
+import io.distric.cause.ReleasedTexts;
 import io.distric.dsl.value.Json;
 import io.distric.dsl.value.Value;
-import io.distric.erasure.copies.AuditErasure;
 import io.distric.erasure.copies.Mentions;
 import io.distric.verticle.repair.GivenValues;
 import java.nio.charset.StandardCharsets;
@@ -46,7 +46,7 @@ final class BulkValues {
               return ELSEWHERE;
             });
     return new AuditText(
-        AuditErasure.BULK_ACTION + id + (dryRun ? " as a dry run: " : ": ") + Json.text(rest),
+        ReleasedTexts.BULK_ACTION + id + (dryRun ? " as a dry run: " : ": ") + Json.text(rest),
         details.isEmpty() ? "" : Json.text(new Value.Fields(details)));
   }
 

@@ -9,6 +9,7 @@ import io.distric.api.Problem;
 import io.distric.api.ProblemCode;
 import io.distric.catalog.keys.AccessService;
 import io.distric.catalog.log.Author;
+import io.distric.cause.ReleasedTexts;
 import io.distric.verticle.link.PeerStatus;
 import io.distric.verticle.link.Startup;
 import io.distric.verticle.majority.Majorities;
@@ -225,7 +226,9 @@ public final class NamespaceCommands {
    * keeps the change from being applied twice.
    */
   private void enter(Author author, NamespaceInfo info, long deadline) throws InterruptedException {
-    String what = "create namespace '%s' on %s".formatted(info.name(), sorted(info.coordinators()));
+    String what =
+        ReleasedTexts.CREATE_NAMESPACE
+            + "'%s' on %s".formatted(info.name(), sorted(info.coordinators()));
     unconfirmed.add(info.id());
     TokenChange change = new TokenChange.CreateNamespace(info);
     Problem unknown = null;

@@ -91,7 +91,7 @@ final class CommandReplies {
   private static void replyToWorker(
       CommandQueue.Slice slice, Message<?> request, List<Outcome> outcomes) {
     for (Outcome outcome : outcomes) {
-      if (outcome instanceof Outcome.Rejection(var reason, String why)
+      if (outcome instanceof Outcome.Rejection(var reason, String why, _)
           && reason == Outcome.Reason.OVERLOADED) {
         request.fail(ProblemCode.OVERLOADED.status(), why);
         return;
@@ -186,7 +186,7 @@ final class CommandReplies {
           builder.definitionMissing(missing.workflow(), missing.version());
           retries.put(position, message);
         }
-        case Outcome.Rejection(var reason, _) when reason == Outcome.Reason.KEY_REUSED -> {
+        case Outcome.Rejection(var reason, _, _) when reason == Outcome.Reason.KEY_REUSED -> {
           FirstCopy first = firstCopies.apply(message.client(), message.messageId());
           if (first != null && repeats(message, work.batch().byteHash(position), first)) {
             retries.put(position, message.withBodyHash(first.bodyHash()));
@@ -279,18 +279,20 @@ final class CommandReplies {
   }
 
   private static Problem problem(Outcome.Rejection rejection) {
-    return switch (rejection.reason()) {
-      case KEY_REUSED -> ProblemCode.KEY_REUSED.problem(rejection.message());
-      case OVERLOADED -> ProblemCode.OVERLOADED.retry(rejection.message(), 1);
-      case NOT_FOUND -> ProblemCode.INSTANCE_NOT_FOUND.problem(rejection.message());
-      case NOT_POSSIBLE -> ProblemCode.NOT_POSSIBLE.problem(rejection.message());
-      case ROLE_MISSING -> ProblemCode.ANSWER_NOT_ALLOWED.problem(rejection.message());
-      case START_NOT_ALLOWED -> ProblemCode.START_NOT_ALLOWED.problem(rejection.message());
-      case APPROVAL_AVOIDED -> ProblemCode.APPROVAL_AVOIDED.problem(rejection.message());
-      case VALUE_TOO_LARGE -> ProblemCode.VALUE_TOO_LARGE.problem(rejection.message());
-      case BAD_PAYLOAD -> ProblemCode.BAD_SIGNAL_PAYLOAD.problem(rejection.message());
-      case STALE_ATTEMPT, BAD_DEFINITION, INTERNAL ->
-          ProblemCode.INTERNAL.problem(rejection.message());
-    };
+    Problem problem =
+        switch (rejection.reason()) {
+          case KEY_REUSED -> ProblemCode.KEY_REUSED.problem(rejection.message());
+          case OVERLOADED -> ProblemCode.OVERLOADED.retry(rejection.message(), 1);
+          case NOT_FOUND -> ProblemCode.INSTANCE_NOT_FOUND.problem(rejection.message());
+          case NOT_POSSIBLE -> ProblemCode.NOT_POSSIBLE.problem(rejection.message());
+          case ROLE_MISSING -> ProblemCode.ANSWER_NOT_ALLOWED.problem(rejection.message());
+          case START_NOT_ALLOWED -> ProblemCode.START_NOT_ALLOWED.problem(rejection.message());
+          case APPROVAL_AVOIDED -> ProblemCode.APPROVAL_AVOIDED.problem(rejection.message());
+          case VALUE_TOO_LARGE -> ProblemCode.VALUE_TOO_LARGE.problem(rejection.message());
+          case BAD_PAYLOAD -> ProblemCode.BAD_SIGNAL_PAYLOAD.problem(rejection.message());
+          case STALE_ATTEMPT, BAD_DEFINITION, INTERNAL ->
+              ProblemCode.INTERNAL.problem(rejection.message());
+        };
+    return problem.because(rejection.cause());
   }
 }

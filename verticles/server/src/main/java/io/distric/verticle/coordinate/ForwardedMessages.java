@@ -3,6 +3,7 @@ package io.distric.verticle.coordinate;
 import io.distric.api.Problem;
 import io.distric.api.Reply;
 import io.distric.catalog.CatalogReference;
+import io.distric.cause.Cause;
 import io.distric.command.ChildWorkflows;
 import io.distric.command.Command;
 import io.distric.command.Entry;
@@ -148,7 +149,7 @@ final class ForwardedMessages {
   /** The rules can be replaced while a message waits for a leader. */
   private boolean isRepeatable(Work.Messages work, Problem problem) {
     return LogProblems.lacksLeader(problem)
-        || (problem.equals(LogProblems.OLD_RULES)
+        || (problem.cause() == Cause.OLD_RULES
             && work.batch().catalogVersion() < catalogs.get().version());
   }
 
@@ -164,7 +165,7 @@ final class ForwardedMessages {
   }
 
   private void repeat(CommandQueue.Slice slice, Problem problem) {
-    if (problem.equals(LogProblems.OLD_RULES)) {
+    if (problem.cause() == Cause.OLD_RULES) {
       replies.evaluateAgain(slice);
     } else {
       replies.refuse(slice, problem);

@@ -2,6 +2,8 @@ package io.distric.verticle.coordinate;
 
 import io.distric.api.Problem;
 import io.distric.api.ProblemCode;
+import io.distric.cause.Cause;
+import io.distric.cause.ReleasedTexts;
 import io.distric.replica.ReplicaGroup;
 import java.time.Duration;
 
@@ -14,39 +16,30 @@ record LogProblems(ReplicaGroup log) {
 
   private static final int RETRY_SECONDS = 1;
 
-  /** Other nodes recognize a refusal by this text, also those of other releases. */
-  private static final String NOTHING_ACCEPTED = "nothing was accepted: ";
-
   /** The reply of a node that stops. */
   static final Problem STOPPING =
-      ProblemCode.NOT_READY.retry("the node is shutting down", RETRY_SECONDS);
+      ProblemCode.NOT_READY.retry(ReleasedTexts.STOPPING, RETRY_SECONDS).because(Cause.NO_LEADER);
 
   /** The reply to messages from another node, if their rules were replaced too long ago. */
   static final Problem OLD_RULES =
-      ProblemCode.NOT_READY.retry(
-          "the node that received the message does not have the newest rules yet; try again",
-          RETRY_SECONDS);
+      ProblemCode.NOT_READY.retry(ReleasedTexts.OLD_RULES, RETRY_SECONDS).because(Cause.OLD_RULES);
 
   /** Whether a request was certainly not accepted, and another leader may accept it. */
   static boolean lacksLeader(Problem problem) {
-    return problem.code().equals(ProblemCode.NOT_READY.code())
-        && (problem.detail().startsWith(NOTHING_ACCEPTED) || problem.equals(STOPPING));
+    return problem.cause() == Cause.NO_LEADER;
   }
 
   /** Nothing was accepted, because this replica does not lead. */
   Problem notLeading() {
-    return ProblemCode.NOT_READY.retry(
-        NOTHING_ACCEPTED + whyNotLeading() + "; try again", RETRY_SECONDS);
+    return Problem.withoutLeader(whyNotLeading());
   }
 
   /** Nothing was accepted, because no leader took the request in time. */
   Problem noLeaderWithin(Duration timeout) {
-    return ProblemCode.NOT_READY.retry(
-        NOTHING_ACCEPTED
-            + "no leader of replicated log '%s' took the request within %d ms"
+    return Problem.withoutLeader(
+        "no leader of replicated log '%s' took the request within %d ms"
                 .formatted(log.name(), timeout.toMillis())
-            + " (coordinate.proposalTimeout); try again",
-        RETRY_SECONDS);
+            + " (coordinate.proposalTimeout)");
   }
 
   /** The commands may be in the log. */

@@ -1,5 +1,7 @@
 package io.distric.verticle.diagnosis;
 
+import io.distric.cause.FindingTopic;
+import io.distric.cause.ReleasedTexts;
 import io.distric.config.NodeConfig;
 import io.distric.dsl.value.Times;
 import io.distric.verticle.diagnosis.Diagnosis.Report;
@@ -12,12 +14,6 @@ import java.util.Optional;
 
 /** Finds scheduled backups that are late or unsafe. */
 public final class BackupFindings {
-
-  /** Beginning of the failures that the cluster stores. */
-  static final String FAILURE = "the last backup ";
-
-  static final String UNENCRYPTED =
-      "scheduled backups get the namespaces that the leader lacks without encryption";
 
   private static final String AGE = "distric_backup_age";
   private static final String INTERVAL = "distric_backup_interval";
@@ -60,7 +56,8 @@ public final class BackupFindings {
     return new Finding(
         true,
         what,
-        "remove the cause; the cluster tries again by itself, at most backup.every later");
+        "remove the cause; the cluster tries again by itself, at most backup.every later",
+        FindingTopic.BACKUP);
   }
 
   /** Finds namespaces that can cross the network without the TLS that the nodes have. */
@@ -69,7 +66,10 @@ public final class BackupFindings {
     return plain && namespaces > 1 && coordinators > 1
         ? Optional.of(
             new Finding(
-                false, UNENCRYPTED, "set http.tls, unless each namespace is on all coordinators"))
+                false,
+                ReleasedTexts.UNENCRYPTED_BACKUPS,
+                "set http.tls, unless each namespace is on all coordinators",
+                FindingTopic.BACKUP))
         : Optional.empty();
   }
 

@@ -3,13 +3,12 @@ package io.distric.verticle.diagnosis;
 import io.distric.catalog.CatalogService;
 import io.distric.catalog.change.EarlierResult;
 import io.distric.catalog.folder.CatalogFolder;
+import io.distric.cause.ReleasedTexts;
 import io.distric.verticle.diagnosis.Diagnosis.Report;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Finds rules that a coordinator should have but does not use, and doubtful files that it uses. */
@@ -75,12 +74,8 @@ final class CatalogFindings {
   private static List<Finding> ofItems(Report report) {
     List<Finding> findings = new ArrayList<>();
     Metrics metrics = report.metrics();
-    Map<Boolean, List<String>> lines =
-        check(report.health(), CatalogService.CHECK)
-            .getString("detail", "")
-            .lines()
-            .collect(Collectors.partitioningBy(line -> line.contains(EarlierResult.KEEPS)));
-    String doubts = String.join("\n", lines.getOrDefault(false, List.of()));
+    ReleasedTexts.Parts parts = parts(check(report.health(), CatalogService.CHECK));
+    String doubts = parts.first();
     if (metrics.sum("distric_catalog_wrong_results") > 0) {
       findings.add(
           new Finding(
@@ -102,13 +97,19 @@ final class CatalogFindings {
           new Finding(
               false,
               "%s has items whose results would differ with today's meaning (%d):\n%s"
-                  .formatted(
-                      report.name(),
-                      earlier,
-                      String.join("\n", lines.getOrDefault(true, List.of()))),
+                  .formatted(report.name(), earlier, parts.second()),
               EarlierResult.HINT));
     }
     return findings;
+  }
+
+  /** Returns the state of the catalog, and the items that keep earlier results. */
+  private static ReleasedTexts.Parts parts(JsonObject check) {
+    JsonObject parts = check.getJsonObject("parts");
+    return parts == null
+        ? ReleasedTexts.catalogCheck(check.getString("detail", ""))
+        : new ReleasedTexts.Parts(
+            parts.getString(EarlierResult.STATE_PART), parts.getString(EarlierResult.ITEMS_PART));
   }
 
   static boolean isFolderCheck(JsonObject check) {

@@ -1,5 +1,7 @@
 package io.distric.verticle.diagnosis;
 
+import io.distric.cause.FindingTopic;
+import io.distric.cause.ReleasedTexts;
 import io.distric.dsl.value.Times;
 import io.distric.verticle.diagnosis.Diagnosis.Report;
 import io.vertx.core.json.JsonArray;
@@ -11,8 +13,6 @@ import java.util.Optional;
 
 /** Reports timers that wait, because engine time is behind the wall clock. */
 public final class ClockFindings {
-
-  static final String LATE = "timers and schedules are late";
 
   private static final int SECONDS_PER_MINUTE = 60;
 
@@ -56,13 +56,14 @@ public final class ClockFindings {
         true,
         "%s%s: the time of workflows is %s behind the clock, and catches up %swhen no task runs"
             .formatted(
-                LATE,
+                ReleasedTexts.LATE_TIMERS,
                 isDefault ? "" : " in namespace '" + namespace + "'",
                 Times.spell(behind),
                 waitSeconds == 0
                     ? ""
                     : "in about %d min, ".formatted(Math.ceilDiv(waitSeconds, SECONDS_PER_MINUTE))),
         "if the clock is right, as after a long stop, run 'distric cluster confirm-clock%s'; otherwise correct it"
-            .formatted(isDefault ? "" : " --namespace " + namespace));
+            .formatted(isDefault ? "" : " --namespace " + namespace),
+        FindingTopic.LATE_TIMERS);
   }
 }

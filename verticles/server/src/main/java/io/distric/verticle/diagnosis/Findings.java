@@ -1,5 +1,7 @@
 package io.distric.verticle.diagnosis;
 
+import io.distric.cause.FindingTopic;
+import io.distric.cause.ReleasedTexts;
 import io.distric.client.json.JsonMap;
 import io.distric.client.model.Endpoint;
 import io.distric.client.model.OpenPoint;
@@ -10,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** Collects the answers of coordinators, and lists the findings. Confined to one thread. */
 public final class Findings {
@@ -17,10 +20,11 @@ public final class Findings {
   /** Maximum number of pauses that get a finding of their own. */
   public static final int PAUSES_MAX = 20;
 
-  private static final String OLD_COPY = "no erasure and no retention reaches the old data in ";
-
   private final List<Finding> found = new ArrayList<>();
   private final List<Report> reports = new ArrayList<>();
+
+  /** From the lists of coordinators, which have added the host names. */
+  private final List<Finding> taken = new ArrayList<>();
 
   /** From a coordinator that has asked all others. The reports can lack the leaders. */
   private List<Finding> lateTimers = List.of();
@@ -51,7 +55,7 @@ public final class Findings {
 
   /** Adds an open point of the {@link Checklist}, as a coordinator has sent it. */
   public void add(OpenPoint point) {
-    found.add(new Finding(point.isProblem(), point.what(), point.advice()));
+    found.add(Finding.of(point));
   }
 
   /**
@@ -59,34 +63,27 @@ public final class Findings {
    * the others, why a backup failed, and where old copies are.
    */
   public void addOfCoordinator(List<OpenPoint> all) {
-    takeLateTimers(all);
-    all.stream()
-        .filter(
-            it ->
-                it.what().startsWith("namespace '")
-                    || it.what().startsWith(BackupFindings.FAILURE)
-                    || it.what().startsWith(OLD_COPY)
-                    || it.what().equals(BackupFindings.UNENCRYPTED))
-        .forEach(this::add);
+    take(all, Set.of(FindingTopic.NAMESPACE, FindingTopic.BACKUP, FindingTopic.OLD_COPY));
   }
 
   /** Adds only the old copies and late timers among the findings of a coordinator. */
   public void addOfWholeCluster(List<OpenPoint> all) {
-    takeLateTimers(all);
-    all.stream().filter(it -> it.what().startsWith(OLD_COPY)).forEach(this::add);
+    take(all, Set.of(FindingTopic.OLD_COPY));
   }
 
-  private void takeLateTimers(List<OpenPoint> all) {
-    lateTimers =
-        all.stream()
-            .filter(it -> it.what().startsWith(ClockFindings.LATE))
-            .map(it -> new Finding(it.isProblem(), it.what(), it.advice()))
-            .toList();
+  private void take(List<OpenPoint> points, Set<FindingTopic> topics) {
+    List<Finding> all = points.stream().map(Finding::of).toList();
+    lateTimers = all.stream().filter(it -> it.topic() == FindingTopic.LATE_TIMERS).toList();
+    all.stream().filter(it -> topics.contains(it.topic())).forEach(taken::add);
   }
 
   /** Returns the hint for a copy of the data that only an operator can remove. */
   public static Finding oldCopy(String place, String removal) {
-    return new Finding(false, OLD_COPY + place, "when nobody needs this data, " + removal);
+    return new Finding(
+        false,
+        ReleasedTexts.OLD_COPY + place,
+        "when nobody needs this data, " + removal,
+        FindingTopic.OLD_COPY);
   }
 
   /** Adds why the last scheduled backup failed. */
@@ -127,12 +124,13 @@ public final class Findings {
     reports.stream().limit(1).map(ZoneFindings::of).forEach(all::addAll);
     all.addAll(BackupFindings.of(reports));
     all.addAll(ReconnectFindings.of(reports));
-    all.addAll(lateTimers.isEmpty() ? ClockFindings.of(reports) : lateTimers);
+    if (lateTimers.isEmpty()) {
+      all.addAll(ClockFindings.of(reports));
+    }
     all.addAll(found);
-    return all.stream()
-        .map(new HostNames(reports)::addTo)
-        .distinct()
-        .sorted(Comparator.comparing(it -> !it.problem()))
-        .toList();
+    all.replaceAll(new HostNames(reports)::addTo);
+    all.addAll(lateTimers);
+    all.addAll(taken);
+    return all.stream().distinct().sorted(Comparator.comparing(it -> !it.problem())).toList();
   }
 }

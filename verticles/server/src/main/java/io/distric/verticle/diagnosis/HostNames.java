@@ -41,11 +41,14 @@ final class HostNames {
   }
 
   Finding addTo(Finding finding) {
-    // A finding that a coordinator has sent has its host names.
-    String names = finding.what().contains(HEADING) ? "" : describe(nodesIn(finding.what()));
+    String names = describe(nodesIn(finding.what()));
     return names.isEmpty()
         ? finding
-        : new Finding(finding.problem(), finding.what() + HEADING + names + ")", finding.advice());
+        : new Finding(
+            finding.problem(),
+            finding.what() + HEADING + names + ")",
+            finding.advice(),
+            finding.topic());
   }
 
   /** An id such as "a" or "2" is also a word or a number. It counts only after a role or an id. */

@@ -1,5 +1,6 @@
 package io.distric.verticle.diagnosis;
 
+import io.distric.cause.FindingTopic;
 import io.distric.verticle.diagnosis.Diagnosis.Report;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -61,8 +62,14 @@ final class NamespaceFindings {
         .filter(namespace -> !"default".equals(namespace.getString("name")))
         .forEach(
             namespace -> {
-              check(namespace, absent, reports, findings);
-              checkFull(namespace.getString("name"), reports, findings);
+              String name = namespace.getString("name");
+              List<Report> inside = reports.stream().map(report -> report.metricsOf(name)).toList();
+              List<Finding> own = new ArrayList<>();
+              check(namespace, absent, reports, own);
+              checkFull(name, inside, own);
+              own.forEach(it -> findings.add(it.about(FindingTopic.NAMESPACE)));
+              findings.addAll(OverloadFindings.of(inside));
+              inside.forEach(report -> findings.addAll(EndpointFindings.refusals(report)));
             });
     reports.stream().filter(Report::isOfDefault).forEach(report -> checkHeap(report, findings));
     return findings;
@@ -165,14 +172,11 @@ final class NamespaceFindings {
     };
   }
 
-  private static void checkFull(String name, List<Report> reports, List<Finding> findings) {
-    List<Report> inside = reports.stream().map(report -> report.metricsOf(name)).toList();
+  private static void checkFull(String name, List<Report> inside, List<Finding> findings) {
     findings.addAll(DeadLetterFindings.forCluster(inside));
-    findings.addAll(OverloadFindings.of(inside));
-    inside.forEach(report -> findings.addAll(EndpointFindings.refusals(report)));
     inside.forEach(report -> findings.addAll(RetentionFindings.of(report)));
     inside.forEach(report -> findings.addAll(PartitionHints.unkeyed(report)));
-    if (highest(reports, "distric_namespace_full", name) > 0
+    if (inside.stream().anyMatch(it -> it.metrics().sum("distric_namespace_full") > 0)
         && !DeadLetterFindings.refusesStarts(inside)) {
       findings.add(
           new Finding(

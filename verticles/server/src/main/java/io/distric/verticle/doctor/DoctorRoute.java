@@ -178,6 +178,7 @@ record DoctorRoute(
     JsonText out = new JsonText(1024).object().name("findings").list();
     for (Finding finding : findings) {
       out.object().name("kind").text(finding.kind()).name("what").text(finding.what());
+      out.name("topic").text(finding.topic().word());
       out.name("advice").text(finding.advice()).endObject();
     }
     return out.endList().endObject();

@@ -1,5 +1,6 @@
 package io.distric.verticle.evaluate;
 
+import io.distric.cause.ReleasedTexts;
 import io.distric.command.Command;
 import io.distric.command.FieldChanges;
 import io.distric.dsl.match.Matches;
@@ -64,16 +65,14 @@ final class MatchResults {
   }
 
   private static Violation withoutValue(Violation violation, List<String> changed) {
-    String reason = violation.reason();
     for (String pointer : changed) {
       // The pointer to a part of the field can contain the keys of a map.
       if (violation.pointer().startsWith(pointer + "/")) {
         return new Violation(pointer, "has a part that does not fit the schema");
       }
     }
-    int value = reason.indexOf(", not ");
-    return value >= 0 && changed.contains(violation.pointer())
-        ? new Violation(violation.pointer(), reason.substring(0, value))
+    return changed.contains(violation.pointer())
+        ? new Violation(violation.pointer(), ReleasedTexts.withoutValue(violation.reason()))
         : violation;
   }
 

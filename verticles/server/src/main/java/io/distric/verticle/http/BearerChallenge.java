@@ -3,6 +3,7 @@ package io.distric.verticle.http;
 import io.distric.access.VisibleText;
 import io.distric.api.Problem;
 import io.distric.api.ProblemCode;
+import io.distric.cause.Cause;
 
 /** Tells clients in the header {@code WWW-Authenticate} why a token is refused (RFC 6750). */
 final class BearerChallenge {
@@ -17,13 +18,14 @@ final class BearerChallenge {
   static Problem refusedToken(String cause) {
     String text = VisibleText.of(cause);
     int shown = Math.min(text.codePointCount(0, text.length()), CAUSE_CHARS_MAX);
-    return ProblemCode.UNAUTHORIZED.problem(
-        REFUSED + text.substring(0, text.offsetByCodePoints(0, shown)));
+    return ProblemCode.UNAUTHORIZED
+        .problem(REFUSED + text.substring(0, text.offsetByCodePoints(0, shown)))
+        .because(Cause.INVALID_TOKEN);
   }
 
   /** Returns the value of the header for an error with status 401. */
   static String of(Problem problem) {
-    if (!problem.detail().startsWith(REFUSED)) {
+    if (problem.cause() != Cause.INVALID_TOKEN) {
       return PLAIN;
     }
     // The description allows only ASCII, without quotes and backslashes.

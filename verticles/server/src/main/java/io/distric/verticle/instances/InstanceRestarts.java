@@ -7,6 +7,7 @@ import io.distric.api.ProblemCode;
 import io.distric.api.Receipt;
 import io.distric.api.StandingEffects;
 import io.distric.api.Status;
+import io.distric.cause.Cause;
 import io.distric.command.Command;
 import io.distric.command.EngineFeature;
 import io.distric.command.Retry;
@@ -42,8 +43,6 @@ final class InstanceRestarts {
   private static final Duration POLL = Duration.ofMillis(50);
 
   private static final String NOT_STARTED = "the new instance has not started";
-
-  private static final String REUSED = "was already started again with another input";
 
   private final Instances instances;
   private final PartitionGateway gateway;
@@ -294,15 +293,17 @@ final class InstanceRestarts {
     } catch (RefusedException e) {
       throw e.problem().code().equals(ProblemCode.KEY_REUSED.code())
           ? new RefusedException(
-              ProblemCode.NOT_POSSIBLE.problem(
-                  "instance %s %s; see 'distric instance list --message %s'"
-                      .formatted(ended.id(), REUSED, Instances.retryId(ended))))
+              ProblemCode.NOT_POSSIBLE
+                  .problem(
+                      "instance %s was already started again with another input; see 'distric instance list --message %s'"
+                          .formatted(ended.id(), Instances.retryId(ended)))
+                  .because(Cause.RESTARTED_WITH_OTHER_INPUT))
           : e;
     }
   }
 
   private static boolean isReused(RefusedException refused) {
-    return refused.problem().detail().contains(REUSED);
+    return refused.problem().cause() == Cause.RESTARTED_WITH_OTHER_INPUT;
   }
 
   private static RefusedException explained(RefusedException refused, String state) {
@@ -316,6 +317,7 @@ final class InstanceRestarts {
             problem.pointer(),
             problem.retryAfterSeconds(),
             problem.outcomeUnknown(),
-            problem.diagnostics()));
+            problem.diagnostics(),
+            problem.cause()));
   }
 }

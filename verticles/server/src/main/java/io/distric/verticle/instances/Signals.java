@@ -4,8 +4,8 @@ import io.distric.access.NamePatterns;
 import io.distric.api.InstanceRecord;
 import io.distric.api.Problem;
 import io.distric.api.ProblemCode;
-import io.distric.api.SignalReceipt;
 import io.distric.api.Status;
+import io.distric.cause.Cause;
 import io.distric.command.Command;
 import io.distric.command.EngineFeature;
 import io.distric.command.TaggedFields.Field;
@@ -141,7 +141,7 @@ public final class Signals {
   private Changed<InstanceRecord> withheld(
       Receiver receiver, Signal signal, RefusedException refused) throws IOException {
     String reason = refused.problem().detail();
-    if (!reason.startsWith(SignalReceipt.WITHHELD)) {
+    if (refused.problem().cause() != Cause.WITHHELD_SIGNAL) {
       throw refused;
     }
     UUID last = lastReceiver(receiver, signal);

@@ -5,6 +5,7 @@ import io.distric.api.InstanceFilter;
 import io.distric.api.InstanceRecord;
 import io.distric.api.Problem;
 import io.distric.api.ProblemCode;
+import io.distric.cause.Cause;
 import io.distric.command.ChildWorkflows;
 import io.distric.command.Command.MoveInstance;
 import io.distric.command.Entry;
@@ -233,7 +234,8 @@ public final class WorkflowMoves {
 
   /** Returns the problem with which a move is refused, or an empty value. */
   static Optional<Problem> problem(Outcome outcome) {
-    if (!(outcome instanceof Outcome.Rejection(Outcome.Reason reason, String message))) {
+    if (!(outcome
+        instanceof Outcome.Rejection(Outcome.Reason reason, String message, Cause cause))) {
       return Optional.empty();
     }
     if (reason == Outcome.Reason.APPROVAL_AVOIDED) {
@@ -242,7 +244,7 @@ public final class WorkflowMoves {
     return Optional.of(
         reason == Outcome.Reason.NOT_FOUND
             ? ProblemCode.INSTANCE_NOT_FOUND.problem(message)
-            : UpgradeAdvice.addTo(ProblemCode.NOT_POSSIBLE.problem(message)));
+            : UpgradeAdvice.addTo(ProblemCode.NOT_POSSIBLE.problem(message).because(cause)));
   }
 
   /** Sends each command alone, because the reply to several commands has only one result. */

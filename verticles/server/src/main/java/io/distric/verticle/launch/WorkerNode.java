@@ -8,7 +8,6 @@ import io.distric.config.Origin;
 import io.distric.config.TracingConfig;
 import io.distric.job.Jobs;
 import io.distric.membership.MemberRole;
-import io.distric.packages.PackageFaults;
 import io.distric.protocol.Addresses;
 import io.distric.protocol.HostSession;
 import io.distric.protocol.WorkerHello;
@@ -22,6 +21,7 @@ import io.distric.telemetry.Metrics;
 import io.distric.tracing.Tracing;
 import io.distric.verticle.data.DataFolder;
 import io.distric.verticle.data.NodeFile;
+import io.distric.verticle.diagnosis.PackageFindings;
 import io.distric.verticle.execute.ExecuteVerticle;
 import io.distric.verticle.gossip.GossipMember;
 import io.distric.verticle.gossip.GossipParts;
@@ -64,7 +64,7 @@ public final class WorkerNode implements RunningMember {
   private static final long POLL_MILLIS = 20;
   private static final long REPORT_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-  private final Health health = new Health(PackageFaults::checks);
+  private final Health health = new Health(PackageFindings::checks);
   private final PrometheusMeterRegistry registry;
   private final OpenResources resources = new OpenResources();
   private volatile @Nullable String denial;

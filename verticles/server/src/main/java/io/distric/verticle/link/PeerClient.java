@@ -51,8 +51,7 @@ final class PeerClient implements ClientStream.Listener<PeerRequest, PeerRespons
 
   private static final String BROKEN = "the connection broke before the leader answered";
   private static final Problem NO_CONNECTION =
-      ProblemCode.NOT_READY.retry(
-          "nothing was accepted: there is no connection to the leader; try again", RETRY_SECONDS);
+      Problem.withoutLeader("there is no connection to the leader");
 
   private final EventBus bus;
   private final LocalCoordinator local;

@@ -20,6 +20,7 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -118,6 +119,11 @@ public record MonitoringRoutes(
       out.name("name").text(check.name());
       out.name("status").text(word(check.result().up()));
       out.name("detail").text(check.result().detail());
+      if (!check.result().parts().isEmpty()) {
+        out.name("parts").object();
+        new TreeMap<>(check.result().parts()).forEach((name, text) -> out.name(name).text(text));
+        out.endObject();
+      }
       out.endObject();
     }
     return out.endList().endObject();

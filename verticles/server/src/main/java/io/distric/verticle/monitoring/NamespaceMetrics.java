@@ -3,6 +3,7 @@ package io.distric.verticle.monitoring;
 import static io.distric.verticle.diagnosis.Metrics.lines;
 
 import io.distric.access.NamespaceInfo;
+import io.distric.cause.FindingTopic;
 import io.distric.telemetry.Health;
 import io.distric.telemetry.MeterDescriptions;
 import io.distric.telemetry.Metrics;
@@ -116,7 +117,10 @@ public final class NamespaceMetrics {
   }
 
   List<Finding> faults() {
-    return faults.stream().flatMap(source -> source.get().stream()).toList();
+    return faults.stream()
+        .flatMap(source -> source.get().stream())
+        .map(it -> it.about(FindingTopic.NAMESPACE))
+        .toList();
   }
 
   /** Notes the beginning of creations and moves. Call it regularly, from one thread. */

@@ -1,7 +1,6 @@
 package io.distric.verticle.running;
 
 import io.distric.catalog.folder.CatalogFolder;
-import io.distric.replica.HeapRoom;
 import io.distric.replica.ReplicaGroup;
 import io.distric.telemetry.Health;
 import io.distric.verticle.cluster.LeaderChange;
@@ -79,7 +78,7 @@ public final class Readiness {
     long startedAt = System.nanoTime();
     for (ReplicaGroup log : logs) {
       for (var status = log.status(); !status.leads(); status = log.status()) {
-        if (HeapRoom.isLack(status.detail())) {
+        if (status.lacksHeap()) {
           throw new IOException(status.detail());
         }
         boolean elects = status.elected() || System.nanoTime() - startedAt < ELECTION_NANOS_MAX;

@@ -1,5 +1,6 @@
 package io.distric.verticle.vertx;
 
+import io.distric.api.Problem;
 import io.distric.api.ProblemCode;
 import io.distric.protocol.Addresses;
 import io.distric.protocol.CommandResult;
@@ -27,8 +28,7 @@ public final class Delivery {
         failure instanceof ReplyException reply && reply.failureType() == ReplyFailure.NO_HANDLERS;
     return new CommandResult.Refused(
         undelivered
-            ? ProblemCode.NOT_READY.retry(
-                "nothing was accepted: the coordinator is starting or stopping; try again", 1)
+            ? Problem.withoutLeader("the coordinator is starting or stopping")
             : ProblemCode.OUTCOME_UNKNOWN.unknown("the leader did not answer", 1));
   }
 }

@@ -7,6 +7,7 @@ import io.distric.access.WorkerCertificate;
 import io.distric.api.ProblemCode;
 import io.distric.catalog.keys.AccessService;
 import io.distric.catalog.log.Author;
+import io.distric.cause.ReleasedTexts;
 import io.distric.codec.JsonText;
 import io.distric.dsl.value.Value;
 import io.distric.security.NodeTls;
@@ -83,7 +84,7 @@ record RevocationRoute(RunningNamespace namespace, ConnectedWorkers connected, I
     RefusedException.ifPresent(
         access.change(
             author,
-            "revoke certificates of " + String.join(", ", names),
+            ReleasedTexts.REVOKE_CERTIFICATES + "of " + String.join(", ", names),
             new TokenChange.RevokeCertificates(new Revocations(until))));
     // Otherwise, a certificate that is created right after the answer would be revoked too.
     TimeUnit.MILLISECONDS.sleep(SECOND_MILLIS - now % SECOND_MILLIS);

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.distric.cause.ReleasedTexts;
 import java.time.Duration;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
@@ -37,7 +38,7 @@ final class BackupStateTest {
 
   @Test
   void shouldReportAFailureAndTheCheckTogether() {
-    String report = BackupState.CHECK + "found damage";
+    String report = ReleasedTexts.BACKUP_CHECK + "found damage";
 
     BackupState both = FIRST.failed("x".repeat(5000), at(1)).withCheck(report);
 

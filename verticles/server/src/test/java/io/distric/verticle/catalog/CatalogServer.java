@@ -157,7 +157,7 @@ public final class CatalogServer implements AutoCloseable {
 
     @Override
     public Status status() {
-      return new Status(true, true, true, "a", 1, 1, 1, List.of("a"), "");
+      return new Status(true, true, true, "a", 1, 1, 1, List.of("a"), "", false);
     }
 
     @Override

@@ -19,7 +19,7 @@ class GroupHealthTest {
 
   @Test
   void shouldBeDownWhileAFollowerCannotVote() {
-    Status follows = new Status(true, false, false, "m", 1, 7, 7, MEMBERS, "");
+    Status follows = new Status(true, false, false, "m", 1, 7, 7, MEMBERS, "", false);
 
     assertFalse(health.of(follows, false).up());
     assertTrue(health.of(follows, true).up());
@@ -34,7 +34,7 @@ class GroupHealthTest {
 
   @Test
   void shouldBeUpAsTheOnlyMemberWithoutNewsFromOthers() {
-    Status alone = new Status(true, true, true, "n", 1, 7, 7, List.of("n"), "");
+    Status alone = new Status(true, true, true, "n", 1, 7, 7, List.of("n"), "", false);
 
     assertTrue(health.of(false, alone, true).up());
   }
@@ -42,7 +42,7 @@ class GroupHealthTest {
   @Test
   void shouldBeDownWhileTheElectedLeaderIsNotReady() {
     // In a new log nothing is committed, so that all entries count as applied.
-    Status elected = new Status(true, true, false, "n", 1, -1, -1, List.of("n"), "");
+    Status elected = new Status(true, true, false, "n", 1, -1, -1, List.of("n"), "", false);
 
     assertFalse(health.of(elected).up());
     assertEquals(
@@ -52,7 +52,7 @@ class GroupHealthTest {
 
   @Test
   void shouldBeUpWhenTheElectedLeaderIsReady() {
-    assertTrue(health.of(new Status(true, true, true, "n", 1, 7, 6, List.of("n"), "")).up());
+    assertTrue(health.of(new Status(true, true, true, "n", 1, 7, 6, List.of("n"), "", false)).up());
   }
 
   @Test
@@ -64,7 +64,7 @@ class GroupHealthTest {
 
   @Test
   void shouldStayUpWhenTheLeaderBecomesAFollower() {
-    assertTrue(health.of(new Status(true, true, true, "n", 1, 7, 7, MEMBERS, "")).up());
+    assertTrue(health.of(new Status(true, true, true, "n", 1, 7, 7, MEMBERS, "", false)).up());
     now += 10 * GroupHealth.DELAY_NANOS_MAX;
     assertTrue(health.of(follower(61, 62)).up());
   }
@@ -125,12 +125,12 @@ class GroupHealthTest {
   }
 
   private static Status follower(long applied, long commit) {
-    return new Status(true, false, false, "m", 1, commit, applied, MEMBERS, "");
+    return new Status(true, false, false, "m", 1, commit, applied, MEMBERS, "", false);
   }
 
   @Test
   void shouldReportThatThereIsNoLeader() {
-    Status orphan = new Status(true, false, false, "", 1, 7, 7, List.of("n"), "");
+    Status orphan = new Status(true, false, false, "", 1, 7, 7, List.of("n"), "", false);
 
     assertEquals(
         "the log has no leader, or this node is not connected to it", health.of(orphan).detail());

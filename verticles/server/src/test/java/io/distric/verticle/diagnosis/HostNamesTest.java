@@ -36,9 +36,9 @@ final class HostNamesTest {
         "n10 has a full disk | \"\"",
         "coordinator n3 is drained | \"\""
       })
-  void shouldAddTheMachinesOfTheNamedNodesOnce(String what, String added) {
+  void shouldAddTheMachinesOfTheNamedNodes(String what, String added) {
     // when
-    Finding finding = hosts.addTo(hosts.addTo(new Finding(true, what, "")));
+    Finding finding = hosts.addTo(new Finding(true, what, ""));
 
     // then
     assertEquals(what + added, finding.what());

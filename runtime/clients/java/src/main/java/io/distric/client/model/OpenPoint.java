@@ -1,6 +1,7 @@
 package io.distric.client.model;
 
 import io.distric.client.json.JsonMap;
+import java.util.Optional;
 
 /**
  * A point of the checklist for production that a coordinator does not meet, or another finding.
@@ -21,5 +22,12 @@ public record OpenPoint(JsonMap json) implements View {
   /** Says how to meet this point. */
   public String advice() {
     return json.text("advice");
+  }
+
+  /**
+   * The topic, such as {@code backup} or {@code other}. Empty if the node runs an older release.
+   */
+  public Optional<String> topic() {
+    return json.findText("topic");
   }
 }

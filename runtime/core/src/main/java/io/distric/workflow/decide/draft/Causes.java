@@ -1,6 +1,7 @@
 package io.distric.workflow.decide.draft;
 
 import io.distric.api.Event;
+import io.distric.cause.ReleasedTexts;
 import io.distric.command.EngineFeature;
 import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.state.effects.EffectRecord;
@@ -35,7 +36,7 @@ public final class Causes {
   public static final String NOT_UNDONE = "not_undone";
 
   public static final Event.Failure DEADLINE =
-      new Event.Failure("deadline", "the instance did not end by its deadline");
+      new Event.Failure("deadline", ReleasedTexts.DEADLINE);
 
   private Causes() {}
 

@@ -1,5 +1,7 @@
 package io.distric.workflow.decide.draft;
 
+import io.distric.cause.Cause;
+import io.distric.cause.ReleasedTexts;
 import io.distric.command.EngineFeature;
 import io.distric.workflow.outcome.MoveEffect;
 import java.util.LinkedHashSet;
@@ -14,10 +16,10 @@ import org.jspecify.annotations.Nullable;
 public final class Doubts {
 
   /** The advice of a doubt that no other retry or move avoids. */
-  public static final String NO_WAY_AROUND = "check its effects, then restart or discard it";
+  private static final String NO_WAY_AROUND = "check its effects, then restart or discard it";
 
-  private static final String CAUSE =
-      "it has started before engine level 8, and has no record of its effects, so ";
+  private static final String BEGINNING =
+      "it has started before engine level 8, " + ReleasedTexts.UNRECORDED_EFFECTS;
 
   /** Maximum number of doubts in a refusal. A confirmed dry run lists all. */
   private static final int NAMED_MAX = 3;
@@ -25,6 +27,8 @@ public final class Doubts {
   private final Decision decision;
   private final boolean accepted;
   private final SequencedSet<Doubt> found = new LinkedHashSet<>();
+  private boolean avoidable = true;
+  private Cause cause = Cause.OTHER;
 
   private record Doubt(String step, String risk, String advice) {}
 
@@ -43,11 +47,24 @@ public final class Doubts {
     found.add(new Doubt(step, risk, advice));
   }
 
+  /** Adds a doubt that no other retry or move avoids. */
+  public void addUnavoidable(String step, String risk) {
+    avoidable = false;
+    add(step, risk, NO_WAY_AROUND);
+  }
+
+  /** Returns the cause of the refusal that this object has given; else {@code OTHER}. */
+  public Cause cause() {
+    return cause;
+  }
+
   /** Returns the refusal if there is a doubt, and the engine level knows no confirmation. */
   public @Nullable String finalRefusal() {
-    return found.isEmpty() || decision.has(EngineFeature.CONFIRMED_RETRIES)
-        ? null
-        : CAUSE + found.getFirst().risk + "; " + found.getFirst().advice;
+    if (found.isEmpty() || decision.has(EngineFeature.CONFIRMED_RETRIES)) {
+      return null;
+    }
+    cause = Cause.UNRECORDED_EFFECTS_BEFORE_UPGRADE;
+    return BEGINNING + found.getFirst().risk + "; " + found.getFirst().advice;
   }
 
   /** Returns why the command is refused. Else returns null, and gives a dry run the doubts. */
@@ -56,6 +73,7 @@ public final class Doubts {
       return finalRefusal();
     }
     if (!accepted) {
+      cause = Cause.UNRECORDED_EFFECTS;
       return request();
     }
     found.forEach(
@@ -65,12 +83,11 @@ public final class Doubts {
 
   /** Does not advise a restart, because that repeats the completed tasks. */
   private String request() {
-    boolean avoidable = found.stream().noneMatch(it -> it.advice.equals(NO_WAY_AROUND));
-    return CAUSE
+    return BEGINNING
         + found.stream().limit(NAMED_MAX).map(Doubt::risk).collect(Collectors.joining(", and "))
         + (found.size() > NAMED_MAX ? " (and " + (found.size() - NAMED_MAX) + " more)" : "")
         + (avoidable ? "; " + found.getFirst().advice + ". Or check" : "; check")
-        + " its effects in the other systems, and confirm with --accept-unrecorded-effects (the"
-        + " parameter accept_unrecorded_effects)";
+        + " its effects in the other systems, and confirm with "
+        + ReleasedTexts.CONFIRMATION;
   }
 }

@@ -1,6 +1,7 @@
 package io.distric.workflow.decide.draft;
 
 import io.distric.api.Event;
+import io.distric.cause.ReleasedTexts;
 import io.distric.dsl.value.ValueTooLargeException;
 import org.jspecify.annotations.Nullable;
 
@@ -9,9 +10,6 @@ public final class Failures {
 
   public static final Event.Failure INTERNAL =
       new Event.Failure("internal", "the engine could not go on with this instance");
-
-  /** Separates two failures in the message of an instance. Stored instances contain this text. */
-  public static final String EARLIER = "; it had failed by: ";
 
   private static final String VALUE_TOO_LARGE = "value_too_large";
   private static final String NO_ROOM = "no_room";
@@ -51,7 +49,7 @@ public final class Failures {
 
   /** Appends the original failure of the instance to the message of a later one. */
   public static String withEarlier(String message, Event.Failure earlier) {
-    return message + EARLIER + earlier.message();
+    return message + ReleasedTexts.EARLIER_FAILURE + earlier.message();
   }
 
   /** Cuts a text after a number of characters, and marks the cut. */

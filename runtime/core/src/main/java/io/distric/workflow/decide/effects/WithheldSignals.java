@@ -1,11 +1,12 @@
 package io.distric.workflow.decide.effects;
 
-import io.distric.api.SignalReceipt;
+import io.distric.cause.Cause;
 import io.distric.command.Command;
 import io.distric.command.EngineFeature;
 import io.distric.command.TaggedFields;
 import io.distric.workflow.decide.draft.Decision;
 import io.distric.workflow.decide.draft.InstanceDraft;
+import io.distric.workflow.outcome.Outcome;
 import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.state.effects.Effect;
 import io.distric.workflow.state.effects.EffectRecord;
@@ -192,7 +193,7 @@ public final class WithheldSignals {
   }
 
   /** Returns why a receiver in a restart must not get a repeated signal, or null. */
-  public static @Nullable String refusal(
+  public static Outcome.@Nullable Rejection refusal(
       Decision decision, InstanceState receiver, String name, long id) {
     InstanceState restart = Lineage.of(receiver, decision.instances::get).outermost();
     TaggedFields fields = restart.header.fields;
@@ -207,12 +208,12 @@ public final class WithheldSignals {
             it ->
                 String.format(
                     Locale.ROOT,
-                    "%sthe signal '%s' was sent before a restart, and instance %s would repeat its"
-                        + " effects under other idempotency keys; check them before you send it"
-                        + " with a new key or id",
-                    SignalReceipt.WITHHELD,
+                    "check_effects: the signal '%s' was sent before a restart, and instance %s"
+                        + " would repeat its effects under other idempotency keys; check them"
+                        + " before you send it with a new key or id",
                     name,
                     restart.header.id()))
+        .map(why -> new Outcome.Rejection(Outcome.Reason.NOT_POSSIBLE, why, Cause.WITHHELD_SIGNAL))
         .orElse(null);
   }
 }

@@ -1,6 +1,7 @@
 package io.distric.workflow.decide.guards;
 
 import io.distric.access.AuditText;
+import io.distric.cause.ReleasedTexts;
 import io.distric.codec.WireReader;
 import io.distric.codec.WireWriter;
 import io.distric.command.Command;
@@ -32,8 +33,6 @@ import org.jspecify.annotations.Nullable;
  * @param what text of the record
  */
 public record PendingAuditEntry(String key, String who, String what) {
-  /** The beginning of the record of an answer. */
-  public static final String ANSWER = "done: answer step ";
 
   private static final String PREFIX = "answer/";
 
@@ -59,11 +58,9 @@ public record PendingAuditEntry(String key, String who, String what) {
 
   /** Returns the text of the record, with the payload of an answer as its details. */
   public AuditText text() {
-    int signal = what.startsWith(ANSWER) ? what.indexOf(" with the signal '") : -1;
-    int end = signal < 0 ? -1 : what.indexOf("': ", signal);
-    return end < 0
-        ? AuditText.of(what)
-        : new AuditText(what.substring(0, end + 1), what.substring(end + 3));
+    return ReleasedTexts.answer(what)
+        .map(it -> new AuditText(it.first(), it.second()))
+        .orElseGet(() -> AuditText.of(what));
   }
 
   /** Returns the command that removes the answer from its partition. */
@@ -144,7 +141,10 @@ public record PendingAuditEntry(String key, String who, String what) {
     out.text(
         String.format(
             Locale.ROOT,
-            "done: answer step '%s' of instance %s of workflow '%s' at %s with the signal '%s': %s",
+            ReleasedTexts.ANSWER
+                + "'%s' of instance %s of workflow '%s' at %s"
+                + ReleasedTexts.WITH_SIGNAL
+                + "%s': %s",
             header.stepPrefix() + instance.node(ordinal).id(),
             header.workflowInstance(),
             instance.plan().workflow,

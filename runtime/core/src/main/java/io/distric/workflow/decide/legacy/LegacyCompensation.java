@@ -2,6 +2,8 @@ package io.distric.workflow.decide.legacy;
 
 import io.distric.api.Event;
 import io.distric.api.Status;
+import io.distric.cause.ReleasedTexts;
+import io.distric.cause.ReleasedTexts.Parts;
 import io.distric.command.EngineFeature;
 import io.distric.dsl.value.Value;
 import io.distric.workflow.decide.draft.Causes;
@@ -306,17 +308,16 @@ final class LegacyCompensation {
 
   /** Returns the failure of an undo without the original failure of its instance. */
   static Event.Failure withoutEarlierFailure(Event.Failure last) {
-    int at = last.message().indexOf(Failures.EARLIER);
     return new Event.Failure(
-        Causes.COMPENSATION_FAILED, at < 0 ? last.message() : last.message().substring(0, at));
+        Causes.COMPENSATION_FAILED,
+        ReleasedTexts.undoFailure(last.message()).map(Parts::first).orElse(last.message()));
   }
 
   /** Returns the original failure of an instance that was cancelled or has missed its deadline. */
   static Event.Failure earlierFailure(Event.Failure last) {
-    int at = last.message().indexOf(Failures.EARLIER);
     String message =
-        at < 0 ? last.message() : last.message().substring(at + Failures.EARLIER.length());
-    return message.equals(Causes.DEADLINE.message())
+        ReleasedTexts.undoFailure(last.message()).map(Parts::second).orElse(last.message());
+    return ReleasedTexts.isDeadline(message)
         ? Causes.DEADLINE
         : new Event.Failure(Causes.CANCELLED, message);
   }

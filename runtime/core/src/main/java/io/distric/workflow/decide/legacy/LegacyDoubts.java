@@ -45,7 +45,7 @@ final class LegacyDoubts {
     if (failed.header().compensates()
         && error != null
         && error.code().equals(Causes.COMPENSATION_FAILED)) {
-      doubts.add("", "a retry could go on from an effect that was undone", Doubts.NO_WAY_AROUND);
+      doubts.addUnavoidable("", "a retry could go on from an effect that was undone");
     }
     for (PlanNode node : failed.plan().nodes) {
       TaskState task = failed.find(node.ordinal());
@@ -62,7 +62,7 @@ final class LegacyDoubts {
           if (readsResults(node, failed.scope(), new TreeSet<>())
               || (undone && hasTaskBehindUndo(node, failed.scope(), new TreeSet<>()))) {
             String risk = "it cannot tell which tasks of '" + place + "' need new keys";
-            doubts.add(place, risk, Doubts.NO_WAY_AROUND);
+            doubts.addUnavoidable(place, risk);
           }
         });
   }

@@ -1,5 +1,6 @@
 package io.distric.workflow.decide.repair;
 
+import io.distric.cause.Cause;
 import io.distric.command.Command;
 import io.distric.command.EngineFeature;
 import io.distric.command.Retry;
@@ -153,7 +154,7 @@ public final class Retries {
       failed.rules().doubtRetry(failed, anew, doubts);
       why = doubts.settle();
     }
-    return why == null ? null : refusal(failed.id(), place + why);
+    return why == null ? null : refusal(failed.id(), place + why, doubts.cause());
   }
 
   /** Returns the rejection of a retry if other instances have the business key, or null. */
@@ -195,7 +196,11 @@ public final class Retries {
   }
 
   private static Outcome refusal(UUID id, String why) {
+    return refusal(id, why, Cause.OTHER);
+  }
+
+  private static Outcome refusal(UUID id, String why, Cause cause) {
     return new Outcome.Rejection(
-        Outcome.Reason.NOT_POSSIBLE, "instance " + id + " cannot be retried" + why);
+        Outcome.Reason.NOT_POSSIBLE, "instance " + id + " cannot be retried" + why, cause);
   }
 }

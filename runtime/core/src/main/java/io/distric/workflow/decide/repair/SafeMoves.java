@@ -64,7 +64,9 @@ final class SafeMoves {
     obstacle = obstacle == null ? family.move(doubts) : obstacle;
     // A retry adds its own doubts, and then settles all, because one confirmation covers them.
     obstacle = obstacle == null && !options.retry() ? doubts.settle() : obstacle;
-    if (move.isRefused(decision, Outcome.Reason.NOT_POSSIBLE, obstacle)) {
+    if (obstacle != null) {
+      String why = Move.refusal(move.instance(), move.command().version(), obstacle);
+      decision.answer(new Outcome.Rejection(Outcome.Reason.NOT_POSSIBLE, why, doubts.cause()));
       return;
     }
     InstanceState moved = family.members().getFirst().after();

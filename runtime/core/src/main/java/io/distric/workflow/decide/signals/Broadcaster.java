@@ -201,7 +201,7 @@ public final class Broadcaster {
 
   private void visit(Broadcast broadcast, InstanceState instance) {
     Outcome outcome = decider.decide(decision -> deliver(decision, broadcast, instance));
-    if (outcome instanceof Outcome.Rejection(var _, String reason)) {
+    if (outcome instanceof Outcome.Rejection(var _, String reason, _)) {
       refused++;
       var _ = report(broadcast, SignalStatus.REFUSED, instance.header.id(), reason);
     } else {

@@ -144,7 +144,7 @@ public final class RuleSignals {
         }
         kept += routed.bytes();
       } else if (receiver != null && isFull(decision, receiver, routed)) {
-        return SignalDelivery.noRoom(receiver);
+        return SignalDelivery.noRoom(receiver).message();
       }
     }
     return null;
@@ -175,7 +175,7 @@ public final class RuleSignals {
       }
       int place = state.has(EngineFeature.SIGNAL_ADVICE) ? receipts.size() : 0;
       if (decider.decide(decision -> last = route(decision, routed, place))
-          instanceof Outcome.Rejection(var _, String reason)) {
+          instanceof Outcome.Rejection(var _, String reason, _)) {
         // An internal error has discarded the decision.
         var _ =
             decider.decide(
@@ -262,15 +262,18 @@ public final class RuleSignals {
   /** Without room in the receiver, rejects the decision, so that a later repetition tries again. */
   private @Nullable SignalReceipt deliverAgain(
       Decision decision, InstanceState receiver, RoutedSignal routed) {
-    String refusal = SignalAdmission.refusalAfterRestart(state, receiver, routed.signal());
+    Outcome.Rejection refusal =
+        SignalAdmission.refusalAfterRestart(state, receiver, routed.signal());
     if (refusal == null) {
       refusal = WithheldSignals.refusal(decision, receiver, routed.signal().name(), id(routed));
     }
     if (refusal != null) {
-      return report(decision, routed, SignalStatus.REFUSED, receiver.header.id(), refusal);
+      SignalReceipt receipt =
+          report(decision, routed, SignalStatus.REFUSED, receiver.header.id(), refusal.message());
+      return decision.has(EngineFeature.STORED_CAUSES) ? receipt.because(refusal.cause()) : receipt;
     }
     if (isFull(decision, receiver, routed)) {
-      decision.reject(Outcome.Reason.OVERLOADED, SignalDelivery.noRoom(receiver));
+      decision.answer(SignalDelivery.noRoom(receiver));
       return null;
     }
     return deliver(state, decision, receiver, routed);
@@ -425,7 +428,7 @@ public final class RuleSignals {
     }
     SignalDelivery.deliver(state, decision, receiver, signal, SignalDelivery.Address.KEY);
     UUID id = receiver.header.id();
-    if (decision.outcome() instanceof Outcome.Rejection(var _, String reason)) {
+    if (decision.outcome() instanceof Outcome.Rejection(var _, String reason, _)) {
       decision.answer(Outcome.Done.DONE);
       return report(decision, routed, SignalStatus.REFUSED, id, reason);
     }

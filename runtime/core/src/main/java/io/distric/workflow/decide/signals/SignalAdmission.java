@@ -1,6 +1,7 @@
 package io.distric.workflow.decide.signals;
 
-import io.distric.api.SignalReceipt;
+import io.distric.cause.Cause;
+import io.distric.cause.ReleasedTexts;
 import io.distric.command.Requester;
 import io.distric.dsl.match.Violation;
 import io.distric.workflow.decide.draft.Definitions;
@@ -75,17 +76,20 @@ public final class SignalAdmission {
    * Returns why the restart of an instance refuses a repeated signal, or null. Clients repeat their
    * requests by themselves, so the sender of an answer may not have seen the new instance.
    */
-  public static @Nullable String refusalAfterRestart(
+  public static Outcome.@Nullable Rejection refusalAfterRestart(
       EngineState state, InstanceState receiver, Signal signal) {
     return new SignalAdmission(receiver, state)
             .named(signal).stream().anyMatch(it -> it.rule().isApproval())
-        ? String.format(
-            Locale.ROOT,
-            "%sthe signal '%s' was sent before a restart; check instance %s, and"
-                + " answer it with a new idempotency key or message id",
-            SignalReceipt.REPEATED_ANSWER,
-            signal.name(),
-            receiver.header.id())
+        ? new Outcome.Rejection(
+            Outcome.Reason.NOT_POSSIBLE,
+            String.format(
+                Locale.ROOT,
+                "%sthe signal '%s' was sent before a restart; check instance %s, and"
+                    + " answer it with a new idempotency key or message id",
+                ReleasedTexts.REPEATED_ANSWER,
+                signal.name(),
+                receiver.header.id()),
+            Cause.REPEATED_ANSWER)
         : null;
   }
 

@@ -1,5 +1,7 @@
 package io.distric.workflow.decide.signals;
 
+import io.distric.cause.Cause;
+import io.distric.cause.ReleasedTexts;
 import io.distric.command.EngineFeature;
 import io.distric.workflow.decide.draft.Decision;
 import io.distric.workflow.decide.draft.InstanceDraft;
@@ -74,7 +76,7 @@ public final class SignalDelivery {
     } else if (hasRoom(state, receiver, signal)) {
       decision.draft(receiver).keep(signal);
     } else {
-      decision.reject(Outcome.Reason.OVERLOADED, noRoom(receiver));
+      decision.answer(noRoom(receiver));
     }
   }
 
@@ -124,12 +126,15 @@ public final class SignalDelivery {
     return kept.size() < Signal.KEPT_MAX && bytes <= Signal.KEPT_BYTES_MAX;
   }
 
-  static String noRoom(InstanceState receiver) {
-    return "instance '"
-        + receiver.header.id()
-        + "' already keeps "
-        + receiver.signals.size()
-        + Signal.NO_ROOM;
+  static Outcome.Rejection noRoom(InstanceState receiver) {
+    return new Outcome.Rejection(
+        Outcome.Reason.OVERLOADED,
+        "instance '"
+            + receiver.header.id()
+            + "' already keeps "
+            + receiver.signals.size()
+            + ReleasedTexts.NO_ROOM_FOR_SIGNAL,
+        Cause.NO_ROOM_FOR_SIGNAL);
   }
 
   /** Gives a step the first signal that has arrived at its instance or at an outer one. */

@@ -64,7 +64,7 @@ public record StartingSignals(EngineState state, Headers headers) {
     if (failed != null) {
       return SignalDelivery.hasRoom(state, failed, routed.signal())
           ? null
-          : SignalDelivery.noRoom(failed);
+          : SignalDelivery.noRoom(failed).message();
     }
     return awaitsRestart(routed) ? state.keptSignals.noRoom(routed, 0, keptBytesMax) : null;
   }
@@ -122,7 +122,7 @@ public record StartingSignals(EngineState state, Headers headers) {
     String refusal =
         SignalDelivery.hasRoom(state, failed, signal)
             ? refusal(decision, failed, signal)
-            : SignalDelivery.noRoom(failed);
+            : SignalDelivery.noRoom(failed).message();
     if (refusal == null) {
       List<Signal> all =
           Stream.concat(failed.signals.stream(), Stream.of(signal.passed())).toList();

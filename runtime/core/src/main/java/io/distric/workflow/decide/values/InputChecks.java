@@ -2,6 +2,7 @@ package io.distric.workflow.decide.values;
 
 import io.distric.api.Event;
 import io.distric.api.InputViolation;
+import io.distric.cause.ReleasedTexts;
 import io.distric.command.EngineFeature;
 import io.distric.command.TaggedFields;
 import io.distric.command.TaggedFields.Field;
@@ -71,9 +72,7 @@ public final class InputChecks {
         .map(
             it ->
                 new InputViolation(
-                    instance.plan.workflow,
-                    shortened(it.pointer()),
-                    shortened(withoutValue(it.reason()))));
+                    instance.plan.workflow, shortened(it.pointer()), shownReason(it)));
   }
 
   private static boolean isFlagged(InstanceHeader instance) {
@@ -85,9 +84,8 @@ public final class InputChecks {
   }
 
   /** The value can come from a table or a constant, which the sender may not read. */
-  private static String withoutValue(String reason) {
-    int value = reason.indexOf(", not ");
-    return value < 0 ? reason : reason.substring(0, value);
+  private static String shownReason(Violation violation) {
+    return shortened(ReleasedTexts.withoutValue(violation.reason()));
   }
 
   /** Returns why an instance must not run its steps, or null if it can. */
@@ -101,7 +99,7 @@ public final class InputChecks {
     String faults =
         Stream.concat(
                 violations(context, instance.plan, instance.input).stream(), labelFaults(instance))
-            .map(it -> shortened(it.pointer()) + " " + shortened(withoutValue(it.reason())))
+            .map(it -> shortened(it.pointer()) + " " + shownReason(it))
             .collect(Collectors.joining("; "));
     return faults.isEmpty()
         ? null

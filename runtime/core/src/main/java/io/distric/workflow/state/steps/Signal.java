@@ -29,9 +29,6 @@ public record Signal(
   /** Maximum number of signals that an instance keeps for later steps. */
   public static final int KEPT_MAX = 1000;
 
-  /** The end of the message with which an instance refuses to keep another signal. */
-  public static final String NO_ROOM = " signals that no step has used; send this one later";
-
   /** Maximum memory of these signals in bytes. */
   public static final long KEPT_BYTES_MAX = 8 << 20;
 

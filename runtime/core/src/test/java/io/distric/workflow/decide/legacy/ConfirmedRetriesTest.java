@@ -4,11 +4,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.distric.api.ProblemCode;
+import io.distric.cause.Cause;
+import io.distric.cause.ReleasedTexts;
 import io.distric.command.Command;
 import io.distric.command.Entry;
 import io.distric.command.MoveOptions;
 import io.distric.command.Retry;
 import io.distric.workflow.decide.MoveRig;
+import io.distric.workflow.outcome.Outcome;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
@@ -116,6 +120,27 @@ final class ConfirmedRetriesTest {
     assertEquals(old.world.requests, rig.world.requests);
     assertEquals(old.world.keys, rig.world.keys);
     assertEquals(1, rig.world.requests.stream().filter("pay"::equals).count());
+  }
+
+  @ParameterizedTest
+  @MethodSource("cases")
+  void shouldGiveTheCauseThatOlderNodesReadFromTheText(Case given) {
+    for (int level : List.of(8, 9)) {
+      // given
+      MoveRig rig = failed(given.flow, given.failing, level);
+
+      // when
+      var refusal =
+          (Outcome.Rejection) rig.world.run(given.command.apply(rig, false)).outcomes().getFirst();
+
+      // then
+      assertEquals(
+          level == 8 ? Cause.UNRECORDED_EFFECTS_BEFORE_UPGRADE : Cause.UNRECORDED_EFFECTS,
+          refusal.cause());
+      assertEquals(
+          refusal.cause(),
+          ReleasedTexts.causeOf(ProblemCode.NOT_POSSIBLE.code(), refusal.message()));
+    }
   }
 
   @Test

@@ -1,8 +1,10 @@
 package io.distric.workflow.decide.signals;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.api.SignalReceipt;
+import io.distric.cause.Cause;
 import io.distric.command.ChildWorkflows;
 import io.distric.command.Command;
 import io.distric.command.Entry;
@@ -146,6 +148,27 @@ final class WithheldSignalsTest {
 
     // then
     assertEquals("withheld", repeat(payment));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"9, OTHER", "10, REPEATED_ANSWER"})
+  void shouldKeepTheRefusalOfARepeatedAnswerAcrossSnapshotsAndLevels(int level, Cause stored) {
+    // given
+    String approval = ACCOUNT.replace("(\"paid\")", "(\"paid\") with { roles: [\"finance\"] }");
+    rig = new SignalRig(new TestWorld(approval.formatted(BOOK, ""), level));
+    start();
+    Command answer = pay(30);
+    restart("a", TaggedFields.NONE);
+    SignalReceipt first = SignalRig.receipt(rig.world.run(answer)).signals().getFirst();
+
+    // when
+    rig.world.rig.engine = rig.world.rig.restored();
+    rig.world.run(new Command.RaiseLevel(10));
+
+    // then
+    assertEquals(List.of(first), SignalRig.receipt(rig.world.run(answer)).signals());
+    assertEquals(stored, first.cause());
+    assertTrue(first.isRepeatedAnswer());
   }
 
   @Test

@@ -4,6 +4,7 @@ import io.distric.access.AccessState;
 import io.distric.access.AuditDetails;
 import io.distric.access.AuditRecord;
 import io.distric.api.ProblemCode;
+import io.distric.cause.ReleasedTexts;
 import io.distric.client.model.AuditEntry;
 import io.distric.verticle.cli.session.CliException;
 import org.jspecify.annotations.Nullable;
@@ -64,7 +65,7 @@ final class AuditChain {
     boolean action = record.kind() == AuditRecord.Kind.ACTION;
     hasAction |= action;
     hasForeignAction |= action && record.isOfNamespace();
-    hasNamespaces |= record.isOfNamespace() || record.what().startsWith("create namespace ");
+    hasNamespaces |= record.isOfNamespace() || ReleasedTexts.createsNamespace(record.what());
     if (!linked) {
       afterGap = gap ? record : null;
       first = record.number();

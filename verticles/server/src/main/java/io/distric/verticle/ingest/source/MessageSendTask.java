@@ -5,6 +5,7 @@ import io.distric.access.Sha256;
 import io.distric.api.Problem;
 import io.distric.api.Receipt;
 import io.distric.api.Reply;
+import io.distric.cause.Cause;
 import io.distric.command.TaggedFields;
 import io.distric.command.TraceContext;
 import io.distric.dsl.task.TaskDescriptions;
@@ -13,7 +14,6 @@ import io.distric.task.HideableTask;
 import io.distric.task.PlainJson;
 import io.distric.task.api.TaskContext;
 import io.distric.task.api.TaskOutcome;
-import io.distric.verticle.refusal.StorageLimits;
 import java.math.BigDecimal;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -132,7 +132,7 @@ public final class MessageSendTask implements HideableTask {
             || (problem.retryAfterSeconds() <= 0 && !problem.outcomeUnknown())) {
           return reply;
         }
-        if (!waitsForRoom && problem.equals(StorageLimits.RESERVE_FULL)) {
+        if (!waitsForRoom && problem.cause() == Cause.SEND_RESERVE_FULL) {
           waitsForRoom = true;
           waiting.add(bytes);
         }

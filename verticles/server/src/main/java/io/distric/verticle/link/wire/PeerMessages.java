@@ -8,6 +8,8 @@ import io.distric.api.Receipt;
 import io.distric.api.Reply;
 import io.distric.api.SignalReceipt;
 import io.distric.api.StartReceipt;
+import io.distric.cause.Cause;
+import io.distric.cause.ReleasedTexts;
 import io.distric.codec.WireReader;
 import io.distric.codec.WireWriter;
 import io.distric.command.Command;
@@ -107,6 +109,7 @@ public final class PeerMessages {
         .setDetail(problem.detail())
         .setRetryAfterSeconds(problem.retryAfterSeconds())
         .setOutcomeUnknown(problem.outcomeUnknown())
+        .setCause(problem.cause().name())
         .build();
   }
 
@@ -177,7 +180,10 @@ public final class PeerMessages {
         "",
         problem.getRetryAfterSeconds(),
         problem.getOutcomeUnknown(),
-        List.of());
+        List.of(),
+        problem.getCause().isEmpty()
+            ? ReleasedTexts.causeOf(problem.getCode(), problem.getDetail())
+            : Cause.named(problem.getCause()));
   }
 
   public static LogEntry encode(RelayedEntry entry) {
@@ -286,13 +292,15 @@ public final class PeerMessages {
   /** Older releases send only the HTTP status and the detail of a problem. */
   private static Problem ofOlderRelease(Submitted submitted) {
     String detail = submitted.getReason();
-    return switch (submitted.getRefusedStatus()) {
-      case 404 -> ProblemCode.INSTANCE_NOT_FOUND.problem(detail);
-      case 409 -> ProblemCode.NOT_POSSIBLE.problem(detail);
-      case 429 -> ProblemCode.OVERLOADED.retry(detail, 1);
-      case 500 -> ProblemCode.INTERNAL.problem(detail);
-      default -> ProblemCode.OUTCOME_UNKNOWN.unknown(detail, 1);
-    };
+    Problem problem =
+        switch (submitted.getRefusedStatus()) {
+          case 404 -> ProblemCode.INSTANCE_NOT_FOUND.problem(detail);
+          case 409 -> ProblemCode.NOT_POSSIBLE.problem(detail);
+          case 429 -> ProblemCode.OVERLOADED.retry(detail, 1);
+          case 500 -> ProblemCode.INTERNAL.problem(detail);
+          default -> ProblemCode.OUTCOME_UNKNOWN.unknown(detail, 1);
+        };
+    return problem.because(ReleasedTexts.causeOf(problem.code(), detail));
   }
 
   /** The failure that another coordinator reports, or null. */

@@ -1,18 +1,11 @@
 package io.distric.verticle.link.wire;
 
+import io.distric.cause.ReleasedTexts;
 import io.distric.command.Entry.AttemptProgress;
 import io.distric.grpc.v1.Released;
-import java.util.List;
 
 /** Converts how far an attempt has come that a worker hands back. */
 final class ReleaseMessages {
-
-  /** Workers of older releases name no progress. Only their refusals begin with these reasons. */
-  private static final List<String> REFUSALS =
-      List.of(
-          "no free slot",
-          "the inputs of the running tasks fill",
-          "the worker cannot start another thread");
 
   private ReleaseMessages() {}
 
@@ -41,7 +34,7 @@ final class ReleaseMessages {
       case PROGRESS_BEGUN, UNRECOGNIZED -> AttemptProgress.BEGUN;
       case PROGRESS_COMMAND_STOPPED -> AttemptProgress.COMMAND_STOPPED;
       case PROGRESS_UNKNOWN ->
-          alone && REFUSALS.stream().anyMatch(report.getReason()::startsWith)
+          alone && ReleasedTexts.isRefusedTask(report.getReason())
               ? AttemptProgress.REFUSED
               : AttemptProgress.UNKNOWN;
     };

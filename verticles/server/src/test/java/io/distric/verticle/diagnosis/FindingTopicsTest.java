@@ -1,0 +1,64 @@
+package io.distric.verticle.diagnosis;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.distric.cause.FindingTopic;
+import io.distric.client.json.Json;
+import io.distric.client.model.OpenPoint;
+import io.distric.packages.PackageFault;
+import io.distric.telemetry.Health;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+final class FindingTopicsTest {
+
+  @Test
+  void shouldTakeFindingsOfACoordinatorByTheirTopics() {
+    Findings findings = new Findings();
+
+    findings.addOfCoordinator(
+        List.of(sent("other words", "backup"), sent("the last backup is fine", "other")));
+
+    assertEquals(List.of("other words"), findings.list().stream().map(Finding::what).toList());
+  }
+
+  @Test
+  void shouldHaveTextsThatTellOlderCommandsTheTopic() {
+    for (Finding own :
+        List.of(
+            Findings.oldCopy("/old", "delete it"),
+            ClockFindings.late("shop", 7200, 0),
+            LinkFindings.withoutMajority("shop").about(FindingTopic.NAMESPACE))) {
+      JsonObject old =
+          JsonObject.of("kind", own.kind(), "what", own.what(), "advice", own.advice());
+
+      assertEquals(own, Finding.of(new OpenPoint(Json.parseObject(old.encode()))));
+    }
+  }
+
+  @Test
+  void shouldReadAPackageFaultFromItsPartsOrFromAnOlderText() {
+    Health.Result check = PackageFindings.check(new PackageFault("a jar is missing", "add it"));
+    JsonObject parts = new JsonObject();
+    check.parts().forEach(parts::put);
+
+    List<Finding> expected = List.of(new Finding(true, "on n1, a jar is missing", "add it"));
+    assertEquals(expected, ofPackage(JsonObject.of("detail", "other words", "parts", parts)));
+    assertEquals(expected, ofPackage(JsonObject.of("detail", check.detail())));
+  }
+
+  private static List<Finding> ofPackage(JsonObject check) {
+    JsonObject health = JsonObject.of("checks", JsonArray.of(check.put("name", "package-s3")));
+    return PackageFindings.of(
+        new Diagnosis.Report(
+            "n1", health, new JsonObject(), new JsonArray(), new JsonArray(), Metrics.parse("")));
+  }
+
+  private static OpenPoint sent(String what, String topic) {
+    return new OpenPoint(
+        Json.parseObject(
+            JsonObject.of("kind", "hint", "what", what, "advice", "", "topic", topic).encode()));
+  }
+}
