@@ -29,7 +29,6 @@ import {
   isPart,
   millisOf,
   mostTelling,
-  reasonOfWait,
   stepsOf,
   withInnerSteps,
   type Instance,
@@ -182,7 +181,7 @@ function InnerCause({ instance: { reason, workflow_instance_id: id } }: { instan
 function sentenceOf(message: string, step: string | undefined): string {
   // The node hides only the reasons that quote an error.
   if (message === '[hidden]') return `Step '${step ?? ''}' has failed; the text of its error is hidden`;
-  return message.startsWith('step ') ? `S${message.slice(1)}` : `The instance ${message}`;
+  return step ? message.charAt(0).toUpperCase() + message.slice(1) : `The instance ${message}`;
 }
 
 function Reason({ instance, steps }: { instance: Instance; steps: readonly Step[] }) {
@@ -191,7 +190,7 @@ function Reason({ instance, steps }: { instance: Instance; steps: readonly Step[
   const { message, workflow_instance_id: cause, task_definition_id: step } = reason;
   const nested = cause !== instance.workflow_instance_id;
   const sentence = sentenceOf(message, step);
-  const others = step && !nested ? steps.filter((it) => reasonOfWait(it.task) && it.id !== step) : [];
+  const others = step && !nested ? steps.filter((it) => it.waits && it.id !== step) : [];
   const calm = reason.kind === 'running' ? 'info' : 'warn';
   return (
     <p class={`callout ${reason.needs_attention ? 'bad' : calm}`}>

@@ -20,9 +20,16 @@ export function isOutdated({ workflow_version, latest_workflow_version = 0 }: In
   return latest_workflow_version > workflow_version;
 }
 
-/** Returns what a task waits for, unless that is only an earlier step. */
-export function reasonOfWait(task: Task | undefined): string | undefined {
-  return task?.waiting_for?.startsWith('the end of ') ? undefined : task?.waiting_for;
+/** Returns the ids of the steps that have not ended. A switch has no task, and ends with the steps before it. */
+function unended({ tasks }: Instance, graph: readonly GraphStep[]): Set<string> {
+  const withTask = new Set(tasks.map((task) => task.task_definition_id));
+  const switches = graph.filter((step) => !withTask.has(step.task_definition_id));
+  const active = tasks.filter(({ status }) => status === 'pending' || status === 'running');
+  const open = new Set(active.map((task) => task.task_definition_id));
+  for (const id of open) {
+    for (const step of switches) if (step.after.includes(id)) open.add(step.task_definition_id);
+  }
+  return open;
 }
 
 export function millisOf(from: string | null | undefined, to: string | null | undefined): number | undefined {
@@ -50,6 +57,7 @@ export function stepsOf(instance: Instance, graph: readonly GraphStep[], tree: R
   const undone = new Map(graph.map((step) => [step.undo, step.task_definition_id]));
   const mainSteps = graph.filter((step) => step.part === 'main').map((step) => step.task_definition_id);
   const failed = mainSteps.filter((id) => tasks.get(id)?.status === 'failed');
+  const open = unended(instance, graph);
   const withoutOrder = (task: Task): GraphStep => ({ ...task, part: 'main', after: [] });
   return (graph.length > 0 ? graph : instance.tasks.map(withoutOrder))
     .filter((step) => step.part === 'main' || tasks.has(step.task_definition_id))
@@ -58,10 +66,13 @@ export function stepsOf(instance: Instance, graph: readonly GraphStep[], tree: R
       const task = tasks.get(id);
       const nested = task ? tree.below(instance, task) : [];
       const cause = step.part === 'on_failure' ? failed : [undone.get(id) ?? []].flat();
+      const isNext = step.task_type !== 'while' && !step.after.some((before) => open.has(before));
+      const waits = isNext && Boolean(task?.waiting_for);
       return {
         id,
         type: step.task_type,
-        status: reasonOfWait(task) && task?.status === 'pending' ? 'waiting' : (task?.status ?? ''),
+        waits,
+        status: waits && task?.status === 'pending' ? 'waiting' : (task?.status ?? ''),
         part: step.part,
         after: step.after.length > 0 ? step.after : cause,
         conditions: step.conditions ?? [],

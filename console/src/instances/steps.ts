@@ -6,6 +6,8 @@ export interface Step {
   readonly type: string;
   /** The status of its task, or `waiting`. Empty for a switch, which has no task. */
   readonly status: string;
+  /** Whether its task waits for something else than another step. */
+  readonly waits?: boolean;
   readonly part: Schema<'GraphStep'>['part'];
   readonly after: readonly string[];
   /** When the step runs. Each text continues the words "it runs". */

@@ -10,7 +10,7 @@ const ACCEPTED = { accept_unrecorded_effects: true } as const;
 export const confirmation = (accepted: boolean): Confirmation => (accepted ? ACCEPTED : {});
 
 const asksForIt = (error: unknown): error is ApiError =>
-  error instanceof ApiError && error.problem?.code === 'DC-3007' && error.message.includes('accept_unrecorded_effects');
+  error instanceof ApiError && error.problem?.confirm_with === 'accept_unrecorded_effects';
 
 /** Sends a request. If it is refused because of a doubt, shows the doubt, and repeats it if the user accepts. */
 export async function confirming<T>(request: (given: Confirmation) => Promise<T>): Promise<T> {
