@@ -1,1 +1,0 @@
-import{s as a,t as b,u as c,v as d}from"./chunk-7KCW3MNP.js";import"./chunk-CTJ7IYOW.js";import"./chunk-RKRD5BNU.js";import"./chunk-32KATVGP.js";import"./chunk-Z5KXHTOX.js";export{d as CompensatedNotice,a as Failures,b as FailuresPage,c as OptionalNotice};
