@@ -58,7 +58,7 @@ final class MessageLines {
       if (bracket || isBlank()) {
         continue;
       }
-      if (isOnly('{')) {
+      if (isOnly('{') || afterReturn) {
         readToEndOfObject();
       }
       if (list) {
@@ -79,6 +79,7 @@ final class MessageLines {
 
   /** Reads more lines until the object that begins on this line ends. */
   private void readToEndOfObject() throws IOException {
+    boolean formatted = isOnly('{');
     int depth = 0;
     boolean text = false;
     int at = 0;
@@ -93,7 +94,12 @@ final class MessageLines {
           depth += b == '{' ? 1 : b == '}' ? -1 : 0;
         }
       }
-    } while (depth > 0 && readLine(length));
+    } while (depth > 0 && (formatted || isAfterSingleReturn()) && readLine(length));
+  }
+
+  /** Inside an object, a CR without an LF is white space of JSON. */
+  private boolean isAfterSingleReturn() throws IOException {
+    return afterReturn && (chunkAt < chunkEnd || fill()) && chunk[chunkAt] != '\n';
   }
 
   /** Number of the first line of this message, from 1. */

@@ -66,6 +66,24 @@ final class MessageLinesTest {
     assertEquals(file.lines().toList(), read(file));
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"\n", "\r\n", "\r"})
+  void shouldKeepAMessageWithAReturnAsWhiteSpace(String end) throws IOException {
+    // when
+    List<String> read = read(("{\"a\":\r{}\r}" + end).repeat(2));
+
+    // then
+    assertEquals(
+        List.of("{\"a\":{}}", "{\"a\":{}}"),
+        read.stream().map(it -> it.replaceAll("\\s", "")).toList());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"\n", "\r\n"})
+  void shouldEndAnIncompleteMessageAtALineFeed(String end) throws IOException {
+    assertEquals(List.of("{\"a\":", "{}"), read("{\"a\":" + end + "{}"));
+  }
+
   private static List<String> read(String file) throws IOException {
     MessageLines lines = new MessageLines(new ByteArrayInputStream(file.getBytes(UTF_8)));
     List<String> read = new ArrayList<>();
