@@ -25,19 +25,19 @@ public final class BulkCommand implements CliCommand {
 
   /** The options of all verbs that start an action. */
   private static final String START =
-      "node output filter failure --all --dry-run --ask --rate --detach" + " --idempotency-key";
+      "node output filter failure --all --dry-run --ask --rate --detach --idempotency-key";
 
   enum Verb {
     @VerbSpec(
         description = "Cancels open instances.",
-        options = START + "  --reason --now",
+        options = START + " --reason --now",
         example = "--workflow dunning --label customer:c-7 --ask")
     cancel,
 
     @VerbSpec(
         description = "Sends a signal to open instances.",
         arguments = "NAME",
-        options = START + "  data",
+        options = START + " data",
         optionTexts = {
           "--step Answer only the wait with this name.",
           "--body Payload of the signal; default: {}."
@@ -47,7 +47,7 @@ public final class BulkCommand implements CliCommand {
 
     @VerbSpec(
         description = "Retries dead letters.",
-        options = START + "  --from --accept-unrecorded-effects",
+        options = START + " --from --accept-unrecorded-effects",
         optionTexts = "--dry-run Only count the instances, and what a retry forgets.",
         example = "--workflow order --error-code timeout --ask")
     retry,
@@ -60,14 +60,14 @@ public final class BulkCommand implements CliCommand {
 
     @VerbSpec(
         description = "Moves open instances and dead letters to another version of their workflow.",
-        options = START + "  --to --run --carry --retry --accept-unrecorded-effects",
+        options = START + " --to --run --carry --retry --accept-unrecorded-effects",
         optionTexts = "--dry-run Only count the instances, refusals and effects.",
         example = "--workflow order --dry-run")
     move,
 
     @VerbSpec(
         description = "Pauses open instances.",
-        options = START + "  --reason",
+        options = START + " --reason",
         example = "--label customer:c-7")
     pause,
 

@@ -47,7 +47,7 @@ public final class DeadLetterCommand implements CliCommand {
           "Prints a result for each instance, and can be repeated after an interruption."
         },
         arguments = "[ID...]",
-        options = FILTERS + "  --all --rate --accept-unrecorded-effects",
+        options = FILTERS + " --all --rate --accept-unrecorded-effects",
         example = "--workflow order --error-code timeout")
     redrive,
 
@@ -57,7 +57,7 @@ public final class DeadLetterCommand implements CliCommand {
           "Prints a result for each instance, and can be repeated after an interruption."
         },
         arguments = "[ID...]",
-        options = FILTERS + "  --all --rate",
+        options = FILTERS + " --all --rate",
         example = "--workflow order --step charge")
     discard
   }

@@ -48,7 +48,7 @@ public final class NamespaceCommand implements CliCommand {
               + " cluster chooses up to three coordinators, --memory is 4, and --rate is 0."
         },
         arguments = "NAME",
-        options = COMMON + "  --on --memory --rate --partition-by",
+        options = COMMON + " --on --memory --rate --partition-by",
         example = "fraud --memory 10")
     create,
 
@@ -61,7 +61,7 @@ public final class NamespaceCommand implements CliCommand {
           "Waits for the end."
         },
         arguments = "NAME",
-        options = COMMON + "  --on --timeout",
+        options = COMMON + " --on --timeout",
         example = "fraud --on n4,n5,n6")
     place,
 
@@ -71,7 +71,7 @@ public final class NamespaceCommand implements CliCommand {
           "First prints the data that less memory deletes."
         },
         arguments = "NAME",
-        options = COMMON + "  --memory --rate --dry-run",
+        options = COMMON + " --memory --rate --dry-run",
         example = "fraud --rate 1000")
     limit,
 
@@ -81,14 +81,14 @@ public final class NamespaceCommand implements CliCommand {
           "Without --from and --confirm, it only shows the copies of the namespace."
         },
         arguments = "NAME",
-        options = COMMON + "  --from --confirm --accept-old",
+        options = COMMON + " --from --confirm --accept-old",
         example = "fraud --from n4 --confirm fraud")
     recover,
 
     @VerbSpec(
         description = "Deletes a namespace with all its data and keys.",
         arguments = "NAME",
-        options = COMMON + "  --confirm",
+        options = COMMON + " --confirm",
         example = "fraud --confirm fraud")
     delete
   }

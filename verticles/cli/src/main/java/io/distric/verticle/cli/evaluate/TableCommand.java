@@ -122,7 +122,7 @@ public final class TableCommand implements CliCommand {
       names = "--ttl",
       converter = TtlConverter.class,
       description =
-          "The rows expire after this time. The field $expires_at of a row takes" + " precedence.")
+          "The rows expire after this time. The field $expires_at of a row takes precedence.")
   private @Nullable Duration ttl;
 
   private final Verb verb;

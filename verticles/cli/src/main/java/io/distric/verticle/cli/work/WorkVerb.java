@@ -92,7 +92,7 @@ public sealed interface WorkVerb {
     @VerbSpec(
         description = {
           "Prints the state of an instance as JSON.",
-          "Needs --workflow and --business-key. 'distric instance show ID' also has the" + " state."
+          "Needs --workflow and --business-key. 'distric instance show ID' also has the state."
         },
         options = "node --workflow --business-key",
         refuses = "ARGUMENTS",
