@@ -32,10 +32,8 @@ final class LeaderRouteTest {
   private static final Target OLD = new Target(false, "old");
   private static final Target NEW = new Target(false, "new");
 
-  /** The text of the previous release. */
   private static final Problem NOT_LEADING =
-      ProblemCode.NOT_READY.retry(
-          "nothing was accepted: this node does not lead replicated log 'tasks-0'; try again", 1);
+      Problem.withoutLeader("this node does not lead replicated log 'tasks-0'");
 
   private final Script script = new Script();
   private final List<Runnable> timers = new ArrayList<>();
