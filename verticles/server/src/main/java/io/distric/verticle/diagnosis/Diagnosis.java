@@ -1,6 +1,7 @@
 package io.distric.verticle.diagnosis;
 
 import io.distric.access.NamespaceInfo;
+import io.distric.cause.FindingTopic;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.InstantSource;
@@ -100,6 +101,11 @@ public final class Diagnosis {
                    + " more have lost their data, an admin of the cluster runs 'distric namespace"
                    + " recover %s'")
                   .formatted(namespace));
+    }
+
+    /** Adds the topic to a finding that names the namespace of this report. */
+    Finding withTopic(Finding finding) {
+      return isOfDefault() ? finding : finding.about(FindingTopic.NAMESPACE);
     }
   }
 

@@ -12,6 +12,10 @@ final class KeyFindings {
   private KeyFindings() {}
 
   static Optional<Finding> of(Diagnosis.Report report) {
+    return difference(report).map(report::withTopic);
+  }
+
+  private static Optional<Finding> difference(Diagnosis.Report report) {
     String place = report.isOfDefault() ? "" : "namespace '%s': ".formatted(report.namespace());
     String used = report.cluster().getString("default_keys", "");
     if (used.equals("mixed")) {

@@ -94,6 +94,6 @@ final class PartitionHints {
               "the list cannot be changed; remove the setting, and for other fields use 'distric"
                   + " namespace create NAME --partition-by FIELDS'"));
     }
-    return found;
+    return found.stream().map(report::withTopic).toList();
   }
 }

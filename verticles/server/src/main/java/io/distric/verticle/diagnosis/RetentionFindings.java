@@ -48,7 +48,7 @@ final class RetentionFindings {
         .metrics()
         .positive("distric_journal_cut_seconds")
         .forEach(cut -> found.add(endedBySize(where + report.name(), cut)));
-    return found;
+    return found.stream().map(report::withTopic).toList();
   }
 
   private static Finding endedBySize(String node, Metrics.Sample cut) {

@@ -49,6 +49,17 @@ final class FindingTopicsTest {
     assertEquals(expected, ofPackage(JsonObject.of("detail", check.detail())));
   }
 
+  @Test
+  void shouldGiveFindingsInsideANamespaceItsTopic() {
+    JsonObject cluster = JsonObject.of("default_keys", "mixed");
+    Metrics metrics = Metrics.parse("distric_purge_overdue_seconds 5");
+    JsonArray none = new JsonArray();
+    var report = new Diagnosis.Report("n1", new JsonObject(), cluster, none, none, metrics, "shop");
+
+    assertEquals(FindingTopic.NAMESPACE, KeyFindings.of(report).orElseThrow().topic());
+    assertEquals(FindingTopic.NAMESPACE, RetentionFindings.of(report).getFirst().topic());
+  }
+
   private static List<Finding> ofPackage(JsonObject check) {
     JsonObject health = JsonObject.of("checks", JsonArray.of(check.put("name", "package-s3")));
     return PackageFindings.of(
