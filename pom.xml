@@ -90,7 +90,7 @@
     <scram.version>3.4</scram.version>
     <re2j.version>1.8</re2j.version>
     <slf4j.version>2.0.20</slf4j.version>
-    <snakeyaml-engine.version>2.10</snakeyaml-engine.version>
+    <snakeyaml-engine.version>3.0.1</snakeyaml-engine.version>
     <tink.version>1.24.0</tink.version>
     <vertx.version>5.2.3</vertx.version>
 

@@ -34,7 +34,8 @@ final class ConfigFile {
 
   void read() {
     try {
-      LoadSettings load = LoadSettings.builder().setLabel(name).build();
+      // An unfilled template such as {{ port }} has such a key, and its fault needs the line.
+      LoadSettings load = LoadSettings.builder().setAllowNonScalarKeys(true).setLabel(name).build();
       Optional<Node> root =
           new Composer(load, new ParserImpl(load, TabScanner.of(load, text()))).getSingleNode();
       root.ifPresent(this::sections);

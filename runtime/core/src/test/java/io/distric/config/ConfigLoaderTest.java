@@ -193,6 +193,7 @@ class ConfigLoaderTest {
         "http: 1 | must be a section with keys below it",
         "- a | must contain sections, such as http:",
         "'http: {port: [1]}' | must be a single value",
+        "'http: {port: {{ port }}}' | must be a single value",
         "'http: {port: 1, port: 2}' | the file contains this key twice",
         "'{http: {port: 1}, http: {}}' | the file contains this section twice",
         "'http: {' | is not YAML",

@@ -52,8 +52,8 @@ final class YamlMistakes {
       return fault(
           above,
           Math.max(0, sign),
-          "the text that begins here has no lines",
-          "write them below, indented further than the key, or write ''");
+          "this text begins with an empty line that has too many spaces",
+          "remove the spaces from the empty line");
     }
     if (sentence.contains("chomping or indentation")) {
       return fault(

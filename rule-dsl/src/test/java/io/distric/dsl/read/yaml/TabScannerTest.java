@@ -16,6 +16,7 @@ final class TabScannerTest {
   @ValueSource(
       strings = {
         "rules:\n  - id: a\n    actions: [{emit: x}]\t# note\n",
+        "rules:\n  - id: a\n    actions:\n      -\temit: x\n",
         "rules:\t# 😀\n  - id:\ta\t\t# 😀\n    actions:\t \t[{emit:\t\tx},\t\t]\t\n",
         "rules:\n  - id: 'a'\t\r\n\t\r\n    actions: [{emit: \"x\"\t\t}]\r\n",
         "rules:\n  - id: a\n    actions:\n\t# note\n      -\t{emit: x}\n\t"

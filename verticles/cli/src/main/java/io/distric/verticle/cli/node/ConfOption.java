@@ -63,7 +63,11 @@ final class ConfOption {
   private static String json(Path file) throws CliException, IOException {
     try {
       LoadSettings settings =
-          LoadSettings.builder().setLabel(file.toString()).setSchema(new PlainNumbers()).build();
+          LoadSettings.builder()
+              .setLabel(file.toString())
+              .setAllowNonScalarKeys(true)
+              .setSchema(new PlainNumbers())
+              .build();
       Parser parser = new ParserImpl(settings, TabScanner.of(settings, Files.readString(file)));
       Object content =
           new StandardConstructor(settings)
