@@ -23,7 +23,7 @@ env:
 jobs:
   lane:
     runs-on: ubuntu-24.04
-    timeout-minutes: 80
+    timeout-minutes: 120
     strategy:
       fail-fast: false
       matrix:
