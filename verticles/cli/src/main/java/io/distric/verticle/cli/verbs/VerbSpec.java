@@ -8,9 +8,11 @@ import java.lang.annotation.Target;
 /**
  * Describes the subcommand for an enum constant.
  *
- * <p>A list of options has spaces between its words. A word is the long name of an option, or the
- * name of a field with {@code @Mixin}, which stands for all its options. In lists of ignored and
- * refused options, {@code ARGUMENTS} stands for further arguments after those of the verb.
+ * <p>A list of options has their long names, with spaces between them.
+ *
+ * <p>To list all options of a {@code @Mixin}, write the name of its field.
+ *
+ * <p>To ignore or refuse surplus arguments, list {@code ARGUMENTS}.
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.FIELD)
