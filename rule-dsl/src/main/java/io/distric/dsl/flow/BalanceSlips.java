@@ -43,7 +43,7 @@ record BalanceSlips(Flow flow, Slips slips) {
         undoes(wait)
             ? "a signal in undo_on undoes '%s' for all rounds inside '%s', also the finished ones"
             : "after a failure or cancellation, compensate undoes '%s' for all rounds, also those"
-                  + " before the last '%s'";
+                + " before the last '%s'";
     String remedy =
         "to keep these effects, remove %s, and keep the undo"
             .formatted(undoes(wait) ? "undo_on" : "compensate");
