@@ -40,7 +40,9 @@ record InstanceRoute(
 
   private void outputs(Call call, InstanceWaits<UUID> waits) {
     long timeoutMillis = timeoutMillis(call, config);
-    List<UUID> ids = OutputsWait.ids(call.request().params().getAll("instances"));
+    boolean hasIds = call.request().getParam("instances") != null;
+    List<UUID> ids =
+        OutputsWait.ids(hasIds ? call.request().params().getAll("instances") : List.of());
     OutputsWait wait =
         new OutputsWait(
             call,
