@@ -38,7 +38,7 @@
   </library>
   <library name="ANTLR" licence="BSD-3-Clause" source="https://github.com/antlr/antlr4">
     <jars>org.antlr</jars>
-    <copyright>Copyright (c) 2012-2017 The ANTLR Project. All rights reserved.</copyright>
+    <copyright>Copyright (c) 2012-2022 The ANTLR Project. All rights reserved.</copyright>
   </library>
   <library name="Apache Commons Net" licence="Apache-2.0" source="https://github.com/apache/commons-net">
     <inside>org.apache.kafka:kafka-clients</inside>
@@ -56,14 +56,14 @@
   </library>
   <library name="ASM" licence="BSD-3-Clause" source="https://asm.ow2.io">
     <inside>org.mvel:mvel2</inside>
-    <copyright>Copyright (c) 2000-2018 INRIA, France Telecom</copyright>
+    <copyright>Copyright (c) 2000-2011 INRIA, France Telecom. All rights reserved.</copyright>
   </library>
   <library name="AWS SDK for Java" licence="Apache-2.0" source="https://github.com/aws/aws-sdk-java-v2">
     <jars>software.amazon.awssdk</jars>
   </library>
   <library name="Bitshuffle" licence="MIT" source="https://github.com/kiyo-masui/bitshuffle">
     <inside>org.xerial.snappy:snappy-java</inside>
-    <copyright>Copyright (c) 2014 Kiyoshi Masui</copyright>
+    <copyright>Copyright (c) 2014 Kiyoshi Masui (kiyo@physics.ubc.ca)</copyright>
   </library>
   <library name="BoringSSL" licence="Apache-2.0" source="https://boringssl.googlesource.com/boringssl">
     <inside>org.apache.ratis:ratis-thirdparty-misc</inside>
@@ -82,6 +82,7 @@
   </library>
   <library name="Dropwizard Metrics" licence="Apache-2.0" source="https://github.com/dropwizard/metrics">
     <inside>org.apache.ratis:ratis-thirdparty-misc</inside>
+    <copyright>Copyright 2010-2013 Coda Hale and Yammer, Inc., 2014-2020 Dropwizard Team</copyright>
   </library>
   <library name="Eclipse LSP4J" licence="EPL-2.0" source="https://github.com/eclipse-lsp4j/lsp4j">
     <jars>org.eclipse.lsp4j</jars>
@@ -127,7 +128,8 @@
     <inside>io.netty:netty-codec-http2</inside>
     <inside>org.apache.ratis:ratis-thirdparty-misc</inside>
     <copyright>Copyright (c) 2014 Cory Benfield</copyright>
-    <copyright>Copyright (c) 2012, 2013, 2014 Tatsuhiro Tsujikawa</copyright>
+    <copyright>Copyright (c) 2012, 2014, 2015, 2016 Tatsuhiro Tsujikawa</copyright>
+    <copyright>Copyright (c) 2012, 2014, 2015, 2016 nghttp2 contributors</copyright>
   </library>
   <library name="J2ObjC annotations" licence="Apache-2.0" source="https://github.com/google/j2objc">
     <jars>com.google.j2objc</jars>
@@ -169,7 +171,7 @@
   </library>
   <library name="JSR 305 reference implementation" licence="BSD-3-Clause" source="https://code.google.com/archive/p/jsr-305">
     <inside>com.google.code.findbugs:jsr305</inside>
-    <copyright>Copyright (c) 2007-2009 JSR305 expert group</copyright>
+    <copyright>Copyright (c) 2007-2009, JSR305 expert group. All rights reserved.</copyright>
   </library>
   <library name="LevelDB" licence="BSD-3-Clause" source="https://github.com/google/leveldb">
     <inside>org.rocksdb:rocksdbjni</inside>
@@ -180,7 +182,7 @@
     <inside>org.apache.ratis:ratis-thirdparty-misc</inside>
     <inside>org.rocksdb:rocksdbjni</inside>
     <inside>com.github.luben:zstd-jni</inside>
-    <copyright>Copyright (c) 2003-2008 Yuta Mori</copyright>
+    <copyright>Copyright (c) 2003-2008 Yuta Mori All Rights Reserved.</copyright>
   </library>
   <library name="Logback" licence="EPL-2.0" source="https://github.com/qos-ch/logback">
     <jars>ch.qos.logback</jars>
@@ -189,7 +191,8 @@
   <library name="LZ4 and xxHash" licence="BSD-2-Clause" source="https://github.com/lz4/lz4">
     <inside>at.yawk.lz4:lz4-java</inside>
     <inside>org.rocksdb:rocksdbjni</inside>
-    <copyright>Copyright (c) 2011-2020 Yann Collet</copyright>
+    <copyright>Copyright (c) 2011-2020, Yann Collet. All rights reserved.</copyright>
+    <copyright>Copyright (C) 2012-2016, Yann Collet</copyright>
   </library>
   <library name="lz4-java" licence="Apache-2.0" source="https://github.com/yawkat/lz4-java">
     <jars>at.yawk.lz4</jars>
@@ -199,7 +202,7 @@
   </library>
   <library name="minimal-json" licence="MIT" source="https://github.com/ralfstx/minimal-json">
     <inside>com.hazelcast:hazelcast</inside>
-    <copyright>Copyright (c) 2013, 2016 EclipseSource.</copyright>
+    <copyright>Copyright (c) 2013, 2014 EclipseSource</copyright>
   </library>
   <library name="MVEL" licence="Apache-2.0" source="https://github.com/mvel/mvel">
     <jars>org.mvel</jars>
@@ -209,6 +212,7 @@
     <inside>io.netty:netty-transport-native-epoll</inside>
     <inside>org.apache.ratis:ratis-thirdparty-misc</inside>
     <file>netty.NOTICE</file>
+    <file>harmony.NOTICE</file>
   </library>
   <library name="Objenesis" licence="Apache-2.0" source="https://github.com/easymock/objenesis">
     <inside>com.hazelcast:hazelcast</inside>
@@ -223,8 +227,13 @@
     <inside>org.apache.kafka:kafka-clients</inside>
     <copyright>Copyright The OpenTelemetry Authors</copyright>
   </library>
+  <library name="PerconaFT" licence="Apache-2.0" source="https://github.com/facebook/rocksdb">
+    <inside>org.rocksdb:rocksdbjni</inside>
+    <copyright>Copyright (c) 2006, 2015, Percona and/or its affiliates. All rights reserved.</copyright>
+  </library>
   <library name="PerfMark" licence="Apache-2.0" source="https://github.com/perfmark/perfmark">
     <inside>org.apache.ratis:ratis-thirdparty-misc</inside>
+    <copyright>Copyright 2019 Google LLC</copyright>
   </library>
   <library name="picocli" licence="Apache-2.0" source="https://github.com/remkop/picocli">
     <jars>info.picocli</jars>
@@ -255,7 +264,7 @@
   </library>
   <library name="RocksDB" licence="Apache-2.0" source="https://github.com/facebook/rocksdb">
     <jars>org.rocksdb</jars>
-    <copyright>Copyright (c) 2011-present, Facebook, Inc.</copyright>
+    <copyright>Copyright (c) 2011-present, Facebook, Inc. All rights reserved.</copyright>
   </library>
   <library name="SLF4J" licence="MIT" source="https://github.com/qos-ch/slf4j">
     <jars>org.slf4j</jars>
@@ -270,7 +279,7 @@
   <library name="Snappy" licence="BSD-3-Clause" source="https://github.com/google/snappy">
     <inside>org.rocksdb:rocksdbjni</inside>
     <inside>org.xerial.snappy:snappy-java</inside>
-    <copyright>Copyright 2005 Google Inc. All rights reserved.</copyright>
+    <copyright>Copyright 2011, Google Inc. All rights reserved.</copyright>
   </library>
   <library name="snappy-java" licence="Apache-2.0" source="https://github.com/xerial/snappy-java">
     <jars>org.xerial.snappy</jars>
@@ -282,7 +291,7 @@
   <library name="UTF-8 decoder" licence="MIT" source="https://github.com/netty/netty">
     <inside>io.netty:netty-codec-http</inside>
     <inside>org.apache.ratis:ratis-thirdparty-misc</inside>
-    <copyright>Copyright (c) 2008-2009 Bjoern Hoehrmann</copyright>
+    <copyright>Copyright (c) 2008-2009 Bjoern Hoehrmann &lt;bjoern@hoehrmann.de&gt;</copyright>
   </library>
   <library name="weak-lock-free" licence="Apache-2.0" source="https://github.com/raphw/weak-lock-free">
     <inside>io.opentelemetry:opentelemetry-context</inside>
@@ -290,16 +299,18 @@
   <library name="Webbit" licence="BSD-3-Clause" source="https://github.com/joewalnes/webbit">
     <inside>io.netty:netty-codec-http</inside>
     <inside>org.apache.ratis:ratis-thirdparty-misc</inside>
-    <copyright>Copyright (c) 2011 Joe Walnes and contributors</copyright>
+    <copyright>Copyright (c) 2011, Joe Walnes, Aslak Hellesøy and contributors. All rights reserved.</copyright>
   </library>
   <library name="zlib" licence="Zlib" source="https://github.com/madler/zlib">
     <inside>org.rocksdb:rocksdbjni</inside>
-    <copyright>Copyright (C) 1995-2013 Jean-loup Gailly and Mark Adler</copyright>
+    <copyright>Copyright (C) 1995-2026 Jean-loup Gailly and Mark Adler</copyright>
   </library>
   <library name="Zstandard" licence="BSD-3-Clause" source="https://github.com/facebook/zstd">
     <inside>org.rocksdb:rocksdbjni</inside>
     <inside>com.github.luben:zstd-jni</inside>
     <copyright>Copyright (c) Meta Platforms, Inc. and affiliates. All rights reserved.</copyright>
+    <copyright>Copyright (c) Yann Collet - Meta Platforms, Inc</copyright>
+    <copyright>Copyright (c) 2016 Tino Reichardt. All rights reserved.</copyright>
   </library>
   <library name="zstd-jni" licence="BSD-2-Clause" source="https://github.com/luben/zstd-jni">
     <jars>com.github.luben</jars>
