@@ -107,8 +107,19 @@ final class MissingOperands {
     return rule.on().isEmpty()
         ? List.of()
         : Calls.in(rule).stream()
-            .filter(it -> it.function().equals("sum") && it.arguments().size() == 2)
+            .filter(it -> it.function().equals("sum"))
+            .map(MissingOperands::withSummands)
+            .filter(it -> it.arguments().size() == 2)
             .toList();
+  }
+
+  /** In {@code sum(map(list, f))}, the inner call has the arguments of {@code sum(list, f)}. */
+  private static Expr.Call withSummands(Expr.Call sum) {
+    return sum.arguments().size() == 1
+            && sum.arguments().getFirst() instanceof Expr.Call inner
+            && inner.function().equals("map")
+        ? inner
+        : sum;
   }
 
   private void checkSum(Expr.Call sum, ItemDiagnostics diagnostics) {

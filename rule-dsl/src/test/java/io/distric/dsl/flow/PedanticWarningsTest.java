@@ -170,6 +170,9 @@ final class PedanticWarningsTest {
           """
           cart.items, i => i.fee                           | R863
           cart.items, i => 2 * (i.price + i.fee)           | R863
+          map(cart.items, i => i.fee)                      | R863
+          map(cart.items, i => i.fee ?? 0)                 | ''
+          cart.items[*].fee                                | ''
           cart.items, i => i.price + (i.fee ?? 0)          | ''
           cart.items, i => i.fee is present ? i.fee : 0    | ''
           filter(cart.items, i => i.fee > 0), i => i.fee   | ''
