@@ -121,11 +121,13 @@ final class HttpGuideTest {
       String answer = CurlExample.run(example.group(1), node.node().url());
       String smaller = CurlExample.run(example.group(1).replace("3500", "35"), node.node().url());
       String noCard = node.send("{\"amount\": 35}").body();
+      String emptyCard = node.send("{\"card\": \"\", \"amount\": 35}").body();
 
       // then
       CurlExample.assertPart(Json.decodeValue(example.group(2)), Json.decodeValue(answer), answer);
       assertEquals(JsonObject.of("decision", "allow"), new JsonObject(smaller).getValue("reply"));
       assertEquals(JsonObject.of("decision", "deny"), new JsonObject(noCard).getValue("reply"));
+      assertEquals(JsonObject.of("decision", "deny"), new JsonObject(emptyCard).getValue("reply"));
     }
   }
 
