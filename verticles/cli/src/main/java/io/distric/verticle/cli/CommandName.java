@@ -102,7 +102,7 @@ enum CommandName {
   TABLE("Messages", "read and change the rows of live tables", TableCommand::verbs),
   WINDOW("Messages", "read, fill and reset time windows", WindowCommand::verbs),
   SOURCE("Messages", "show sources such as Kafka, and refused records", SourceCommand::verbs),
-  WORKFLOW("Work", "start, show and watch workflows", WorkflowCommand::verbs),
+  WORKFLOW("Work", "run, show and watch workflows", WorkflowCommand::verbs),
   INSTANCE("Work", "list, cancel, retry and signal workflow instances", WorkCommand::instances),
   BULK("Work", "act on all instances that match a filter", BulkCommand::verbs),
   ERASE("Work", "erase the instances and messages of a person", EraseCommand::new),

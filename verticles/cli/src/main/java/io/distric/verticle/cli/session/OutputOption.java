@@ -18,7 +18,7 @@ public final class OutputOption {
   @Option(
       names = {"-o", "--output"},
       paramLabel = "FORMAT",
-      description = "${COMPLETION-CANDIDATES}; default: ${DEFAULT-VALUE}.")
+      description = "table (default), json, or name: the ids of a list.")
   private Format format = Format.table;
 
   public boolean json() {
