@@ -79,6 +79,7 @@
   </library>
   <library name="ClassGraph" licence="MIT" source="https://github.com/classgraph/classgraph">
     <inside>com.hazelcast:hazelcast</inside>
+    <copyright>Copyright (c) 2019 Luke Hutchison</copyright>
   </library>
   <library name="Dropwizard Metrics" licence="Apache-2.0" source="https://github.com/dropwizard/metrics">
     <inside>org.apache.ratis:ratis-thirdparty-misc</inside>
