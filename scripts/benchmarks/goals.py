@@ -69,6 +69,13 @@ GOALS = (
         lambda it: it["single_p99"].median < 10 and it["single_failed"].median == 0,
     ),
     Goal(
+        "rule-changes",
+        "median time to change one of 100 000 rules, 20 times a second",
+        "{edit_p50}",
+        "below 50 ms",
+        lambda it: it["edit_p50"].median < 50,
+    ),
+    Goal(
         "cluster-decisions",
         "failed single replies on three coordinators",
         "{single_failed:exact}",

@@ -86,8 +86,10 @@ public final class Checker {
         new TableSteps(model, checker.diagnosticsOf(Sources.Part.WORKFLOW, workflow.id()))
             .check(workflow);
       }
-      checker.checkFlows(model);
-      InheritedOptions.of(model).forEach(checker::warn);
+      // Unchanged rules matter only for the warnings of workflows, and reading them all is slow.
+      Model read = checker.warnsOfAny(model.workflows()) ? model : model.withRules(fresh.rules());
+      checker.checkFlows(read);
+      InheritedOptions.of(read).forEach(checker::warn);
     }
     // These errors come last, because a node can accept them. They must not hide others.
     WrongResult.in(model).forEach(checker::refuse);
@@ -97,6 +99,11 @@ public final class Checker {
   private boolean hasNoErrorAfter(int count) {
     return diagnostics.subList(count, diagnostics.size()).stream()
         .noneMatch(found -> found.severity() == Severity.ERROR);
+  }
+
+  private boolean warnsOfAny(List<Workflow> workflows) {
+    return workflows.stream()
+        .anyMatch(it -> diagnosticsOf(Sources.Part.WORKFLOW, it.id()).showsWarnings());
   }
 
   /** An item that is already in the catalog must not block changes of others. */

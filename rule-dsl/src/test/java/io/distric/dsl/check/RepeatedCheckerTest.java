@@ -130,6 +130,31 @@ final class RepeatedCheckerTest {
     assertEquals(3, found.size());
   }
 
+  @Test
+  void shouldReportALostOptionInTheFileOfTheRuleOrOfTheWorkflow() {
+    // given
+    String text =
+        """
+        rule r { when a > 1 run w with { locality: require(role: "db") } }
+        workflow w { task t: x.y with { locality: require(zone: "east") } }
+        """;
+    Model read = new SourceReader().read(new SourceText("r.distric", text)).model();
+    Model model = read.withRules(RulesById.of(read.rules()));
+    RepeatedChecker repeated = new RepeatedChecker(Dialects.NONE);
+    repeated.check(model, SOURCES, Set.of("r"));
+
+    for (String item : List.of("r", "w")) {
+      // when
+      Sources only = (_, id) -> Optional.of(id).filter(item::equals);
+      List<Diagnostic> found =
+          repeated.check(model, only, item.equals("r") ? Set.of(item) : Set.of());
+
+      // then
+      assertEquals(
+          List.of(item + " R850"), found.stream().map(it -> it.file() + " " + it.code()).toList());
+    }
+  }
+
   private static Rule warned(String id) {
     return read("rules: [{id: %s, when: {expr: 'a between 9 and 1'}, actions: [{stop: true}]}]"
             .formatted(id))
