@@ -8,5 +8,6 @@ coordinators:
     requests: {cpu: "2", memory: 4Gi}
     limits: {memory: 4Gi}
   storage:
-    # 21 GB of data, and 4.3 GB for a leader that sends a snapshot. An upgrade of the chart cannot change the size.
+    # 21 GB of data, and 4.3 GB for a leader that sends a snapshot. Install with 40Gi if rules reply or use windows:
+    # their decisions take up to 8 GiB more. An upgrade of the chart cannot change the size.
     size: 30Gi
