@@ -26,7 +26,7 @@ final class CommandReferenceTest {
       `distric COMMAND [VERB] --help` prints the same texts. [Error codes](errors.md) explains the errors of commands.
 
       An option of another verb causes a warning on standard error, or a usage error with the exit code 2.
-      In the examples, replace `$id` with an id that the verb `list` has printed.
+      In the examples, replace `$id` with an id, such as one from `distric instance list`.
 
       `CommandReferenceTest` generates this page.
 
