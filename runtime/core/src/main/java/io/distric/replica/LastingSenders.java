@@ -4,6 +4,7 @@ import io.distric.replica.ping.Backlog;
 import io.distric.replica.ping.Backlogs;
 import java.io.IOException;
 import java.io.InterruptedIOException;
+import java.lang.reflect.Method;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.conf.Parameters;
@@ -68,10 +69,14 @@ final class LastingSenders implements RpcType {
     private long stored;
     private int failures;
 
+    /** The index of the next entry before the last request was created. */
+    private long lastStart;
+
     Sender(RaftServer.Division log, LeaderState leader, FollowerInfo member, Backlogs backlogs) {
       super(log, leader, member);
       this.backlogs = backlogs;
       this.backlog = new Backlog(member);
+      this.lastStart = member.getNextIndex();
     }
 
     @Override
@@ -87,6 +92,7 @@ final class LastingSenders implements RpcType {
     @Override
     public @Nullable AppendEntriesRequestProto newAppendEntriesRequest(
         long callId, boolean heartbeat) throws RaftLogIOException {
+      lastStart = getFollower().getNextIndex();
       AppendEntriesRequestProto request = super.newAppendEntriesRequest(callId, heartbeat);
       if (request != null) {
         backlog.add(request);
@@ -120,6 +126,7 @@ final class LastingSenders implements RpcType {
       long storedNow = getFollower().getMatchIndex();
       failures = storedNow == stored ? failures + 1 : 1;
       stored = storedNow;
+      sendAgainFrom(Math.max(lastStart, storedNow + 1));
       if (failures == 1) {
         LOGGER.info(
             "Sending entries to {} failed, and is tried again: {}",
@@ -140,6 +147,20 @@ final class LastingSenders implements RpcType {
       } catch (InterruptedException stopped) {
         Thread.currentThread().interrupt();
         throw new InterruptedIOException("the sender was stopped");
+      }
+    }
+
+    /**
+     * Ratis would wait without a time-out for the answer to a request that it could not send. Only
+     * a further entry would reveal the gap. No public method forgets the request.
+     */
+    private void sendAgainFrom(long index) {
+      try {
+        Method reset = GrpcLogAppender.class.getDeclaredMethod("updateNextIndex", long.class);
+        reset.setAccessible(true);
+        reset.invoke(this, index);
+      } catch (ReflectiveOperationException changed) {
+        throw new LinkageError("internal error: Ratis cannot reset a sender", changed);
       }
     }
 

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
@@ -88,6 +89,25 @@ class AddedMemberTest {
 
     // then
     Waiting.until("the new member votes", log(1)::votes);
+  }
+
+  @Test
+  void shouldCommitAnEntryThatWasNotSentAlthoughNoOtherFollows() throws Exception {
+    // given
+    start(2);
+    add(1).get(30, TimeUnit.SECONDS);
+    Waiting.until("the new member votes", log(1)::votes);
+    failSender(
+        1,
+        1,
+        request -> request.toByteString().toStringUtf8().contains("the last"),
+        new IllegalStateException("of the test"));
+
+    // when
+    log(0).submit("the last".getBytes(StandardCharsets.UTF_8)).get(30, TimeUnit.SECONDS);
+
+    // then
+    assertEquals(1, failures.get());
   }
 
   private void failSender(

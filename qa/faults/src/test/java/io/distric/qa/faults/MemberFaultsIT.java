@@ -19,6 +19,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Changes and restarts the members of a cluster under load. Each log must keep a leader. */
@@ -44,7 +45,8 @@ final class MemberFaultsIT {
       workflow hold { wait go: signal("go") }
       """;
 
-  @TempDir private Path dir;
+  @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+  private Path dir;
 
   @Test
   void shouldElectALeaderAfterEachChangeOfTheMembersAlthoughSendersFail() throws Exception {
