@@ -4,6 +4,7 @@ import io.distric.replica.ping.Backlog;
 import io.distric.replica.ping.Backlogs;
 import java.io.IOException;
 import java.io.InterruptedIOException;
+import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
@@ -72,6 +73,9 @@ final class LastingSenders implements RpcType {
     /** The index of the next entry before the last request was created. */
     private long lastStart;
 
+    /** The index of the last entry in a request; -1: none. */
+    private long lastSent = -1;
+
     Sender(RaftServer.Division log, LeaderState leader, FollowerInfo member, Backlogs backlogs) {
       super(log, leader, member);
       this.backlogs = backlogs;
@@ -92,12 +96,39 @@ final class LastingSenders implements RpcType {
     @Override
     public @Nullable AppendEntriesRequestProto newAppendEntriesRequest(
         long callId, boolean heartbeat) throws RaftLogIOException {
+      repeatUnansweredEntry();
       lastStart = getFollower().getNextIndex();
       AppendEntriesRequestProto request = super.newAppendEntriesRequest(callId, heartbeat);
-      if (request != null) {
+      if (request != null && request.getEntriesCount() > 0) {
         backlog.add(request);
+        lastSent = request.getEntriesList().getLast().getIndex();
       }
       return request;
+    }
+
+    /**
+     * Begins a new stream with the last entry, if its answer was lost with the old stream. Ratis
+     * would only send heartbeats, which confirm no entries.
+     */
+    private void repeatUnansweredEntry() {
+      FollowerInfo member = getFollower();
+      if (!hasPendingDataRequests()
+          && member.getMatchIndex() < lastSent
+          && member.getNextIndex() == lastSent + 1
+          && lastSent > getRaftLog().getStartIndex()
+          && !hasStream()) {
+        member.setNextIndex(lastSent);
+      }
+    }
+
+    private boolean hasStream() {
+      try {
+        Field stream = GrpcLogAppender.class.getDeclaredField("appendLogRequestObserver");
+        stream.setAccessible(true);
+        return stream.get(this) != null;
+      } catch (ReflectiveOperationException changed) {
+        throw new LinkageError("internal error: a sender of Ratis has no stream", changed);
+      }
     }
 
     @Override

@@ -1,5 +1,8 @@
 package io.distric.replica;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -7,13 +10,19 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.util.CodeInjectionForTesting;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 final class DeadConnectionsTest {
+
+  private static final String ON_RECEIPT = "RaftServerImpl.appendEntries";
 
   private final int[] ports = TestReplicas.freePorts(4);
   private final List<Replicas> running = new ArrayList<>();
@@ -91,6 +100,43 @@ final class DeadConnectionsTest {
       long entry = leader.group("ledger").lastEntry();
       pingUntil("the slow member has the entry", () -> slow.lastEntry() >= entry);
     }
+  }
+
+  @Test
+  void shouldCommitTheLastEntryAlthoughItsAnswerWasLostWithTheConnection() throws Exception {
+    // given
+    try (MovingAddress second = new MovingAddress(ports[1])) {
+      Replicas first = start("n0", ports[0], LocalMember.Start.FOUNDER, new LedgerMachine());
+      start("n1", ports[1], LocalMember.Start.JOIN, new LedgerMachine());
+      List<Member> members =
+          List.of(new Member("n0", first.address()), new Member("n1", second.address()));
+      onLeader(log -> log.setMembers(members));
+      Waiting.untilLeads(first.group("ledger"));
+      Waiting.until("n1 votes", running.getLast().group("ledger")::votes);
+      AtomicBoolean broken = new AtomicBoolean();
+      CodeInjectionForTesting.put(
+          ON_RECEIPT,
+          (_, _, arguments) ->
+              arguments[1] instanceof AppendEntriesRequestProto request
+                  && request.toByteString().toStringUtf8().contains("unanswered")
+                  && !broken.getAndSet(true)
+                  && breakConnections(second));
+
+      // when
+      byte[] entry = "unanswered".getBytes(StandardCharsets.UTF_8);
+      CompletableFuture<?> result = first.group("ledger").submit(entry);
+
+      // then
+      result.get(30, TimeUnit.SECONDS);
+      assertTrue(broken.get());
+    } finally {
+      CodeInjectionForTesting.remove(ON_RECEIPT);
+    }
+  }
+
+  private static boolean breakConnections(MovingAddress address) {
+    assertDoesNotThrow(address::breakConnections);
+    return true;
   }
 
   /** Starts three members, two of them behind an address. Returns the first one, which leads. */

@@ -97,6 +97,10 @@ final class MovingAddress implements AutoCloseable {
   @Override
   public void close() throws IOException {
     server.close();
+    breakConnections();
+  }
+
+  void breakConnections() throws IOException {
     for (Socket socket : sockets) {
       socket.close();
     }
