@@ -51,9 +51,11 @@ final class GeneratedClientIT {
           for (BatchItem item : send(client, List.of(Map.of("a", 1), 5), null).getListBatchItem()) {
             System.out.println(item.getStatus());
           }
-          var filter = WorkApi.APIListInstancesRequest.newBuilder();
-          filter.status("completed").workflow("greet").limit(1);
-          InstancePage page = new WorkApi(client).listInstances(filter.build());
+          InstancePage page =
+              new WorkApi(client)
+                  .listInstances(
+                      "completed", "greet", 1, null, null, null, null, null, null, null, null,
+                      null, null, null, null, null, null, null, null, null, null, null, null);
           System.out.println(page.getInstances().get(0).getTasks().get(0).getResult());
           try {
             new CatalogApi(client).getRule("none");
@@ -63,8 +65,8 @@ final class GeneratedClientIT {
         }
 
         static MessageAnswer send(ApiClient client, Object body, String wait) throws ApiException {
-          var request = MessagesApi.APISendMessagesRequest.newBuilder().body(body).wait(wait);
-          return new MessagesApi(client).sendMessages(request.build());
+          return new MessagesApi(client)
+              .sendMessages(body, wait, null, null, null, null, null, null, null);
         }
       }
       """;
@@ -89,7 +91,7 @@ final class GeneratedClientIT {
           "java",
           "--library",
           "native",
-          "--additional-properties=openApiNullable=false,useSingleRequestParameter=true",
+          "--additional-properties=openApiNullable=false",
           "-o",
           client);
       List<String> compile = new ArrayList<>(List.of("javac", "-proc:none", "-nowarn"));
