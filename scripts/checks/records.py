@@ -33,12 +33,14 @@ class Records:
     def __init__(self, table: Table, tree: Tree) -> None:
         cache = Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache")
         self._folder = cache / "distric/check"
+        self.lock = self._folder / "lock"
         self._table = table
         self._tree = tree
 
     def key(self, shard: Shard) -> str:
         """The hash of everything that the result depends on."""
         parts = [shard.command, shard.tests, shard.marker, str(shard.seed)]
+        parts += ["exclusive"] if shard.exclusive else []
         parts += [self._table.needs[need] for need in shard.needs.split()]
         parts += [self.key(other) for other in self.before(shard)]
         parts.append(self._tree.hash(shard.inputs))

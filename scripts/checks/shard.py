@@ -32,6 +32,8 @@ class Shard:
     marker: str = ""
     """Selects only the Java tests whose source has this text."""
     seed: int = FIXED_SEED
+    exclusive: bool = False
+    """Its time limits need an idle machine, so no shard of another work tree runs beside it."""
 
 
 @dataclass(frozen=True)

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from pathlib import Path
 
 from checks.shard import Shard, Table
@@ -197,7 +198,7 @@ SHARDS = [
     faults("clocks", "CLOCK_AHEAD,CLOCK_BEHIND", "faketime"),
     faults("disks", "FULL_DISK,HANGING_DISK,POWER_FAILURE", "root loop-disks"),
     # After a power failure, the same messages would wait for two stops of the whole cluster.
-    faults("all-disks-full", "FULL_DISK_RESTART", "root loop-disks"),
+    replace(faults("all-disks-full", "FULL_DISK_RESTART", "root loop-disks"), exclusive=True),
     faults("two-of-five", "KILL_TWO", options="-Ddistric.fault.coordinators=5"),
     java("upgrade", "faults", UPGRADE,
          f'{FULL} "-Ddistric.fault.jar=$({NEEDS["previous-release"]})"', NODE,
@@ -220,7 +221,7 @@ SHARDS = [
           "linux npm openssl dpkg-deb python bwrap chromium code-server build"),
     Shard("hosts", "packages", "scripts/hosts-test --jar verticles/target/distric.jar",
           f"{OF_CLIENTS} scripts/hosts scripts/hosts-test",
-          "linux root dpkg-deb host-programs python build"),
+          "linux root dpkg-deb host-programs python build", exclusive=True),
     Shard("agent", "packages", "scripts/agent-test --jar verticles/target/distric.jar",
           f"{JAR} {NO_CONSOLE} deploy docs/operate/agents.md docs/recipes/reboot.md"
           " scripts/hosts scripts/agent-test", "linux root dpkg-deb systemd-image python build"),

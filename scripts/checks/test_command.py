@@ -198,3 +198,21 @@ def test_fails_no_shard_for_the_integration_tests_of_an_earlier_one(project):
     project.write(summary, "<failures>1</failures>")
     project.add("one", f"test ! -e {summary}")
     assert project.check() == (0, "one")
+
+
+@pytest.mark.parametrize(("first", "second"), [(True, False), (False, True), (False, False)])
+def test_runs_no_shard_beside_an_exclusive_one(project, tmp_path, first, second):
+    other = Project(tmp_path / "other")
+    other.variables = project.variables
+    gate, ended = tmp_path / "gate", tmp_path / "ended"
+    os.mkfifo(gate)
+    waits = first or second
+    project.add("one", f"cat '{gate}'; touch '{ended}'", exclusive=first)
+    other.add("two", f"test -e '{ended}'" if waits else "true", exclusive=second)
+    one = project.start()
+    assert one.stdout.readline().startswith("one runs")
+    with gate.open("w"):
+        two = other.start()
+        assert two.stdout.readline().startswith("two waits" if waits else "two runs")
+    for process in (one, two):
+        assert "shards: 1 passed" in process.communicate(timeout=120)[0]
