@@ -15,9 +15,10 @@ import random
 import re
 import time
 from collections import Counter
+from contextlib import nullcontext
 from dataclasses import replace
 
-from checks import finds, records
+from checks import finds, records, turns
 from checks.runner import Runner
 from checks.shard import FIXED_SEED, OPTIONAL_LANE, Shard, Table
 
@@ -108,11 +109,13 @@ def _run_alone(
             if runner.records.has_passed(shard) and not options.again:
                 print(f"{shard.name} has already passed with these files")
                 continue
-            if time.monotonic() >= end:
-                if options.again or not runner.records.runs(shard):
-                    runner.not_run[shard.name] = "the time is over"
-                continue
-            report = runner.run(shard)
+            has_time = time.monotonic() < end
+            with turns.take(runner.records.lock, shard) if has_time else nullcontext():
+                if time.monotonic() >= end:
+                    if options.again or not runner.records.runs(shard):
+                        runner.not_run[shard.name] = "the time is over"
+                    continue
+                report = runner.run(shard)
             print(_line(runner, shard), end="\n\n", flush=True)
             if options.explore and report and not runner.records.has_passed(shard):
                 finds.add(table.root, shard, report.failed_classes)

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import fcntl
 import time
 from pathlib import Path
 
@@ -30,17 +29,6 @@ class Runner:
 
     def run(self, shard: Shard) -> reports.Report | None:
         """Returns the report, or None if the shard has no result."""
-        mode = fcntl.LOCK_EX if shard.exclusive else fcntl.LOCK_SH
-        self.records.lock.parent.mkdir(parents=True, exist_ok=True)
-        with self.records.lock.open("a+") as lock:
-            try:
-                fcntl.flock(lock, mode | fcntl.LOCK_NB)
-            except BlockingIOError:
-                print(f"{shard.name} waits for a shard of another work tree", flush=True)
-                fcntl.flock(lock, mode)
-            return self._run(shard)
-
-    def _run(self, shard: Shard) -> reports.Report | None:
         if obstacle := self._obstacle(shard):
             self.not_run[shard.name] = obstacle
             return None

@@ -216,3 +216,21 @@ def test_runs_no_shard_beside_an_exclusive_one(project, tmp_path, first, second)
         assert two.stdout.readline().startswith("two waits" if waits else "two runs")
     for process in (one, two):
         assert "shards: 1 passed" in process.communicate(timeout=120)[0]
+
+
+def test_lets_no_shard_overtake_an_exclusive_one(project, tmp_path):
+    second, third = Project(tmp_path / "second"), Project(tmp_path / "third")
+    second.variables = third.variables = project.variables
+    gate, ended = tmp_path / "gate", tmp_path / "ended"
+    os.mkfifo(gate)
+    project.add("one", f"cat '{gate}'")
+    second.add("two", f"touch '{ended}'", exclusive=True)
+    third.add("three", f"test -e '{ended}'")
+    processes = [project.start()]
+    assert processes[0].stdout.readline().startswith("one runs")
+    with gate.open("w"):
+        for other in (second, third):
+            processes.append(other.start())
+            assert " waits " in processes[-1].stdout.readline()
+    for process in processes:
+        assert "shards: 1 passed" in process.communicate(timeout=120)[0]
