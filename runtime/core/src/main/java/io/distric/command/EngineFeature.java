@@ -671,13 +671,16 @@ public enum EngineFeature {
   LONG_LOGS(10),
 
   /** Expressions can build lists and maps, and a round with a task needs no pause. */
-  COLLECTION_FUNCTIONS(10);
+  COLLECTION_FUNCTIONS(10),
+
+  /** The key of a workflow can have {@code once} or {@code on_running}. */
+  KEY_OPTIONS(11);
 
   /** The level of a new partition, before its first leader raises it. */
   public static final int LEVEL_MIN = 1;
 
   /** The highest level that this release supports. */
-  public static final int LEVEL_MAX = 10;
+  public static final int LEVEL_MAX = 11;
 
   private final int level;
 
