@@ -89,7 +89,7 @@ NO: 'no';
 MATCH: 'match';
 FAULT: 'error';
 
-/* Keywords that are also valid wherever a name is. The first five begin a declaration. */
+/* Keywords that are also valid wherever a name is. */
 ENDPOINT: 'endpoint';
 CONNECTION: 'connection';
 DECISION: 'decision';
@@ -108,6 +108,11 @@ LABELS: 'labels';
 STATE: 'state';
 WHILE: 'while';
 CARRY: 'carry';
+MESSAGE: 'message';
+STEPS: 'steps';
+PARALLEL: 'parallel';
+CONTINUE: 'continue';
+COMMIT: 'commit';
 FINISH: 'finish';
 FAIL: 'fail';
 

@@ -17,7 +17,9 @@ oneDeclaration: declaration EOF;
 // Entry points for single clauses. With them, the reader finds all errors of a declaration.
 oneRuleClause: ruleClause EOF;
 oneChainClause: chainClause EOF;
-oneWorkflowClause: workflowClause EOF;
+oneWorkflowClause: earlyClause EOF;
+oneSequence: sequence EOF;
+oneOrderedFailure: orderedFailure EOF;
 oneTestClause: testClause EOF;
 oneSetting: setting EOF;
 oneDecisionClause: decisionClause EOF;
@@ -25,14 +27,14 @@ oneField: fieldDeclaration EOF;
 
 declaration
   : PACKAGE plainName? (VERSION NUMBER)?                                    # packageHeader
-  | SCHEMA id (MATCH expr)? (KEY path)? schemaSubject? LEFT_BRACE fieldDeclaration* RIGHT_BRACE # schema
+  | (SCHEMA | MESSAGE) id (MATCH expr)? (KEY path)? schemaSubject? LEFT_BRACE fieldDeclaration* RIGHT_BRACE # schema
   | CONST id ASSIGN expr                                                    # constantValue
   | LIST id ASSIGN expr                                                     # namedList
   | TABLE id (FROM plainText)? KEY id (COMMA id)* keyMatch? (ROWS expr | LIVE)? # table
   | MACRO id (LEFT_PARENTHESIS (id (COMMA id)*)? RIGHT_PARENTHESIS)? ASSIGN expr # macro
   | RULE id plainText? LEFT_BRACE ruleClause* RIGHT_BRACE                   # rule_
   | CHAIN id plainText? LEFT_BRACE chainClause* RIGHT_BRACE                 # chain
-  | WORKFLOW id plainText? LEFT_BRACE workflowClause* RIGHT_BRACE           # workflow
+  | WORKFLOW id plainText? LEFT_BRACE earlyClause* (sequence laterClause*)? RIGHT_BRACE # workflow
   | SCHEDULE id plainText plainText? (ZONE plainText)? RUN qualified map? with? # schedule
   | TEST plainText LEFT_BRACE testClause* RIGHT_BRACE                       # test_
   | (ENDPOINT | CONNECTION | WINDOW) id plainText? LEFT_BRACE setting* RIGHT_BRACE # configured
@@ -97,35 +99,35 @@ chainClause
   | id ARROW id (COMMA id)* (IF NAME)?                                      # chainEdge
   ;
 
+/** A clause of the graph form, or one before "steps". */
+earlyClause: graphFailure | workflowClause;
+graphFailure: ON FAILURE LEFT_BRACE (COMPENSATE | step)* RIGHT_BRACE;
+
 workflowClause
   : INPUT LEFT_BRACE fieldDeclaration* RIGHT_BRACE                          # workflowInput
   | (CONFIGURATION | DEFAULTS) map                                          # workflowDefaults
-  | ON FAILURE LEFT_BRACE (COMPENSATE | step)* RIGHT_BRACE                  # workflowFailure
   | OUTPUT map                                                              # workflowOutput
   | ALLOW map                                                               # workflowAllow
   | LABELS map                                                              # workflowLabels
   | STATE map                                                               # workflowState
-  | KEY expr                                                                # workflowKey
+  | KEY expr with?                                                          # workflowKey
   | step                                                                    # workflowStep
   ;
 
+/** A step of the graph form. */
 step
-  : TASK id COLON qualified map? stepPart*                                  # taskStep
-  | WORKFLOW id COLON qualified map? stepPart*                              # childStep
-  | SWITCH id COLON expr stepPart* LEFT_BRACE switchCase* (ELSE block)? RIGHT_BRACE # switchStep
-  | FOREACH id COLON id IN expr stepPart* block                             # foreachStep
-  | REPEAT id COLON UNTIL expr stepPart* block                              # repeatStep
-  | WAIT id COLON expr stepPart* (WHILE block)?                             # waitStep
-  | FAIL id COLON expr stepPart*                                            # failStep
-  | FINISH id COLON map stepPart*                                           # finishStep
+  : TASK id COLON qualified map? stepPart*
+  | WORKFLOW id COLON qualified map? stepPart*
+  | SWITCH id COLON expr stepPart* LEFT_BRACE switchCase* (ELSE block)? RIGHT_BRACE
+  | FOREACH id COLON id IN expr stepPart* block
+  | REPEAT id COLON UNTIL expr stepPart* block
+  | WAIT id COLON expr stepPart* (WHILE block)?
+  | FAIL id COLON expr stepPart*
+  | FINISH id COLON map stepPart*
   ;
 
-stepPart
-  : AFTER id (COMMA id)*                                                    # stepAfter
-  | IF expr                                                                 # stepIf
-  | with                                                                    # stepWith
-  | UNDO LEFT_BRACE TASK id COLON qualified map? with? RIGHT_BRACE          # stepUndo
-  ;
+stepPart: AFTER id (COMMA id)* | IF expr | with | undo;
+undo: UNDO LEFT_BRACE TASK id COLON qualified map? with? RIGHT_BRACE;
 
 switchCase: CASE expr (COMMA expr)* block;
 block: LEFT_BRACE (step | carry | roundReply)* RIGHT_BRACE;
@@ -133,6 +135,37 @@ roundReply: REPLY map;
 
 /** The name is "then", which is no keyword. The reader checks it, and that the block is a repeat's. */
 carry: CARRY id COLON expr NAME expr;
+
+sequence: STEPS orderedBlock;
+
+/** A clause behind "steps". The reader reports a second sequence, and steps of the graph form. */
+laterClause: orderedFailure | sequence | workflowClause;
+orderedFailure: ON FAILURE LEFT_BRACE (COMPENSATE | orderedStep)* RIGHT_BRACE;
+
+/** A step that runs in written order. It has no "after", and an "if" begins the next step. */
+orderedStep
+  : (TASK | WORKFLOW) id COLON qualified map? orderedPart*
+  | SWITCH id COLON expr orderedPart* LEFT_BRACE orderedCase* (ELSE orderedBlock)? RIGHT_BRACE
+  | FOREACH id COLON id IN expr orderedPart* orderedBlock
+  | REPEAT id COLON UNTIL expr orderedPart* orderedBlock
+  | WAIT id COLON expr orderedPart* (WHILE orderedBlock)? onTimeout?
+  | FAIL id COLON expr orderedPart*
+  | FINISH id COLON map orderedPart*
+  | IF expr orderedBlock elsePart*
+  | (PARALLEL | STEPS) orderedBlock
+  | CONTINUE
+  | COMMIT
+  ;
+
+orderedPart: with | undo;
+orderedCase: CASE expr (COMMA expr)* orderedBlock;
+orderedBlock: LEFT_BRACE (orderedStep | carry | roundReply)* RIGHT_BRACE;
+
+/** The reader checks that only the last one has no condition. */
+elsePart: ELSE (IF expr)? orderedBlock;
+
+/** The name is "timeout", which is no keyword. The reader checks it. */
+onTimeout: ON NAME orderedBlock;
 
 testClause
   : AT expr                                                                 # testAt
@@ -266,6 +299,7 @@ name: reference | AND | OR | NOT | IN | IS | NULL | TRUE | FALSE;
 word
   : NAME | ENDPOINT | CONNECTION | DECISION | WINDOW | LIVE | SIGNAL | REPLY | ADD | REQUEST | ALLOW | LABELS
   | STATE | MODEL | UNCOUNT | INPUTS | CANCEL | WHILE | CARRY | FINISH | FAIL
+  | MESSAGE | STEPS | PARALLEL | CONTINUE | COMMIT
   ;
 
 declarationWord

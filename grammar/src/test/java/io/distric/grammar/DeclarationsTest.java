@@ -125,6 +125,23 @@ class DeclarationsTest {
     return all;
   }
 
+  @Test
+  void shouldParseOrderedStepsWithoutAmbiguity() {
+    assertUnambiguous(
+        """
+        message Placed match message == 1 { id: string }
+        workflow w {
+          key steps with { once: 1d }
+          steps {
+            task a: t
+            if commit { commit } else if b { parallel { steps { task c: t } } } else { fail d: e }
+            wait f: 1h while { task g: t } on timeout { continue }
+          }
+          on failure { compensate task h: t }
+        }
+        """);
+  }
+
   private static void assertUnambiguous(String text) {
     GrammarTest.assertUnambiguous(text, DistricParser::file);
   }

@@ -32,6 +32,11 @@ public enum Clause {
   WINDOW(DeclarationKind.WINDOW),
   DECISION(DeclarationKind.DECISION),
   MODEL(DeclarationKind.MODEL),
+  MESSAGE(
+      Parent.FILE,
+      Schema.MESSAGE,
+      "schemas",
+      "Declares the fields of a kind of message, and refuses each message that violates them."),
 
   ON(Parent.RULE, "on", "on", "Evaluates the rule only for messages of this schema."),
   PRIORITY(
@@ -106,6 +111,8 @@ public enum Clause {
       "configuration",
       "Constant values, which expressions read as `configuration.KEY`."),
   DEFAULTS(Parent.WORKFLOW, "defaults", "defaults", "Default options of all tasks."),
+  STEPS(
+      Parent.WORKFLOW, "steps", "steps", "The steps of the workflow, which run in written order."),
   ON_FAILURE(
       Parent.WORKFLOW,
       "on",
@@ -127,22 +134,44 @@ public enum Clause {
   FOREACH(Parent.STEPS, "foreach", "foreach", "Runs steps for each element of a list."),
   REPEAT(Parent.STEPS, "repeat", "repeat", "Repeats steps until a condition holds."),
   WAIT(Parent.STEPS, "wait", "wait", "Waits for a signal or for a time."),
-  FAIL(
-      Parent.STEPS,
-      "fail",
-      "fail",
-      "Fails the workflow with an error code: `fail id: \"code\" if condition`."),
+  FAIL(Parent.STEPS, "fail", "fail", "Fails the workflow with an error code: `fail id: \"code\"`."),
   FINISH(
       Parent.STEPS,
       "finish",
       "finish",
-      "Completes the workflow early with an output: `finish id: { outcome: \"declined\" } if"
-          + " condition`."),
+      "Completes the workflow early with an output: `finish id: { outcome: \"declined\" }`."),
   CHILD(
       Parent.STEPS,
       "workflow",
       "workflow",
       "Runs another workflow and waits for its end: `workflow id: other { parameters }`."),
+
+  BRANCH(
+      Parent.ORDERED,
+      "if",
+      "if",
+      "Runs the first block whose condition holds: `if a { … } else if b { … } else { … }`."),
+  PARALLEL(
+      Parent.ORDERED,
+      "parallel",
+      "parallel",
+      "Starts all its entries at once, and ends when all have ended."),
+  SEQUENCE(Parent.ORDERED, "steps", "steps", "Joins several steps to one branch of a `parallel`."),
+  COMMIT(
+      Parent.ORDERED,
+      "commit",
+      "commit",
+      "The point of no return: a later failure does not undo the earlier steps."),
+  CONTINUE(
+      Parent.ORDERED,
+      "continue",
+      "continue",
+      "Ends a path through `on timeout`. The workflow goes on without the signal."),
+  ON_TIMEOUT(
+      Parent.ORDERED_WAIT,
+      "on",
+      "on_timeout",
+      "`on timeout { … }` runs if the signal does not arrive in time."),
 
   CARRY(
       Parent.REPEAT,
@@ -155,8 +184,16 @@ public enum Clause {
       "reply",
       "The reply to the signal of a round, computed at its end: `reply { total: rounds.total }`."),
 
-  AFTER(Parent.STEP, "after", "after", "Steps that must end before this one starts."),
-  IF(Parent.STEP, "if", "if", "Skips the step if this condition does not hold."),
+  AFTER(
+      Parent.STEP,
+      "after",
+      "after",
+      "Steps that must end before this one starts. Only in the graph form."),
+  IF(
+      Parent.STEP,
+      "if",
+      "if",
+      "Skips the step if this condition does not hold. Only in the graph form."),
   WITH(Parent.STEP, "with", "", "Options of the step, such as `timeout` and `retry`."),
   UNDO(
       Parent.STEP,
@@ -203,6 +240,8 @@ public enum Clause {
     STEPS("Steps of a workflow"),
     REPEAT("Beside the steps of a `repeat`"),
     STEP("After the parameters of a step"),
+    ORDERED("Further steps of a workflow with `steps`"),
+    ORDERED_WAIT("After a `wait` of a workflow with `steps`"),
     TEST("Clauses of a test");
 
     private final String title;
@@ -231,8 +270,26 @@ public enum Clause {
                   .filter(DeclarationKind::isAlsoName)
                   .map(DeclarationKind::keyword),
               Stream.of(
-                  "live", "signal", "cancel", "reply", "add", "uncount", "request", "allow",
-                  "labels", "state", "inputs", "while", "carry", "finish", "fail"))
+                  "live",
+                  "signal",
+                  "cancel",
+                  "reply",
+                  "add",
+                  "uncount",
+                  "request",
+                  "allow",
+                  "labels",
+                  "state",
+                  "inputs",
+                  "while",
+                  "carry",
+                  "finish",
+                  "fail",
+                  "message",
+                  "steps",
+                  "parallel",
+                  "continue",
+                  "commit"))
           .collect(Collectors.toUnmodifiableSet());
 
   /** The clauses of a rule that are actions. Each has a record in {@link Effect}. */

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SequencedSet;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -12,6 +13,9 @@ import java.util.stream.Stream;
  * actions/1}. {@link Comments} describes the format of a place.
  */
 public final class CommentPlaces {
+
+  /** In YAML, a comment before such a step stands before its only key. */
+  private static final Pattern KEY_OF_BLOCK = Pattern.compile(".*/\\d+/(steps|parallel)");
 
   private CommentPlaces() {}
 
@@ -78,13 +82,17 @@ public final class CommentPlaces {
     if (!workflow.taskDefaults().equals(Options.NONE)) {
       places.add("defaults");
     }
-    steps("tasks/", workflow.steps(), places);
+    if (workflow.isOrdered()) {
+      places.add("steps");
+    }
+    StepPlaces steps = new StepPlaces(workflow, places);
+    steps.list(workflow.stepsKey(), workflow.body());
     workflow
         .onFailure()
         .ifPresent(
             failure -> {
               places.add("on_failure");
-              steps("on_failure/tasks/", failure.steps(), places);
+              steps.body("on_failure", failure.steps());
             });
     if (!workflow.output().isEmpty()) {
       places.add("output");
@@ -114,7 +122,7 @@ public final class CommentPlaces {
       return at;
     }
     for (String place : places) {
-      if (place.startsWith(at + "/")) {
+      if (place.startsWith(at + "/") && !KEY_OF_BLOCK.matcher(at).matches()) {
         return place;
       }
     }
@@ -136,30 +144,62 @@ public final class CommentPlaces {
     }
   }
 
-  private static void steps(String place, List<Step> steps, SequencedSet<String> places) {
-    for (int i = 0; i < steps.size(); i++) {
-      String at = place + i;
+  /** Adds the places of the steps of a workflow. */
+  private record StepPlaces(Workflow workflow, SequencedSet<String> places) {
+
+    /** Adds the steps of a loop, a case or another block whose key depends on the form. */
+    void body(String at, List<Step> steps) {
+      list(at + "/" + workflow.stepsKey(), steps);
+    }
+
+    void list(String place, List<Step> steps) {
+      for (int i = 0; i < steps.size(); i++) {
+        step(place + "/" + i, steps.get(i));
+      }
+    }
+
+    private void step(String at, Step step) {
       places.add(at);
-      switch (steps.get(i)) {
+      switch (step) {
         case Step.Switch choice -> {
           for (int j = 0; j < choice.cases().size(); j++) {
             places.add(at + "/cases/" + j);
-            steps(at + "/cases/" + j + "/tasks/", choice.cases().get(j).steps(), places);
+            body(at + "/cases/" + j, choice.cases().get(j).steps());
           }
-          if (!choice.otherwise().isEmpty()) {
-            places.add(at + "/else");
-          }
-          steps(at + "/else/tasks/", choice.otherwise(), places);
+          otherwise(at, choice.otherwise());
         }
-        case Step.Foreach loop -> steps(at + "/tasks/", loop.steps(), places);
+        case Step.Foreach loop -> body(at, loop.steps());
         case Step.Repeat loop -> {
           loop.values().forEach(carry -> places.add(at + "/carry/" + carry.name()));
-          steps(at + "/tasks/", loop.steps(), places);
+          body(at, loop.steps());
           loop.reply().ifPresent(_ -> places.add(at + "/reply"));
         }
-        case Step.Wait pause -> pause.inside().forEach(it -> steps(at + "/while/", it, places));
+        case Step.Wait pause -> pause.inside().forEach(it -> list(at + "/while", it));
+        case Control.Sequence chain -> body(at, chain.steps());
+        case Control.Parallel fork -> list(at + "/parallel", fork.branches());
+        case Control.If choice -> {
+          for (int j = 0; j < choice.branches().size(); j++) {
+            String branch = j == 0 ? at : at + "/else_if/" + (j - 1);
+            places.add(branch);
+            list(branch + "/then", choice.branches().get(j).steps());
+          }
+          otherwise(at, choice.otherwise());
+        }
+        case Control.OnTimeout timed -> {
+          step(at, timed.pause());
+          places.add(at + "/on_timeout");
+          list(at + "/on_timeout", timed.steps());
+        }
         case Step.Task _, Step.Child _, Step.Detached _, Step.Fail _, Step.Finish _ -> {}
+        case Control.Continue _, Control.Commit _ -> {}
       }
+    }
+
+    private void otherwise(String at, List<Step> steps) {
+      if (!steps.isEmpty()) {
+        places.add(at + "/else");
+      }
+      list(at + (workflow.isOrdered() ? "/else" : "/else/tasks"), steps);
     }
   }
 }

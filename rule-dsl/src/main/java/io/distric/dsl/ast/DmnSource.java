@@ -31,12 +31,12 @@ public record DmnSource(
   public static final String FAULTS = "faults";
 
   public DmnSource {
-    inputs = List.copyOf(inputs);
+    inputs = LaterClauses.DMN.stored(inputs);
   }
 
   @Override
   public List<Expr.Entry> inputs() {
-    return LaterClauses.DMN.withoutClauses(inputs);
+    return LaterClauses.DMN.hiding(inputs);
   }
 
   /**

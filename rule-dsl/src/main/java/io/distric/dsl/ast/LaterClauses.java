@@ -3,9 +3,12 @@ package io.distric.dsl.ast;
 import io.distric.dsl.ast.Workflow.Approval;
 import io.distric.dsl.source.Span;
 import io.distric.dsl.value.Value;
+import java.time.Duration;
+import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.RandomAccess;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 
@@ -31,6 +34,21 @@ final class LaterClauses {
 
   /** The subject of a schema. */
   static final Slot<Expr.Path> SUBJECT = Slot.of("\0subject", Expr.Path.class);
+
+  /** The keyword of a schema that is declared with {@code message}. */
+  static final Slot<String> MESSAGE =
+      new Slot<>("\0message", LaterClauses::textLiteral, LaterClauses::text);
+
+  /** The option {@code once} of the key of a workflow. */
+  static final Slot<Duration> ONCE =
+      new Slot<>(
+          "\0once",
+          it -> new Expr.Literal(new Value.Length(it), Span.NONE),
+          LaterClauses::duration);
+
+  /** The option {@code on_running} of the key of a workflow. */
+  static final Slot<String> ON_RUNNING =
+      new Slot<>("\0on_running", LaterClauses::textLiteral, LaterClauses::text);
 
   /** The engine that a DMN file follows. */
   static final Slot<String> ENGINE =
@@ -58,7 +76,7 @@ final class LaterClauses {
                   key, new Expr.Literal(Value.Null.NULL, Span.NONE), value, value.span()));
 
   /** The other options in the defaults of a {@link Workflow}. */
-  static final Carrier<Expr.Entry> WORKFLOW = entries(List.of(STATE, READERS));
+  static final Carrier<Expr.Entry> WORKFLOW = entries(List.of(STATE, READERS, ONCE, ON_RUNNING));
 
   /** The output of a {@link Test.Expectation.Ended}. */
   static final Carrier<Expr.Entry> ENDED = entries(List.of(STATE));
@@ -67,10 +85,10 @@ final class LaterClauses {
   static final Carrier<Expr.Entry> DMN = entries(List.of(ENGINE));
 
   /** The fields of a {@link Schema}. */
-  static final Carrier<Schema.Field> SCHEMA = fields(SUBJECT);
+  static final Carrier<Schema.Field> SCHEMA = fields(List.of(SUBJECT, MESSAGE));
 
   /** The payload of a {@link Step.Answer}. */
-  static final Carrier<Schema.Field> ANSWER = fields(APPROVAL);
+  static final Carrier<Schema.Field> ANSWER = fields(List.of(APPROVAL));
 
   /** The roles of a {@link Test.Given}. A line break separates a key from its text. */
   static final Carrier<String> GIVEN =
@@ -82,9 +100,9 @@ final class LaterClauses {
 
   private LaterClauses() {}
 
-  private static Carrier<Schema.Field> fields(Slot<?> slot) {
+  private static Carrier<Schema.Field> fields(List<Slot<?>> slots) {
     return new Carrier<>(
-        List.of(slot),
+        slots,
         Schema.Field::name,
         Schema.Field::fallback,
         (key, value) -> new Schema.Field(key, Schema.Type.Scalar.ANY, true, Optional.of(value)));
@@ -121,6 +139,12 @@ final class LaterClauses {
   private static Optional<String> text(Expr stored) {
     return stored instanceof Expr.Literal(Value.Text(var text), _)
         ? Optional.of(text)
+        : Optional.empty();
+  }
+
+  private static Optional<Duration> duration(Expr stored) {
+    return stored instanceof Expr.Literal(Value.Length(var length), _)
+        ? Optional.of(length)
         : Optional.empty();
   }
 
@@ -180,6 +204,26 @@ final class LaterClauses {
       return all;
     }
 
+    /** Returns the list with other ordinary elements, and the same clauses. */
+    List<E> withElements(List<E> stored, List<E> elements) {
+      List<E> all = new ArrayList<>(withoutClauses(elements));
+      stored.stream().filter(this::isClause).forEach(all::add);
+      return all;
+    }
+
+    /** Returns the ordinary elements for an accessor. A copy of the record keeps the clauses. */
+    List<E> hiding(List<E> stored) {
+      List<E> elements = withoutClauses(stored);
+      return elements.size() == stored.size() ? stored : new Visible<>(elements, stored);
+    }
+
+    /** Copies a list for a constructor, with the clauses that this carrier has hidden in it. */
+    List<E> stored(List<E> given) {
+      return given instanceof Visible<E> visible && visible.stored.stream().anyMatch(this::isClause)
+          ? visible.stored
+          : List.copyOf(given);
+    }
+
     /** Returns the ordinary elements. A list without clauses is not copied. */
     List<E> withoutClauses(List<E> stored) {
       for (E each : stored) {
@@ -202,6 +246,27 @@ final class LaterClauses {
     private boolean isClause(E candidate) {
       String name = key.apply(candidate);
       return name.startsWith("\0") && slots.stream().anyMatch(slot -> slot.key().equals(name));
+    }
+  }
+
+  /** The ordinary elements of a list with clauses. */
+  private static final class Visible<E> extends AbstractList<E> implements RandomAccess {
+    private final List<E> elements;
+    private final List<E> stored;
+
+    Visible(List<E> elements, List<E> stored) {
+      this.elements = elements;
+      this.stored = stored;
+    }
+
+    @Override
+    public E get(int index) {
+      return elements.get(index);
+    }
+
+    @Override
+    public int size() {
+      return elements.size();
     }
   }
 }

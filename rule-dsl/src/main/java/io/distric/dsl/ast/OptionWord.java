@@ -231,7 +231,18 @@ public enum OptionWord {
   MEMORY(Form.VALUE, "Memory that the task can use: `64Mi`.", Place.LIMITS),
   CPU(Form.DURATION_VALUE, "Processor time of an attempt: `500ms`.", Place.LIMITS),
   NETWORK(Form.BOOLEAN_VALUE, "`false`: the task cannot open network connections.", Place.LIMITS),
-  PROCESSES(Form.BOOLEAN_VALUE, "`false`: the task cannot start other programs.", Place.LIMITS);
+  PROCESSES(Form.BOOLEAN_VALUE, "`false`: the task cannot start other programs.", Place.LIMITS),
+
+  ONCE(
+      Form.DURATION,
+      "Skips each further start with this key, until this time after the end of the instance:"
+          + " `30d`.",
+      Place.KEY),
+  KEY_ON_RUNNING(
+      "on_running",
+      Form.SECOND_START,
+      "A start while an instance with this key is open: `\"wait\"`, `\"skip\"` or `\"replace\"`.",
+      Place.KEY);
 
   /** Where an option is valid. */
   public enum Place {
@@ -262,7 +273,9 @@ public enum OptionWord {
     /** Inside the option {@code limits}. */
     LIMITS,
     /** Only the {@code defaults} of a workflow. */
-    WORKFLOW;
+    WORKFLOW,
+    /** The clause {@code key} of a workflow. */
+    KEY;
 
     /** Whether the model keeps the options of this place in {@link Options}. */
     public boolean hasTaskOptions() {
@@ -318,7 +331,9 @@ public enum OptionWord {
     RETRY(true),
     BACKOFF(true),
     /** True, false, or {@code "round"}. */
-    SEPARATION(true);
+    SEPARATION(true),
+    /** One of the texts of {@link OptionWord#KEY_ON_RUNNING}. */
+    SECOND_START(false);
 
     private final boolean constant;
 
@@ -374,6 +389,7 @@ public enum OptionWord {
       case ON_RUNNING -> List.of("wait", "skip", "replace", StartOptions.POSTPONE);
       case DETACHED_ON_RUNNING ->
           Arrays.stream(Step.OnRunning.values()).map(Step.OnRunning::word).toList();
+      case KEY_ON_RUNNING -> List.of("wait", "skip", "replace");
       case OVERLAP -> List.of("skip", "wait", "replace");
       case MISSED -> List.of("once", Schedule.EACH);
       default -> List.of();

@@ -8,8 +8,8 @@ import java.util.Optional;
  * Declares the fields of a type of message.
  *
  * @param name unique in a catalog
- * @param fields the declared fields. A schema that is created from the components of another one
- *     lacks its {@link #subject}; use {@link #withSubject} to add it
+ * @param fields the declared fields. The list also passes {@link #subject} and {@link #isMessage}
+ *     on to a copy
  * @param match condition that selects the schema for messages that declare no type
  * @param key path of the field with the partition key. It has no effect in this release: nodes use
  *     the key that the sender gives
@@ -26,8 +26,11 @@ public record Schema(
   /** The word that names the {@link #subject}, in all forms of the language. */
   public static final String SUBJECT = "subject";
 
+  /** The keyword of a schema that {@link #isMessage}, and its key in YAML and JSON. */
+  public static final String MESSAGE = "message";
+
   public Schema {
-    fields = List.copyOf(fields);
+    fields = LaterClauses.SCHEMA.stored(fields);
   }
 
   /** A schema without comments. */
@@ -38,7 +41,7 @@ public record Schema(
 
   @Override
   public List<Field> fields() {
-    return LaterClauses.SCHEMA.withoutClauses(fields);
+    return LaterClauses.SCHEMA.hiding(fields);
   }
 
   /** The path of the field that identifies the person whom a message is about. */
@@ -49,6 +52,18 @@ public record Schema(
   /** Returns a copy with another {@link #subject}. */
   public Schema withSubject(Optional<Expr.Path> path) {
     List<Field> all = LaterClauses.SCHEMA.with(fields, LaterClauses.SUBJECT, path);
+    return new Schema(name, all, match, key, comments, span);
+  }
+
+  /** Returns whether this is a declaration {@code message}, whose fields are always enforced. */
+  public boolean isMessage() {
+    return LaterClauses.SCHEMA.find(fields, LaterClauses.MESSAGE).isPresent();
+  }
+
+  /** Returns a copy that is declared with {@code message}, or else with {@code schema}. */
+  public Schema asMessage(boolean isMessage) {
+    Optional<String> keyword = isMessage ? Optional.of(MESSAGE) : Optional.empty();
+    List<Field> all = LaterClauses.SCHEMA.with(fields, LaterClauses.MESSAGE, keyword);
     return new Schema(name, all, match, key, comments, span);
   }
 

@@ -10,9 +10,22 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** A step of a workflow. */
-public sealed interface Step {
+public sealed interface Step
+    permits Step.Task,
+        Step.Switch,
+        Step.Foreach,
+        Step.Repeat,
+        Step.Wait,
+        Step.Fail,
+        Step.Finish,
+        Step.Detached,
+        Step.Child,
+        Control {
 
-  /** Id of the step, unique in its workflow. Later steps read its result under this name. */
+  /**
+   * Id of the step, unique in its workflow. Later steps read its result under this name. Empty for
+   * a {@link Control}.
+   */
   String id();
 
   /** Ids of the steps that must end before this one starts. */
@@ -440,7 +453,7 @@ public sealed interface Step {
     public Answer {
       others = List.copyOf(others);
       roles = List.copyOf(roles);
-      payload = List.copyOf(payload);
+      payload = LaterClauses.ANSWER.stored(payload);
     }
 
     /** Creates the options of a wait without {@code separate}. */
@@ -451,7 +464,7 @@ public sealed interface Step {
 
     @Override
     public List<Schema.Field> payload() {
-      return LaterClauses.ANSWER.withoutClauses(payload);
+      return LaterClauses.ANSWER.hiding(payload);
     }
 
     /** Returns the options of the form {@code approval(…)}; empty for {@code signal(…)}. */

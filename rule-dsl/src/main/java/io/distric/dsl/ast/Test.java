@@ -113,7 +113,7 @@ public record Test(
       Span span) {
 
     public Given {
-      roles = List.copyOf(roles);
+      roles = LaterClauses.GIVEN.stored(roles);
     }
 
     /** A message whose sender has no name of its own. */
@@ -136,7 +136,7 @@ public record Test(
 
     @Override
     public List<String> roles() {
-      return LaterClauses.GIVEN.withoutClauses(roles);
+      return LaterClauses.GIVEN.hiding(roles);
     }
 
     /** Returns the wait that a direct signal names. */

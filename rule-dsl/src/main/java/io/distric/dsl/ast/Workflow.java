@@ -1,20 +1,23 @@
 package io.distric.dsl.ast;
 
 import io.distric.dsl.source.Span;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
 /**
- * A workflow: steps that form a directed acyclic graph.
+ * A workflow: steps that run in written order, or form a directed acyclic graph.
  *
  * @param id unique in a catalog
  * @param title for people, may be empty
  * @param inputs declared parameters; empty: any
  * @param configuration constant values, which expressions read as {@code configuration.KEY}
- * @param defaults the {@link #taskDefaults}, with hidden options for {@link #state} and {@link
- *     #readers}. Pass it on unchanged to copy a workflow, and read {@link #taskDefaults} instead
- * @param steps the steps in the order of the source; {@link Step#after} contains the edges
+ * @param defaults the {@link #taskDefaults}, with hidden options for {@link #state}, {@link
+ *     #keyOptions} and {@link #readers}. Pass it on unchanged to copy a workflow, and read {@link
+ *     #taskDefaults} instead
+ * @param steps the steps in the order of the source; {@link Step#after} contains the edges. One
+ *     {@link Control.Sequence} if the workflow {@link #isOrdered}
  * @param onFailure what happens when a task has failed for good
  * @param output output of the workflow; it can use the input, the message and the results of steps
  * @param key business key of its instances; empty: the key that the start gives
@@ -190,15 +193,59 @@ public record Workflow(
     return with(LaterClauses.STATE, map).with(LaterClauses.READERS, readers);
   }
 
+  /** Returns whether the workflow has the block {@code steps}. Otherwise it has the graph form. */
+  public boolean isOrdered() {
+    return steps.size() == 1 && steps.getFirst() instanceof Control.Sequence;
+  }
+
+  /** Returns the steps in the block {@code steps}, or those of the graph. */
+  public List<Step> body() {
+    return isOrdered() ? steps.getFirst().inside().getFirst() : steps;
+  }
+
+  /** Returns the key of its lists of steps in YAML, in JSON and in the places of comments. */
+  public String stepsKey() {
+    return isOrdered() ? "steps" : "tasks";
+  }
+
+  /** Returns the options of the clause {@code key}. */
+  public KeyOptions keyOptions() {
+    return new KeyOptions(
+        LaterClauses.WORKFLOW.find(defaults.more(), LaterClauses.ONCE),
+        LaterClauses.WORKFLOW.find(defaults.more(), LaterClauses.ON_RUNNING));
+  }
+
+  /** Returns the workflow with other {@link #keyOptions}. */
+  public Workflow withKeyOptions(KeyOptions options) {
+    return with(LaterClauses.ONCE, options.once())
+        .with(LaterClauses.ON_RUNNING, options.onRunning());
+  }
+
+  /** Returns the workflow with other {@link #taskDefaults}. */
+  public Workflow withTaskDefaults(Options options) {
+    var more = LaterClauses.WORKFLOW.withElements(defaults.more(), options.more());
+    return copy(options.withMore(more), steps, onFailure);
+  }
+
+  /** Returns the workflow with other {@link #steps} and another {@link #onFailure}. */
+  public Workflow withSteps(List<Step> others, Optional<OnFailure> failure) {
+    return copy(defaults, others, failure);
+  }
+
   private <T> Workflow with(LaterClauses.Slot<T> slot, Optional<T> clause) {
+    var more = LaterClauses.WORKFLOW.with(defaults.more(), slot, clause);
+    return copy(defaults.withMore(more), steps, onFailure);
+  }
+
+  private Workflow copy(Options options, List<Step> others, Optional<OnFailure> failure) {
     return new Workflow(
         id,
         title,
         inputs,
         configuration,
-        defaults.withMore(LaterClauses.WORKFLOW.with(defaults.more(), slot, clause)),
-        steps,
-        onFailure,
+        options,
+        others,
+        failure,
         output,
         key,
         labels,
@@ -286,5 +333,17 @@ public record Workflow(
     public Approval {
       show = List.copyOf(show);
     }
+  }
+
+  /**
+   * Says what a second start with the same business key does.
+   *
+   * @param once it is skipped while the first instance is open, and for this time after its end
+   * @param onRunning applies while the first instance is open; see {@link
+   *     OptionWord#KEY_ON_RUNNING}
+   */
+  public record KeyOptions(Optional<Duration> once, Optional<String> onRunning) {
+    /** A key without options. */
+    public static final KeyOptions NONE = new KeyOptions(Optional.empty(), Optional.empty());
   }
 }

@@ -1,6 +1,7 @@
 package io.distric.dsl.check;
 
 import io.distric.dsl.ast.ComputedTimes;
+import io.distric.dsl.ast.Control;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.Workflow;
@@ -87,6 +88,8 @@ final class ReadOrder {
         expressions.add(failure.code());
         failure.message().ifPresent(expressions::add);
       }
+      case Control.If choice -> choice.branches().forEach(it -> expressions.add(it.condition()));
+      case Control _ -> {}
       case Step.Finish end -> end.output().forEach(entry -> expressions.add(entry.value()));
       case Step.Detached start -> start.params().forEach(entry -> expressions.add(entry.value()));
       case Step.Child child -> child.params().forEach(entry -> expressions.add(entry.value()));

@@ -1,5 +1,6 @@
 package io.distric.dsl.check;
 
+import io.distric.dsl.ast.Control;
 import io.distric.dsl.ast.Options;
 import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.Workflow;
@@ -58,7 +59,8 @@ final class StepNames {
                 Step.Child _,
                 Step.Detached _,
                 Step.Fail _,
-                Step.Finish _ ->
+                Step.Finish _,
+                Control _ ->
                 Optional.empty();
           };
       if (step instanceof Step.Wait pause) {

@@ -1,6 +1,7 @@
 package io.distric.dsl.check;
 
 import io.distric.dsl.ast.ComputedTimes;
+import io.distric.dsl.ast.Control;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Locality;
 import io.distric.dsl.ast.Options;
@@ -131,6 +132,7 @@ final class WorkflowChecker {
       case Step.Repeat loop -> loops.repeat(loop, () -> loop.steps().forEach(this::step));
       case Step.Wait pause -> pause(pause);
       case Step.Fail failure -> new FailChecker(expressions, diagnostics).check(failure);
+      case Control _ -> {}
       case Step.Finish end -> finish(end);
       case Step.Child child -> start(child, child.workflow(), child.params());
       case Step.Detached start -> detached(start);

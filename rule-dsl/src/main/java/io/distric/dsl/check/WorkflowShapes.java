@@ -1,6 +1,7 @@
 package io.distric.dsl.check;
 
 import io.distric.dsl.ast.ComputedTimes;
+import io.distric.dsl.ast.Control;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Options;
 import io.distric.dsl.ast.Step;
@@ -101,7 +102,7 @@ final class WorkflowShapes implements ShapeNames {
       case Step.Repeat loop -> resultsOf(loop.steps());
       case Step.Switch _ -> ValueShape.Unknown.ANY;
       case Step.Detached _ -> ValueShape.of(Kind.TEXT);
-      case Step.Fail _, Step.Finish _ -> ValueShape.Unknown.DATA;
+      case Step.Fail _, Step.Finish _, Control _ -> ValueShape.Unknown.DATA;
     };
   }
 
@@ -153,6 +154,7 @@ final class WorkflowShapes implements ShapeNames {
         shapes.of(failure.code());
         failure.message().ifPresent(shapes::of);
       }
+      case Control _ -> {}
       case Step.Finish end -> shapes.entries(end.output());
       case Step.Detached start -> {
         shapes.entries(start.params());

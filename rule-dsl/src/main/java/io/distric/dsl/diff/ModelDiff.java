@@ -192,7 +192,9 @@ public final class ModelDiff {
         .fields()
         .forEach(
             (name, value) -> {
-              if (value instanceof Value.Items(var elements) && isNamed(elements)) {
+              if (name.equals("steps")) {
+                clauses.put(name, json(outline(value, clauses)));
+              } else if (value instanceof Value.Items(var elements) && isNamed(elements)) {
                 elements.forEach(element -> clauses.put(name + "." + name(element), json(element)));
               } else if (value instanceof Value.Items(var elements) && name.equals("actions")) {
                 for (int i = 0; i < elements.size(); i++) {
@@ -205,6 +207,25 @@ public final class ModelDiff {
               }
             });
     return clauses;
+  }
+
+  /**
+   * Returns the order and the blocks of {@code steps}, with ids in place of the named steps. Adds a
+   * clause for each of these steps.
+   */
+  private static Value outline(Value part, Map<String, String> clauses) {
+    String id = name(part);
+    if (!id.isEmpty()) {
+      return clauses.putIfAbsent("steps." + id, json(part)) == null ? new Value.Text(id) : part;
+    }
+    if (part instanceof Value.Fields(var fields)) {
+      LinkedHashMap<String, Value> block = new LinkedHashMap<>(fields);
+      block.replaceAll((key, inner) -> key.equals("if") ? inner : outline(inner, clauses));
+      return new Value.Fields(block);
+    }
+    return part instanceof Value.Items(var steps)
+        ? new Value.Items(steps.stream().map(it -> outline(it, clauses)).toList())
+        : part;
   }
 
   private static boolean isNamed(List<Value> elements) {

@@ -34,6 +34,7 @@ public final class Vocabulary {
   public static final List<Word> RULE = clauses(Clause.Parent.RULE, Clause.Parent.RUN);
   public static final List<Word> STEPS = clauses(Clause.Parent.STEPS);
   public static final List<Word> IN_REPEAT = clauses(Clause.Parent.REPEAT);
+  public static final List<Word> ORDERED = clauses(Clause.Parent.ORDERED);
   public static final List<Word> WORKFLOW = clauses(Clause.Parent.WORKFLOW);
   public static final List<Word> AFTER_STEP = clauses(Clause.Parent.STEP);
   public static final List<Word> TEST = clauses(Clause.Parent.TEST);
@@ -147,7 +148,10 @@ public final class Vocabulary {
   }
 
   private static boolean hasOwnOptions(Place place) {
-    return place.isNested() || selectsInstances(place.word()) || place == Place.ALLOW;
+    return place.isNested()
+        || selectsInstances(place.word())
+        || place == Place.ALLOW
+        || place == Place.KEY;
   }
 
   /** Whether a keyword begins an action on the open instances of a workflow. */
@@ -227,6 +231,7 @@ public final class Vocabulary {
         IN_REPEAT,
         WORKFLOW,
         AFTER_STEP,
+        ORDERED,
         TEST,
         CHAIN,
         BETWEEN_OPERANDS,

@@ -1,6 +1,7 @@
 package io.distric.dsl.expand;
 
 import io.distric.dsl.ast.ComputedTimes;
+import io.distric.dsl.ast.Control;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.Options;
@@ -191,6 +192,8 @@ public final class WorkflowConstants {
               .flatMap(values -> values);
       case Step.Fail failure ->
           Stream.concat(Stream.of(failure.code()), failure.message().stream());
+      case Control.If choice -> choice.branches().stream().map(Control.Branch::condition);
+      case Control _ -> Stream.empty();
       case Step.Finish end -> values(end.output());
       case Step.Child child -> values(child.params());
       case Step.Detached start -> values(start.params());

@@ -1,5 +1,6 @@
 package io.distric.dsl.flow;
 
+import io.distric.dsl.ast.Control;
 import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.source.DiagnosticCode;
@@ -176,7 +177,12 @@ final class EffectSlips {
               !task.type().equals("core.echo") && !task.type().equals("core.noop");
           case Step.Wait wait -> wait.timesOut();
           case Step.Fail _, Step.Child _ -> true;
-          case Step.Switch _, Step.Foreach _, Step.Repeat _, Step.Finish _, Step.Detached _ ->
+          case Step.Switch _,
+              Step.Foreach _,
+              Step.Repeat _,
+              Step.Finish _,
+              Control _,
+              Step.Detached _ ->
               false;
         };
   }

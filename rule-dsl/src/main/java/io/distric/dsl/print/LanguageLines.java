@@ -127,6 +127,23 @@ final class LanguageLines {
     }
   }
 
+  /**
+   * Prints a further body of a clause, such as {@code else}. It continues the last line, unless a
+   * comment is between them or the line would be too long.
+   */
+  void furtherBody(String place, String head, Runnable inside) {
+    int start = out.lastIndexOf("\n", out.length() - 2) + 1;
+    String last = out.substring(start).strip();
+    boolean isOnLevel = out.length() - start == 2 * level + last.length() + 1;
+    boolean hasRoom = last.equals("}") || fits(last + " " + head + " {");
+    if (sourceLevel < 0 && !hasComment(place) && isOnLevel && hasRoom) {
+      out.setLength(start);
+      body(last + " " + head, inside);
+    } else {
+      printComment(place).body(head, inside);
+    }
+  }
+
   /** Prints a clause with those of its parts that are present. */
   @SafeVarargs
   final void clause(String head, Optional<Part>... parts) {

@@ -135,7 +135,7 @@ public final class LanguagePrinter {
       case TrainedModel model -> TrainedModelPrinter.print(model, lines);
       case Rule rule -> RuleText.print(rule, lines);
       case Chain chain -> ChainText.chain(chain, lines);
-      case Workflow workflow -> new WorkflowText(lines).print(workflow);
+      case Workflow workflow -> new WorkflowText(lines, workflow).print();
       case Schedule schedule -> ChainText.schedule(schedule, lines);
       case Test test -> TestText.print(test, lines);
     }
@@ -162,7 +162,11 @@ public final class LanguagePrinter {
     String key = schema.key().map(k -> " key " + ExpressionPrinter.path(k)).orElse("");
     String subject = schema.subject().map(s -> " subject " + ExpressionPrinter.path(s)).orElse("");
     lines.body(
-        "schema " + PrintedNames.id(schema.name()) + match + key + subject,
+        (schema.isMessage() ? "message " : "schema ")
+            + PrintedNames.id(schema.name())
+            + match
+            + key
+            + subject,
         () -> SchemaText.fields(schema.fields(), "fields/", lines));
   }
 

@@ -3,6 +3,7 @@ package io.distric.dsl.print;
 import io.distric.dsl.ast.Schema;
 import io.distric.dsl.value.Value;
 import java.util.List;
+import java.util.Optional;
 
 /** Converts schemas and the inputs of workflows to maps for YAML and JSON. */
 final class SchemaPrinter {
@@ -12,6 +13,7 @@ final class SchemaPrinter {
   static Value.Fields schema(Schema schema) {
     return new MapBuilder()
         .put("name", schema.name())
+        .putIfPresent(Schema.MESSAGE, Optional.of(Value.Bool.TRUE).filter(_ -> schema.isMessage()))
         .putUnlessEmpty("fields", fields(schema.fields()))
         .putIfPresent("match", schema.match().map(Parameters::expression))
         .putIfPresent("key", schema.key().map(p -> new Value.Text(ExpressionPrinter.path(p))))

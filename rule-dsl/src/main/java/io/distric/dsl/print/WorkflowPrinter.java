@@ -1,6 +1,7 @@
 package io.distric.dsl.print;
 
 import io.distric.dsl.ast.Allow;
+import io.distric.dsl.ast.Control;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Options;
 import io.distric.dsl.ast.StartOptions;
@@ -12,29 +13,32 @@ import java.util.List;
 import java.util.Optional;
 
 /** Converts a workflow to a map for YAML and JSON, with keys in a fixed order. */
-record WorkflowPrinter(OptionsPrinter options) {
+record WorkflowPrinter(OptionsPrinter options, Workflow workflow) {
 
   /** Converts a workflow without default values, as the catalog stores it. */
   static Value.Fields workflow(Workflow workflow) {
-    return new WorkflowPrinter(OptionsPrinter.BARE).print(workflow);
+    return new WorkflowPrinter(OptionsPrinter.BARE, workflow).print();
   }
 
   /** Converts a workflow, including default values that the author wrote. */
   static Value.Fields written(Workflow workflow) {
-    return new WorkflowPrinter(OptionsPrinter.WRITTEN).print(workflow);
+    return new WorkflowPrinter(OptionsPrinter.WRITTEN, workflow).print();
   }
 
-  private Value.Fields print(Workflow workflow) {
+  private Value.Fields print() {
     return new MapBuilder()
         .put("id", workflow.id())
         .putUnlessEmpty("title", workflow.title())
         .putUnlessEmpty("input", SchemaPrinter.fields(workflow.inputs()))
         .putIfPresent("key", workflow.key().map(Parameters::value))
+        .putIfPresent("once", workflow.keyOptions().once().map(OptionsPrinter::duration))
+        .putIfPresent(
+            StartOptions.ON_RUNNING, workflow.keyOptions().onRunning().map(Value.Text::new))
         .putUnlessEmpty("labels", Parameters.entries(workflow.labels()))
         .putUnlessEmpty("allow", allow(workflow))
         .putUnlessEmpty("configuration", Parameters.entries(workflow.configuration()))
         .putUnlessEmpty("defaults", options.print(workflow.taskDefaults()))
-        .put("tasks", steps(workflow.steps()))
+        .put(workflow.stepsKey(), steps(workflow.body()))
         .putIfPresent("on_failure", workflow.onFailure().map(this::onFailure))
         .putUnlessEmpty("output", Parameters.entries(workflow.output()))
         .putUnlessEmpty("state", Parameters.entries(workflow.state()))
@@ -53,17 +57,20 @@ record WorkflowPrinter(OptionsPrinter options) {
   private Value.Fields onFailure(Workflow.OnFailure onFailure) {
     return new MapBuilder()
         .put("compensate", Value.Bool.of(onFailure.compensate()))
-        .put("tasks", steps(onFailure.steps()))
+        .put(workflow.stepsKey(), steps(onFailure.steps()))
         .done();
   }
 
   private Value steps(List<Step> steps) {
-    return new Value.Items(steps.stream().map(this::step).toList());
+    return new Value.Items(steps.stream().<Value>map(this::step).toList());
   }
 
-  private Value step(Step step) {
+  private Value.Fields step(Step step) {
     MapBuilder builder = new MapBuilder().put("id", step.id());
     switch (step) {
+      case Control control -> {
+        return control(control);
+      }
       case Step.Task task -> task(task, builder);
       case Step.Switch choice -> choice(choice, builder);
       case Step.Foreach loop ->
@@ -75,7 +82,7 @@ record WorkflowPrinter(OptionsPrinter options) {
                       .put("in", Parameters.value(loop.in()))
                       .putIfPresent("parallel", loop.parallel().map(p -> Value.Num.of(p)))
                       .done())
-              .put("tasks", steps(loop.steps()));
+              .put(workflow.stepsKey(), steps(loop.steps()));
       case Step.Repeat loop ->
           builder
               .put(
@@ -86,7 +93,7 @@ record WorkflowPrinter(OptionsPrinter options) {
                       .put("max", loop.max())
                       .done())
               .putUnlessEmpty("carry", carries(loop))
-              .put("tasks", steps(loop.steps()))
+              .put(workflow.stepsKey(), steps(loop.steps()))
               .putIfPresent("reply", loop.reply().map(it -> Parameters.entries(it.entries())));
       case Step.Wait pause -> pause(pause, builder);
       case Step.Fail failure ->
@@ -114,6 +121,34 @@ record WorkflowPrinter(OptionsPrinter options) {
       }
     }
     return builder.putUnlessEmpty("after", MapBuilder.texts(step.after())).done();
+  }
+
+  private Value.Fields control(Control control) {
+    return switch (control) {
+      case Control.Sequence chain -> MapBuilder.single("steps", steps(chain.steps()));
+      case Control.Parallel fork -> MapBuilder.single("parallel", steps(fork.branches()));
+      case Control.If(var branches, var otherwise, _) ->
+          new MapBuilder()
+              .putAll(branch(branches.getFirst()))
+              .putUnlessEmpty(
+                  "else_if", branches.stream().skip(1).<Value>map(this::branch).toList())
+              .putUnlessEmpty("else", otherwise.stream().<Value>map(this::step).toList())
+              .done();
+      case Control.OnTimeout timed ->
+          new MapBuilder()
+              .putAll(step(timed.pause()))
+              .put("on_timeout", steps(timed.steps()))
+              .done();
+      case Control.Continue _ -> MapBuilder.single("continue", Value.Bool.TRUE);
+      case Control.Commit _ -> MapBuilder.single("commit", Value.Bool.TRUE);
+    };
+  }
+
+  private Value.Fields branch(Control.Branch branch) {
+    return new MapBuilder()
+        .put("if", Parameters.expression(branch.condition()))
+        .put("then", steps(branch.steps()))
+        .done();
   }
 
   private static Optional<Value> every(Step.Repeat loop) {
@@ -158,7 +193,8 @@ record WorkflowPrinter(OptionsPrinter options) {
     List<Value> cases = choice.cases().stream().<Value>map(this::oneCase).toList();
     builder.put("switch", Parameters.value(choice.on())).put("cases", new Value.Items(cases));
     if (!choice.otherwise().isEmpty()) {
-      builder.put("else", MapBuilder.single("tasks", steps(choice.otherwise())));
+      Value steps = steps(choice.otherwise());
+      builder.put("else", workflow.isOrdered() ? steps : MapBuilder.single("tasks", steps));
     }
   }
 
@@ -167,7 +203,7 @@ record WorkflowPrinter(OptionsPrinter options) {
     boolean bare = values.size() == 1 && !(values.getFirst() instanceof Value.Items);
     return new MapBuilder()
         .put("is", bare ? values.getFirst() : new Value.Items(values))
-        .put("tasks", steps(oneCase.steps()))
+        .put(workflow.stepsKey(), steps(oneCase.steps()))
         .done();
   }
 

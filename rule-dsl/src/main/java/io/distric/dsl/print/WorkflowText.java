@@ -1,6 +1,7 @@
 package io.distric.dsl.print;
 
 import io.distric.dsl.ast.Allow;
+import io.distric.dsl.ast.Control;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Options;
 import io.distric.dsl.ast.Schema;
@@ -16,9 +17,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Prints a workflow in the rule language. */
-record WorkflowText(LanguageLines lines) {
+record WorkflowText(LanguageLines lines, Workflow workflow) {
 
-  void print(Workflow workflow) {
+  void print() {
     lines.body(
         RuleText.head("workflow", workflow.id(), workflow.title()),
         () -> {
@@ -27,17 +28,34 @@ record WorkflowText(LanguageLines lines) {
             lines.body("input", () -> SchemaText.fields(workflow.inputs(), "input/", lines));
           }
           lines.printComment("key");
-          workflow.key().ifPresent(key -> lines.line("key " + ExpressionPrinter.print(key)));
+          workflow.key().ifPresent(this::key);
           map("labels", MapText.pairs(workflow.labels()));
           map("allow", allowed(workflow));
           map("configuration", MapText.pairs(workflow.configuration()));
           map("defaults", MapText.options(workflow.taskDefaults()));
-          steps(workflow.steps(), "tasks/");
+          if (workflow.isOrdered()) {
+            lines.printComment("steps").body("steps", () -> steps(workflow.body(), "steps/"));
+          } else {
+            steps(workflow.steps(), "tasks/");
+          }
           lines.printComment("on_failure");
           workflow.onFailure().ifPresent(this::onFailure);
           map("output", MapText.pairs(workflow.output()));
           map("state", MapText.pairs(workflow.state()));
         });
+  }
+
+  private void key(Expr key) {
+    List<String> with = new ArrayList<>();
+    Workflow.KeyOptions options = workflow.keyOptions();
+    options.once().ifPresent(it -> with.add("once: " + Times.spell(it)));
+    options.onRunning().ifPresent(it -> with.add("on_running: " + TextLiterals.literal(it)));
+    lines.clause("key " + ExpressionPrinter.print(key), MapText.with(with));
+  }
+
+  /** Returns the path of the steps of a loop, a case or {@code on failure}. */
+  private String body(String place) {
+    return place + "/" + workflow.stepsKey() + "/";
   }
 
   private static List<String> allowed(Workflow workflow) {
@@ -63,7 +81,7 @@ record WorkflowText(LanguageLines lines) {
           if (onFailure.compensate()) {
             lines.line("compensate");
           }
-          steps(onFailure.steps(), "on_failure/tasks/");
+          steps(onFailure.steps(), body("on_failure"));
         });
   }
 
@@ -78,6 +96,7 @@ record WorkflowText(LanguageLines lines) {
   private void step(Step step, String place) {
     String head = " " + PrintedNames.id(step.id()) + ": ";
     switch (step) {
+      case Control control -> control(control, place);
       case Step.Task task ->
           lines.clause(
               "task" + head + PrintedNames.qualified(task.type()),
@@ -102,7 +121,7 @@ record WorkflowText(LanguageLines lines) {
         List<String> with = loop.parallel().map(p -> "parallel: " + p).stream().toList();
         String in = PrintedNames.id(loop.as()) + " in " + ExpressionPrinter.print(loop.in());
         lines.body(
-            "foreach" + head + in + tail(loop, with), () -> steps(loop.steps(), place + "/tasks/"));
+            "foreach" + head + in + tail(loop, with), () -> steps(loop.steps(), body(place)));
       }
       case Step.Repeat loop -> repeat("repeat" + head, loop, place);
       case Step.Wait pause -> pause("wait" + head, pause, place);
@@ -114,6 +133,38 @@ record WorkflowText(LanguageLines lines) {
               MapText.with(
                   failure.message().map(it -> "message: " + ExpressionPrinter.print(it)).stream()
                       .toList()));
+    }
+  }
+
+  private void control(Control control, String place) {
+    switch (control) {
+      case Control.Sequence chain -> lines.body("steps", () -> steps(chain.steps(), body(place)));
+      case Control.Parallel fork ->
+          lines.body("parallel", () -> steps(fork.branches(), place + "/parallel/"));
+      case Control.If choice -> branches(choice, place);
+      case Control.OnTimeout timed -> {
+        step(timed.pause(), place);
+        String below = place + "/on_timeout";
+        lines.furtherBody(below, "on timeout", () -> steps(timed.steps(), below + "/"));
+      }
+      case Control.Continue _ -> lines.line("continue");
+      case Control.Commit _ -> lines.line("commit");
+    }
+  }
+
+  private void branches(Control.If choice, String place) {
+    for (int i = 0; i < choice.branches().size(); i++) {
+      Control.Branch branch = choice.branches().get(i);
+      String head = "if " + ExpressionPrinter.print(branch.condition());
+      if (i == 0) {
+        lines.body(head, () -> steps(branch.steps(), place + "/then/"));
+      } else {
+        String below = place + "/else_if/" + (i - 1);
+        lines.furtherBody(below, "else " + head, () -> steps(branch.steps(), below + "/then/"));
+      }
+    }
+    if (!choice.otherwise().isEmpty()) {
+      lines.furtherBody(place + "/else", "else", () -> steps(choice.otherwise(), place + "/else/"));
     }
   }
 
@@ -142,7 +193,7 @@ record WorkflowText(LanguageLines lines) {
         head + "until " + ExpressionPrinter.print(loop.until()) + tail(loop, with),
         () -> {
           loop.values().forEach(carry -> carry(carry, place + "/carry/"));
-          steps(loop.steps(), place + "/tasks/");
+          steps(loop.steps(), body(place));
           loop.reply().ifPresent(reply -> reply(reply, place + "/reply"));
         });
   }
@@ -251,11 +302,12 @@ record WorkflowText(LanguageLines lines) {
       lines.printComment(below);
       String values =
           one.is().stream().map(ExpressionPrinter::print).collect(Collectors.joining(", "));
-      lines.body("case " + values, () -> steps(one.steps(), below + "/tasks/"));
+      lines.body("case " + values, () -> steps(one.steps(), body(below)));
     }
     if (!choice.otherwise().isEmpty()) {
       lines.printComment(place + "/else");
-      lines.body("else", () -> steps(choice.otherwise(), place + "/else/tasks/"));
+      String below = place + (workflow.isOrdered() ? "/else/" : "/else/tasks/");
+      lines.body("else", () -> steps(choice.otherwise(), below));
     }
   }
 

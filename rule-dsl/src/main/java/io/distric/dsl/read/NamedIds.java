@@ -28,7 +28,8 @@ public final class NamedIds {
       Pattern.compile(
           "/rules/actions/workflow|/schedules/workflow|/tests/expect/(run|workflow|of|never/run)"
               + "|/tests/given/workflow"
-              + "|/workflows(/(tasks|cases|else|on_failure))+/workflow");
+              + "|/workflows(/(tasks|cases|else|on_failure|while|steps|then|else_if|parallel"
+              + "|on_timeout))+/workflow");
 
   private final EventReader source;
   private final List<Named> found = new ArrayList<>();

@@ -86,6 +86,7 @@ public final class RulesSchema {
               BOOLEAN,
               STRICTNESS,
               SEPARATION,
+              SECOND_START,
               COUNT,
               INSTANCES,
               PRIORITY,
@@ -97,7 +98,9 @@ public final class RulesSchema {
               BACKOFF ->
               option.form().name().toLowerCase(Locale.ROOT);
         };
-    return property(option.word(), option.help(), reference(definition));
+    // The readers take no expression for this duration.
+    String form = option == OptionWord.ONCE ? "duration" : definition;
+    return property(option.word(), option.help(), reference(form));
   }
 
   private static String setting(SettingWord setting) {

@@ -34,6 +34,8 @@ final class LaterClausesTest {
 
       schema order match large(amount) subject customer { customer: string, amount: int }
 
+      message paid { id: string }
+
       decision fee from "fee.dmn" {
         engine "standard"
         content "<definitions xmlns='https://www.omg.org/spec/DMN/20191111/MODEL/'><decision name='fee'>\
@@ -49,6 +51,7 @@ final class LaterClausesTest {
       }
 
       workflow ask {
+        key input.id with { once: 1d, on_running: "skip" }
         repeat asks: until asks.round == 2 with { max: 2 } {
           wait ok: approval("ok") with { roles: ["finance"], show: { box: 1 } }
           reply { box: 1 }
@@ -106,6 +109,35 @@ final class LaterClausesTest {
         called.containsAll(
             List.of("Workflow.withConstants", "Schema.withMatch", "Ended.withExpectedState")),
         called::toString);
+  }
+
+  @Test
+  void shouldEqualACopyOfItsComponents() throws ReflectiveOperationException {
+    for (Record record : recordsWithClauses(model)) {
+      // given
+      RecordComponent[] components = record.getClass().getRecordComponents();
+      Class<?>[] types = new Class<?>[components.length];
+      Object[] values = new Object[components.length];
+      for (int i = 0; i < components.length; i++) {
+        types[i] = components[i].getType();
+        values[i] = components[i].getAccessor().invoke(record);
+      }
+
+      // when
+      Record copy = record.getClass().getConstructor(types).newInstance(values);
+
+      // then
+      assertEquals(record, copy);
+    }
+  }
+
+  @Test
+  void shouldNotPassAClauseToAnotherKindOfRecord() {
+    // when
+    Step.Answer answer = new Step.Answer(List.of(), Optional.empty(), List.of(), schema.fields());
+
+    // then
+    assertEquals(List.of(), keys(answer));
   }
 
   @Test

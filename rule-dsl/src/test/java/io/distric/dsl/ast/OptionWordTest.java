@@ -73,6 +73,7 @@ final class OptionWordTest {
           "workflow w { wait a: approval(\"paid\") with { %s } while { task t: core.noop } }";
       case FAIL -> "workflow w { fail f: \"code\" with { %s } }";
       case CHILD -> "workflow w { workflow c: other with { %s } }";
+      case KEY -> "workflow w { key input.a with { %s }  steps { task t: core.noop } }";
       case ALLOW -> "workflow w { allow { %s }  task t: core.noop }";
       case RETRY -> "workflow w { task t: core.noop with { retry: { %s } } }";
       case LIMITS -> "workflow w { task t: core.noop with { limits: { %s } } }";
@@ -88,7 +89,7 @@ final class OptionWordTest {
       case CONDITION -> "input.a > 1";
       case ISOLATION -> "\"process\"";
       case LIMITS, RETRY, BATCH -> "{ " + allOptions(Place.valueOf(form.name())) + " }";
-      case ON_RUNNING, SKIP_OR_FAIL -> "\"skip\"";
+      case ON_RUNNING, SKIP_OR_FAIL, SECOND_START -> "\"skip\"";
       case STRICTNESS -> "\"all\"";
       case COUNT, INSTANCES, PRIORITY -> "7";
       case SHARE -> "30%";

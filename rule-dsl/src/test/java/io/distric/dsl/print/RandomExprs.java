@@ -34,6 +34,9 @@ final class RandomExprs {
           "true",
           "between",
           "0a",
+          "message",
+          "steps",
+          "commit",
           "id");
   private static final List<String> TEXTS =
       List.of(

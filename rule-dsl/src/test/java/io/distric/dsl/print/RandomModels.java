@@ -13,13 +13,9 @@ import io.distric.dsl.ast.Options;
 import io.distric.dsl.ast.Rule;
 import io.distric.dsl.ast.Schedule;
 import io.distric.dsl.ast.Schema;
-import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.Table;
 import io.distric.dsl.ast.Test;
-import io.distric.dsl.ast.Workflow;
-import io.distric.dsl.ast.Workflow.Approval;
 import io.distric.dsl.source.Span;
-import io.distric.dsl.value.Value;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -54,7 +50,7 @@ final class RandomModels {
         exprs.list(this::macro),
         exprs.list(this::rule),
         exprs.list(this::chain),
-        exprs.list(this::workflow),
+        exprs.list(() -> new RandomWorkflows(random, exprs, this, random.nextBoolean()).workflow()),
         exprs.list(this::schedule),
         exprs.list(this::test));
   }
@@ -62,7 +58,8 @@ final class RandomModels {
   private Schema schema() {
     return new Schema(
             exprs.name(), fields(2), maybe(() -> exprs.expr(3)), maybe(exprs::field), Span.NONE)
-        .withSubject(maybe(exprs::field));
+        .withSubject(maybe(exprs::field))
+        .asMessage(random.nextBoolean());
   }
 
   private Table table() {
@@ -201,7 +198,7 @@ final class RandomModels {
     };
   }
 
-  private List<Schema.Field> fields(int depth) {
+  List<Schema.Field> fields(int depth) {
     Map<String, Schema.Field> byName = new LinkedHashMap<>();
     exprs.list(
         () -> {
@@ -267,7 +264,7 @@ final class RandomModels {
     };
   }
 
-  private Options options() {
+  Options options() {
     return new Options(
         maybe(this::length),
         maybe(this::retry),
@@ -290,192 +287,11 @@ final class RandomModels {
         1 + random.nextInt(9), backoff, random.nextInt(1_001), exprs.list(exprs::text));
   }
 
-  private Workflow workflow() {
-    return new Workflow(
-        "w" + random.nextInt(1_000),
-        exprs.text(),
-        fields(2),
-        exprs.entries(2),
-        options(),
-        steps(2),
-        maybe(() -> new Workflow.OnFailure(random.nextBoolean(), steps(1), Span.NONE)),
-        exprs.entries(2),
-        maybe(() -> exprs.expr(2)),
-        List.of(),
-        Comments.NONE,
-        Span.NONE);
-  }
-
-  private List<Step> steps(int depth) {
-    return exprs.list(() -> step(depth));
-  }
-
-  private Step step(int depth) {
-    String id = "s" + random.nextInt(100);
-    List<String> after = exprs.list(exprs::name);
-    return switch (depth == 0 ? 0 : random.nextInt(10)) {
-      case 1 ->
-          new Step.Switch(
-              id,
-              exprs.expr(2),
-              exprs.list(
-                  () ->
-                      new Step.Case(
-                          Stream.concat(
-                                  Stream.of(exprs.expr(1)),
-                                  exprs.list(() -> exprs.expr(1)).stream())
-                              .toList(),
-                          steps(depth - 1))),
-              steps(depth - 1),
-              after,
-              maybe(() -> exprs.expr(2)),
-              Span.NONE);
-      case 2 ->
-          new Step.Foreach(
-              id,
-              exprs.name(),
-              exprs.expr(1),
-              maybe(() -> 1 + random.nextInt(9)),
-              steps(depth - 1),
-              after,
-              random.nextBoolean(),
-              maybe(() -> exprs.expr(2)),
-              Span.NONE);
-      case 3 ->
-          new Step.Repeat(
-              id,
-              exprs.expr(3),
-              random.nextBoolean() ? length() : Duration.ZERO,
-              Optional.empty(),
-              1 + random.nextInt(9),
-              Step.Repeat.clauses(
-                  carries(), maybe(() -> new Expr.MapOf(exprs.entries(2), Span.NONE))),
-              steps(depth - 1),
-              after,
-              random.nextBoolean(),
-              maybe(() -> exprs.expr(2)),
-              Span.NONE);
-      case 4 -> pause(id, after);
-      case 6 -> failure(id, after);
-      case 8, 9 -> boundary(id, after);
-      case 5 ->
-          new Step.Child(
-              id,
-              exprs.name(),
-              exprs.entries(2),
-              after,
-              maybe(() -> exprs.expr(2)),
-              random.nextBoolean(),
-              Span.NONE);
-      default -> task(id, after);
-    };
-  }
-
-  private Step boundary(String id, List<String> after) {
-    List<Expr.Entry> values = exprs.entries(2);
-    Optional<Expr> condition = maybe(() -> exprs.expr(2));
-    return random.nextBoolean()
-        ? new Step.Finish(id, values, after, condition, Span.NONE)
-        : new Step.Detached(
-            id,
-            exprs.name(),
-            values,
-            after,
-            condition,
-            random.nextBoolean(),
-            maybe(() -> random.nextBoolean() ? Step.OnRunning.SKIP : Step.OnRunning.FAIL),
-            Span.NONE);
-  }
-
-  private List<Step.Carry> carries() {
-    return Stream.generate(exprs::name)
-        .limit(random.nextInt(3))
-        .distinct()
-        .map(name -> new Step.Carry(name, exprs.expr(2), exprs.expr(2), Span.NONE))
-        .toList();
-  }
-
-  private Step failure(String id, List<String> after) {
-    return new Step.Fail(
-        id,
-        exprs.expr(1),
-        maybe(() -> exprs.expr(1)),
-        after,
-        maybe(() -> exprs.expr(2)),
-        Span.NONE);
-  }
-
-  private Step pause(String id, List<String> after) {
-    Optional<String> signal = maybe(exprs::name);
-    Expr length =
-        random.nextBoolean()
-            ? new Expr.Literal(new Value.Length(length()), Span.NONE)
-            : new Expr.Call("duration", List.of(exprs.literal()), Span.NONE);
-    Optional<Duration> timeout = maybe(this::length);
-    return new Step.Wait(
-        id,
-        signal,
-        signal.isPresent() ? Optional.empty() : Optional.of(length),
-        timeout,
-        after,
-        random.nextBoolean(),
-        maybe(() -> exprs.expr(2)),
-        signal.isEmpty() ? Step.Answer.ANY : waitAnswer(),
-        new Step.Limit(
-            timeout.isPresent() ? Optional.empty() : maybe(this::computed),
-            maybe(() -> exprs.expr(2))),
-        maybe(() -> new Step.Block(steps(0), exprs.list(exprs::name), random.nextBoolean())),
-        Span.NONE);
-  }
-
-  private Step.Answer waitAnswer() {
-    Step.Answer answer =
-        new Step.Answer(
-            exprs.list(exprs::name),
-            maybe(() -> exprs.expr(2)),
-            exprs.list(exprs::name),
-            payload());
-    List<Expr.Entry> show =
-        maybe(() -> new Expr.Entry(exprs.name(), exprs.expr(2))).stream().toList();
-    return answer.withApproval(maybe(() -> new Approval(show, random.nextBoolean())));
-  }
-
-  private Expr computed() {
-    return random.nextBoolean()
-        ? exprs.field()
-        : new Expr.Call("duration", List.of(exprs.literal()), Span.NONE);
-  }
-
-  /** The fields of a payload have no defaults. */
-  private List<Schema.Field> payload() {
-    return fields(1).stream()
-        .map(it -> new Schema.Field(it.name(), it.type(), it.optional(), Optional.empty()))
-        .toList();
-  }
-
-  private Step task(String id, List<String> after) {
-    return new Step.Task(
-        id,
-        "core.noop",
-        exprs.entries(3),
-        after,
-        maybe(() -> exprs.expr(2)),
-        options(),
-        maybe(
-            () ->
-                new Step.Undo(
-                    random.nextBoolean() ? id + ".undo" : "u",
-                    "core.noop",
-                    exprs.entries(1),
-                    options())),
-        Span.NONE);
-  }
-
-  private Duration length() {
+  Duration length() {
     return Duration.ofMillis(1 + random.nextInt(100_000_000));
   }
 
-  private <T> Optional<T> maybe(Supplier<T> value) {
+  <T> Optional<T> maybe(Supplier<T> value) {
     return random.nextBoolean() ? Optional.of(value.get()) : Optional.empty();
   }
 }

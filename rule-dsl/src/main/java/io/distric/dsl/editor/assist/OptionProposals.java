@@ -31,6 +31,7 @@ record OptionProposals(ValueProposals values, ProposalList proposals) {
           List.of(OptionWord.BATCH, OptionWord.DELAY),
           List.of(OptionWord.BATCH, OptionWord.START_AT),
           List.of(OptionWord.BATCH, OptionWord.COOLDOWN),
+          List.of(OptionWord.ONCE, OptionWord.KEY_ON_RUNNING),
           List.of(OptionWord.RETRY, OptionWord.AT_MOST_ONCE));
 
   private static final List<Field> CONCURRENCY =
@@ -120,7 +121,15 @@ record OptionProposals(ValueProposals values, ProposalList proposals) {
           values.in(value, option == OptionWord.CONCURRENCY ? Shape.of(() -> CONCURRENCY) : known);
         }
       }
-      case ISOLATION, ON_RUNNING, SKIP_OR_FAIL, COUNT, INSTANCES, PRIORITY, SHARE, ROLES -> {}
+      case ISOLATION,
+          ON_RUNNING,
+          SECOND_START,
+          SKIP_OR_FAIL,
+          COUNT,
+          INSTANCES,
+          PRIORITY,
+          SHARE,
+          ROLES -> {}
     }
   }
 
@@ -176,7 +185,7 @@ record OptionProposals(ValueProposals values, ProposalList proposals) {
 
   private static String template(OptionWord option) {
     return switch (option.form()) {
-      case DURATION -> "${1:30s}";
+      case DURATION -> option == OptionWord.ONCE ? "${1:30d}" : "${1:30s}";
       case RETRY -> "{ attempts: ${1:3}, backoff: exponential(${2:1s}, ${3:1m}) }";
       case ROLES -> "[\"${1:finance}\"]";
       case FIELDS -> "{ ${1:ok}: \"${2:boolean}\" }";
@@ -189,7 +198,7 @@ record OptionProposals(ValueProposals values, ProposalList proposals) {
       case BACKOFF -> "exponential(${1:1s}, ${2:1m})";
       case STRICTNESS -> "\"${1:all}\"";
       case VALUE, BOOLEAN_VALUE, DURATION_VALUE, SKIP_OR_FAIL, CONDITION, ON_RUNNING -> "";
-      case BOOLEAN, SEPARATION, COUNT, INSTANCES, PRIORITY, NAMES -> "";
+      case BOOLEAN, SEPARATION, SECOND_START, COUNT, INSTANCES, PRIORITY, NAMES -> "";
     };
   }
 }

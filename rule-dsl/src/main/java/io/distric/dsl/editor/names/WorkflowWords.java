@@ -1,5 +1,6 @@
 package io.distric.dsl.editor.names;
 
+import io.distric.dsl.ast.Control;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Options;
 import io.distric.dsl.ast.Step;
@@ -34,7 +35,7 @@ record WorkflowWords(
     scope.declare(workflow.input(), Kind.INPUT, declared.inputs());
     Name configuration = workflow.part(Kind.VALUE, "configuration");
     configure(configuration, declared.configuration());
-    ids(declared.allSteps()).forEach(id -> scope.addLocal(step(id)));
+    ids(named(declared.allSteps())).forEach(id -> scope.addLocal(step(id)));
     Name instance = workflow.part(Kind.VALUE, "instance");
     graph.link(instance, "started_by", DeclarationWords.SENDER);
     graph.link(error(), "task", Name.id(Kind.STEP, workflow));
@@ -56,6 +57,13 @@ record WorkflowWords(
 
   private void read(Step step) {
     words.at(step.span());
+    if (step instanceof Control.If choice) {
+      choice.branches().forEach(it -> scope.read(it.condition()));
+    }
+    if (step instanceof Control) {
+      step.inside().forEach(steps -> steps.forEach(this::read));
+      return;
+    }
     Name name = declare(step.id());
     step.after().forEach(id -> words.use(step(id)));
     step.condition().ifPresent(scope::read);
@@ -86,6 +94,7 @@ record WorkflowWords(
         scope.read(fail.code());
         fail.message().ifPresent(scope::read);
       }
+      case Control _ -> {}
       case Step.Finish finish -> scope.read(finish.output());
     }
   }
@@ -99,6 +108,10 @@ record WorkflowWords(
         scope.read(entry.value());
       }
     }
+  }
+
+  private static List<Step> named(List<Step> steps) {
+    return steps.stream().filter(it -> !(it instanceof Control)).toList();
   }
 
   private static List<String> ids(List<Step> steps) {
@@ -190,7 +203,7 @@ record WorkflowWords(
 
   /** A loop, and a workflow without an output, return the results of their steps by their ids. */
   private void linkResults(Name owner, List<Step> body) {
-    for (Step inner : Step.all(body)) {
+    for (Step inner : named(Step.all(body))) {
       Name name = step(inner.id());
       graph.link(owner.result(), inner.id(), new NameGraph.Member(name, name.outcome()));
     }

@@ -12,7 +12,10 @@ public final class TokenTypes {
   /** The declaration that each type of token begins, by the number of the type. */
   private static final List<Optional<DeclarationKind>> DECLARATIONS =
       IntStream.rangeClosed(0, DistricLexer.VOCABULARY.getMaxTokenType())
-          .mapToObj(type -> DeclarationKind.ofKeyword(literal(type)))
+          .mapToObj(
+              type ->
+                  DeclarationKind.ofKeyword(
+                      literal(type == DistricLexer.MESSAGE ? DistricLexer.SCHEMA : type)))
           .toList();
 
   private TokenTypes() {}
@@ -60,7 +63,8 @@ public final class TokenTypes {
 
   /** Whether the token is the keyword of a declaration, and also valid as a name. */
   public static boolean mayBeginDeclaration(int type) {
-    return declaration(type).filter(DeclarationKind::isAlsoName).isPresent();
+    return type == DistricLexer.MESSAGE
+        || declaration(type).filter(DeclarationKind::isAlsoName).isPresent();
   }
 
   /** Whether the token can be a name or the beginning of one. */

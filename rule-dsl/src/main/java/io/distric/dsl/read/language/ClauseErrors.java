@@ -33,6 +33,10 @@ final class ClauseErrors implements SyntaxErrors.Phrases {
     if (isBroken(found.getType()) || SyntaxErrors.expectsValue(expected)) {
       return Optional.empty();
     }
+    Optional<Sentence> ordered = OrderedErrors.of(parser, found, expected);
+    if (ordered.isPresent() || OrderedErrors.isBlockOfIf(parser.getContext())) {
+      return ordered;
+    }
     String but =
         ", but " + (found.getType() == Token.EOF ? "the clause ends" : "found " + shown(found));
     if (parser.getContext() instanceof DistricParser.CarryContext carry

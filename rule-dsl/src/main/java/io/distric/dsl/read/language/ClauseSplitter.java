@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.antlr.v4.runtime.CommonToken;
 import org.antlr.v4.runtime.ParserRuleContext;
 import org.antlr.v4.runtime.Token;
 
@@ -84,7 +85,9 @@ final class ClauseSplitter {
     List<Token> clause = new ArrayList<>();
     for (int i = openingBrace + 1; i < end; i++) {
       Token token = tokens.get(i);
-      if (!clause.isEmpty() && !continuesMessage(clause, token) && begins(i, depth)) {
+      if (!clause.isEmpty()
+          && !continuesMessage(clause, token)
+          && (begins(i, depth) || endsSteps(clause, depth))) {
         clauses.add(clause);
         clause = new ArrayList<>();
         depth = 0;
@@ -96,6 +99,15 @@ final class ClauseSplitter {
       clauses.add(clause);
     }
     return clauses;
+  }
+
+  /** Whether a clause is a complete block {@code steps}, which nothing can continue. */
+  private boolean endsSteps(List<Token> clause, int depth) {
+    return depth == 0 && isSteps(clause) && clause.getLast().getType() == DistricLexer.RIGHT_BRACE;
+  }
+
+  boolean isSteps(List<Token> clause) {
+    return kind == Kind.WORKFLOW && clause.getFirst().getType() == DistricLexer.STEPS;
   }
 
   /** Whether a token is the next keyword in {@code repeat 5 after 1m given { … }}. */
@@ -124,6 +136,9 @@ final class ClauseSplitter {
     if (rows || isUnknownClause(index, next)) {
       return true;
     }
+    if (kind == Kind.WORKFLOW && word && next == DistricLexer.LEFT_BRACE && followsClause(index)) {
+      return true;
+    }
     if (ownLine && (word || (operand && TokenTypes.isWord(token.getType())))) {
       return !kind.continuesClause(token.getType()) && !kind.expectsMoreAfter(before.getType());
     }
@@ -133,7 +148,55 @@ final class ClauseSplitter {
             || (token.getType() == DistricLexer.REPLY && next == DistricLexer.LEFT_BRACE)
             || (token.getType() == DistricLexer.INPUTS && next == DistricLexer.LEFT_BRACE)
             || token.getType() == DistricLexer.STOP;
-    return word && whole && TokenTypes.canEndClause(before.getType()) && !kind.begins(before);
+    return word
+        && whole
+        && token.getType() != DistricLexer.STEPS
+        && TokenTypes.canEndClause(before.getType())
+        && !kind.begins(before);
+  }
+
+  /** Whether a keyword with a block follows another block, or {@code steps} follows a value. */
+  private boolean followsClause(int index) {
+    int before = tokens.get(index - 1).getType();
+    return before == DistricLexer.RIGHT_BRACE
+        || (tokens.get(index).getType() == DistricLexer.STEPS && TokenTypes.isOperand(before));
+  }
+
+  /**
+   * Splits a block of ordered steps before each step that begins a line. Each part has the head and
+   * the closing brace of the block, so that it can be parsed alone.
+   */
+  static List<List<Token>> singleSteps(List<Token> clause) {
+    int open = opening(clause);
+    int close = clause.size() - 1;
+    int headLength = clause.getFirst().getType() == DistricLexer.STEPS ? 1 : 2;
+    if (open != headLength || closing(clause, open) != close) {
+      return List.of(clause);
+    }
+    List<List<Token>> parts = new ArrayList<>();
+    int depth = 0;
+    for (int i = open + 1; i <= close; i++) {
+      if (parts.isEmpty() || (depth == 0 && beginsStep(clause.get(i - 1), clause.get(i)))) {
+        parts.add(new ArrayList<>(clause.subList(0, open + 1)));
+      }
+      parts.getLast().add(clause.get(i));
+      depth += TokenTypes.nesting(clause.get(i).getType());
+    }
+    for (List<Token> part : parts.subList(0, parts.size() - 1)) {
+      // An error at this brace then points to the end of its step.
+      CommonToken brace = new CommonToken(part.getLast());
+      brace.setType(DistricLexer.RIGHT_BRACE);
+      brace.setText("}");
+      part.add(brace);
+    }
+    return parts;
+  }
+
+  private static boolean beginsStep(Token before, Token token) {
+    return token.getLine() > before.getLine()
+        && OrderedErrors.STEPS.contains(TokenTypes.literal(token.getType()))
+        && TokenTypes.canEndClause(before.getType())
+        && before.getType() != DistricLexer.ELSE;
   }
 
   /**

@@ -79,7 +79,8 @@ record DeclarationBuilder(ClauseParts parts, ClauseComments comments) {
             Optional.ofNullable(tree.path()).map(parts.expressions()::path),
             comments.byClause(),
             parts.span(tree))
-        .withSubject(Optional.ofNullable(tree.schemaSubject()).map(this::subject));
+        .withSubject(Optional.ofNullable(tree.schemaSubject()).map(this::subject))
+        .asMessage(tree.MESSAGE() != null);
   }
 
   private Expr.Path subject(DistricParser.SchemaSubjectContext tree) {

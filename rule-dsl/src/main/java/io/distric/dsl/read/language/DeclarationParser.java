@@ -104,8 +104,13 @@ final class DeclarationParser {
     boolean hasErrors = errors.found();
     ClauseSplitter splitter = new ClauseSplitter(tokens);
     List<List<Token>> valid = new ArrayList<>();
-    for (List<Token> clause : splitter.clauses()) {
-      if (reportClause(clause, splitter.kind())) {
+    List<List<Token>> clauses = splitter.clauses();
+    Optional<Token> steps =
+        clauses.stream().filter(splitter::isSteps).map(List::getFirst).findFirst();
+    for (List<Token> clause : clauses) {
+      if (steps.isPresent()
+          ? reportOrdered(clause, steps.get())
+          : reportClause(clause, splitter.kind())) {
         hasErrors = true;
       } else {
         valid.add(clause);
@@ -159,6 +164,45 @@ final class DeclarationParser {
               "to begin a new declaration, add its name and its body";
           default -> "remove the bracket above that closes the body too early";
         });
+  }
+
+  /** Like {@link #reportClause}, for a workflow whose block {@code steps} begins at a token. */
+  private boolean reportOrdered(List<Token> clause, Token steps) {
+    errors.beginPart();
+    Token first = clause.getFirst();
+    if (first.getType() == DistricLexer.STEPS) {
+      return reportSteps(clause, DistricParser::oneSequence);
+    }
+    if (OrderedErrors.STEPS.contains(first.getText())) {
+      OrderedErrors.reportOutside(first, errors);
+      return true;
+    }
+    if (first.getType() != DistricLexer.ON
+        || clause.size() < 2
+        || clause.get(1).getType() != DistricLexer.FAILURE) {
+      return reportClause(clause, ClauseSplitter.Kind.WORKFLOW);
+    }
+    if (first.getStartIndex() < steps.getStartIndex()
+        && parseFast(clause, DistricParser::oneWorkflowClause).isEmpty()) {
+      OrderedErrors.reportEarlyFailure(first, errors);
+      return true;
+    }
+    return reportSteps(clause, DistricParser::oneOrderedFailure);
+  }
+
+  /** Reports the first error of each step in a block. Returns false if there is none. */
+  private boolean reportSteps(
+      List<Token> clause, Function<DistricParser, ? extends ParserRuleContext> entry) {
+    if (parseFast(clause, entry).isPresent()) {
+      return false;
+    }
+    boolean found = false;
+    for (List<Token> step : ClauseSplitter.singleSteps(clause)) {
+      errors.beginPart();
+      parseWithErrors(step, entry);
+      found |= errors.found();
+    }
+    return found;
   }
 
   /** Reports the error of a clause. Returns false if it has none. */

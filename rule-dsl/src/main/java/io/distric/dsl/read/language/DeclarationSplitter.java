@@ -76,8 +76,13 @@ final class DeclarationSplitter {
     // The name can be a keyword such as rule, but only if the declaration begins a line.
     boolean named = TokenTypes.isName(second) && (ownLine || !TokenTypes.beginsDeclaration(second));
     if (depth > 0) {
+      // The common name "message" can end a clause, and the next clause can look like a name.
+      boolean canBeName =
+          first.getType() == DistricLexer.MESSAGE
+              && (second != DistricLexer.NAME || before.getType() != DistricLexer.RIGHT_BRACE);
       // A declaration inside braces is only possible if a closing brace is missing.
       return ownLine
+          && !canBeName
           && first.getCharPositionInLine() == 0
           && (TokenTypes.beginsDeclaration(first.getType())
               || TokenTypes.mayBeginDeclaration(first.getType()))

@@ -29,10 +29,11 @@ final class ForeignClauses {
 
   private static String ofWorkflow(String word) {
     return switch (word) {
-      case "step", "steps", "tasks", "call", "run" ->
+      case "step", "tasks", "call", "run" ->
           "write task NAME: TYPE { … }, with a type such as http.get";
       case "parallel" -> "tasks run in parallel, unless 'after' makes one wait for another";
       case "if" -> "write the condition after the task: task a: core.noop if …";
+      case "commit", "continue" -> "only the block steps { … } can have this step";
       case "compensate", "rollback" -> "write on failure { compensate }";
       case "title", "description", "name" ->
           "write the title after the id: workflow w \"its title\"";

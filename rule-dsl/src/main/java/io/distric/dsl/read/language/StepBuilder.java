@@ -1,5 +1,6 @@
 package io.distric.dsl.read.language;
 
+import io.distric.dsl.ast.Control;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.OptionWord;
 import io.distric.dsl.ast.OptionWord.Place;
@@ -14,6 +15,7 @@ import io.distric.dsl.read.mapping.WaitReader;
 import io.distric.dsl.source.DiagnosticCode;
 import io.distric.dsl.source.Span;
 import io.distric.dsl.value.Value;
+import io.distric.grammar.DistricLexer;
 import io.distric.grammar.DistricParser;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -25,7 +27,7 @@ import java.util.Set;
 import org.antlr.v4.runtime.Token;
 
 /** Converts the syntax trees of workflow steps to the model. */
-record StepBuilder(ClauseParts parts, ClauseComments comments) {
+record StepBuilder(ClauseParts parts, ClauseComments comments, boolean isOrdered) {
 
   private static final Set<String> FOREACH = OptionWord.words(Place.FOREACH, Place.LOOP);
   private static final Set<String> REPEAT = OptionWord.words(Place.REPEAT, Place.LOOP);
@@ -33,23 +35,24 @@ record StepBuilder(ClauseParts parts, ClauseComments comments) {
   private static final Set<String> FAIL = OptionWord.words(Place.FAIL);
   private static final Set<String> CHILD = OptionWord.words(Place.CHILD);
 
-  /** Converts the steps of a block that cannot carry values. */
-  private List<Step> steps(DistricParser.BlockContext block, String place) {
-    for (DistricParser.CarryContext carry : block.carry()) {
+  /** Converts the steps in the block of a tree, which cannot carry values. */
+  List<Step> block(StepTree tree, String place) {
+    StepTree block = tree.block().orElseThrow();
+    for (DistricParser.CarryContext carry : block.carries()) {
       parts.report(
           DiagnosticCode.UNKNOWN_KEY,
           carry.getStart(),
           "only a repeat can carry a value",
           "write the carry directly in the repeat, beside its steps");
     }
-    for (DistricParser.RoundReplyContext reply : block.roundReply()) {
+    for (DistricParser.RoundReplyContext reply : block.replies()) {
       parts.report(
           DiagnosticCode.UNKNOWN_KEY,
           reply.getStart(),
           "only a repeat can reply",
           "write the reply directly in the repeat, after its steps");
     }
-    return steps(block.step(), place);
+    return steps(block.steps(), place);
   }
 
   /**
@@ -57,49 +60,109 @@ record StepBuilder(ClauseParts parts, ClauseComments comments) {
    *
    * @param place path of the list, such as {@code tasks/2/tasks/}, by which comments are stored
    */
-  List<Step> steps(List<DistricParser.StepContext> trees, String place) {
+  List<Step> steps(List<StepTree> trees, String place) {
     List<Step> all = new ArrayList<>();
-    for (DistricParser.StepContext tree : trees) {
+    for (StepTree tree : trees) {
       all.add(step(tree, place + all.size()));
     }
     return all;
   }
 
-  Step step(DistricParser.StepContext tree, String place) {
-    comments.clause(place, tree);
+  Step step(StepTree tree, String place) {
+    comments.clause(place, tree.rule());
     // One error is reported for each step.
     parts.errors().beginPart();
-    return switch (tree) {
-      case DistricParser.TaskStepContext it -> task(it);
-      case DistricParser.ChildStepContext it -> child(it);
-      case DistricParser.SwitchStepContext it -> choice(it, place);
-      case DistricParser.ForeachStepContext it -> foreach(it, place);
-      case DistricParser.RepeatStepContext it -> repeat(it, place);
-      case DistricParser.WaitStepContext it -> pause(it, place);
-      case DistricParser.FailStepContext it -> failure(it);
-      case DistricParser.FinishStepContext it -> finish(it);
-      default -> throw ExpressionBuilder.unknown("step", tree);
+    return switch (tree.start().getType()) {
+      case DistricLexer.TASK -> task(tree);
+      case DistricLexer.WORKFLOW -> child(tree);
+      case DistricLexer.SWITCH -> choice(tree, place);
+      case DistricLexer.FOREACH -> foreach(tree, place);
+      case DistricLexer.REPEAT -> repeat(tree, place);
+      case DistricLexer.WAIT -> withTimeout(pause(tree, place), tree, place + "/on_timeout");
+      case DistricLexer.FAIL -> failure(tree);
+      case DistricLexer.FINISH -> finish(tree);
+      case DistricLexer.IF -> branches(tree, place);
+      case DistricLexer.PARALLEL ->
+          new Control.Parallel(block(tree, place + "/parallel/"), span(tree));
+      case DistricLexer.STEPS -> new Control.Sequence(block(tree, body(place)), span(tree));
+      case DistricLexer.CONTINUE -> new Control.Continue(span(tree));
+      case DistricLexer.COMMIT -> new Control.Commit(span(tree));
+      default -> throw ExpressionBuilder.unknown("step", tree.rule());
     };
+  }
+
+  /** Returns the path of the steps of a loop, a case or {@code on failure}. */
+  String body(String place) {
+    return place + (isOrdered ? "/steps/" : "/tasks/");
+  }
+
+  private Span span(StepTree tree) {
+    return parts.span(tree.rule());
+  }
+
+  private Step branches(StepTree tree, String place) {
+    List<Control.Branch> branches = new ArrayList<>(List.of(branch(tree, place)));
+    Optional<List<Step>> otherwise = Optional.empty();
+    for (var part : tree.rule().getRuleContexts(DistricParser.ElsePartContext.class)) {
+      parts.errors().beginPart();
+      if (otherwise.isPresent()) {
+        parts.report(
+            DiagnosticCode.CLAUSE_SYNTAX,
+            part.getStart(),
+            "this 'else' follows an 'else' without a condition, so it would never run",
+            "write the 'else' without a condition last, and only once");
+      } else if (part.IF() == null) {
+        comments.clause(place + "/else", part);
+        otherwise = Optional.of(block(new StepTree(part), place + "/else/"));
+      } else {
+        String below = place + "/else_if/" + (branches.size() - 1);
+        comments.clause(below, part);
+        branches.add(branch(new StepTree(part), below));
+      }
+    }
+    return new Control.If(branches, otherwise.orElse(List.of()), span(tree));
+  }
+
+  private Control.Branch branch(StepTree tree, String place) {
+    Span span = parts.errors().span(tree.start(), tree.block().orElseThrow().rule().getStop());
+    return new Control.Branch(parts.expr(tree.expr()), block(tree, place + "/then/"), span);
+  }
+
+  private Step withTimeout(Step.Wait pause, StepTree tree, String place) {
+    var part = tree.rule().getRuleContext(DistricParser.OnTimeoutContext.class, 0);
+    if (part == null) {
+      return pause;
+    }
+    comments.clause(place, part);
+    Token word = part.NAME().getSymbol();
+    if (!word.getText().equals("timeout")) {
+      parts.report(
+          DiagnosticCode.CLAUSE_SYNTAX,
+          word,
+          "expected 'timeout', but found '" + word.getText() + "'",
+          "write on timeout { … }");
+    }
+    return new Control.OnTimeout(pause, block(new StepTree(part), place + "/"), parts.span(part));
   }
 
   private String id(DistricParser.IdContext tree) {
     return parts.id(tree, "a step");
   }
 
-  private Step task(DistricParser.TaskStepContext tree) {
-    StepParts more = StepParts.of(tree.stepPart(), "a task", "with, undo", parts);
+  private Step task(StepTree tree) {
+    StepParts more = StepParts.of(tree, "a task", "with, undo", parts);
     return new Step.Task(
-        id(tree.id()),
+        id(tree.id(0)),
         parts.name(tree.qualified()),
         parts.entries(tree.map()),
         more.after(),
         more.condition(),
         parts.options(more.with(), "a task", Keys.TASK_OPTIONS),
         more.undo().map(this::undo),
-        parts.span(tree));
+        span(tree));
   }
 
-  private Step.Undo undo(DistricParser.StepUndoContext tree) {
+  private Step.Undo undo(DistricParser.UndoContext tree) {
     return new Step.Undo(
         id(tree.id()),
         parts.name(tree.qualified()),
@@ -107,48 +170,49 @@ record StepBuilder(ClauseParts parts, ClauseComments comments) {
         parts.options(tree.with(), "a task", Keys.UNDO_OPTIONS));
   }
 
-  private Step child(DistricParser.ChildStepContext tree) {
-    StepParts more = StepParts.of(tree.stepPart(), "a step with workflow", "with", parts);
-    String id = id(tree.id());
+  private Step child(StepTree tree) {
+    StepParts more = StepParts.of(tree, "a step with workflow", "with", parts);
+    String id = id(tree.id(0));
     String workflow = parts.name(tree.qualified());
     List<Expr.Entry> params = parts.entries(tree.map());
     CheckedMap with = parts.with(more.with(), "a step with workflow", CHILD);
     boolean optional = with.isTrue(Options.OPTIONAL);
     Optional<Step.OnRunning> onRunning = parts.optionsReader().onRunning(with);
-    Span span = parts.span(tree);
+    Span span = span(tree);
     return with.isTrue("detached")
         ? new Step.Detached(
             id, workflow, params, more.after(), more.condition(), optional, onRunning, span)
         : new Step.Child(id, workflow, params, more.after(), more.condition(), optional, span);
   }
 
-  private Step choice(DistricParser.SwitchStepContext tree, String place) {
-    StepParts more = StepParts.of(tree.stepPart(), "a switch", "", parts);
+  private Step choice(StepTree tree, String place) {
+    StepParts more = StepParts.of(tree, "a switch", "", parts);
     List<Step.Case> cases = new ArrayList<>();
-    for (DistricParser.SwitchCaseContext one : tree.switchCase()) {
+    for (StepTree one : tree.cases()) {
       String below = place + "/cases/" + cases.size();
-      comments.clause(below, one);
+      comments.clause(below, one.rule());
       parts.errors().beginPart();
-      List<Expr> is = one.expr().stream().map(parts::expr).toList();
-      cases.add(new Step.Case(is, steps(one.block(), below + "/tasks/")));
+      List<Expr> is = one.expressions().stream().map(parts::expr).toList();
+      cases.add(new Step.Case(is, block(one, body(below))));
     }
     List<Step> otherwise = List.of();
-    if (tree.block() != null) {
-      comments.clause(place + "/else", tree.ELSE().getSymbol(), tree.block().getStop());
-      otherwise = steps(tree.block(), place + "/else/tasks/");
+    if (tree.block().isPresent()) {
+      Token word = tree.rule().getToken(DistricLexer.ELSE, 0).getSymbol();
+      comments.clause(place + "/else", word, tree.block().get().rule().getStop());
+      otherwise = block(tree, place + (isOrdered ? "/else/" : "/else/tasks/"));
     }
     return new Step.Switch(
-        id(tree.id()),
+        id(tree.id(0)),
         parts.expr(tree.expr()),
         cases,
         otherwise,
         more.after(),
         more.condition(),
-        parts.span(tree));
+        span(tree));
   }
 
-  private Step foreach(DistricParser.ForeachStepContext tree, String place) {
-    StepParts more = StepParts.of(tree.stepPart(), "foreach", "with", parts);
+  private Step foreach(StepTree tree, String place) {
+    StepParts more = StepParts.of(tree, "foreach", "with", parts);
     CheckedMap with = parts.with(more.with(), "foreach", FOREACH);
     Optional<Integer> parallel = with.count("parallel");
     return new Step.Foreach(
@@ -156,37 +220,37 @@ record StepBuilder(ClauseParts parts, ClauseComments comments) {
         parts.name(tree.id(1)),
         parts.expr(tree.expr()),
         parallel,
-        steps(tree.block(), place + "/tasks/"),
+        block(tree, body(place)),
         more.after(),
         with.isTrue(Options.OPTIONAL),
         more.condition(),
-        parts.span(tree));
+        span(tree));
   }
 
-  private Step repeat(DistricParser.RepeatStepContext tree, String place) {
-    StepParts more = StepParts.of(tree.stepPart(), "repeat", "with", parts);
+  private Step repeat(StepTree tree, String place) {
+    StepParts more = StepParts.of(tree, "repeat", "with", parts);
     CheckedMap with = parts.with(more.with(), "repeat", REPEAT);
     if (!with.has("max")) {
       parts.report(
           DiagnosticCode.MISSING_KEY,
-          tree.getStart(),
+          tree.start(),
           "'repeat' needs a maximum number of rounds",
           "add with { every: 10s, max: 30 }");
     }
+    StepTree block = tree.block().orElseThrow();
     return new Step.Repeat(
-        id(tree.id()),
+        id(tree.id(0)),
         parts.expr(tree.expr()),
         with.pause("every").orElse(Duration.ZERO),
         with.computed("every"),
         with.count("max").orElse(1),
         Step.Repeat.clauses(
-            carries(tree.block().carry(), place + "/carry/"),
-            reply(tree.block().roundReply(), place + "/reply")),
-        steps(tree.block().step(), place + "/tasks/"),
+            carries(block.carries(), place + "/carry/"), reply(block.replies(), place + "/reply")),
+        steps(block.steps(), body(place)),
         more.after(),
         with.isTrue(Options.OPTIONAL),
         more.condition(),
-        parts.span(tree));
+        span(tree));
   }
 
   private Optional<Expr.MapOf> reply(List<DistricParser.RoundReplyContext> trees, String place) {
@@ -224,26 +288,26 @@ record StepBuilder(ClauseParts parts, ClauseComments comments) {
     return List.copyOf(all.values());
   }
 
-  private Step failure(DistricParser.FailStepContext tree) {
-    StepParts more = StepParts.of(tree.stepPart(), "fail", "with", parts);
+  private Step failure(StepTree tree) {
+    StepParts more = StepParts.of(tree, "fail", "with", parts);
     CheckedMap with = parts.with(more.with(), "fail", FAIL);
     return new Step.Fail(
-        id(tree.id()),
+        id(tree.id(0)),
         parts.expr(tree.expr()),
         with.get("message").map(new ParameterReader(parts.context())::value),
         more.after(),
         more.condition(),
-        parts.span(tree));
+        span(tree));
   }
 
-  private Step finish(DistricParser.FinishStepContext tree) {
-    StepParts more = StepParts.of(tree.stepPart(), "finish", "", parts);
+  private Step finish(StepTree tree) {
+    StepParts more = StepParts.of(tree, "finish", "", parts);
     return new Step.Finish(
-        id(tree.id()), parts.entries(tree.map()), more.after(), more.condition(), parts.span(tree));
+        id(tree.id(0)), parts.entries(tree.map()), more.after(), more.condition(), span(tree));
   }
 
-  private Step pause(DistricParser.WaitStepContext tree, String place) {
-    StepParts more = StepParts.of(tree.stepPart(), "wait", "with", parts);
+  private Step.Wait pause(StepTree tree, String place) {
+    StepParts more = StepParts.of(tree, "wait", "with", parts);
     CheckedMap with = parts.with(more.with(), "wait", WAIT);
     Optional<Duration> timeout = with.literalDuration("timeout");
     WaitReader reader = new WaitReader(parts.context());
@@ -251,7 +315,7 @@ record StepBuilder(ClauseParts parts, ClauseComments comments) {
     List<String> signals = signals(what, tree);
     Optional<String> signal = signals.stream().findFirst();
     return new Step.Wait(
-        id(tree.id()),
+        id(tree.id(0)),
         signal,
         signal.isPresent() ? Optional.empty() : Optional.of(checkedLength(what, tree)),
         timeout,
@@ -260,16 +324,15 @@ record StepBuilder(ClauseParts parts, ClauseComments comments) {
         more.condition(),
         new AnswerReader(parts.context()).answer(with, signals, isApproval(what)),
         reader.limit(with),
-        reader.block(
-            with, Optional.ofNullable(tree.block()).map(it -> steps(it, place + "/while/"))),
-        parts.span(tree));
+        reader.block(with, tree.block().map(_ -> block(tree, place + "/while/"))),
+        span(tree));
   }
 
   private static boolean isApproval(Expr what) {
     return what instanceof Expr.Call call && call.function().equals("approval");
   }
 
-  private List<String> signals(Expr what, DistricParser.WaitStepContext tree) {
+  private List<String> signals(Expr what, StepTree tree) {
     if (!(what instanceof Expr.Call call)
         || !(call.function().equals("signal") || isApproval(call))) {
       return List.of();
@@ -291,7 +354,7 @@ record StepBuilder(ClauseParts parts, ClauseComments comments) {
     return List.of("");
   }
 
-  private Expr checkedLength(Expr what, DistricParser.WaitStepContext tree) {
+  private Expr checkedLength(Expr what, StepTree tree) {
     boolean constant = what instanceof Expr.Literal;
     boolean length = what instanceof Expr.Literal(Value.Length(Duration d), _) && d.isPositive();
     if (constant && !length) {

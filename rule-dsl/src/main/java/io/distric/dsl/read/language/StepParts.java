@@ -9,6 +9,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.antlr.v4.runtime.ParserRuleContext;
 import org.jspecify.annotations.Nullable;
 
 /** The optional parts of a workflow step. Each can occur once, in any order. */
@@ -16,7 +17,7 @@ record StepParts(
     List<String> after,
     Optional<Expr> condition,
     DistricParser.@Nullable WithContext with,
-    Optional<DistricParser.StepUndoContext> undo) {
+    Optional<DistricParser.UndoContext> undo) {
 
   /**
    * Collects the parts, and reports parts that occur twice or are not allowed.
@@ -24,14 +25,14 @@ record StepParts(
    * @param what kind of the step, for error messages
    * @param allowed allowed parts in addition to {@code after} and {@code if}, separated by commas
    */
-  static StepParts of(
-      List<DistricParser.StepPartContext> trees, String what, String allowed, ClauseParts parts) {
+  static StepParts of(StepTree step, String what, String allowed, ClauseParts parts) {
     List<String> after = new ArrayList<>();
     Optional<Expr> condition = Optional.empty();
     DistricParser.WithContext with = null;
-    Optional<DistricParser.StepUndoContext> undo = Optional.empty();
+    Optional<DistricParser.UndoContext> undo = Optional.empty();
     Set<String> seen = new HashSet<>();
-    for (DistricParser.StepPartContext tree : trees) {
+    for (StepTree part : step.parts()) {
+      ParserRuleContext tree = part.rule();
       String word = tree.getStart().getText();
       boolean fits =
           word.equals("after") || word.equals("if") || List.of(allowed.split(", ")).contains(word);
@@ -42,11 +43,12 @@ record StepParts(
       } else if (!seen.add(word)) {
         parts.reportTwice(tree, what + " already has '" + word + "'");
       }
-      switch (tree) {
-        case DistricParser.StepAfterContext it -> after.addAll(parts.names(it.id()));
-        case DistricParser.StepIfContext it -> condition = Optional.of(parts.expr(it.expr()));
-        case DistricParser.StepWithContext it -> with = it.with();
-        case DistricParser.StepUndoContext it -> undo = Optional.of(it);
+      switch (word) {
+        case "after" ->
+            after.addAll(parts.names(tree.getRuleContexts(DistricParser.IdContext.class)));
+        case "if" -> condition = Optional.of(parts.expr(part.expr()));
+        case "with" -> with = tree.getRuleContext(DistricParser.WithContext.class, 0);
+        case "undo" -> undo = Optional.of(tree.getRuleContext(DistricParser.UndoContext.class, 0));
         default -> throw ExpressionBuilder.unknown("part of a step", tree);
       }
     }

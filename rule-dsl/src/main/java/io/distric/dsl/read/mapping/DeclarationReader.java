@@ -22,7 +22,8 @@ record DeclarationReader(
     FieldReader fields,
     OptionsReader options) {
 
-  static final Set<String> SCHEMA = Keys.of("name", "fields", "match", "key", Schema.SUBJECT);
+  static final Set<String> SCHEMA =
+      Keys.of("name", "fields", "match", "key", Schema.SUBJECT, Schema.MESSAGE);
   static final Set<String> TABLE = Keys.of("name", "from", "key", "by", "rows", "live");
   static final Set<String> MACRO = Keys.of("name", "parameters", "expr");
   static final Set<String> CHAIN = Keys.of("id", "title", "mode", "edges");
@@ -40,7 +41,8 @@ record DeclarationReader(
             section.get("match").map(conditions::condition),
             section.get("key").map(n -> context.path(n, "key")),
             section.node().span())
-        .withSubject(section.get(Schema.SUBJECT).map(n -> context.path(n, Schema.SUBJECT)));
+        .withSubject(section.get(Schema.SUBJECT).map(n -> context.path(n, Schema.SUBJECT)))
+        .asMessage(section.isTrue(Schema.MESSAGE));
   }
 
   Table table(CheckedMap section) {

@@ -20,6 +20,7 @@ public final class Keys {
   /** Options of a task in a workflow. */
   public static final Set<String> TASK_OPTIONS = OptionWord.words(Place.TASK);
 
+  public static final Set<String> KEY_OPTIONS = OptionWord.words(Place.KEY);
   public static final Set<String> RUN_OPTIONS = OptionWord.words(Place.RUN);
 
   public static final Set<String> SCHEDULE_OPTIONS = OptionWord.words(Place.SCHEDULE);

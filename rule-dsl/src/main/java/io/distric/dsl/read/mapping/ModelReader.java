@@ -313,7 +313,8 @@ public final class ModelReader {
     versionComments.forEach(lines -> context.comments().add("", lines));
     versionComments.clear();
     Node.Fields node = new Node.Fields(members, start, JsonPointer.ROOT);
-    boolean workflow = members.stream().anyMatch(m -> m.key().equals("tasks"));
+    boolean workflow =
+        members.stream().anyMatch(m -> m.key().equals("tasks") || m.key().equals("steps"));
     (workflow ? addWorkflow : addRule).accept(node);
   }
 }

@@ -7,6 +7,7 @@ import io.distric.dsl.ast.OptionWord.Place;
 import io.distric.dsl.ast.Options;
 import io.distric.dsl.ast.StartOptions;
 import io.distric.dsl.ast.Step;
+import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.ast.Written;
 import io.distric.dsl.read.expression.Literals;
 import io.distric.dsl.source.DiagnosticCode;
@@ -86,6 +87,28 @@ public record OptionsReader(ReadContext context, ParameterReader parameters) {
         "strict_values is " + node.kind() + ", expected true, false or \"all\"",
         "write strict_values: \"all\"");
     return Value.Bool.FALSE;
+  }
+
+  /** Reads the options of the key of a workflow. */
+  public Workflow.KeyOptions key(CheckedMap section) {
+    String once = OptionWord.ONCE.word();
+    return new Workflow.KeyOptions(
+        section.get(once).map(it -> context.duration(it, once)),
+        section.get(StartOptions.ON_RUNNING).flatMap(this::secondStart));
+  }
+
+  private Optional<String> secondStart(Node node) {
+    List<String> words = OptionWord.KEY_ON_RUNNING.texts();
+    if (parameters.value(node) instanceof Expr.Literal(Value.Text(String word), _)
+        && words.contains(word)) {
+      return Optional.of(word);
+    }
+    context.error(
+        DiagnosticCode.BAD_VALUE,
+        node,
+        "on_running of a key must be one of \"" + String.join("\", \"", words) + "\"",
+        "write it in quotes, as in on_running: \"skip\"");
+    return Optional.empty();
   }
 
   /** Reads the option {@code on_running} of a step that runs another workflow. */

@@ -1,5 +1,6 @@
 package io.distric.dsl.read.mapping;
 
+import io.distric.dsl.ast.Control;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.OptionWord;
 import io.distric.dsl.ast.OptionWord.Place;
@@ -9,19 +10,21 @@ import io.distric.dsl.source.DiagnosticCode;
 import io.distric.dsl.source.Span;
 import io.distric.dsl.value.Value;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
 /**
- * Converts the YAML or JSON entries of {@code tasks} to workflow steps. The keys of an entry
- * determine the kind of the step.
+ * Converts the YAML or JSON entries of {@code steps} or {@code tasks} to workflow steps. The keys
+ * of an entry determine the kind of the step.
  */
 record StepReader(
     ReadContext context,
     ParameterReader parameters,
     ConditionReader conditions,
-    OptionsReader options) {
+    OptionsReader options,
+    boolean isOrdered) {
 
   private static final Set<String> COMMON = Keys.of("id", "after", "if");
   private static final Set<String> TASK =
@@ -51,16 +54,59 @@ record StepReader(
   private static final List<String> KINDS =
       List.of("task", "switch", "foreach", "repeat", "wait", "fail", "finish", "workflow");
 
+  /** The keys that mark a {@link Control}, in an entry without any of the {@link #KINDS}. */
+  private static final List<String> CONTROLS =
+      List.of("parallel", "steps", "continue", "commit", "if");
+
+  private static final Set<String> BRANCH = Keys.of("if", "then");
+  private static final Set<String> IF = Keys.joined(BRANCH, Keys.of("else_if", "else"));
+  private static final String ON_TIMEOUT = "on_timeout";
+  private static final Set<String> ORDERED_WAIT = Keys.joined(WAIT, Keys.of(ON_TIMEOUT));
+
+  /** Creates a reader of the graph form. */
+  StepReader(
+      ReadContext context,
+      ParameterReader parameters,
+      ConditionReader conditions,
+      OptionsReader options) {
+    this(context, parameters, conditions, options, false);
+  }
+
+  /** Returns a reader for a workflow with {@code steps}. */
+  StepReader ordered() {
+    return new StepReader(context, parameters, conditions, options, true);
+  }
+
+  /** Returns the key of the steps of a workflow, a loop or a case. */
+  String listKey() {
+    return isOrdered ? "steps" : "tasks";
+  }
+
   List<Step> steps(Node node) {
-    return context.list(node, "tasks", "a list", this::step);
+    return context.list(node, listKey(), "a list", this::step);
+  }
+
+  private List<Step> steps(CheckedMap section, String key) {
+    return section
+        .get(key)
+        .map(it -> context.list(it, key, "a list", this::step))
+        .orElse(List.of());
   }
 
   private Optional<Step> step(Node node) {
     if (!(node instanceof Node.Fields fields)) {
-      context.wrongShape(node, "a task", "a map");
+      context.wrongShape(node, "a task", isOrdered ? "a map, such as {commit: true}" : "a map");
       return Optional.empty();
     }
-    Optional<String> kind = CheckedMap.open(fields, context).oneOf(KINDS, "the task");
+    CheckedMap entry = CheckedMap.open(fields, context);
+    Optional<String> kind = entry.oneOf(KINDS, "the task");
+    if (isOrdered) {
+      Optional<String> control = CONTROLS.stream().filter(entry::has).findFirst();
+      if (kind.isEmpty() && control.isPresent()) {
+        return control(node, control.get());
+      }
+      reportGraphKeys(entry);
+    }
     if (kind.isEmpty()) {
       // Reports unknown keys.
       of(node, "a task", ALL);
@@ -76,7 +122,8 @@ record StepReader(
       case "switch" -> of(node, "a task with switch", SWITCH).map(this::choice);
       case "foreach" -> of(node, "a task with foreach", FOREACH).map(this::foreach);
       case "repeat" -> of(node, "a task with repeat", REPEAT).map(this::repeat);
-      case "wait" -> of(node, "a task with wait", WAIT).map(this::pause);
+      case "wait" ->
+          of(node, "a task with wait", isOrdered ? ORDERED_WAIT : WAIT).map(this::withTimeout);
       case "fail" -> of(node, "a task with fail", FAIL).map(this::failure);
       case "finish" -> of(node, "a task with finish", FINISH).map(this::finish);
       default -> of(node, "a task with workflow", CHILD).map(this::child);
@@ -84,7 +131,73 @@ record StepReader(
   }
 
   private Optional<CheckedMap> of(Node node, String what, Set<String> keys) {
-    return CheckedMap.of(node, what, keys, context);
+    Set<String> ofForm = keys;
+    if (isOrdered && keys.contains("tasks")) {
+      ofForm = Keys.joined(keys.stream().map(it -> it.equals("tasks") ? listKey() : it).toList());
+    }
+    return CheckedMap.of(node, what, ofForm, context);
+  }
+
+  private void reportGraphKeys(CheckedMap entry) {
+    reportGraphKey(entry, "after", "remove it: steps run in written order, except below parallel:");
+    reportGraphKey(entry, "if", "put the step into {if: CONDITION, then: [STEP]}");
+  }
+
+  private void reportGraphKey(CheckedMap entry, String key, String hint) {
+    String message = "in a workflow with 'steps', a step with an id has no key '" + key + "'";
+    entry.get(key).ifPresent(it -> context.error(DiagnosticCode.UNKNOWN_KEY, it, message, hint));
+  }
+
+  private Optional<Step> control(Node node, String kind) {
+    return of(node, "a step with " + kind, kind.equals("if") ? IF : Keys.of(kind))
+        .map(
+            it ->
+                switch (kind) {
+                  case "if" -> branches(it);
+                  case "parallel" -> new Control.Parallel(steps(it, kind), node.span());
+                  case "steps" -> new Control.Sequence(steps(it, kind), node.span());
+                  default -> word(it, kind);
+                });
+  }
+
+  private Step word(CheckedMap section, String key) {
+    Node value = section.get(key).orElseThrow();
+    if (!(value instanceof Node.Scalar(Value.Bool(boolean isSet), _, _) && isSet)) {
+      context.error(
+          DiagnosticCode.BAD_VALUE,
+          value,
+          key + " can only be true",
+          "write " + key + ": true, or remove the step");
+    }
+    Span span = section.node().span();
+    return key.equals("commit") ? new Control.Commit(span) : new Control.Continue(span);
+  }
+
+  private Step branches(CheckedMap section) {
+    List<Control.Branch> all = new ArrayList<>(List.of(branch(section).orElseThrow()));
+    section
+        .get("else_if")
+        .ifPresent(it -> all.addAll(context.list(it, "else_if", "a list", this::elseIf)));
+    return new Control.If(all, steps(section, "else"), section.node().span());
+  }
+
+  private Optional<Control.Branch> elseIf(Node node) {
+    return of(node, "an entry of else_if", BRANCH).flatMap(this::branch);
+  }
+
+  private Optional<Control.Branch> branch(CheckedMap section) {
+    Optional<Expr> condition = section.require("if", "the branch").map(conditions::condition);
+    var _ = section.require("then", "the branch");
+    return condition.map(
+        it -> new Control.Branch(it, steps(section, "then"), section.node().span()));
+  }
+
+  private Step withTimeout(CheckedMap section) {
+    Step.Wait pause = pause(section);
+    return section
+        .get(ON_TIMEOUT)
+        .<Step>map(it -> new Control.OnTimeout(pause, steps(section, ON_TIMEOUT), it.span()))
+        .orElse(pause);
   }
 
   private Step task(CheckedMap section) {
@@ -132,14 +245,14 @@ record StepReader(
         id(section),
         section.get("switch").map(parameters::value).orElseThrow(),
         cases,
-        section.get("else").map(this::block).orElse(List.of()),
+        isOrdered ? steps(section, "else") : section.get("else").map(this::block).orElse(List.of()),
         section.names("after"),
         condition(section),
         section.node().span());
   }
 
   private Optional<Step.Case> oneCase(Node node) {
-    return CheckedMap.of(node, "a case", Keys.of("is", "tasks"), context).map(this::oneCase);
+    return of(node, "a case", Keys.of("is", listKey())).map(this::oneCase);
   }
 
   private Step.Case oneCase(CheckedMap section) {
@@ -153,7 +266,7 @@ record StepReader(
           "the case has no value, so that it is never used",
           "write is: VALUE");
     }
-    return new Step.Case(values, section.get("tasks").map(this::steps).orElse(List.of()));
+    return new Step.Case(values, steps(section, listKey()));
   }
 
   /** Reads {@code else}, which is a list of tasks or a map with the key {@code tasks}. */
@@ -234,7 +347,7 @@ record StepReader(
         one -> next.map(other -> new Step.Carry(member.key(), one, other, member.keySpan())));
   }
 
-  private Step pause(CheckedMap section) {
+  private Step.Wait pause(CheckedMap section) {
     Optional<CheckedMap> head = section.map("wait", Keys.of("signal", "approval", "for"));
     Optional<String> kind =
         head.flatMap(s -> s.oneOf(List.of("signal", "approval", "for"), "wait"));
@@ -314,6 +427,6 @@ record StepReader(
   }
 
   private List<Step> tasks(CheckedMap section, String what) {
-    return section.require("tasks", what).map(this::steps).orElse(List.of());
+    return section.require(listKey(), what).map(this::steps).orElse(List.of());
   }
 }

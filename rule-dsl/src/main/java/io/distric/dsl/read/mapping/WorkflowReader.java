@@ -2,7 +2,9 @@ package io.distric.dsl.read.mapping;
 
 import io.distric.dsl.ast.Clause;
 import io.distric.dsl.ast.Comments;
+import io.distric.dsl.ast.Control;
 import io.distric.dsl.ast.Options;
+import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.read.mapping.AllowReader.Allowed;
 import java.util.List;
@@ -19,12 +21,13 @@ record WorkflowReader(
 
   static final Set<String> KEYS =
       Keys.declaration(
-          "workflow_id", Clause.keys(Clause.Parent.WORKFLOW), Keys.of("inputs", "tasks"));
-
-  private static final Set<String> ON_FAILURE = Keys.of("compensate", "tasks");
+          "workflow_id",
+          Clause.keys(Clause.Parent.WORKFLOW),
+          Keys.joined(Keys.of("inputs", "tasks"), Keys.KEY_OPTIONS));
 
   Workflow workflow(CheckedMap section) {
     Optional<String> input = section.oneOf(List.of("input", "inputs"), "the workflow");
+    StepReader reader = section.has("steps") ? steps.ordered() : steps;
     Allowed allowed =
         section.get("allow").map(new AllowReader(context)::allow).orElse(Allowed.NONE);
     return new Workflow(
@@ -33,8 +36,10 @@ record WorkflowReader(
             input.flatMap(section::get).map(n -> fields.fields(n, "input")).orElse(List.of()),
             parameters.entries(section, "configuration"),
             section.map("defaults", Keys.OPTIONS).map(options::options).orElse(Options.NONE),
-            section.require("tasks", "the workflow").map(steps::steps).orElse(List.of()),
-            section.map("on_failure", ON_FAILURE).map(this::onFailure),
+            body(section, reader),
+            section
+                .map("on_failure", Keys.of("compensate", reader.listKey()))
+                .map(it -> onFailure(it, reader)),
             parameters.entries(section, "output"),
             section.get("key").map(parameters::value),
             parameters.entries(section, "labels"),
@@ -42,13 +47,29 @@ record WorkflowReader(
             List.of(),
             Comments.NONE,
             section.node().span())
-        .withState(parameters.entries(section, "state"), allowed.readers());
+        .withState(parameters.entries(section, "state"), allowed.readers())
+        .withKeyOptions(keyOptions(section));
   }
 
-  private Workflow.OnFailure onFailure(CheckedMap section) {
+  private static List<Step> body(CheckedMap section, StepReader reader) {
+    var _ = section.oneOf(List.of("steps", "tasks"), "the workflow");
+    Optional<Node> list = section.require(reader.listKey(), "the workflow");
+    List<Step> all = list.map(reader::steps).orElse(List.of());
+    return reader.isOrdered() ? List.of(new Control.Sequence(all, list.orElseThrow().span())) : all;
+  }
+
+  private Workflow.KeyOptions keyOptions(CheckedMap section) {
+    Keys.KEY_OPTIONS.stream()
+        .filter(section::has)
+        .findFirst()
+        .ifPresent(option -> section.require("key", "a workflow with '" + option + "'"));
+    return options.key(section);
+  }
+
+  private static Workflow.OnFailure onFailure(CheckedMap section, StepReader reader) {
     return new Workflow.OnFailure(
         section.isTrue("compensate"),
-        section.get("tasks").map(steps::steps).orElse(List.of()),
+        section.get(reader.listKey()).map(reader::steps).orElse(List.of()),
         section.node().span());
   }
 }

@@ -23,6 +23,7 @@ final class OptionProposalsTest {
   private static final String SAMPLES =
       """
       timeout deadline start_timeout retention delay every quiet within cpu takes at after before = 1m
+      once = 30d
       cooldown keep = 1m ; 1m, key: "k"
       retry priority attempts times = 2
       parallel max = 2 ; 2, key: "k" ; 2, quiet: 1m

@@ -1,6 +1,7 @@
 package io.distric.catalog.tasks;
 
 import io.distric.api.TaskDemand;
+import io.distric.dsl.ast.Control;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.TaskConnection;
@@ -87,7 +88,7 @@ public final class TaskChecker {
         case Step.Foreach it -> steps(it.steps());
         case Step.Repeat it -> steps(it.steps());
         case Step.Wait it -> it.inside().forEach(this::steps);
-        case Step.Child _, Step.Detached _, Step.Fail _, Step.Finish _ -> {
+        case Step.Child _, Step.Detached _, Step.Fail _, Step.Finish _, Control _ -> {
           // These steps have no task of their own.
         }
       }

@@ -8,6 +8,7 @@ import io.distric.catalog.item.SecretUses;
 import io.distric.command.EngineFeature;
 import io.distric.dsl.ast.ComputedTimes;
 import io.distric.dsl.ast.Configured;
+import io.distric.dsl.ast.Control;
 import io.distric.dsl.ast.Decision;
 import io.distric.dsl.ast.DmnSource;
 import io.distric.dsl.ast.Effect;
@@ -385,7 +386,8 @@ public record Construct(
           Step.Child _,
           Step.Detached _,
           Step.Fail _,
-          Step.Finish _ ->
+          Step.Finish _,
+          Control _ ->
           false;
     };
   }

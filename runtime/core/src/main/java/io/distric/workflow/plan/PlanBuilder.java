@@ -4,6 +4,7 @@ import io.distric.api.TaskDemand;
 import io.distric.command.EngineFeature;
 import io.distric.command.Entry;
 import io.distric.dsl.ast.ComputedTimes;
+import io.distric.dsl.ast.Control;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Options;
 import io.distric.dsl.ast.Step;
@@ -200,6 +201,7 @@ public final class PlanBuilder {
       case Step.Wait pause -> addWait(pause, part, within);
       case Step.Fail failure -> addFail(failure, part, within);
       case Step.Child child -> addChild(child, part, within);
+      case Control _ -> throw new IllegalArgumentException("a plan needs the graph form");
       case Step.Finish end -> addFinish(end, part, within);
       case Step.Detached start -> addDetached(start, part, within);
     }

@@ -3,6 +3,7 @@ package io.distric.workflow.plan;
 import io.distric.api.Event;
 import io.distric.cause.ReleasedTexts;
 import io.distric.command.EngineFeature;
+import io.distric.dsl.ast.Control;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Options;
 import io.distric.dsl.ast.Step;
@@ -66,7 +67,7 @@ public final class Probe {
         case Step.Foreach loop -> ofInnerConditions(loop.id(), List.of(loop.in()));
         case Step.Wait pause -> ofWait(pause);
         case Step.Finish end -> ofOutput(end.id(), end.output());
-        case Step.Switch _, Step.Fail _ -> null;
+        case Step.Switch _, Step.Fail _, Control _ -> null;
       };
     }
 

@@ -1,6 +1,7 @@
 package io.distric.workflow.plan;
 
 import io.distric.dsl.ast.ComputedTimes;
+import io.distric.dsl.ast.Control;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Options;
 import io.distric.dsl.ast.Schema;
@@ -233,7 +234,7 @@ public final class StepTerms {
           case Step.Wait _ -> timeout(id);
           case Step.Repeat loop -> loop.max();
           case Step.Finish end -> ofParameters("finish", end.output());
-          case Step.Foreach _, Step.Child _, Step.Detached _, Step.Fail _ -> 0;
+          case Step.Foreach _, Step.Child _, Step.Detached _, Step.Fail _, Control _ -> 0;
         };
     long terms = Mix.mix(Mix.mix(condition(id), settings(id)), own);
     return Mix.mix(terms, String.join("\n", withInner(id)));
@@ -343,7 +344,7 @@ public final class StepTerms {
               + start.workflow()
               + start.params().stream().map(Expr.Entry::key).toList()
               + start.onRunning().map(Step.OnRunning::word).orElse("");
-      case Step.Task _, Step.Switch _, Step.Fail _, Step.Finish _ -> "";
+      case Step.Task _, Step.Switch _, Step.Fail _, Step.Finish _, Control _ -> "";
     };
   }
 
@@ -355,7 +356,7 @@ public final class StepTerms {
       case Step.Repeat loop ->
           Stream.concat(Stream.of(loop.until()), WorkflowConstants.carried(loop)).toList();
       case Step.Detached start -> start.params().stream().map(Expr.Entry::value).toList();
-      case Step.Task _, Step.Switch _, Step.Fail _, Step.Finish _ -> List.of();
+      case Step.Task _, Step.Switch _, Step.Fail _, Step.Finish _, Control _ -> List.of();
     };
   }
 

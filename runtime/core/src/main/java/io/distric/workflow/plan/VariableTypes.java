@@ -2,6 +2,7 @@ package io.distric.workflow.plan;
 
 import static io.distric.dsl.expand.TimeType.Scalar.NONE;
 
+import io.distric.dsl.ast.Control;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.Workflow;
@@ -116,7 +117,7 @@ final class VariableTypes {
       }
       case Step.Child child -> children.getOrDefault(child.workflow(), NONE);
       case Step.Finish end -> entries(end.output(), loops);
-      case Step.Fail _, Step.Detached _ -> NONE;
+      case Step.Fail _, Step.Detached _, Control _ -> NONE;
       case Step.Switch choice -> {
         choice.inside().forEach(steps -> add(steps, loops));
         yield rewriter(loops).type(choice.on());

@@ -1,5 +1,6 @@
 package io.distric.verticle.cli;
 
+import io.distric.dsl.ast.Control;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.Rule;
@@ -93,7 +94,7 @@ record KnownNames(Model model, Optional<Rule> rule, Optional<Workflow> workflow)
               || TaskDescriptions.of(task.type()).filter(it -> !it.results().isEmpty()).isPresent();
       case Step.Wait pause -> !pause.answer().payload().isEmpty();
       case Step.Child _, Step.Repeat _, Step.Foreach _ -> true;
-      case Step.Switch _, Step.Fail _, Step.Finish _, Step.Detached _ -> false;
+      case Step.Switch _, Step.Fail _, Step.Finish _, Control _, Step.Detached _ -> false;
     };
   }
 }

@@ -1,5 +1,6 @@
 package io.distric.verticle.cli;
 
+import io.distric.dsl.ast.Control;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.Rule;
@@ -80,6 +81,8 @@ final class Mutants {
           case Step.Fail failure -> failure.message().stream();
           case Step.Child child -> values(child.params());
           case Step.Detached start -> values(start.params());
+          case Control.If choice -> choice.branches().stream().map(Control.Branch::condition);
+          case Control _ -> Stream.empty();
           case Step.Finish end -> values(end.output());
         };
     return Stream.concat(step.condition().stream(), own);

@@ -1,5 +1,6 @@
 package io.distric.workflow.decide.guards;
 
+import io.distric.dsl.ast.Control;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Schema;
 import io.distric.dsl.ast.Step;
@@ -213,7 +214,7 @@ final class ValueFlow {
         start.params().forEach(it -> value.data.put(it.key(), part(place, List.of(it.value()))));
       }
       case Step.Finish end -> addOutput(place, value, end);
-      case Step.Fail _ -> {}
+      case Step.Fail _, Control _ -> {}
     }
     if (inner != null) {
       nest(value.key, inner);

@@ -1,0 +1,149 @@
+package io.distric.dsl.read.language;
+
+import io.distric.dsl.ast.Clause;
+import io.distric.dsl.read.expression.SyntaxErrors;
+import io.distric.dsl.read.expression.SyntaxErrors.Sentence;
+import io.distric.dsl.read.expression.TokenTypes;
+import io.distric.dsl.read.mapping.Keys;
+import io.distric.dsl.source.DiagnosticCode;
+import io.distric.dsl.source.Suggestion;
+import io.distric.grammar.DistricLexer;
+import io.distric.grammar.DistricParser;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.antlr.v4.runtime.Parser;
+import org.antlr.v4.runtime.ParserRuleContext;
+import org.antlr.v4.runtime.Token;
+import org.antlr.v4.runtime.misc.IntervalSet;
+
+/** Syntax errors of workflows with {@code steps}. Most of them come from mixing the two forms. */
+final class OrderedErrors {
+
+  /** The words that begin a step. */
+  static final Set<String> STEPS =
+      Keys.joined(Clause.keywords(Clause.Parent.STEPS), Clause.keywords(Clause.Parent.ORDERED));
+
+  private static final Sentence AFTER =
+      sentence(
+          "a workflow with 'steps' has no 'after': its steps run in written order",
+          "remove 'after'; put steps that run at the same time into parallel { … }");
+
+  private static final Sentence TRAILING_IF =
+      sentence(
+          "in a workflow with 'steps', an 'if' needs a block",
+          "write the condition before its steps: if CONDITION { task … }");
+
+  private static final Sentence EARLY_FAILURE =
+      sentence(
+          "'on failure' must follow the block 'steps'",
+          "move it behind the closing brace of 'steps'");
+
+  private OrderedErrors() {}
+
+  /** Returns the message for an unexpected token; empty if a general message fits. */
+  static Optional<Sentence> of(Parser parser, Token found, IntervalSet expected) {
+    ParserRuleContext rule = parser.getContext();
+    if (!isOrdered(rule)) {
+      return inGraph(found, expected);
+    }
+    if (rule instanceof DistricParser.OnTimeoutContext && found.getType() == DistricLexer.FAILURE) {
+      return Optional.of(EARLY_FAILURE);
+    }
+    if (expected.contains(DistricLexer.NAME)) {
+      return Optional.empty();
+    }
+    boolean needsBlock = expected.contains(DistricLexer.LEFT_BRACE);
+    if (needsBlock && isBlockOfIf(rule)) {
+      // Any other word continues the condition, for which the general messages are better.
+      return Optional.of(TRAILING_IF).filter(_ -> endsStep(found));
+    }
+    if (expected.contains(DistricLexer.PARALLEL) && TokenTypes.isName(found.getType())) {
+      return graphPart(found).or(() -> noStep(found, parser.getTokenStream().LT(2)));
+    }
+    return needsBlock ? graphPart(found) : Optional.empty();
+  }
+
+  static void reportEarlyFailure(Token word, SyntaxErrors errors) {
+    errors.report(EARLY_FAILURE.code(), word, EARLY_FAILURE.message(), EARLY_FAILURE.hint());
+  }
+
+  static void reportOutside(Token word, SyntaxErrors errors) {
+    errors.report(
+        DiagnosticCode.CONFLICTING_KEYS,
+        word,
+        "this '" + word.getText() + "' is outside of the block 'steps'",
+        "move it into steps { … }, to the place where it should run");
+  }
+
+  private static boolean isOrdered(ParserRuleContext rule) {
+    return Stream.iterate(rule, Objects::nonNull, ParserRuleContext::getParent)
+        .anyMatch(
+            it ->
+                it instanceof DistricParser.SequenceContext
+                    || it instanceof DistricParser.OrderedFailureContext);
+  }
+
+  private static Optional<Sentence> inGraph(Token found, IntervalSet expected) {
+    boolean followsOn = expected.size() == 1 && expected.contains(DistricLexer.FAILURE);
+    return followsOn && found.getText().equals("timeout")
+        ? Optional.of(
+            sentence(
+                "only a wait inside the block 'steps' can have 'on timeout'",
+                "write steps { wait … on timeout { … } }"))
+        : Optional.empty();
+  }
+
+  /** Whether the parser is between a condition and its block. */
+  static boolean isBlockOfIf(ParserRuleContext rule) {
+    return rule instanceof DistricParser.OrderedBlockContext
+        && rule.getChildCount() == 0
+        && rule.getParent().getToken(DistricLexer.IF, 0) != null;
+  }
+
+  private static boolean endsStep(Token found) {
+    return found.getType() == DistricLexer.RIGHT_BRACE
+        || STEPS.contains(found.getText())
+        || Clause.keywords(Clause.Parent.STEP).contains(found.getText())
+        || Clause.keywords(Clause.Parent.REPEAT).contains(found.getText());
+  }
+
+  private static Optional<Sentence> graphPart(Token word) {
+    return switch (word.getType()) {
+      case DistricLexer.AFTER -> Optional.of(AFTER);
+      case DistricLexer.IF -> Optional.of(TRAILING_IF);
+      default -> Optional.empty();
+    };
+  }
+
+  private static Optional<Sentence> noStep(Token found, Token next) {
+    String word = found.getText();
+    if (found.getType() == DistricLexer.ON && next.getType() == DistricLexer.FAILURE) {
+      return Optional.of(EARLY_FAILURE);
+    }
+    return found.getType() == DistricLexer.OPEN_TEXT
+        ? Optional.empty()
+        : Optional.of(
+            new Sentence(
+                DiagnosticCode.UNKNOWN_CLAUSE, "'" + word + "' is not a step", hint(word)));
+  }
+
+  private static String hint(String word) {
+    return switch (word) {
+      case "on", "on_timeout" -> "write on timeout { … } at the end of a wait";
+      case "else", "elif", "elsif", "elseif" -> "write if a { … } else if b { … } else { … }";
+      case "with", "while" -> "a wait has this order: with { … } while { … } on timeout { … }";
+      case "compensate" -> "write it directly in on failure { … }";
+      case "return", "stop" -> "write finish NAME: { … }";
+      case String _ when Clause.keywords(Clause.Parent.WORKFLOW).contains(word) ->
+          "move it out of this block, or add a missing } before it";
+      case String _ when Keys.TASK_OPTIONS.contains(word) -> "write with { " + word + ": … }";
+      default -> Suggestion.hint(word, STEPS);
+    };
+  }
+
+  private static Sentence sentence(String message, String hint) {
+    return new Sentence(DiagnosticCode.CLAUSE_SYNTAX, message, hint);
+  }
+}
