@@ -1,5 +1,6 @@
 package io.distric.dsl.editor;
 
+import io.distric.dsl.ast.Schema;
 import io.distric.dsl.read.Lexeme;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -231,7 +232,22 @@ final class DocumentScanner {
     return first
         && lexeme.kind() == Lexeme.Kind.WORD
         && Vocabulary.has(Vocabulary.DECLARATIONS, lexeme.text())
+        && (!lexeme.is(Schema.MESSAGE) || beginsMessage(lexeme))
         && (next.isName() || next.kind() == Lexeme.Kind.OPEN_TEXT);
+  }
+
+  /**
+   * Whether a word begins a declaration {@code message}. More often, it is a field or a variable.
+   */
+  boolean beginsMessage(Lexeme lexeme) {
+    if (!lexeme.is(Schema.MESSAGE)
+        || Vocabulary.isOperator(ahead(1).text())
+        || isFirstOfLine(ahead(1))) {
+      return false;
+    }
+    boolean isNamed = ahead(1).kind() != Lexeme.Kind.SIGN || ahead(1).is(" ");
+    boolean beginsLine = blocks.size() == 1 && isFirstOfLine(lexeme);
+    return isNamed && (ahead(-1).is("}") || (beginsLine && !ahead(-1).is("key")));
   }
 
   private void sign(Lexeme lexeme) {

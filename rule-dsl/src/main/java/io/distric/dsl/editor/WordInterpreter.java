@@ -1,6 +1,5 @@
 package io.distric.dsl.editor;
 
-import io.distric.dsl.ast.Clause;
 import io.distric.dsl.ast.DeclarationKind;
 import io.distric.dsl.read.Lexeme;
 import java.util.Map;
@@ -41,10 +40,6 @@ record WordInterpreter(DocumentScanner scan) {
           "time",
           "where");
 
-  /** Clauses of workflows that consist of a block. */
-  private static final Set<String> WITH_BLOCK =
-      Set.of("input", "labels", "allow", "configuration", "defaults", "output", "state");
-
   void name(Lexeme lexeme) {
     OpenBlock block = scan.block();
     if (block.hasKeys() && block.conditionals == 0 && isKey()) {
@@ -55,7 +50,7 @@ record WordInterpreter(DocumentScanner scan) {
       case FILE -> inFile(block, lexeme);
       case RULE -> inRule(block, lexeme);
       case CHAIN -> inChain(block, lexeme);
-      case STEPS -> inSteps(block, lexeme);
+      case STEPS -> new StepWords(scan, this::operand).read(block, lexeme);
       case SWITCH -> inSwitch(block, lexeme);
       case TEST -> inTest(block, lexeme);
       case SETTINGS -> inSettings(block, lexeme);
@@ -93,7 +88,7 @@ record WordInterpreter(DocumentScanner scan) {
   }
 
   private void inFile(OpenBlock block, Lexeme lexeme) {
-    String word = lexeme.text();
+    String word = scan.beginsMessage(lexeme) ? "schema" : lexeme.text();
     SymbolBuilder node = scan.declaration();
     // If the last declaration has no name yet, this word is its name, even if it is a keyword.
     boolean named = node == null || node.isNamed() || block.clause.isEmpty();
@@ -244,99 +239,6 @@ record WordInterpreter(DocumentScanner scan) {
     }
   }
 
-  private void inSteps(OpenBlock block, Lexeme lexeme) {
-    String word = lexeme.text();
-    boolean beforeBrace = scan.ahead(1).is("{");
-    boolean keyword = lexeme.kind() == Lexeme.Kind.WORD && !block.clause.equals("name");
-    if (keyword && (beginsStep(lexeme) || beginsCarry(block, lexeme))) {
-      block.begin("name");
-      block.step = word;
-    } else if (keyword && word.equals("then") && block.step.equals("carry")) {
-      block.begin("value");
-    } else if (keyword && beginsKey(block, lexeme)) {
-      block.begin("value");
-      block.step = word;
-    } else if (keyword && beforeBrace && beginsBlock(block, word)) {
-      block.begin(word);
-    } else if (keyword && (word.equals("on") || word.equals("failure"))) {
-      block.begin("on");
-    } else if (keyword && word.equals("compensate")) {
-      block.begin("");
-    } else if (keyword && isAfterStep(word) && (beforeBrace || !word.equals("while"))) {
-      block.clause = word;
-    } else {
-      inStep(block, lexeme);
-    }
-  }
-
-  /** A step, a constant or a task type can be called {@code fail} or {@code finish}. */
-  private boolean beginsStep(Lexeme lexeme) {
-    return Vocabulary.has(Vocabulary.STEPS, lexeme.text())
-        && !scan.ahead(1).is(".")
-        && (!(lexeme.is("fail") || lexeme.is("finish"))
-            || scan.ahead(2).is(":")
-            || scan.isFirstOfLine(lexeme));
-  }
-
-  private boolean beginsCarry(OpenBlock block, Lexeme lexeme) {
-    return lexeme.is("carry")
-        && block.loop != null
-        && !scan.ahead(1).is(".")
-        && (scan.ahead(2).is(":") || scan.isFirstOfLine(lexeme));
-  }
-
-  /** A carried value is a field of its loop. */
-  private static void declareStep(OpenBlock block, Lexeme name) {
-    block.stepSymbol =
-        block.loop != null && block.step.equals("carry")
-            ? block.loop.part(Symbol.Kind.FIELD, name)
-            : block.node.part(Symbol.Kind.STEP, name);
-    block.stepSymbol.title(block.step);
-    block.clause = "named";
-  }
-
-  /** A step, a task type or a workflow can be called {@code allow} or {@code labels}. */
-  private boolean beginsBlock(OpenBlock block, String word) {
-    Lexeme before = scan.before();
-    boolean isName = before != null && (before.is(".") || before.is(":") || before.is("after"));
-    if (word.equals("reply")) {
-      return block.loop != null
-          && !isName
-          && !(before != null && (before.is(",") || before.is("in")));
-    }
-    return WITH_BLOCK.contains(word)
-        && (!Clause.ALSO_NAMES.contains(word) || (block.subject.equals("workflow") && !isName));
-  }
-
-  private boolean beginsKey(OpenBlock block, Lexeme lexeme) {
-    Lexeme before = scan.before();
-    return lexeme.is("key")
-        && block.subject.equals("workflow")
-        && (scan.isFirstOfLine(lexeme) || (before != null && (before.is("{") || before.is("}"))));
-  }
-
-  private static boolean isAfterStep(String word) {
-    return word.equals("until") || Vocabulary.has(Vocabulary.AFTER_STEP, word);
-  }
-
-  private void inStep(OpenBlock block, Lexeme lexeme) {
-    switch (block.clause) {
-      case "name" -> declareStep(block, lexeme);
-      case "type" -> {
-        boolean child = block.step.equals("workflow");
-        block.target = lexeme.name();
-        scan.reference(child ? Reference.Kind.WORKFLOW : Reference.Kind.TASK, lexeme);
-        block.clause = "params";
-      }
-      case "element" -> {
-        block.node.part(Symbol.Kind.ELEMENT, lexeme);
-        block.clause = "in";
-      }
-      case "after" -> scan.reference(Reference.Kind.STEP, lexeme);
-      default -> operand(lexeme);
-    }
-  }
-
   private void inSwitch(OpenBlock block, Lexeme lexeme) {
     if (lexeme.is("case") || lexeme.is("else")) {
       block.begin(lexeme.text());
@@ -393,7 +295,7 @@ record WordInterpreter(DocumentScanner scan) {
       block.target = content;
       scan.reference(Reference.Kind.WORKFLOW, text);
     } else if (block.kind == OpenBlock.Kind.STEPS && block.clause.equals("name")) {
-      declareStep(block, text);
+      StepWords.declareStep(block, text);
     } else if (block.hasKeys() && scan.ahead(1).is(":")) {
       block.begin(content);
     } else if (block.kind == OpenBlock.Kind.ENUMERATION) {

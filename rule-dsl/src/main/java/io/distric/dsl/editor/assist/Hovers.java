@@ -1,6 +1,8 @@
 package io.distric.dsl.editor.assist;
 
+import io.distric.dsl.ast.Clause;
 import io.distric.dsl.ast.OptionWord;
+import io.distric.dsl.ast.Schema;
 import io.distric.dsl.editor.CursorContext;
 import io.distric.dsl.editor.Definition;
 import io.distric.dsl.editor.Document;
@@ -82,13 +84,42 @@ public final class Hovers {
     return named || word.kind() != Lexeme.Kind.WORD
         ? Optional.empty()
         : setting(document, word)
-            .or(() -> keyword(word.text()))
+            .or(
+                () ->
+                    inWorkflow(workspace, document, word)
+                        .map(it -> "**" + word.text() + "** — " + it))
+            .or(() -> keyword(word.text(), isBefore(document, word, ":")))
             .map(text -> new Hover(place, text));
   }
 
   private static boolean isCalled(Document document, Lexeme word) {
+    return isBefore(document, word, "(");
+  }
+
+  private static boolean isBefore(Document document, Lexeme word, String next) {
     int at = document.lexemes().indexOf(word) + 1;
-    return at < document.lexemes().size() && document.lexemes().get(at).is("(");
+    return at < document.lexemes().size() && document.lexemes().get(at).is(next);
+  }
+
+  /** Explains the words whose meaning depends on their place in a workflow. */
+  private static Optional<String> inWorkflow(Workspace workspace, Document document, Lexeme word) {
+    CursorContext context = document.contextAt(word.start());
+    Optional<Symbol> workflow =
+        context.declaration().filter(it -> it.kind() == Symbol.Kind.WORKFLOW);
+    if (context.kind() != OpenBlock.Kind.STEPS
+        || workflow.isEmpty()
+        || !new Declarations(workspace).workflow(workflow.get().name()).isOrdered()) {
+      return Optional.empty();
+    }
+    Clause clause =
+        switch (word.text()) {
+          case "if", "else" -> Clause.BRANCH;
+          case "steps" -> context.subject().equals("workflow") ? Clause.STEPS : Clause.SEQUENCE;
+          case "on" -> isBefore(document, word, "timeout") ? Clause.ON_TIMEOUT : Clause.ON_FAILURE;
+          case "timeout" -> Clause.ON_TIMEOUT;
+          default -> null;
+        };
+    return Optional.ofNullable(clause).map(Clause::help);
   }
 
   private static Optional<String> setting(Document document, Lexeme word) {
@@ -99,14 +130,17 @@ public final class Hovers {
         .map(it -> "**" + it.text() + "** — " + it.doc());
   }
 
-  private static Optional<String> keyword(String word) {
+  private static Optional<String> keyword(String word, boolean isKey) {
     Optional<Vocabulary.Word> option =
         Stream.of(
                 Vocabulary.OPTIONS, Vocabulary.options(OptionWord.Place.values()), Vocabulary.TYPES)
             .flatMap(List::stream)
             .filter(w -> w.text().equals(word))
             .findFirst();
-    return Vocabulary.word(word).or(() -> option).map(w -> "**" + word + "** — " + w.doc());
+    return Vocabulary.word(word)
+        .filter(_ -> !(isKey && Clause.ALSO_NAMES.contains(word)))
+        .or(() -> option)
+        .map(w -> "**" + word + "** — " + w.doc());
   }
 
   private static String about(Workspace workspace, Definition definition) {
@@ -134,7 +168,8 @@ public final class Hovers {
             symbol.parts().stream()
                 .map(field -> "\n  " + parameter(field))
                 .collect(Collectors.joining());
-        yield code("schema " + symbol.name() + " {" + fields + "\n}");
+        boolean isMessage = source(workspace, definition).startsWith(Schema.MESSAGE + " ");
+        yield code((isMessage ? "message " : "schema ") + symbol.name() + " {" + fields + "\n}");
       }
       case MACRO,
           CONSTANT,

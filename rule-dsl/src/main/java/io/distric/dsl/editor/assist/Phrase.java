@@ -157,7 +157,8 @@ record Phrase(List<Term> terms) {
       return at(index).startsLine();
     }
     if (index == start) {
-      return keywords.contains(at(index).name()) && !at(index).is("stop", "compensate");
+      return keywords.contains(at(index).name())
+          && !at(index).is("stop", "compensate", "commit", "continue");
     }
     return at(index).is("if", "after", "until", "then") && !at(index - 1).is(".");
   }

@@ -2,6 +2,7 @@ package io.distric.dsl.editor.assist;
 
 import io.distric.dsl.ast.Clause;
 import io.distric.dsl.ast.OptionWord;
+import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -10,11 +11,13 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A step of a workflow as it is written, possibly with errors. The clauses {@code on failure},
- * {@code carry} and {@code reply} count as steps, and so does an undo task.
+ * {@code on timeout}, {@code else}, {@code carry} and {@code reply} count as steps, and so does an
+ * undo task.
  *
  * @param outer the step that contains this one; null on the top level
+ * @param isOrdered whether its workflow has the block {@code steps}
  */
-record StepOutline(Phrase phrase, @Nullable StepOutline outer) {
+record StepOutline(Phrase phrase, @Nullable StepOutline outer, boolean isOrdered) {
 
   static final Set<String> KINDS = Clause.keywords(Clause.Parent.STEPS);
   static final Set<String> PARTS = Clause.keywords(Clause.Parent.STEP);
@@ -22,6 +25,11 @@ record StepOutline(Phrase phrase, @Nullable StepOutline outer) {
   /** The words that begin a clause in a block of steps. */
   static final List<String> KEYWORDS =
       Stream.concat(KINDS.stream(), Stream.of("carry", "reply", "compensate")).toList();
+
+  private static final List<String> ORDERED_KEYWORDS =
+      Stream.of(KEYWORDS, Clause.keywords(Clause.Parent.ORDERED), List.of("else", "on"))
+          .flatMap(Collection::stream)
+          .toList();
 
   String kind() {
     return phrase.keyword();
@@ -39,8 +47,22 @@ record StepOutline(Phrase phrase, @Nullable StepOutline outer) {
     return outer != null && outer.is("task");
   }
 
+  boolean isOnFailure() {
+    return is("on") && outer == null;
+  }
+
   String name() {
-    return phrase.at(1).name();
+    return is("if", "else", "on") ? "" : phrase.at(1).name();
+  }
+
+  /** The offset in the document. */
+  int start() {
+    return phrase.at(0).lexeme().start();
+  }
+
+  /** The step up to its body. */
+  StepOutline withoutBody() {
+    return new StepOutline(phrase.to(bodyIndex()), outer, isOrdered);
   }
 
   /** The head after the colon, and then the parts such as {@code after}. */
@@ -78,9 +100,9 @@ record StepOutline(Phrase phrase, @Nullable StepOutline outer) {
 
   /** The index of the braces with the inner steps or the cases, or -1. */
   int bodyIndex() {
-    for (int i = 2; i < phrase.size(); i++) {
+    for (int i = is("steps", "parallel", "else") ? 1 : 2; i < phrase.size(); i++) {
       boolean begins =
-          is("switch", "foreach", "repeat", "on")
+          is("switch", "foreach", "repeat", "on", "steps", "parallel", "if", "else")
               ? phrase.endsValue(i - 1) && !phrase.at(i - 1).is("with")
               : phrase.at(i - 1).is("undo", "while");
       if (begins && phrase.at(i).is("{")) {
@@ -102,7 +124,9 @@ record StepOutline(Phrase phrase, @Nullable StepOutline outer) {
   }
 
   List<StepOutline> stepsOf(Phrase block) {
-    return block.clauses(KEYWORDS).stream().map(it -> new StepOutline(it, this)).toList();
+    return block.clauses(isOrdered ? ORDERED_KEYWORDS : KEYWORDS).stream()
+        .map(it -> new StepOutline(it, this, isOrdered))
+        .toList();
   }
 
   Stream<StepOutline> inner() {

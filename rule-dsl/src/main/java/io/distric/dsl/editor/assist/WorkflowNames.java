@@ -57,7 +57,7 @@ record WorkflowNames(Declarations declarations, WorkflowOutline workflow, NameSc
     variable("error", error, "The error with which the workflow has failed.", 2);
     for (StepOutline loop : steps) {
       if (loop.is("foreach") && loop.body().hasCursor()) {
-        Phrase list = new StepOutline(loop.phrase().to(loop.bodyIndex()), null).head().after("in");
+        Phrase list = loop.withoutBody().head().after("in");
         variable(loop.head().keyword(), scope.ofEnd(list).element(), "The current element.", 1);
       }
     }
@@ -69,7 +69,7 @@ record WorkflowNames(Declarations declarations, WorkflowOutline workflow, NameSc
     if (step.is("carry") || step.isUndo()) {
       return unread;
     }
-    unread.addAll(later(step));
+    unread.addAll(step.isOrdered() ? notBefore(step) : later(step));
     step.all().forEach(it -> unread.add(it.name()));
     step.around().filter(it -> it.is("repeat", "switch")).forEach(it -> unread.remove(it.name()));
     if (step.is("repeat") && step.head().hasCursor()) {
@@ -82,6 +82,20 @@ record WorkflowNames(Declarations declarations, WorkflowOutline workflow, NameSc
         .flatMap(StepOutline::all)
         .forEach(it -> unread.add(it.name()));
     return unread;
+  }
+
+  /** In written order: the steps around a step, behind it, and in other branches of a parallel. */
+  private Set<String> notBefore(StepOutline step) {
+    Stream<StepOutline> beside =
+        step.around()
+            .filter(it -> it.is("parallel"))
+            .flatMap(StepOutline::inner)
+            .filter(it -> !it.phrase().hasCursor())
+            .flatMap(StepOutline::all);
+    return Stream.of(
+            step.around(), beside, workflow.steps().filter(it -> it.start() > step.start()))
+        .flatMap(steps -> steps.map(StepOutline::name))
+        .collect(Collectors.toSet());
   }
 
   /** A step, the steps around it, and all steps that wait for one of them. */

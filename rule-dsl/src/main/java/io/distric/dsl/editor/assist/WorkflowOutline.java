@@ -22,8 +22,13 @@ record WorkflowOutline(String id, Shape input, List<Phrase> clauses) {
         declaration.braces().clauses(KEYWORDS));
   }
 
+  boolean isOrdered() {
+    return clauses.stream().anyMatch(it -> it.at(0).is("steps") && it.at(1).is("{"));
+  }
+
   List<StepOutline> topLevel() {
-    return clauses.stream().map(it -> new StepOutline(it, null)).toList();
+    boolean isOrdered = isOrdered();
+    return clauses.stream().map(it -> new StepOutline(it, null, isOrdered)).toList();
   }
 
   /** All steps at any depth, with the undo tasks. */

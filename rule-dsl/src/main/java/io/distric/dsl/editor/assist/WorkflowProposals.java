@@ -41,16 +41,17 @@ final class WorkflowProposals {
       return;
     }
     boolean isStep = StepOutline.KINDS.contains(step.kind()) || step.is("carry");
-    boolean isComplete = isStep ? inStep(step, list) : inClause(step.phrase());
+    boolean isComplete = isStep ? inStep(step, list) : inClause(step);
     if (isComplete && step.phrase().current().isCursor()) {
       nextClauses(step);
     }
   }
 
   /** Returns whether the clause is complete before the cursor. */
-  private boolean inClause(Phrase clause) {
+  private boolean inClause(StepOutline step) {
+    Phrase clause = step.phrase();
     if (!clause.at(0).is("configuration", "input")) {
-      names.addEarly(clause.at(0).is("output", "reply"));
+      names.addEarly(clause.at(0).is("output", "reply", "if", "else"));
     }
     switch (clause.keyword()) {
       case "defaults" -> new OptionProposals(values).in(clause.braces(), Place.DEFAULTS);
@@ -60,10 +61,11 @@ final class WorkflowProposals {
         values.inMap(clause.braces(), Shape.UNKNOWN);
       }
       case "labels", "configuration", "input" -> values.inMap(clause.braces(), Shape.UNKNOWN);
-      case "on" -> proposals.missing(clause, "failure");
+      case "on" -> proposals.missing(clause, step.isOnFailure() ? "failure" : "timeout");
+      case "if", "else" -> inBranch(step);
+      case "steps", "parallel" -> {}
       case "key" -> {
-        values.in(clause.from(1));
-        return clause.from(1).followsValue();
+        return inKey(clause);
       }
       default -> {
         return true;
@@ -72,21 +74,75 @@ final class WorkflowProposals {
     return clause.follows("{");
   }
 
+  private boolean inKey(Phrase clause) {
+    Phrase options = clause.after("with");
+    if (options.hasCursor()) {
+      new OptionProposals(values).in(options.braces(), Place.KEY);
+      return clause.follows("{");
+    }
+    values.in(clause.from(1));
+    boolean isComplete = clause.from(1).followsValue();
+    if (isComplete && canHaveSteps()) {
+      proposals.missing(clause, "with");
+    }
+    return isComplete;
+  }
+
+  private void inBranch(StepOutline branch) {
+    Phrase phrase = branch.phrase();
+    if (phrase.follows("else")) {
+      proposals.clause(Clause.BRANCH, 0);
+    } else if (!phrase.follows("{")) {
+      names.addLate(names.unread(branch));
+      values.in(phrase.after("if"));
+    } else if (phrase.has("if")) {
+      proposals.keywords(0, "else");
+    }
+  }
+
+  /** Whether the workflow has no step of the graph form. */
+  private boolean canHaveSteps() {
+    return workflow.topLevel().stream().noneMatch(StepOutline::isStep);
+  }
+
+  private void nextSteps(StepOutline last) {
+    boolean onFailure = last.around().anyMatch(StepOutline::isOnFailure);
+    Clause.of(Clause.Parent.STEPS).stream()
+        .filter(it -> !(onFailure && it == Clause.FINISH))
+        .forEach(it -> proposals.clause(it, 1));
+    if (!last.isOrdered()) {
+      return;
+    }
+    proposals.clause(Clause.BRANCH, 1);
+    proposals.clause(Clause.PARALLEL, 1);
+    if (last.around().limit(1).anyMatch(it -> it.is("parallel"))) {
+      proposals.clause(Clause.SEQUENCE, 1);
+    } else if (!onFailure) {
+      proposals.clause(Clause.COMMIT, 1);
+    }
+    if (last.around().anyMatch(it -> it.is("on") && !it.isOnFailure())) {
+      proposals.clause(Clause.CONTINUE, 1);
+    }
+    if (!last.signals().isEmpty()) {
+      proposals.clause(Clause.ON_TIMEOUT, 1);
+    }
+  }
+
   private void nextClauses(StepOutline last) {
     if (last.isUndo()) {
       proposals.missing(last.phrase(), "task");
       return;
     }
-    boolean onFailure = last.around().anyMatch(it -> it.is("on"));
-    Clause.of(Clause.Parent.STEPS).stream()
-        .filter(it -> !(onFailure && it == Clause.FINISH))
-        .forEach(it -> proposals.clause(it, 1));
     StepOutline outer = last.outer();
+    if (outer != null || !last.isOrdered()) {
+      nextSteps(last);
+    }
     if (outer == null) {
       Clause.of(Clause.Parent.WORKFLOW).stream()
+          .filter(it -> it != Clause.STEPS || canHaveSteps())
           .filter(it -> Phrase.withKeyword(workflow.clauses(), it.keyword()).size() == 0)
           .forEach(it -> proposals.clause(it, 1));
-    } else if (outer.is("on")) {
+    } else if (outer.isOnFailure()) {
       proposals.missing(outer.body(), "compensate");
     } else if (outer.is("repeat")) {
       proposals.clause(Clause.CARRY, 1);
@@ -130,7 +186,7 @@ final class WorkflowProposals {
       case WITH -> !options(step).isEmpty();
       case UNDO -> step.is("task") && !step.isUndo();
       case WHILE -> step.is("wait");
-      default -> !step.isUndo();
+      default -> !step.isUndo() && !step.isOrdered();
     };
   }
 
@@ -152,7 +208,7 @@ final class WorkflowProposals {
       proposals.keywords(0, "case");
       proposals.missing(step.body(), "else");
     } else {
-      Phrase compared = new StepOutline(step.phrase().to(step.bodyIndex()), null).head();
+      Phrase compared = step.withoutBody().head();
       values.in(branch.from(1), values.scope().ofEnd(compared));
     }
   }
