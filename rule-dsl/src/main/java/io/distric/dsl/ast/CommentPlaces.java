@@ -1,5 +1,6 @@
 package io.distric.dsl.ast;
 
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -51,6 +52,14 @@ public final class CommentPlaces {
     return places;
   }
 
+  /** The places of the steps of a workflow, by their ids. */
+  public static Map<String, String> ofSteps(Workflow workflow) {
+    StepPlaces steps = new StepPlaces(workflow, new LinkedHashSet<>(), new HashMap<>());
+    steps.list(workflow.stepsKey(), workflow.body());
+    workflow.onFailure().ifPresent(failure -> steps.body("on_failure", failure.steps()));
+    return steps.byId();
+  }
+
   private static void rule(Rule rule, SequencedSet<String> places) {
     rule.on().ifPresent(_ -> places.add("on"));
     // A clause with a comment is printed even if it has its default value.
@@ -85,7 +94,7 @@ public final class CommentPlaces {
     if (workflow.isOrdered()) {
       places.add("steps");
     }
-    StepPlaces steps = new StepPlaces(workflow, places);
+    StepPlaces steps = new StepPlaces(workflow, places, new HashMap<>());
     steps.list(workflow.stepsKey(), workflow.body());
     workflow
         .onFailure()
@@ -145,7 +154,8 @@ public final class CommentPlaces {
   }
 
   /** Adds the places of the steps of a workflow. */
-  private record StepPlaces(Workflow workflow, SequencedSet<String> places) {
+  private record StepPlaces(
+      Workflow workflow, SequencedSet<String> places, Map<String, String> byId) {
 
     /** Adds the steps of a loop, a case or another block whose key depends on the form. */
     void body(String at, List<Step> steps) {
@@ -159,6 +169,7 @@ public final class CommentPlaces {
     }
 
     private void step(String at, Step step) {
+      byId.put(step.id(), at);
       places.add(at);
       switch (step) {
         case Step.Switch choice -> {

@@ -56,6 +56,15 @@ public record Options(
   /** The value of {@link #STRICT_VALUES} that also covers parameters. */
   public static final String ALL_VALUES = "all";
 
+  /** Name of the option with which a status such as 504 leaves a possible effect. */
+  public static final String STRICT_EFFECTS = "strict_effects";
+
+  /** Name of the option that repeats tasks without a {@link #retry}, if this is safe. */
+  public static final String AUTO_RETRY = "auto_retry";
+
+  /** Name of the option that runs the undos of a workflow up to its point of no return. */
+  public static final String AUTO_UNDO = "auto_undo";
+
   /** Name of the option that {@link #retention} reads. */
   public static final String RETENTION = "retention";
 

@@ -4,6 +4,7 @@ import io.distric.dsl.ast.Effect;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.Rule;
 import io.distric.dsl.ast.RuleDifference;
+import io.distric.dsl.paths.Senders;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -33,6 +34,10 @@ record ChangedRules(List<Rule> rules, List<Rule> readers, List<Rule> setters) {
    */
   static ChangedRules since(List<Rule> known, List<Rule> knownSetters, List<Rule> rules) {
     RuleDifference difference = RuleDifference.between(known, rules);
+    if (difference.before().stream().anyMatch(Senders::isGuard)) {
+      // Unchanged rules can rely on its test of the validity.
+      return new ChangedRules(rules, rules, setters(rules));
+    }
     boolean sets =
         Stream.concat(difference.before().stream(), difference.after().stream())
             .anyMatch(ChangedRules::sets);

@@ -15,6 +15,7 @@ import io.distric.dsl.expand.WorkflowConstants;
 import io.distric.dsl.expand.WrongResult;
 import io.distric.dsl.flow.FlowWarnings;
 import io.distric.dsl.flow.InheritedOptions;
+import io.distric.dsl.paths.Senders;
 import io.distric.dsl.source.Diagnostic;
 import io.distric.dsl.source.DiagnosticCode;
 import io.distric.dsl.source.Severity;
@@ -139,6 +140,7 @@ public final class Checker {
     DecisionUses.check(model, fresh.rules(), declared, this::diagnosticsOf);
     RuleChecker rules = new RuleChecker(declared);
     fresh.rules().forEach(rule -> rules.check(rule, diagnosticsOf(rule)));
+    checkSenders(model, fresh);
     MistakenNames.check(fresh.rules(), declared, this::diagnosticsOf);
     checkFieldNames(model, fresh);
     FactChecker.check(model, fresh, declared, this::diagnosticsOf);
@@ -180,6 +182,15 @@ public final class Checker {
     InheritedOptions.Place place = atCause ? lost.cause() : lost.task();
     diagnosticsOf(atCause ? part : Sources.Part.WORKFLOW, place.id())
         .doubt(lost.code(), place.span(), lost.message(), lost.hint());
+  }
+
+  private void checkSenders(Model model, ChangedRules fresh) {
+    if (declared.macros().areSound()) {
+      Senders senders = new Senders(model);
+      for (Rule rule : senders.concerned(fresh.rules())) {
+        senders.check(rule, declared.messagePaths(rule)).ifPresent(diagnosticsOf(rule)::error);
+      }
+    }
   }
 
   private void checkFlows(Model model) {

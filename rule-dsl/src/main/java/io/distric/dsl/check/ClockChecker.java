@@ -4,6 +4,7 @@ import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.expand.WorkflowConstants;
+import io.distric.dsl.flow.Flow;
 import io.distric.dsl.flow.MessageTime;
 import io.distric.dsl.source.DiagnosticCode;
 import java.util.List;
@@ -29,7 +30,8 @@ record ClockChecker(StepGraph graph, DeclaredNames declared, ItemDiagnostics dia
       Optional<Expr.Call> call =
           MessageTime.readBy(
               Stream.concat(step.condition().stream(), WorkflowConstants.expressions(step)));
-      call.ifPresent(it -> warn(it, "'" + step.id() + "'", delays().filter(d -> delays(d, step))));
+      call.ifPresent(
+          it -> warn(it, "'" + Flow.nameOf(step) + "'", delays().filter(d -> delays(d, step))));
     }
     MessageTime.readBy(workflow.output().stream().map(Expr.Entry::value))
         .ifPresent(

@@ -12,6 +12,7 @@ import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.expand.ReadPaths;
 import io.distric.dsl.expand.WindowDefinition;
 import io.distric.dsl.expand.WorkflowConstants;
+import io.distric.dsl.flow.Flow;
 import io.distric.dsl.source.Suggestion;
 import io.distric.dsl.window.Aggregate;
 import io.distric.dsl.window.WindowCodec;
@@ -80,8 +81,7 @@ final class DeclaredNames {
     model.schemas().forEach(s -> schemas.put(s.name(), s));
     model.workflows().forEach(w -> workflows.put(w.id(), w));
     for (Workflow workflow : model.workflows()) {
-      if (workflow.onFailure().filter(Workflow.OnFailure::compensate).isPresent()
-          && compensated.add(workflow.id())) {
+      if (Flow.undoesOnFailure(workflow) && compensated.add(workflow.id())) {
         compensated.addAll(WorkflowCalls.reachable(workflow, this::workflow));
       }
       for (String child : WorkflowCalls.undoneOnSignal(workflow)) {

@@ -1,5 +1,6 @@
 package io.distric.dsl.check;
 
+import io.distric.dsl.ast.Control;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.TaskConnection;
@@ -121,6 +122,7 @@ record ErrorShapes(Workflow workflow, CatalogShapes catalog, ShapeWarnings warni
   private void checkStep(Expr at, String id) {
     Map<String, String> shown = new HashMap<>();
     addSteps(workflow.steps(), shown);
+    shown.remove("");
     if (!id.equals(shown.get(id))) {
       String hint =
           shown.containsKey(id)
@@ -139,7 +141,7 @@ record ErrorShapes(Workflow workflow, CatalogShapes catalog, ShapeWarnings warni
       }
       String outer = step instanceof Step.Wait ? Step.Block.id(step.id()) : step.id();
       for (List<Step> inside : step.inside()) {
-        if (step instanceof Step.Switch) {
+        if (step instanceof Step.Switch || step instanceof Control) {
           addSteps(inside, shown);
         } else {
           shown.put(outer, outer);

@@ -1,6 +1,7 @@
 package io.distric.dsl.check;
 
 import io.distric.dsl.ast.Comments;
+import io.distric.dsl.paths.Fault;
 import io.distric.dsl.source.Diagnostic;
 import io.distric.dsl.source.DiagnosticCode;
 import io.distric.dsl.source.Severity;
@@ -61,6 +62,10 @@ final class ItemDiagnostics {
   /** Whether warnings reach an author. */
   boolean showsWarnings() {
     return warns && file.isPresent();
+  }
+
+  void error(Fault fault) {
+    error(fault.code(), fault.span(), fault.message(), fault.hint());
   }
 
   void error(DiagnosticCode code, Span span, String message, String hint) {

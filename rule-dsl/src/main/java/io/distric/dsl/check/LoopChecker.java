@@ -86,7 +86,8 @@ record LoopChecker(
           loop.until().span(),
           "the condition of '%s' never changes, because it reads no task inside the loop"
               .formatted(loop.id()),
-          "read a result of the last round, such as %s.result".formatted(inside.iterator().next()));
+          "read a result of the last round, such as %s.result"
+              .formatted(graph.ids().stream().filter(inside::contains).findFirst().orElse("TASK")));
     }
   }
 

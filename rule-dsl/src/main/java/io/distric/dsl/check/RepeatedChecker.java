@@ -4,6 +4,7 @@ import io.distric.dsl.ast.Dialects;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.Rule;
 import io.distric.dsl.ast.RulesById;
+import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.source.Diagnostic;
 import io.distric.dsl.source.DiagnosticCode;
 import io.distric.dsl.source.Severity;
@@ -96,6 +97,9 @@ public final class RepeatedChecker {
         && one.configured().equals(other.configured())
         && one.decisions().equals(other.decisions())
         && one.models().equals(other.models())
-        && one.workflows().equals(other.workflows());
+        && one.workflows().equals(other.workflows())
+        // A chain can switch off the rule that stops invalid messages.
+        && (one.workflows().stream().noneMatch(Workflow::isOrdered)
+            || one.chains().equals(other.chains()));
   }
 }

@@ -1,5 +1,6 @@
 package io.distric.dsl.check;
 
+import io.distric.dsl.ast.Control;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Options;
 import io.distric.dsl.ast.Step;
@@ -53,16 +54,26 @@ final class SharedKeys {
 
   /** Compares only tasks of one list, because those in different cases exclude each other. */
   private void steps(List<Step> steps) {
-    Map<Request, Step.Task> sent = new HashMap<>();
+    steps(steps, new HashMap<>());
+  }
+
+  private void steps(List<Step> steps, Map<Request, Step.Task> sent) {
     for (Step step : steps) {
-      if (step instanceof Step.Task task) {
-        task(task, sent);
-      } else if (step instanceof Step.Foreach || step instanceof Step.Repeat) {
-        loops.add(new Loop(step, varying(step)));
-        step.inside().forEach(this::steps);
-        loops.removeLast();
-      } else {
-        step.inside().forEach(this::steps);
+      switch (step) {
+        case Step.Task task -> task(task, sent);
+        case Step.Foreach _, Step.Repeat _ -> {
+          loops.add(new Loop(step, varying(step)));
+          step.inside().forEach(this::steps);
+          loops.removeLast();
+        }
+        case Control.Sequence _, Control.Parallel _ -> steps(step.inside().getFirst(), sent);
+        case Control _ -> {
+          // A branch can be the fallback for an optional task above it.
+          Map<Request, Step.Task> above = new HashMap<>(sent);
+          above.values().removeIf(Step.Task::optional);
+          step.inside().forEach(branch -> steps(branch, new HashMap<>(above)));
+        }
+        default -> step.inside().forEach(this::steps);
       }
     }
   }

@@ -2,6 +2,7 @@ package io.distric.dsl.check;
 
 import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.Workflow;
+import io.distric.dsl.order.Unnamed;
 import io.distric.dsl.source.DiagnosticCode;
 import io.distric.dsl.source.Suggestion;
 import java.util.ArrayDeque;
@@ -60,8 +61,9 @@ final class StepGraph {
     return nodes.values().stream().map(Node::step).toList();
   }
 
-  Set<String> ids() {
-    return nodes.keySet();
+  /** The ids that the author has written. */
+  List<String> ids() {
+    return steps().stream().filter(it -> !Unnamed.is(it)).map(Step::id).toList();
   }
 
   /** Whether a step runs only after the workflow has failed. */

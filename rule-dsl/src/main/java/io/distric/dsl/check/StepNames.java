@@ -34,7 +34,7 @@ final class StepNames {
   static Set<String> ids(Workflow workflow) {
     Set<String> ids = new LinkedHashSet<>();
     for (Step step : workflow.allSteps()) {
-      if (!(step instanceof Step.Switch)) {
+      if (!(step instanceof Step.Switch || step instanceof Control)) {
         ids.add(step.id());
       }
       undo(step).ifPresent(undo -> ids.add(undo.id()));

@@ -11,6 +11,9 @@ import io.distric.dsl.expand.Calls;
 import io.distric.dsl.expand.ReadPaths;
 import io.distric.dsl.expand.ResultReads;
 import io.distric.dsl.flow.Accounts;
+import io.distric.dsl.order.GraphForm;
+import io.distric.dsl.order.Unnamed;
+import io.distric.dsl.paths.PathErrors;
 import io.distric.dsl.print.ExpressionPrinter;
 import io.distric.dsl.source.DiagnosticCode;
 import io.distric.dsl.source.Span;
@@ -32,15 +35,21 @@ final class WorkflowChecker {
   private final DeclaredNames declared;
   private final Workflow workflow;
 
+  /** The workflow in the graph form. */
+  private final Workflow lowered;
+
   WorkflowChecker(Workflow workflow, DeclaredNames declared, ItemDiagnostics diagnostics) {
     this.workflow = workflow;
     this.declared = declared;
     this.diagnostics = diagnostics;
     int errors = diagnostics.errors();
-    this.graph = new StepGraph(workflow, diagnostics);
+    this.lowered = GraphForm.of(workflow);
+    this.graph = new StepGraph(lowered, diagnostics);
     // After an error in the graph, such as a cycle, the same steps would be reported again.
     List<String> cycle =
-        diagnostics.errors() == errors ? ReadOrder.check(workflow, graph, diagnostics) : List.of();
+        diagnostics.errors() == errors && !workflow.isOrdered()
+            ? ReadOrder.check(workflow, graph, diagnostics)
+            : List.of();
     this.scope = new WorkflowScope(workflow, declared, diagnostics, graph, cycle);
     this.expressions = new ExpressionChecker(scope, diagnostics);
     this.options = new OptionsChecker(expressions, diagnostics);
@@ -58,14 +67,55 @@ final class WorkflowChecker {
     SchedulingOptions.computed(workflow.taskDefaults()).forEach(this::computedDefault);
     InputChecker.checkStrict(workflow, diagnostics);
     scope.withClock(true);
-    workflow.steps().forEach(this::step);
+    lowered.steps().forEach(this::step);
     scope.leave();
-    workflow.onFailure().ifPresent(f -> f.steps().forEach(this::step));
+    lowered.onFailure().ifPresent(f -> f.steps().forEach(this::step));
     scope.leave();
     expressions.entries(workflow.output());
     scope.withClock(false);
     expressions.entries(workflow.state());
-    new ClockChecker(graph, declared, diagnostics).check(workflow);
+    new ClockChecker(graph, declared, diagnostics).check(lowered);
+    if (workflow.isOrdered()) {
+      checkPaths();
+    }
+  }
+
+  private void checkPaths() {
+    workflow.allSteps().forEach(this::checkNotEmpty);
+    boolean hasUndo =
+        Stream.concat(
+                Stream.of(workflow),
+                WorkflowCalls.reachable(workflow, declared::workflow).stream()
+                    .flatMap(it -> declared.workflow(it).stream()))
+            .flatMap(it -> Step.all(it.steps()).stream())
+            .anyMatch(it -> StepNames.undo(it).isPresent());
+    PathErrors.ofStructure(workflow, hasUndo).forEach(diagnostics::error);
+    // The paths of a workflow in the catalog were followed when it was applied.
+    if (diagnostics.errors() == 0 && diagnostics.showsWarnings()) {
+      PathErrors.ofPaths(workflow.withConstants(declared.constantsOf(workflow)))
+          .ifPresentOrElse(it -> it.forEach(diagnostics::error), this::warnOfSize);
+    }
+  }
+
+  private void warnOfSize() {
+    diagnostics.doubt(
+        DiagnosticCode.RESULT_CAN_BE_MISSING,
+        workflow.span(),
+        "workflow '%s' has too many paths to check its results, time-outs and branches on failures"
+            .formatted(workflow.id()),
+        "move some steps into a child workflow");
+  }
+
+  private void checkNotEmpty(Step step) {
+    if (step instanceof Control
+        && !step.inside().isEmpty()
+        && step.inside().stream().allMatch(List::isEmpty)) {
+      diagnostics.warning(
+          DiagnosticCode.WITHOUT_EFFECT,
+          step.span(),
+          "this block has no steps",
+          "add steps, or remove it");
+    }
   }
 
   private void key(Expr key) {
@@ -157,7 +207,7 @@ final class WorkflowChecker {
             .filter(field -> field.optional() && field.fallback().isEmpty())
             .anyMatch(field -> input.getLast().equals(new Expr.Segment.Name(field.name())));
     boolean tested =
-        workflow.allSteps().stream()
+        lowered.allSteps().stream()
             .flatMap(
                 step ->
                     Stream.concat(
@@ -224,10 +274,14 @@ final class WorkflowChecker {
       parameters(undo.type(), undo.params(), task.span());
       options.check(undo.options(), undo.type(), task.span());
       SqlStatements.check(undo.type(), undo.params(), diagnostics);
-      checkUndoRuns(task);
+      if (workflow.taskDefaults().find(Options.AUTO_UNDO).isEmpty()) {
+        checkUndoRuns(task);
+      }
       options.checkUndo(task, workflow.taskDefaults());
       checkDeadline(undo.id(), undo.options(), task.span());
-      checkUndoParameters(task.id(), undo);
+      if (!workflow.isOrdered()) {
+        checkUndoParameters(task.id(), undo);
+      }
     }
   }
 
@@ -287,6 +341,13 @@ final class WorkflowChecker {
   }
 
   private void choice(Step.Switch choice) {
+    if (Unnamed.is(choice)) {
+      if (Unnamed.IF.marks(choice)) {
+        expressions.checkCondition(choice.on());
+      }
+      choice.inside().forEach(steps -> steps.forEach(this::step));
+      return;
+    }
     Kind on = expressions.kind(choice.on());
     for (Step.Case each : choice.cases()) {
       for (Expr value : each.is()) {

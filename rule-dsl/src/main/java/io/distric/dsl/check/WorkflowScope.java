@@ -5,6 +5,7 @@ import io.distric.dsl.ast.Schema;
 import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.expand.FieldPaths;
+import io.distric.dsl.flow.Flow;
 import io.distric.dsl.hint.FixHint;
 import io.distric.dsl.source.DiagnosticCode;
 import io.distric.dsl.source.Suggestion;
@@ -213,19 +214,26 @@ final class WorkflowScope implements Scope {
           "read %s.result, a list with one object for each element, such as %s.result[0]%s.%s"
               .formatted(loop, loop, inner, step));
     } else if (loops.stream().anyMatch(loop -> isForeach(loop, step))) {
-      diagnostics.warning(
-          DiagnosticCode.WITHOUT_EFFECT,
-          path.span(),
-          "the result of '%s' is missing here, because the loop has not ended".formatted(step),
-          "read the steps inside the loop");
+      unfinished()
+          .error(
+              DiagnosticCode.WITHOUT_EFFECT,
+              path.span(),
+              "the result of '%s' is missing here, because the loop has not ended".formatted(step),
+              "read the steps inside the loop");
     } else if (reader != null && isWaitAround(step, reader)) {
-      diagnostics.warning(
-          DiagnosticCode.WITHOUT_EFFECT,
-          path.span(),
-          "'%s' has no signal and no result here, because '%s' only runs while it waits"
-              .formatted(step, reader),
-          "read it in an undo task, or in a step after the wait");
+      unfinished()
+          .error(
+              DiagnosticCode.WITHOUT_EFFECT,
+              path.span(),
+              "'%s' has no signal and no result here, because '%s' only runs while it waits"
+                  .formatted(step, graph.step(reader).map(Flow::nameOf).orElse(reader)),
+              "read it in an undo task, or in a step after the wait");
     }
+  }
+
+  /** The graph form only warns of a read of a step that has not ended. */
+  private ItemDiagnostics unfinished() {
+    return workflow.isOrdered() ? diagnostics : diagnostics.asWarnings();
   }
 
   private boolean isWaitAround(String id, String inner) {
@@ -239,7 +247,10 @@ final class WorkflowScope implements Scope {
   }
 
   private void checkWaits(String step, Expr.Path path) {
-    if (reader == null || cycle.contains(reader) || (readsItself && step.equals(reader))) {
+    if (workflow.isOrdered()
+        || reader == null
+        || cycle.contains(reader)
+        || (readsItself && step.equals(reader))) {
       return;
     }
     if (graph.runsOnFailure(step) && !graph.runsOnFailure(reader)) {

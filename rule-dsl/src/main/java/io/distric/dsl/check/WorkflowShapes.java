@@ -108,7 +108,9 @@ final class WorkflowShapes implements ShapeNames {
 
   private ValueShape resultsOf(List<Step> inside) {
     Map<String, ValueShape> known = new HashMap<>();
-    Step.all(inside).forEach(step -> known.put(step.id(), inLoop(step)));
+    Step.all(inside).stream()
+        .filter(step -> !(step instanceof Control))
+        .forEach(step -> known.put(step.id(), inLoop(step)));
     return StepShapes.fields(known, ValueShape.Others.NONE);
   }
 
@@ -154,7 +156,10 @@ final class WorkflowShapes implements ShapeNames {
         shapes.of(failure.code());
         failure.message().ifPresent(shapes::of);
       }
-      case Control _ -> {}
+      case Control _ -> {
+        WorkflowConstants.expressions(step).forEach(shapes::condition);
+        step.inside().forEach(inside -> inside.forEach(this::step));
+      }
       case Step.Finish end -> shapes.entries(end.output());
       case Step.Detached start -> {
         shapes.entries(start.params());

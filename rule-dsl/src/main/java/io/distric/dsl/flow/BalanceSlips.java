@@ -1,6 +1,7 @@
 package io.distric.dsl.flow;
 
 import io.distric.dsl.ast.Expr;
+import io.distric.dsl.ast.Options;
 import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.expand.ReadPaths;
@@ -35,18 +36,25 @@ record BalanceSlips(Flow flow, Slips slips) {
   private void checkPeriod(FlowStep wait) {
     boolean compensates =
         flow.workflow.onFailure().filter(Workflow.OnFailure::compensate).isPresent();
-    if (!(undoes(wait) || compensates)
+    String cause = compensates ? "compensate" : Options.AUTO_UNDO;
+    if (!(undoes(wait) || Flow.undoesOnFailure(flow.workflow))
         || wait.owners().stream().noneMatch(it -> Accounts.carries(it.source))) {
       return;
     }
     String message =
         undoes(wait)
             ? "a signal in undo_on undoes '%s' for all rounds inside '%s', also the finished ones"
-            : "after a failure or cancellation, compensate undoes '%s' for all rounds, also those"
+            : "after a failure or cancellation, "
+                + cause
+                + " undoes '%s' for all rounds, also those"
                 + " before the last '%s'";
+    String change =
+        slips.byForm(
+            "remove " + cause,
+            (compensates ? "remove compensate, " : "") + "write auto_undo: false");
     String remedy =
-        "to keep these effects, remove %s, and keep the undo"
-            .formatted(undoes(wait) ? "undo_on" : "compensate");
+        "to keep these effects, %s, and keep the undo"
+            .formatted(undoes(wait) ? "remove undo_on" : change);
     Step.all(List.of(wait.source)).stream()
         .filter(Accounts::isAccount)
         .flatMap(loop -> Step.all(List.of(loop)).stream())
@@ -76,7 +84,11 @@ record BalanceSlips(Flow flow, Slips slips) {
           finish,
           "'%s' leaves out '%s', so this round does not count for the values of '%s', although '%s' has had its effect"
               .formatted(finish.id(), after.id(), loop.id(), before.id()),
-          "let '%s' wait for '%s', and give '%2$s' an 'if'".formatted(finish.id(), after.id()));
+          slips
+              .byForm(
+                  "let '%s' wait for '%s', and give '%2$s' an 'if'",
+                  "move '%s' behind '%s', and put '%2$s' into if … { }")
+              .formatted(finish.id(), after.id()));
     }
   }
 

@@ -2,6 +2,7 @@ package io.distric.dsl.flow;
 
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Step;
+import io.distric.dsl.order.Unnamed;
 import io.distric.dsl.print.ExpressionPrinter;
 import io.distric.dsl.source.DiagnosticCode;
 import io.distric.dsl.value.Value;
@@ -62,19 +63,47 @@ final class DeadSteps {
     } else if (step.parent != null
         && step.parent.source instanceof Step.Switch choice
         && isFirstOfDeadCase(step, step.parent, choice)) {
-      never(
-          step, "'%s' never chooses its case".formatted(choice.id()), "correct or remove the case");
+      if (Unnamed.is(choice)) {
+        never(
+            step,
+            "%s is not true after any outcome of the steps before it"
+                .formatted(ExpressionPrinter.shown(choice.on())),
+            "correct the condition; only an optional step can have failed here, and a time-out"
+                + " needs on timeout { … }");
+      } else {
+        never(
+            step,
+            "'%s' never chooses its case".formatted(choice.id()),
+            "correct or remove the case");
+      }
     } else {
       step.awaited.stream()
-          .filter(it -> flow.ended(it).isNever() && !flow.running(it).isNever())
+          .filter(
+              it ->
+                  (flow.ended(it).isNever() || endsBefore(it, step)) && !flow.running(it).isNever())
           .findFirst()
           .ifPresent(
               it ->
                   never(
                       step,
-                      "'%s' always ends the workflow".formatted(it.id()),
-                      "give '%s' a condition".formatted(it.id())));
+                      "'%s' always ends the workflow".formatted(Flow.nameOf(it.source)),
+                      slips.byForm(
+                          "give '%s' a condition".formatted(it.id()),
+                          "move the step up, or end the workflow in only some branches of an"
+                              + " 'if'")));
     }
+  }
+
+  private boolean endsBefore(FlowStep first, FlowStep step) {
+    return slips.isOrdered()
+        && step.source.after().contains(first.id())
+        && alwaysEnds(first.source);
+  }
+
+  private static boolean alwaysEnds(Step step) {
+    return step instanceof Step.Switch
+        ? step.inside().stream().allMatch(it -> it.stream().anyMatch(DeadSteps::alwaysEnds))
+        : step instanceof Step.Fail || step instanceof Step.Finish;
   }
 
   private boolean isFirstOfDeadCase(FlowStep step, FlowStep parent, Step.Switch choice) {
@@ -89,7 +118,7 @@ final class DeadSteps {
     slips.add(
         DiagnosticCode.STEP_NEVER_RUNS,
         step,
-        "step '%s' never runs: %s".formatted(step.id(), reason),
+        "step '%s' never runs: %s".formatted(Flow.nameOf(step.source), reason),
         remedy);
   }
 

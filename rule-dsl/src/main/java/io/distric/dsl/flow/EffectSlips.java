@@ -72,7 +72,9 @@ final class EffectSlips {
           finish,
           "'%s' ends the whole workflow, so '%s' also leaves out the other elements"
               .formatted(finish.id(), loop.id()),
-          "to leave out one element, give its steps an 'if', or filter the list");
+          slips.byForm(
+              "to leave out one element, give its steps an 'if', or filter the list",
+              "to leave out one element, put its steps into if … { }, or filter the list"));
     }
   }
 
@@ -83,7 +85,7 @@ final class EffectSlips {
             .toList();
     undoable.stream()
         .filter(task -> finish.follows(task) && isGivenUp(task, finish, tested))
-        .filter(task -> !isTakenBack(task, finish))
+        .filter(task -> !isTakenBack(task, finish) && !flow.isCommitted(task, finish))
         .findFirst()
         .ifPresent(
             task ->
@@ -92,7 +94,10 @@ final class EffectSlips {
                     finish,
                     "'%s' completes the workflow without undoing '%s'"
                         .formatted(finish.id(), task.id()),
-                    "to undo it, use 'fail' and on failure { compensate }"));
+                    slips.byForm(
+                        "to undo it, use 'fail' and on failure { compensate }",
+                        "to undo it, use 'fail'; to keep its effect, write 'commit' above '%s'"
+                            .formatted(finish.id()))));
   }
 
   /**
@@ -154,7 +159,12 @@ final class EffectSlips {
       return;
     }
     main.stream()
-        .filter(it -> it.follows(step) && canFail(it.source) && canBothRun(step, it))
+        .filter(
+            it ->
+                it.follows(step)
+                    && canFail(it.source)
+                    && canBothRun(step, it)
+                    && !flow.isCommitted(undone, it))
         .findFirst()
         .ifPresent(
             later ->
@@ -200,7 +210,9 @@ final class EffectSlips {
                     "'%s' can stop '%s' after it has had its effect, and the workflow does not get its result"
                         .formatted(stop.id(), booking.id()),
                     (stop.endsWorkflow()
-                                ? "let '%2$s' wait for '%1$s'"
+                                ? slips.byForm(
+                                    "let '%2$s' wait for '%1$s'",
+                                    "move '%2$s' behind the 'parallel'")
                                 : "move '%s' out of the while of '%s'")
                             .formatted(step.id(), stop.id())
                         + ", or give '%s' an undo".formatted(booking.id())));

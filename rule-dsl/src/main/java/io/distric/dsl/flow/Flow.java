@@ -1,14 +1,19 @@
 package io.distric.dsl.flow;
 
 import io.distric.dsl.ast.Expr;
+import io.distric.dsl.ast.Options;
 import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.flow.Outcome.Kind;
+import io.distric.dsl.order.GraphForm;
+import io.distric.dsl.order.Unnamed;
+import io.distric.dsl.print.ExpressionPrinter;
 import io.distric.dsl.source.Span;
 import io.distric.dsl.value.Value;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -39,8 +44,8 @@ public final class Flow {
   private final Excluded[] ended;
 
   /** Analyses a workflow that has its {@link Workflow#constants}. */
-  public Flow(Workflow workflow) {
-    this.workflow = workflow;
+  public Flow(Workflow written) {
+    this.workflow = GraphForm.of(written);
     this.order = new FlowOrder(workflow);
     this.subjects = new Subjects(workflow, order);
     this.steps = subjects.outcomes.size() <= FlowOrder.OUTCOMES_MAX ? order.sorted : List.of();
@@ -89,6 +94,42 @@ public final class Flow {
     return Optional.empty();
   }
 
+  /** Returns whether a failure of a workflow can run its undos. */
+  public static boolean undoesOnFailure(Workflow workflow) {
+    return workflow.onFailure().filter(Workflow.OnFailure::compensate).isPresent()
+        || workflow
+            .taskDefaults()
+            .find(Options.AUTO_UNDO)
+            .flatMap(Options::constant)
+            .orElse(workflow.isOrdered());
+  }
+
+  /** Returns whether a task can change something outside its instance. */
+  public static boolean hasEffect(Step.Task task) {
+    return FlowStep.hasEffect(task);
+  }
+
+  /** Returns the id of a step of the graph form, or the words that its author wrote instead. */
+  public static String nameOf(Step step) {
+    return Unnamed.of(step)
+        .map(
+            kind ->
+                switch (kind) {
+                  case IF -> "if " + ExpressionPrinter.shown(((Step.Switch) step).on());
+                  case TIMEOUT -> "on timeout";
+                  case COMMIT -> "commit";
+                })
+        .orElse(step.id());
+  }
+
+  /** Returns whether each way from a task to a later step passes a {@code commit}. */
+  boolean isCommitted(FlowStep task, FlowStep later) {
+    return steps.stream()
+        .filter(it -> Unnamed.COMMIT.marks(it.source) && it.follows(task) && later.follows(it))
+        .anyMatch(
+            it -> it.parent == null || (it.parent.contains(later) || it.parent.contains(task)));
+  }
+
   Excluded reached(FlowStep step) {
     return reached[step.index];
   }
@@ -134,7 +175,7 @@ public final class Flow {
   boolean isUndone(FlowStep step) {
     return step.source instanceof Step.Task task
         && task.undo().isPresent()
-        && workflow.onFailure().filter(Workflow.OnFailure::compensate).isPresent();
+        && undoesOnFailure(workflow);
   }
 
   private void analyse(FlowStep step, Excluded start) {
@@ -146,6 +187,9 @@ public final class Flow {
       chosen = ready.and(implied(branch));
       // In 'on failure', a step of another branch is also skipped after a failed step.
       skipped = (step.onFailure ? ended(step.parent) : ready).without(branch);
+      if (step.parent.isUnnamed() && !step.onFailure) {
+        skipped = withSkippedBranch(step, skipped);
+      }
     }
     Excluded runs = chosen;
     Expr condition = step.source.condition().orElse(null);
@@ -158,6 +202,17 @@ public final class Flow {
     reached[step.index] = chosen;
     running[step.index] = runs;
     addOutcomes(step, skipped);
+  }
+
+  /** Adds the fact that the steps before a step in its branch were skipped too. */
+  private Excluded withSkippedBranch(FlowStep step, Excluded skipped) {
+    Excluded known = skipped;
+    for (FlowStep first : step.awaited) {
+      if (Objects.equals(first.parent, step.parent) && first.branch == step.branch) {
+        known = known.and(implied(subjects.of(first).getFirst().outcomes.getLast()));
+      }
+    }
+    return known;
   }
 
   private Excluded afterAwaited(FlowStep step, Excluded start) {
@@ -212,6 +267,9 @@ public final class Flow {
   private static Expr isChosen(Step.Switch choice, int position) {
     if (position == choice.cases().size()) {
       return new Expr.Literal(Value.Bool.TRUE, Span.NONE);
+    }
+    if (Unnamed.is(choice)) {
+      return choice.on();
     }
     Expr values = new Expr.ListOf(choice.cases().get(position).is(), Span.NONE);
     return new Expr.Binary(Expr.BinaryOperator.IN, choice.on(), values, Span.NONE);

@@ -37,8 +37,8 @@ final class FlowOrder {
   private final Map<String, FlowStep> byId = new HashMap<>();
 
   FlowOrder(Workflow workflow) {
-    add(workflow.steps(), null, 0, false, "tasks/");
-    workflow.onFailure().ifPresent(it -> add(it.steps(), null, 0, true, "on_failure/tasks/"));
+    add(workflow.steps(), null, 0, false);
+    workflow.onFailure().ifPresent(it -> add(it.steps(), null, 0, true));
     if (steps.size() > OUTCOMES_MAX) {
       return;
     }
@@ -58,25 +58,17 @@ final class FlowOrder {
     return steps.subList(step.index + 1, step.end);
   }
 
-  private void add(
-      List<Step> list, @Nullable FlowStep parent, int branch, boolean onFailure, String place) {
+  private void add(List<Step> list, @Nullable FlowStep parent, int branch, boolean onFailure) {
     for (int i = 0; i < list.size(); i++) {
-      FlowStep step = new FlowStep(list.get(i), steps.size(), parent, branch, onFailure, place + i);
+      FlowStep step = new FlowStep(list.get(i), steps.size(), parent, branch, onFailure);
       steps.add(step);
       byId.put(step.id(), step);
       List<List<Step>> inside = step.source.inside();
       for (int j = 0; j < inside.size(); j++) {
-        add(inside.get(j), step, j, onFailure, step.place + placeInside(step.source, j));
+        add(inside.get(j), step, j, onFailure);
       }
       step.end = steps.size();
     }
-  }
-
-  private static String placeInside(Step step, int branch) {
-    if (step instanceof Step.Switch choice) {
-      return branch < choice.cases().size() ? "/cases/" + branch + "/tasks/" : "/else/tasks/";
-    }
-    return step instanceof Step.Wait ? "/while/" : "/tasks/";
   }
 
   private void addAwaited(FlowStep step) {

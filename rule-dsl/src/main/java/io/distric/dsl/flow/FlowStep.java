@@ -4,6 +4,7 @@ import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Step;
 import io.distric.dsl.expand.ReadPaths;
 import io.distric.dsl.expand.WorkflowConstants;
+import io.distric.dsl.order.Unnamed;
 import io.distric.dsl.task.TaskDescriptions;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -44,9 +45,6 @@ final class FlowStep {
 
   final boolean onFailure;
 
-  /** The place of its {@link Comments}. */
-  final String place;
-
   /** The steps with the same owner for which it waits directly. */
   final List<FlowStep> awaited = new ArrayList<>();
 
@@ -56,20 +54,13 @@ final class FlowStep {
   /** The index after those of the steps inside it. */
   int end;
 
-  FlowStep(
-      Step source,
-      int index,
-      @Nullable FlowStep parent,
-      int branch,
-      boolean onFailure,
-      String place) {
+  FlowStep(Step source, int index, @Nullable FlowStep parent, int branch, boolean onFailure) {
     this.source = source;
     this.index = index;
     this.parent = parent;
     this.branch = branch;
     this.owner = parent != null && parent.isSwitch() ? parent.owner : parent;
     this.onFailure = onFailure;
-    this.place = place;
   }
 
   String id() {
@@ -88,6 +79,11 @@ final class FlowStep {
 
   boolean isSwitch() {
     return source instanceof Step.Switch;
+  }
+
+  /** Returns whether it stands for an {@code if}, {@code on timeout} or {@code commit}. */
+  boolean isUnnamed() {
+    return Unnamed.is(source);
   }
 
   boolean isInBranch() {

@@ -4,6 +4,7 @@ import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Step;
 import io.distric.dsl.flow.Backtracking.Result;
 import io.distric.dsl.flow.Outcome.Kind;
+import io.distric.dsl.order.Unnamed;
 import io.distric.dsl.print.ExpressionPrinter;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -91,7 +92,9 @@ public final class FlowText {
         return List.of("never");
       }
       ofStep = subject.isStep() ? allowed : ofStep;
-      if (withOrder && !step.onFailure && mustSucceed(subject)) {
+      if (subject.step != null && subject.step.isUnnamed()) {
+        branch(subject.step, allowed).ifPresent(lines::add);
+      } else if (withOrder && !step.onFailure && mustSucceed(subject)) {
         success(subject, allowed, implied).ifPresent(lines::add);
       } else {
         describe(subject, allowed, ofStep, runs).ifPresent(lines::add);
@@ -148,6 +151,28 @@ public final class FlowText {
     return allowed.size() == 1
         ? allowed
         : allowed.stream().filter(it -> runs.after(it) != Result.IMPOSSIBLE).toList();
+  }
+
+  /** Describes an {@code if}. The line of a wait already tells of its {@code on timeout}. */
+  private static Optional<String> branch(FlowStep step, List<Outcome> allowed) {
+    Outcome outcome = allowed.getFirst();
+    if (!Unnamed.IF.marks(step.source) || allowed.size() > 1 || outcome.kind() != Kind.CASE) {
+      return Optional.empty();
+    }
+    Expr test = step.tests().getFirst();
+    String text =
+        outcome.number() == outcome.subject().firstNumber()
+            ? ExpressionPrinter.print(test)
+            : negated(test);
+    return Optional.of("only if " + ExpressionPrinter.shortened(text, 200));
+  }
+
+  private static String negated(Expr test) {
+    if (test instanceof Expr.Unary not) {
+      return ExpressionPrinter.print(not.operand());
+    }
+    return (test instanceof Expr.Path ? "not %s" : "not (%s)")
+        .formatted(ExpressionPrinter.print(test));
   }
 
   private static String unless(String ending) {

@@ -43,7 +43,7 @@ public final class FlowWarnings {
   /** Returns the warnings about a workflow of the model, in the order of its lines. */
   public List<Warning> of(Workflow workflow) {
     Flow flow = new Flow(constants.bind(workflow));
-    Slips slips = new Slips(workflow.comments());
+    Slips slips = new Slips(workflow);
     Reads reads = new Reads(flow);
     Set<FlowStep> early = new OrderSlips(flow, reads, surroundings, slips).find();
     new OutcomeSlips(flow, reads, surroundings, slips).find(early);

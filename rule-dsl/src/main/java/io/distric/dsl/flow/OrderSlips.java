@@ -50,7 +50,7 @@ final class OrderSlips {
     main.stream().filter(FlowStep::isApproval).forEach(this::checkApproval);
     main.stream().filter(FlowStep::endsWorkflow).forEach(this::checkEnding);
     for (FlowStep step : main) {
-      if (step.source instanceof Step.Wait wait && !step.isApproval()) {
+      if (step.source instanceof Step.Wait wait && !step.isApproval() && !slips.isOrdered()) {
         checkWait(step, wait);
       }
     }
@@ -162,7 +162,9 @@ final class OrderSlips {
           code,
           guard,
           message.formatted(guard.id(), task.id()) + further(found.subList(1, found.size())),
-          remedy.apply(guard.outermostWithout(task), task.outermostWithout(guard)));
+          slips.byForm(
+              remedy.apply(guard.outermostWithout(task), task.outermostWithout(guard)),
+              "move '%s' behind the 'parallel'".formatted(task.id())));
     }
   }
 

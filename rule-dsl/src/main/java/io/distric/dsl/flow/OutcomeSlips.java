@@ -77,8 +77,10 @@ final class OutcomeSlips {
             DiagnosticCode.ANSWER_UNREAD,
             wait,
             "nothing reads %s, so the workflow also goes on if it is false".formatted(name),
-            "add a step such as fail refused: \"refused\" after %s if %s, and let the tasks wait for it"
-                .formatted(wait.id(), test));
+            slips.byForm(
+                "add a step such as fail refused: \"refused\" after %s if %s, and let the tasks wait for it"
+                    .formatted(wait.id(), test),
+                stopIf(test)));
       }
     } else if (outcome.isRejection() || !reactions.isRead()) {
       reportUnread(DiagnosticCode.OUTCOME_UNREAD, wait, outcome, reactions, test);
@@ -129,7 +131,12 @@ final class OutcomeSlips {
                     step,
                     "if the optional step '%s' fails, step '%s' runs without the approval '%s'"
                         .formatted(step.id(), next.id(), approval),
-                    "remove 'optional', or give '%s' the condition %s.status == \"completed\""
+                    slips
+                        .byForm(
+                            "remove 'optional', or give '%s' the condition %s.status =="
+                                + " \"completed\"",
+                            "remove 'optional', or put '%s' into if %s.status == \"completed\" { …"
+                                + " }")
                         .formatted(next.id(), step.id())));
   }
 
@@ -172,7 +179,8 @@ final class OutcomeSlips {
 
   /** Finds steps that fail under {@code strict_values} whenever a wait ends without a signal. */
   private void checkStrictTests(FlowStep wait, Outcome outcome) {
-    if (!flow.subjects.strict) {
+    // With 'steps', such a test is an error that the checker has reported.
+    if (!flow.subjects.strict || slips.isOrdered()) {
       return;
     }
     Set<FlowStep> reported = new HashSet<>();
@@ -283,8 +291,17 @@ final class OutcomeSlips {
                     code,
                     task,
                     "step '%s' also runs if %s".formatted(task.id(), outcome.sentence()),
-                    "let it wait for a step such as fail stop: \"refused\" after %s if %s, or give it a condition"
-                        .formatted(wait.id(), test)));
+                    slips.byForm(
+                        "let it wait for a step such as fail stop: \"refused\" after %s if %s, or give it a condition"
+                            .formatted(wait.id(), test),
+                        outcome.isFailure()
+                            ? "replace 'optional' of '%s' by on timeout { … }".formatted(wait.id())
+                            : stopIf(test))));
+  }
+
+  private static String stopIf(String test) {
+    return "end this path behind the wait, as in if %s { fail refused: \"refused\" }"
+        .formatted(test);
   }
 
   private Optional<FlowStep> firstUninformed(

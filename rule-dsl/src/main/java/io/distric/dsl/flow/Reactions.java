@@ -3,6 +3,7 @@ package io.distric.dsl.flow;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Step;
 import io.distric.dsl.flow.Outcome.Kind;
+import io.distric.dsl.order.Unnamed;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -75,6 +76,9 @@ final class Reactions {
 
   private void add(Reads.Read each, Reads reads) {
     FlowStep step = each.step();
+    if (step != null && Unnamed.TIMEOUT.marks(step.source) && !outcome.isFailure()) {
+      return;
+    }
     if (step != null && each.decides()) {
       addTest(step, each.path(), reads);
     } else if (shows(each.path())) {
@@ -92,7 +96,7 @@ final class Reactions {
     }
     read = true;
     FlowStep source = outcome.subject().step;
-    if (flow.subjects.strict && lacksValue) {
+    if ((flow.subjects.strict || step.isUnnamed()) && lacksValue) {
       inform(step, true);
     } else if (isUndecided(step, evaluation)) {
       if (flow.reached(step).allows(outcome) && (source == null || step.follows(source))) {
@@ -111,6 +115,9 @@ final class Reactions {
 
   /** Returns whether a task runs only after unusual outcomes such as this, and nothing reads it. */
   private boolean isNotice(FlowStep step, Reads reads) {
+    if (Unnamed.IF.marks(step.source)) {
+      return flow.order.inside(step).stream().allMatch(it -> it.isUnnamed() || isNotice(it, reads));
+    }
     FlowStep source = outcome.subject().step;
     return step.source instanceof Step.Task task
         && !task.type().equals("core.fail")

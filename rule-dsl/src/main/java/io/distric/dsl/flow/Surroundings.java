@@ -9,6 +9,7 @@ import io.distric.dsl.ast.Rule;
 import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.TaskConnection;
 import io.distric.dsl.ast.Workflow;
+import io.distric.dsl.order.GraphForm;
 import io.distric.dsl.value.Value;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -122,7 +123,8 @@ final class Surroundings {
     while (!open.isEmpty()) {
       String id = open.remove();
       for (Workflow starter : starters.getOrDefault(id, Map.of()).values()) {
-        FlowOrder order = orders.computeIfAbsent(starter.id(), _ -> new FlowOrder(starter));
+        FlowOrder order =
+            orders.computeIfAbsent(starter.id(), _ -> new FlowOrder(GraphForm.of(starter)));
         Optional<FlowStep> delay =
             order.sorted.stream()
                 .filter(it -> started(it.source).equals(Optional.of(id)))

@@ -59,7 +59,9 @@ record CarryLint(Workflow workflow, Findings findings) {
   }
 
   private void checkStrict(Step.Repeat loop) {
-    if (!loop.values().isEmpty() && !workflow.taskDefaults().hasStrictParameters()) {
+    if (!loop.values().isEmpty()
+        && !workflow.isOrdered()
+        && !workflow.taskDefaults().hasStrictParameters()) {
       findings.add(
           Sources.Part.WORKFLOW,
           workflow.id(),

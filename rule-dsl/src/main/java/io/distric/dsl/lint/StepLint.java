@@ -1,5 +1,6 @@
 package io.distric.dsl.lint;
 
+import io.distric.dsl.ast.Control;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.Workflow;
@@ -25,6 +26,10 @@ record StepLint(AtomReader atoms, Findings findings) {
         check(workflow, own, pause.answer().where(), name + "takes no signal");
       } else if (step instanceof Step.Repeat loop) {
         check(workflow, own, Optional.of(loop.until()), name + "never reaches its goal");
+      } else if (step instanceof Control.If choice) {
+        for (Control.Branch branch : choice.branches()) {
+          check(workflow, own, Optional.of(branch.condition()), "this branch never runs");
+        }
       }
     }
   }

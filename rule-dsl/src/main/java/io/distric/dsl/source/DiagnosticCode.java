@@ -162,6 +162,11 @@ public enum DiagnosticCode {
   READS_OWN_BLOCK("R452", "a wait reads a step that runs while it waits"),
   DEFAULT_TOO_LATE("R453", "a duration in the defaults of a workflow reads a step"),
   BAD_CARRY("R472", "a carried value has a reserved name, or no first value"),
+  RESULT_CAN_BE_MISSING("R480", "a step that is read may have no result"),
+  BAD_BLOCK("R481", "on timeout, continue or commit is incomplete or misplaced"),
+  EFFECT_UNTESTED("R482", "a branch on a failure does not test effect_stands"),
+  UNDOS_UNDECIDED("R483", "a workflow with carry or while does not choose auto_undo"),
+  MESSAGE_UNCHECKED("R484", "a rule passes unchecked messages to a workflow with steps"),
   UNKNOWN_IN_SCHEDULE("R463", "a schedule reads a name that has no value"),
   UNKNOWN_IN_STORY("R457", "a test names something that does not exist"),
 

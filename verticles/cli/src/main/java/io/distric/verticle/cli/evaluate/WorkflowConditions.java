@@ -2,12 +2,14 @@ package io.distric.verticle.cli.evaluate;
 
 import io.distric.access.VisibleText;
 import io.distric.api.ProblemCode;
+import io.distric.dsl.ast.Control;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.expand.WorkflowConstants;
 import io.distric.dsl.flow.Flow;
 import io.distric.dsl.flow.FlowText;
+import io.distric.dsl.print.ExpressionPrinter;
 import io.distric.dsl.source.Suggestion;
 import io.distric.verticle.cli.session.CliException;
 import io.distric.verticle.cli.session.ExitCode;
@@ -16,6 +18,7 @@ import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The output of {@code explain --workflow}: each step with the conditions under which it runs. */
 record WorkflowConditions(Workflow workflow, FlowText flow) {
@@ -36,20 +39,64 @@ record WorkflowConditions(Workflow workflow, FlowText flow) {
   String json() {
     JsonArray steps = new JsonArray();
     for (Step step : workflow.allSteps()) {
-      steps.add(
-          JsonObject.of(
-              "id", step.id(), "conditions", new JsonArray(flow.conditionsWithOrder(step.id()))));
+      if (!(step instanceof Control)) {
+        steps.add(
+            JsonObject.of(
+                "id", step.id(), "conditions", new JsonArray(flow.conditionsWithOrder(step.id()))));
+      }
     }
     return JsonObject.of("workflow", workflow.id(), "steps", steps).encode();
   }
 
   String text() {
-    List<String> lines = new ArrayList<>();
-    for (Step step : workflow.allSteps()) {
-      List<String> conditions = flow.conditionsWithOrder(step.id());
-      lines.add(step.id() + (conditions.isEmpty() ? " always runs" : " runs"));
-      conditions.forEach(it -> lines.add("  " + it));
-    }
+    List<String> lines = lines(workflow.body());
+    workflow.onFailure().ifPresent(it -> lines.addAll(block("on failure", it.steps())));
     return lines.stream().map(VisibleText::of).collect(Collectors.joining("\n"));
+  }
+
+  private List<String> lines(List<Step> steps) {
+    List<String> lines = new ArrayList<>();
+    for (Step step : steps) {
+      switch (step) {
+        case Control.If choice -> addBranches(choice, lines);
+        case Control.Parallel fork -> lines.addAll(block("parallel", fork.branches()));
+        case Control.Sequence chain -> lines.addAll(block("steps", chain.steps()));
+        case Control.OnTimeout timed -> {
+          addNamed(timed.pause(), lines);
+          lines.addAll(block("on timeout", timed.steps()));
+        }
+        case Control.Continue _ -> lines.add("continue");
+        case Control.Commit _ -> lines.add("commit");
+        default -> addNamed(step, lines);
+      }
+    }
+    return lines;
+  }
+
+  private void addBranches(Control.If choice, List<String> lines) {
+    String word = "if ";
+    for (Control.Branch branch : choice.branches()) {
+      lines.addAll(block(word + ExpressionPrinter.print(branch.condition()), branch.steps()));
+      word = "else if ";
+    }
+    if (!choice.otherwise().isEmpty()) {
+      lines.addAll(block("else", choice.otherwise()));
+    }
+  }
+
+  private void addNamed(Step step, List<String> lines) {
+    List<String> conditions = flow.conditionsWithOrder(step.id());
+    lines.add(step.id() + (conditions.isEmpty() ? " always runs" : " runs"));
+    conditions.forEach(it -> lines.add("  " + it));
+    String indent = workflow.isOrdered() ? "  " : "";
+    step.inside().forEach(inner -> lines(inner).forEach(it -> lines.add(indent + it)));
+  }
+
+  /** The steps of the graph form are one flat list. */
+  private List<String> block(String head, List<Step> steps) {
+    List<String> inner = lines(steps);
+    return workflow.isOrdered()
+        ? Stream.concat(Stream.of(head + ":"), inner.stream().map(it -> "  " + it)).toList()
+        : inner;
   }
 }

@@ -1,0 +1,98 @@
+package io.distric.dsl.paths;
+
+import io.distric.dsl.ast.Expr;
+import io.distric.dsl.ast.Options;
+import io.distric.dsl.ast.Step;
+import io.distric.dsl.expand.ReadPaths;
+import io.distric.dsl.expand.SubExpressions;
+import io.distric.dsl.expand.WorkflowConstants;
+import io.distric.dsl.flow.Flow;
+import io.distric.dsl.source.DiagnosticCode;
+import io.distric.dsl.value.Value;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Confined to one thread. Finds the branches that take a failed task for one without an effect. */
+final class FailureBranches {
+
+  private final Facts facts;
+  private final Options defaults;
+
+  private final List<Fault> faults;
+
+  /** For each task: the runs that have passed a test of its {@code effect_stands}. */
+  private final Map<String, Runs> informed = new HashMap<>();
+
+  FailureBranches(Facts facts, Options defaults, List<Fault> faults) {
+    this.facts = facts;
+    this.defaults = defaults;
+
+    this.faults = faults;
+  }
+
+  /** Notes that some runs evaluate a condition. */
+  void note(Expr condition, Runs reaching) {
+    for (Expr.Path path : ReadPaths.of(condition)) {
+      if (Facts.field(path).equals(WorkflowConstants.EFFECT_STANDS)) {
+        informed.merge(path.head(), reaching, Runs::or);
+      }
+    }
+  }
+
+  /**
+   * Checks a condition, after those inside its branches have been noted.
+   *
+   * @param acting the runs that evaluate it, and then do something that other runs leave out
+   */
+  void check(Expr condition, Runs acting) {
+    for (Expr.Path path : readsOfOutcomes(condition)) {
+      facts.step(path.head()).ifPresent(ending -> check(path, ending, acting));
+    }
+  }
+
+  private void check(Expr.Path path, Ending ending, Runs acting) {
+    if (!(ending.step() instanceof Step.Task task) || !isUnsafe(task)) {
+      return;
+    }
+    Runs unsure = acting.and(ending.failed()).and(ending.doubtful());
+    if (unsure.isEmpty()
+        || unsure.overlaps(informed.getOrDefault(task.id(), facts.choices.none()))) {
+      return;
+    }
+    informed.put(task.id(), facts.choices.all());
+    faults.add(
+        new Fault(
+            DiagnosticCode.EFFECT_UNTESTED,
+            path.span(),
+            "this condition acts on a failure of '%s', but a failed task can have had its effect, for example after a time-out"
+                .formatted(task.id()),
+            ("first stop if that is possible: if %1$s.status == \"failed\" and %1$s.effect_stands {"
+                    + " fail unsure: \"unclear\" }. If the effect does not matter, give the task"
+                    + " strict_effects: false")
+                .formatted(task.id())));
+  }
+
+  /** With {@code strict_effects: false}, the author takes a failure for "no". */
+  private boolean isUnsafe(Step.Task task) {
+    return Flow.hasEffect(task)
+        && task.options()
+            .find(Options.STRICT_EFFECTS)
+            .or(() -> defaults.find(Options.STRICT_EFFECTS))
+            .flatMap(Options::constant)
+            .orElse(true);
+  }
+
+  /** A comparison with "skipped" does not tell a failure from a success. */
+  private static List<Expr.Path> readsOfOutcomes(Expr condition) {
+    List<Expr.Path> paths = new ArrayList<>(ReadPaths.of(condition));
+    for (Expr part : SubExpressions.deep(condition)) {
+      if (part instanceof Expr.Binary(_, Expr.Path path, Expr.Literal(Value.Text(var text), _), _)
+          && text.equals("skipped")) {
+        paths.remove(path);
+      }
+    }
+    return paths;
+  }
+}
