@@ -33,6 +33,7 @@ final class EditCompiler {
     if (LayerPolicy.isLarge(previous, changed.size())
         || LayerPolicy.isOverdue(previous, changed.size())
         || !before.facts().windows().equals(model.windows())
+        || !before.environment().messages().equals(basis.environment().messages())
         || changesScores(model, changed, before)) {
       return null;
     }

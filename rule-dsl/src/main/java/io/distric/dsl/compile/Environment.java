@@ -22,6 +22,8 @@ import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
@@ -30,6 +32,7 @@ final class Environment {
 
   private final Model shared;
   private final List<Schema> schemas;
+  private final Set<String> messages = new TreeSet<>();
   private final Dialects dialects;
   private final RuleTimes times;
   private final boolean validates;
@@ -51,6 +54,7 @@ final class Environment {
     this.shared = shared(model);
     Model expanded = Expansion.of(shared);
     this.schemas = expanded.schemas();
+    schemas.stream().filter(Schema::isMessage).map(Schema::name).forEach(messages::add);
     this.times = new RuleTimes(shared);
     Scope scope = name -> values.getOrDefault(name, Value.Missing.MISSING);
     shared.tables().forEach(table -> values.put(table.name(), TableRows.of(table)));
@@ -109,6 +113,11 @@ final class Environment {
   /** The schemas, with the macros in their conditions expanded. */
   List<Schema> schemas() {
     return schemas;
+  }
+
+  /** The names of the schemas that are declared with {@code message}. */
+  Set<String> messages() {
+    return messages;
   }
 
   /** Returns a constant, list or table, or null. */

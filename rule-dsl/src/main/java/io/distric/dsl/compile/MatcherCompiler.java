@@ -45,7 +45,7 @@ public final class MatcherCompiler {
    *
    * @param dialects dialects that rules may use; others are rejected
    * @param validates whether messages are checked against their schemas; if not, {@code is_valid()}
-   *     is always true
+   *     is always true. A declaration {@code message} is enforced in any case
    */
   public MatcherCompiler(DecoderLimits limits, Dialects dialects, boolean validates) {
     this.limits = limits;
@@ -64,6 +64,7 @@ public final class MatcherCompiler {
     Environment environment = new Environment(model, dialects, validates);
     SlotTable slots = new SlotTable();
     Scores.of(model.rules()).forEach(slots::addScore);
+    environment.messages().forEach(slots::addMessage);
     List<Rule> enabled =
         expanded.rules().stream().filter(Rule::enabled).map(environment.times()::rule).toList();
     FactUses facts = FactUses.of(model, enabled);

@@ -8,6 +8,7 @@ import io.distric.dsl.ast.Schema;
 import io.distric.dsl.match.message.MessageSlots;
 import io.distric.dsl.match.message.SchemaCheck;
 import io.distric.dsl.match.message.SlotTable;
+import io.distric.dsl.match.rule.DeclaredMessage;
 import io.distric.dsl.match.rule.PlannedRule;
 import io.distric.dsl.match.rule.RuleCode;
 import io.distric.dsl.match.rule.SchemaSelector;
@@ -61,23 +62,37 @@ final class RuleCompiler {
    * @param used whether any rule names a schema
    */
   static SchemaSelector schemas(Environment environment, SlotTable slots, boolean used) {
+    List<Schema> plain = environment.schemas().stream().filter(s -> !s.isMessage()).toList();
     Map<String, SchemaCheck> checks = new HashMap<>();
     if (environment.validates()) {
-      environment.schemas().forEach(s -> checks.put(s.name(), SchemaCheck.of(s, slots)));
+      plain.forEach(s -> checks.put(s.name(), SchemaCheck.of(s, slots)));
     }
-    boolean needed = used || !checks.isEmpty();
-    List<Schema> conditional =
-        environment.schemas().stream().filter(s -> needed && s.match().isPresent()).toList();
+    boolean needed = used || !checks.isEmpty() || !environment.messages().isEmpty();
+    List<Schema> conditional = plain.stream().filter(s -> needed && s.match().isPresent()).toList();
     DispatchClassWriter writer = new DispatchClassWriter(SLOTS);
-    for (Schema schema : conditional) {
-      RuleNameWriter names =
-          new RuleNameWriter(
-              environment, slots, Optional.of(schema.name()), List.of(), List.of(), new BitSet());
-      Expr match = schema.match().orElseThrow();
-      writer.test(names, code -> code.conditions().returnIs(match, Truth.TRUE));
+    conditional.forEach(schema -> writeMatch(schema, writer, environment, slots));
+    List<DeclaredMessage> messages = new ArrayList<>();
+    for (Schema schema : environment.schemas().stream().filter(Schema::isMessage).toList()) {
+      int condition =
+          schema.match().isEmpty()
+              ? DeclaredMessage.NO_CONDITION
+              : writeMatch(schema, writer, environment, slots);
+      messages.add(
+          new DeclaredMessage(
+              schema.name(), condition, slots.mark(schema.name()), SchemaCheck.of(schema, slots)));
     }
     return new SchemaSelector(
-        conditional.stream().map(Schema::name).toList(), load(writer), needed, checks);
+        conditional.stream().map(Schema::name).toList(), load(writer), needed, checks, messages);
+  }
+
+  /** Writes the condition of a schema, and returns its number. */
+  private static int writeMatch(
+      Schema schema, DispatchClassWriter writer, Environment environment, SlotTable slots) {
+    RuleNameWriter names =
+        new RuleNameWriter(
+            environment, slots, Optional.of(schema.name()), List.of(), List.of(), new BitSet());
+    Expr match = schema.match().orElseThrow();
+    return writer.test(names, code -> code.conditions().returnIs(match, Truth.TRUE));
   }
 
   static RuleCode load(DispatchClassWriter writer) {

@@ -148,7 +148,8 @@ record RuleNameWriter(
 
   @Override
   public void valid(ExpressionWriter code) {
-    if (environment.validates() && !environment.schemas().isEmpty()) {
+    boolean enforced = schema.filter(environment.messages()::contains).isPresent();
+    if (environment.validates() && !environment.schemas().isEmpty() && !enforced) {
       pushSlot(code, SlotTable.VALID);
     } else {
       code.constant(Value.Bool.TRUE, VALUE);

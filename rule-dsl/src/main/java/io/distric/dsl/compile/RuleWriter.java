@@ -11,6 +11,7 @@ import io.distric.dsl.ast.Options;
 import io.distric.dsl.ast.Rule;
 import io.distric.dsl.ast.StartOptions;
 import io.distric.dsl.expand.ReadPaths;
+import io.distric.dsl.match.message.SchemaMark;
 import io.distric.dsl.match.message.SlotTable;
 import io.distric.dsl.match.rule.CompiledRule;
 import io.distric.dsl.match.rule.PlannedRule;
@@ -95,8 +96,9 @@ final class RuleWriter {
   IndexCondition condition(FieldResolver fields) {
     List<Literal> first = new ArrayList<>();
     if (rule.on().isPresent()) {
-      Value schema = Value.Num.of(slots.schema(rule.on().get()));
-      first.add(new Literal(SlotTable.SCHEMA, new Literal.Test.Equal(schema), Literal.TRUE));
+      SchemaMark mark = slots.mark(rule.on().get());
+      Value schema = Value.Num.of(mark.number());
+      first.add(new Literal(mark.slot(), new Literal.Test.Equal(schema), Literal.TRUE));
     }
     List<Expr> excepts = rule.excepts().stream().map(Rule.Except::when).toList();
     return new Planner(fields).plan(first, rule.when().stream().toList(), excepts);

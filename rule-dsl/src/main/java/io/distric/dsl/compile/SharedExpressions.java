@@ -4,6 +4,7 @@ import static io.distric.dsl.compile.ClassDescriptors.SLOTS;
 
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.match.index.RuleIndex;
+import io.distric.dsl.match.message.SchemaMark;
 import io.distric.dsl.match.message.SlotTable;
 import io.distric.dsl.match.rule.RuleCode;
 import io.distric.dsl.match.rule.SharedValue;
@@ -121,7 +122,7 @@ final class SharedExpressions {
     RuleCode code = writer.define(RuleCode.class);
     for (int i = 0; i < keys.size(); i++) {
       Key key = keys.get(i);
-      int schema = key.schema.map(slots::schema).orElse(SharedValue.ALL_SCHEMAS);
+      SchemaMark schema = key.schema.map(slots::mark).orElse(SchemaMark.ANY);
       shared.put(
           key,
           new SharedValue(

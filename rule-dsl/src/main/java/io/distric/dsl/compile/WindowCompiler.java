@@ -5,6 +5,7 @@ import static io.distric.dsl.compile.ClassDescriptors.SLOTS;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.expand.WindowDefinition;
 import io.distric.dsl.expand.WindowRead;
+import io.distric.dsl.match.message.SchemaMark;
 import io.distric.dsl.match.message.SlotTable;
 import io.distric.dsl.match.rule.CompiledWindows;
 import io.distric.dsl.match.rule.CompiledWindows.Counting;
@@ -73,7 +74,7 @@ final class WindowCompiler {
             .orElse(CompiledWindows.ANY);
     List<Expr> inputs = window.inputs().stream().map(WindowDefinition.Input::value).toList();
     Counting counting = new Counting(where, values(inputs, names));
-    int schema = schema(window.on());
+    SchemaMark schema = schema(window.on());
     Timing timing =
         window
             .time()
@@ -102,8 +103,8 @@ final class WindowCompiler {
         counted == null ? null : counted.timing());
   }
 
-  private int schema(Optional<String> on) {
-    return on.map(slots::schema).orElse(CompiledWindows.ANY);
+  private SchemaMark schema(Optional<String> on) {
+    return on.map(slots::mark).orElse(SchemaMark.ANY);
   }
 
   private RuleNameWriter names(Optional<String> on) {

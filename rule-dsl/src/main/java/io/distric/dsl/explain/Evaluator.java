@@ -3,6 +3,7 @@ package io.distric.dsl.explain;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Expr.BinaryOperator;
 import io.distric.dsl.ast.FactNames;
+import io.distric.dsl.ast.Schema;
 import io.distric.dsl.expand.ListExpression;
 import io.distric.dsl.feel.FeelCall;
 import io.distric.dsl.match.message.SenderFunctions;
@@ -145,7 +146,7 @@ record Evaluator(RuleVariables names) {
       return TimeOperands.apply(values(call.arguments()));
     }
     if (call.function().equals("is_valid")) {
-      return names.valid();
+      return names.fields().filter(Schema::isMessage).isPresent() ? Value.Bool.TRUE : names.valid();
     }
     return Builtin.named(call.function())
         .map(builtin -> apply(builtin, values(call.arguments())))

@@ -37,7 +37,6 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -55,7 +54,6 @@ public final class Explainer {
   private final List<Rule> order;
   private final Map<String, Rule> rules = new HashMap<>();
   private final Map<String, Schema> schemas = new HashMap<>();
-  private final List<Schema> conditional;
   private final ChainProgress chains;
   private final boolean mvel;
   private final FactReads reads;
@@ -64,6 +62,7 @@ public final class Explainer {
   private final Map<String, TrainedModel> models = new HashMap<>();
   private final Map<String, Value> shared = new HashMap<>();
   private Sender sender = Sender.UNKNOWN;
+  private List<String> excused = List.of();
 
   /**
    * Creates an explainer for a model.
@@ -88,7 +87,6 @@ public final class Explainer {
         .forEach(it -> decisions.put(FactNames.ofDecision(it.name()), it));
     model.models().forEach(it -> models.put(FactNames.ofDecision(it.name()), it));
     model.schemas().forEach(schema -> schemas.put(schema.name(), schema));
-    this.conditional = expanded.schemas().stream().filter(s -> s.match().isPresent()).toList();
     Fields nothing = new Fields(new LinkedHashMap<>());
     Evaluator before =
         new Evaluator(new RuleVariables(shared, nothing, Value.Missing.MISSING, true, false));
@@ -110,6 +108,11 @@ public final class Explainer {
   /** Sets the sender of the messages in the following explanations. */
   public void setSender(Sender from) {
     sender = from;
+  }
+
+  /** Applies {@link MessageView#excuse} to the messages in the following explanations. */
+  public void excuse(List<String> pointers) {
+    excused = List.copyOf(pointers);
   }
 
   public boolean contains(String ruleId) {
@@ -162,6 +165,7 @@ public final class Explainer {
     MessageView view = matcher.newView();
     view.readData(json, 0, json.length, now, type);
     view.setSender(sender);
+    view.excuse(excused);
     view.setFacts(facts);
     Matches matches = matcher.newMatches();
     matcher.match(view, matches);
@@ -173,7 +177,6 @@ public final class Explainer {
             .withDecisions(decisions, models);
     // An explanation computes some values several times.
     long bytesMax = 2 * ValueBudget.bytesMax(json.length);
-    String schema = schema(names, type);
     for (String score : matches.scores().keySet()) {
       names = names.withScore(score, Scores.START);
     }
@@ -188,7 +191,7 @@ public final class Explainer {
         RuleVariables seen = names;
         explained.add(
             stopped == null
-                ? ValueBudget.call(bytesMax, () -> explain(rule, seen, schema))
+                ? ValueBudget.call(bytesMax, () -> explain(rule, seen, view))
                 : stopped(rule, stopped));
       }
       if (matched.contains(rule.id())) {
@@ -221,28 +224,20 @@ public final class Explainer {
     return some;
   }
 
-  private @Nullable String schema(RuleVariables names, @Nullable String type) {
-    if (type != null) {
-      return type;
-    }
-    for (Schema schema : conditional) {
-      Evaluator evaluator = new Evaluator(names.with(List.of(), Optional.of(schema)));
-      if (schema.match().stream().allMatch(match -> evaluator.truth(match) == Truth.TRUE)) {
-        return schema.name();
-      }
-    }
-    return null;
-  }
-
   private RuleVariables inRule(Rule rule, RuleVariables names) {
     return names.with(rule.lets(), rule.on().map(schemas::get));
   }
 
-  private Explanation explain(Rule rule, RuleVariables names, @Nullable String schema) {
+  private Explanation explain(Rule rule, RuleVariables names, MessageView view) {
     if (!rule.enabled()) {
       return explanation(rule, Outcome.DISABLED, "the rule is disabled");
     }
-    if (rule.on().isPresent() && !rule.on().get().equals(schema)) {
+    if (view.isRefused()) {
+      String fault = view.violations().getFirst().sentence();
+      return explanation(rule, Outcome.SCHEMA, "the message is refused: " + fault);
+    }
+    if (rule.on().isPresent() && !view.schemas().contains(rule.on().get())) {
+      String schema = view.schema();
       String has = schema == null ? "has no schema" : "has the schema '" + schema + "'";
       return explanation(
           rule,

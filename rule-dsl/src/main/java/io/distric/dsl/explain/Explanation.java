@@ -64,7 +64,7 @@ public record Explanation(
     CONDITION,
     /** An exception was true. */
     EXCEPT,
-    /** The message has another schema, or none. */
+    /** The message has another schema or none, or it is refused. */
     SCHEMA,
     /** No edge of the chain led to the rule. */
     CHAIN,

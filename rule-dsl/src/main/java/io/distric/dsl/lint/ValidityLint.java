@@ -27,7 +27,7 @@ record ValidityLint(Model model, Findings findings) {
   void check() {
     List<Rule> tests = model.rules().stream().filter(ValidityLint::testsValidity).toList();
     for (Schema schema : model.schemas()) {
-      if (tests.stream().anyMatch(rule -> concerns(rule, schema))) {
+      if (schema.isMessage() || tests.stream().anyMatch(rule -> concerns(rule, schema))) {
         continue;
       }
       Optional<String> field = comparedField(schema);

@@ -56,7 +56,7 @@ public final class MalformedMessage extends Exception {
     TOO_LARGE,
     /** A {@code message_id} that is not a text or is too long: 422. */
     MESSAGE_ID,
-    /** A field of a Protobuf message that does not fit the message's type: 422. */
+    /** A field that does not fit the type of its message, such as a Protobuf type: 422. */
     WRONG_TYPE,
     /** A message whose Protobuf type is unknown: 422. */
     UNKNOWN_TYPE

@@ -95,6 +95,34 @@ public interface MessageView {
     return null;
   }
 
+  /**
+   * Returns the names of all declarations {@code message} to which the message belongs, followed by
+   * its other schema or declared type. {@link Matcher#match} selects them.
+   */
+  default List<String> schemas() {
+    String only = schema();
+    return only == null ? List.of() : List.of(only);
+  }
+
+  /**
+   * Returns whether the message violates a declaration {@code message}. No window counts it then,
+   * no rule matches it, and {@link #violations} has the wrong fields. Call it after {@link
+   * Matcher#match}.
+   */
+  default boolean isRefused() {
+    return false;
+  }
+
+  /**
+   * Names fields that do not cause a refusal, such as those that rules have removed from a stored
+   * message. Call it after the message is read.
+   *
+   * @param pointers JSON pointers; the empty one stands for all fields
+   */
+  default void excuse(List<String> pointers) {
+    // Only the views of compiled rules refuse messages.
+  }
+
   /** Frees the values of {@code let} variables. Call it before the view waits for a message. */
   default void releaseLets() {
     // Only the views of compiled rules keep them.

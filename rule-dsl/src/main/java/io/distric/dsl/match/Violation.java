@@ -1,9 +1,22 @@
 package io.distric.dsl.match;
 
+import java.util.List;
+
 /**
  * A field of a message that does not have the type that the schema declares.
  *
  * @param pointer JSON pointer to the field
  * @param reason the fault, for example {@code is missing}
  */
-public record Violation(String pointer, String reason) {}
+public record Violation(String pointer, String reason) {
+
+  /** Returns whether one of these JSON pointers names the field, or a value that contains it. */
+  public boolean isWithin(List<String> pointers) {
+    return pointers.stream().anyMatch(outer -> (pointer + "/").startsWith(outer + "/"));
+  }
+
+  /** Returns the field with its fault, such as {@code /amount is missing}. */
+  public String sentence() {
+    return pointer + " " + reason;
+  }
+}

@@ -39,6 +39,7 @@ final class FailureReasons {
   List<String> ofCondition(
       TestExpressions expressions, Test.Expectation.Holds holds, Observation one) {
     Explainer explainer = new Explainer(expressions.model(one), expressions.matcher(one), dialects);
+    explainer.excuse(Observation.ALL_FIELDS);
     return explained(explainer, expressions.id(holds), one.after(), one);
   }
 

@@ -6,6 +6,7 @@ import io.distric.dsl.match.MalformedMessage;
 import io.distric.dsl.match.Matcher;
 import io.distric.dsl.match.Matches;
 import io.distric.dsl.match.MessageView;
+import io.distric.dsl.match.Violation;
 import io.distric.dsl.value.Json;
 import io.distric.dsl.value.Value;
 import io.distric.dsl.window.Facts;
@@ -34,6 +35,7 @@ import java.util.stream.IntStream;
  * @param reply the reply, if a rule has given one
  * @param scores the totals of all scores
  * @param after the message with all changes that rules made
+ * @param refusal the first field that violates a declaration {@code message}
  */
 record Observation(
     byte[] message,
@@ -50,7 +52,11 @@ record Observation(
     List<Matches.Cancel> cancels,
     Optional<Value.Fields> reply,
     Map<String, Value> scores,
-    byte[] after) {
+    byte[] after,
+    Optional<Violation> refusal) {
+
+  /** Excuses all fields, see {@link MessageView#excuse}. */
+  static final List<String> ALL_FIELDS = List.of("");
 
   /**
    * A started workflow or a published event.
@@ -62,11 +68,11 @@ record Observation(
    */
   record Sent(String name, Value.Fields data, String rule, Options options) {}
 
-  /** Evaluates the rules for a message. */
+  /** Evaluates rules for data that does not enter a node, and is therefore never refused. */
   static Observation of(
       Matcher matcher, byte[] message, Optional<String> type, Sender sender, long now, Facts facts)
       throws MalformedMessage {
-    return of(matcher, message, type, sender, now, facts, matcher.newMatches());
+    return of(matcher, message, type, sender, now, facts, matcher.newMatches(), ALL_FIELDS);
   }
 
   /** Evaluates the rules for a message, and leaves their results in {@code matches}. */
@@ -77,11 +83,13 @@ record Observation(
       Sender sender,
       long now,
       Facts facts,
-      Matches matches)
+      Matches matches,
+      List<String> excused)
       throws MalformedMessage {
     MessageView view = matcher.newView();
     view.readJson(message, 0, message.length, now, type.orElse(null));
     view.setSender(sender);
+    view.excuse(excused);
     view.setFacts(facts);
     matcher.match(view, matches);
     List<Sent> runs = new ArrayList<>();
@@ -108,7 +116,8 @@ record Observation(
         matches.cancels(),
         Optional.ofNullable(matches.reply()).map(Observation::fields),
         Map.copyOf(matches.scores()),
-        matches.payload().clone());
+        matches.payload().clone(),
+        view.isRefused() ? Optional.of(view.violations().getFirst()) : Optional.empty());
   }
 
   private static Map<Integer, Sent> signalStarts(Matches matches) {

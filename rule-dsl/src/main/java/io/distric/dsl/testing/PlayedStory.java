@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** The messages of a test, and what its workflows have done. */
 record PlayedStory(TestScript script, TestExpressions expressions, WorkflowTrials.Story story) {
@@ -62,6 +63,11 @@ record PlayedStory(TestScript script, TestExpressions expressions, WorkflowTrial
   List<Failure> refusals() {
     Map<Integer, Refusal> byMessage = new LinkedHashMap<>();
     story.refusals().forEach(refusal -> byMessage.putIfAbsent(refusal.message(), refusal));
+    for (int position : script.givens().keySet()) {
+      script
+          .refusal(position)
+          .ifPresent(it -> byMessage.put(position, new Refusal(position, false, it.sentence())));
+    }
     Map<Test.Given, Failure> failures = new LinkedHashMap<>();
     script
         .givens()
@@ -88,6 +94,19 @@ record PlayedStory(TestScript script, TestExpressions expressions, WorkflowTrial
             "this request was refused: "
                 + refusal.get().why()
                 + ". To expect this, add refused: true");
+  }
+
+  /** Returns a warning for each unexpected refusal of a message, and those of the workflows. */
+  List<String> warnings() {
+    Stream<String> refused =
+        script.givens().entrySet().stream()
+            .filter(given -> !given.getValue().refused())
+            .flatMap(given -> script.refusal(given.getKey()).stream())
+            .map(
+                it ->
+                    "a message was refused: %s. To expect this, add with { refused: true }"
+                        .formatted(it.sentence()));
+    return Stream.concat(refused.distinct().limit(SHOWN_MAX), story.warnings().stream()).toList();
   }
 
   /** Returns a sentence for each signal that no instance has got, and each fault of a condition. */

@@ -72,7 +72,8 @@ final class TestMessages {
     }
     Facts facts = new Facts(new Value.Fields(values), liveRows.apply(now));
     Matches matches = matcher.newMatches();
-    Observation seen = Observation.of(matcher, message, type, sender, now, facts, matches);
+    Observation seen =
+        Observation.of(matcher, message, type, sender, now, facts, matches, List.of());
     windows.uncount(matches.uncounts());
     return seen;
   }

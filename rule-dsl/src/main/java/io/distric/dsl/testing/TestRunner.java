@@ -68,7 +68,7 @@ public final class TestRunner {
         outcome = withHints(play(test, script, expressions), hints);
       }
       for (Observation one : script.evaluated()) {
-        if (coverage.isPresent()) {
+        if (coverage.isPresent() && one.refusal().isEmpty()) {
           coverage.get().record(one);
         }
       }
@@ -116,7 +116,7 @@ public final class TestRunner {
     }
     List<Failure> failures = new ArrayList<>(story.refusals());
     failures.addAll(new ExpectationChecker(story, reasons).failures(test.expectations()));
-    return new TestOutcome(test, failures, story.story().warnings());
+    return new TestOutcome(test, failures, story.warnings());
   }
 
   /** The coverage of all tests that have run; empty if it is not measured. */

@@ -9,6 +9,7 @@ import io.distric.dsl.ast.Test;
 import io.distric.dsl.expand.ScheduledRule;
 import io.distric.dsl.match.MalformedMessage;
 import io.distric.dsl.match.Matches;
+import io.distric.dsl.match.Violation;
 import io.distric.dsl.testing.Observation.Sent;
 import io.distric.dsl.testing.WorkflowTrials.Arrival;
 import io.distric.dsl.testing.WorkflowTrials.Start;
@@ -176,7 +177,13 @@ final class TestScript implements WorkflowTrials.Script {
 
   @Override
   public Arrival sent(long now, byte[] message, Optional<String> type) throws MalformedMessage {
-    return ofMessage(messages.send(message, type, new Sender(Sender.WORKFLOWS, List.of()), now));
+    Observation one = messages.send(message, type, new Sender(Sender.WORKFLOWS, List.of()), now);
+    if (one.refusal().isPresent()) {
+      Violation first = one.refusal().get();
+      throw new MalformedMessage(
+          MalformedMessage.Kind.WRONG_TYPE, first.sentence(), 0, first.pointer());
+    }
+    return ofMessage(one);
   }
 
   private Arrival ofMessage(Observation one) throws MalformedMessage {
@@ -300,6 +307,10 @@ final class TestScript implements WorkflowTrials.Script {
 
   /** Returns whether the test says that a workflow does not start. */
   boolean expectsNoStart(String workflow) {
+    if (givens.entrySet().stream()
+        .anyMatch(it -> it.getValue().refused() && refusal(it.getKey()).isPresent())) {
+      return true;
+    }
     for (Test.Given given : test.givens()) {
       if (given.refused()
           && given.direct().orElse(null) instanceof Test.Direct.Start(String id)
@@ -335,6 +346,11 @@ final class TestScript implements WorkflowTrials.Script {
   /** Returns why the test could not give all its messages, if so. */
   Optional<Failure> fault() {
     return Optional.ofNullable(fault);
+  }
+
+  /** Returns the field because of which the message at a position was refused, if it was. */
+  Optional<Violation> refusal(int position) {
+    return position < seen.size() ? seen.get(position).refusal() : Optional.empty();
   }
 
   /** Returns all messages and direct requests, by their positions. */

@@ -61,9 +61,11 @@ public record ActiveSchedules(
       schedules.add(new ActiveSchedule(schedule, times, changedAt));
     }
     // Chains refer to the rules of the catalog, which this model does not contain.
+    // A declaration "message" with a wide condition must not refuse a planned time.
     Model rules =
         model
             .withRules(RulesById.of(model.schedules().stream().map(ScheduledRule::of).toList()))
+            .withSchemas(model.schemas().stream().filter(it -> !it.isMessage()).toList())
             .withChains(List.of());
     boolean same = old.matcher != null && rules.equals(old.rules);
     Matcher matcher = same ? old.matcher : language.compile(rules, version);

@@ -109,6 +109,7 @@ public final class MessageExplainer {
     try {
       VersionExplainer used = explainerFor(accepted.catalogVersion());
       used.explainer.setSender(new Sender(accepted.client(), kept.roles()));
+      used.explainer.excuse(kept.changes().lost());
       byte[] message = asSent(kept);
       boolean asThen = used.version == accepted.catalogVersion();
       // With another version, even the reason of one rule can name a result that never was.
@@ -171,6 +172,7 @@ public final class MessageExplainer {
     MessageView view = matcher.newView();
     view.readData(message, 0, message.length, kept.receivedAt(), kept.type());
     view.setSender(new Sender(accepted.client(), kept.roles()));
+    view.excuse(kept.changes().lost());
     return !plan.request(view, new WindowHasher(new byte[0])).accesses().isEmpty();
   }
 

@@ -352,6 +352,9 @@ public enum EngineFeature {
   /** Each instance stores how its input violates the declared types, and receipts list this. */
   INPUT_VIOLATIONS(7),
 
+  /** The catalog can have declarations {@code message}, and nodes refuse their violations. */
+  ENFORCED_MESSAGES(11),
+
   /** With the option {@code strict_input}, an instance with an invalid input fails at once. */
   STRICT_INPUT(7),
 

@@ -4,6 +4,7 @@ import io.distric.dsl.ast.Effect;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.Rule;
+import io.distric.dsl.ast.Schema;
 import io.distric.dsl.expand.ReadPaths;
 import io.distric.dsl.expand.WindowDefinition;
 import java.util.ArrayList;
@@ -21,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RemovableFields {
 
-  /** Stands for the rules without a schema. */
+  /** Stands for the rules without a schema, and those on a {@code message}, which can overlap. */
   private static final String ANY = "";
 
   private final Set<List<String>> paths = new HashSet<>();
@@ -38,9 +39,11 @@ public final class RemovableFields {
   public RemovableFields(Model model) {
     Map<String, List<List<String>>> own = new TreeMap<>();
     List<List<String>> qualified = new ArrayList<>();
+    List<String> messages =
+        model.schemas().stream().filter(Schema::isMessage).map(Schema::name).toList();
     for (Rule rule : model.rules()) {
       if (rule.enabled() && !rule.shadow()) {
-        String schema = rule.on().orElse(ANY);
+        String schema = rule.on().filter(it -> !messages.contains(it)).orElse(ANY);
         for (List<String> path :
             rule.effects().stream().flatMap(RemovableFields::changed).toList()) {
           paths.add(path);

@@ -47,13 +47,19 @@ public record SubjectFields(SortedMap<String, List<String>> bySchema) {
   }
 
   /**
-   * Returns the subject of a message, or null.
+   * Returns the first subject that the schemas of a message find, or null.
    *
    * @param stored the message after the changes of the rules, so that no removed value is stored
    */
-  public @Nullable String in(@Nullable String schema, byte[] stored) {
-    List<String> path = schema == null ? null : bySchema.get(schema);
-    return path == null ? null : at(path, Json.trusted(stored));
+  public @Nullable String in(List<String> schemas, byte[] stored) {
+    for (String schema : schemas) {
+      List<String> path = bySchema.get(schema);
+      String subject = path == null ? null : at(path, Json.trusted(stored));
+      if (subject != null) {
+        return subject;
+      }
+    }
+    return null;
   }
 
   /** Returns a text or a number as text, as keys of windows and tables have it; else null. */

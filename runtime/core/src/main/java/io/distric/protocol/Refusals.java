@@ -58,7 +58,7 @@ public final class Refusals {
   /** Returns the reply to a message that violates its schema. */
   public static Problem of(List<Violation> violations) {
     Violation first = violations.getFirst();
-    String detail = first.pointer() + " " + first.reason();
+    String detail = first.sentence();
     if (violations.size() > 1) {
       detail += "; the message has " + violations.size() + " such errors";
     }

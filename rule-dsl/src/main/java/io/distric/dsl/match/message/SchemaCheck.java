@@ -62,9 +62,15 @@ public final class SchemaCheck {
   public List<Violation> check(MessageSlots slots) {
     boolean valid = fit(fields, slots);
     slots.setKind(SlotTable.VALID, valid ? TRUE : FALSE);
-    if (valid) {
-      return List.of();
-    }
+    return valid ? List.of() : describe(slots);
+  }
+
+  /** Returns the fields that violate the schema, and changes no slot. */
+  public List<Violation> violations(MessageSlots slots) {
+    return fit(fields, slots) ? List.of() : describe(slots);
+  }
+
+  private List<Violation> describe(MessageSlots slots) {
     TypeCheck check = new TypeCheck();
     for (Field field : fields) {
       check.field(slots.value(field.slot), field.type, field.optional, field::pointer);

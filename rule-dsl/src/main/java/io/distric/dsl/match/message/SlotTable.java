@@ -30,6 +30,7 @@ public final class SlotTable {
   private final List<Object[]> paths;
   private final Map<String, Integer> schemas;
   private final Map<String, Integer> scores = new HashMap<>();
+  private final Map<String, SchemaMark> messages = new HashMap<>();
 
   public SlotTable() {
     slots = new HashMap<>();
@@ -47,6 +48,7 @@ public final class SlotTable {
     paths = new ArrayList<>(other.paths);
     schemas = new HashMap<>(other.schemas);
     scores.putAll(other.scores);
+    messages.putAll(other.messages);
   }
 
   /**
@@ -76,6 +78,17 @@ public final class SlotTable {
   /** Returns the number of a schema, and assigns one if necessary. */
   public int schema(String name) {
     return schemas.computeIfAbsent(name, _ -> schemas.size());
+  }
+
+  /** Returns the mark of a schema or of a {@code message}, and assigns one if necessary. */
+  public SchemaMark mark(String name) {
+    SchemaMark own = messages.get(name);
+    return own == null ? new SchemaMark(SCHEMA, schema(name)) : own;
+  }
+
+  /** Assigns a slot to a declaration {@code message}. Call it before {@link #mark}. */
+  public void addMessage(String name) {
+    messages.put(name, new SchemaMark(addComputed(), 1));
   }
 
   /** Assigns a slot to the total of a score. It is no field of the message. */

@@ -245,6 +245,9 @@ public final class CompiledMatcher implements Matcher {
     found.begin(view);
     schemas.select(view);
     view.beginScores();
+    if (view.isRefused()) {
+      return;
+    }
     findCandidates(view);
     boolean noChains = chains.members() == 0;
     if (noChains && layers.length == 1 && layers[0].segment().isPlain()) {

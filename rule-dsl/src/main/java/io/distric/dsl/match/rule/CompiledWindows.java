@@ -4,7 +4,7 @@ import io.distric.dsl.match.MessageView;
 import io.distric.dsl.match.WindowPlan;
 import io.distric.dsl.match.WindowRequest;
 import io.distric.dsl.match.message.MessageSlots;
-import io.distric.dsl.match.message.SlotTable;
+import io.distric.dsl.match.message.SchemaMark;
 import io.distric.dsl.value.Value;
 import io.distric.dsl.window.WindowAccess;
 import io.distric.dsl.window.WindowCodec;
@@ -25,14 +25,14 @@ import org.jspecify.annotations.Nullable;
 public record CompiledWindows(List<Source> sources, RuleCode code, Set<String> liveTables)
     implements WindowPlan {
 
-  /** The schema of a source that applies to all messages, or the number of an absent condition. */
+  /** The number of an absent condition. */
   public static final int ANY = -1;
 
   /**
    * A way in which a message accesses a window.
    *
    * @param name the name of the values for rules
-   * @param schema number of the schema of the messages, or {@link #ANY}
+   * @param schema the schema of the messages
    * @param key the expressions of the key
    * @param counting null if the source only reads
    * @param timing null if the window has no {@code time}
@@ -40,7 +40,7 @@ public record CompiledWindows(List<Source> sources, RuleCode code, Set<String> l
   public record Source(
       String name,
       WindowCodec window,
-      int schema,
+      SchemaMark schema,
       List<Integer> key,
       @Nullable Counting counting,
       @Nullable Timing timing) {}
@@ -48,10 +48,10 @@ public record CompiledWindows(List<Source> sources, RuleCode code, Set<String> l
   /**
    * Where a window finds the own time of a message. Messages of other schemas have none.
    *
-   * @param schema number of the window's schema, or {@link #ANY}
+   * @param schema the schema of the window
    * @param time the expression
    */
-  public record Timing(int schema, int time) {}
+  public record Timing(SchemaMark schema, int time) {}
 
   /**
    * How a window counts messages.
@@ -92,6 +92,9 @@ public record CompiledWindows(List<Source> sources, RuleCode code, Set<String> l
 
   private WindowRequest requestWithinBudget(SlotView view, WindowHasher hasher) {
     ((CompiledMatcher) view.owner()).schemas().select(view);
+    if (view.isRefused()) {
+      return WindowRequest.NONE;
+    }
     MessageSlots slots = view.slots();
     List<WindowAccess> accesses = new ArrayList<>(2);
     List<WindowRequest.Named> names = new ArrayList<>(2);
@@ -119,6 +122,9 @@ public record CompiledWindows(List<Source> sources, RuleCode code, Set<String> l
 
   @Override
   public List<String> withoutKey(MessageView message, WindowRequest request) {
+    if (message.isRefused()) {
+      return List.of();
+    }
     MessageSlots slots = ((SlotView) message).slots();
     List<String> names = new ArrayList<>();
     for (Source source : sources) {
@@ -134,11 +140,7 @@ public record CompiledWindows(List<Source> sources, RuleCode code, Set<String> l
   }
 
   private static boolean applies(Source source, MessageSlots slots) {
-    return hasSchema(source.schema(), slots);
-  }
-
-  private static boolean hasSchema(int schema, MessageSlots slots) {
-    return schema == ANY || slots.number(SlotTable.SCHEMA) == schema;
+    return source.schema().isIn(slots);
   }
 
   @Override
@@ -190,7 +192,7 @@ public record CompiledWindows(List<Source> sources, RuleCode code, Set<String> l
     Timing timing = source.timing();
     long receivedAt = slots.nowMillis();
     long time =
-        timing != null && hasSchema(timing.schema(), slots)
+        timing != null && timing.schema().isIn(slots)
             ? source.window().ownTime(code.value(timing.time(), slots), receivedAt)
             : WindowAccess.NO_TIME;
     if (time == WindowAccess.NO_TIME) {

@@ -1,7 +1,7 @@
 package io.distric.dsl.match.rule;
 
 import io.distric.dsl.match.message.MessageSlots;
-import io.distric.dsl.match.message.SlotTable;
+import io.distric.dsl.match.message.SchemaMark;
 import io.distric.dsl.plan.Operand;
 import io.distric.dsl.value.Value;
 import java.util.BitSet;
@@ -12,11 +12,8 @@ import java.util.BitSet;
  */
 public final class SharedValue {
 
-  /** The schema of a value that is computed for all messages. */
-  public static final int ALL_SCHEMAS = -1;
-
   private final int slot;
-  private final int schema;
+  private final SchemaMark schema;
   private final RuleCode code;
   private final int position;
   private final Operand.Form form;
@@ -25,12 +22,12 @@ public final class SharedValue {
   /**
    * Creates a shared value.
    *
-   * @param schema number of the schema of the rules, or {@link #ALL_SCHEMAS}
+   * @param schema the schema of the rules
    * @param position number of the expression in the code
    * @param reads the slots that the expression reads
    */
   public SharedValue(
-      int slot, int schema, RuleCode code, int position, Operand.Form form, int[] reads) {
+      int slot, SchemaMark schema, RuleCode code, int position, Operand.Form form, int[] reads) {
     this.slot = slot;
     this.schema = schema;
     this.code = code;
@@ -52,7 +49,7 @@ public final class SharedValue {
 
   /** Stores the value for a message, also after a rule has changed the message. */
   void compute(MessageSlots slots) {
-    if (schema != ALL_SCHEMAS && slots.number(SlotTable.SCHEMA) != schema) {
+    if (!schema.isIn(slots)) {
       return;
     }
     slots.budget().next();

@@ -16,6 +16,7 @@ import io.distric.dsl.match.message.SlotTable;
 import io.distric.dsl.value.Paths;
 import io.distric.dsl.value.Value;
 import io.distric.dsl.window.Facts;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -47,6 +48,12 @@ final class SlotView implements MessageView {
   private @Nullable String type;
   private @Nullable String schema;
   private List<Violation> violations = List.of();
+
+  /** The names of the declarations {@code message} to which the message belongs. */
+  private final List<String> messages = new ArrayList<>();
+
+  private List<String> excused = List.of();
+  private boolean refused;
 
   /** The slots that read from one window or live table. */
   @SuppressWarnings("ArrayRecordComponent") // never compared
@@ -103,6 +110,8 @@ final class SlotView implements MessageView {
   private void begin(byte[] source, int from, int count, long now, @Nullable String declaredType) {
     type = declaredType;
     schema = declaredType;
+    excused = List.of();
+    refused = false;
     slots.begin(source, now);
     slots.budget().reset(count);
     edits.begin(source, from, count);
@@ -154,7 +163,29 @@ final class SlotView implements MessageView {
 
   @Override
   public @Nullable String schema() {
-    return schema;
+    return schema == null && !messages.isEmpty() ? messages.getFirst() : schema;
+  }
+
+  @Override
+  public List<String> schemas() {
+    if (messages.isEmpty()) {
+      return schema == null ? List.of() : List.of(schema);
+    }
+    List<String> all = new ArrayList<>(messages);
+    if (schema != null && !all.contains(schema)) {
+      all.add(schema);
+    }
+    return all;
+  }
+
+  @Override
+  public boolean isRefused() {
+    return refused;
+  }
+
+  @Override
+  public void excuse(List<String> pointers) {
+    excused = List.copyOf(pointers);
   }
 
   @Override
@@ -164,6 +195,21 @@ final class SlotView implements MessageView {
 
   void setSchema(@Nullable String selected) {
     schema = selected;
+    messages.clear();
+    refused = false;
+  }
+
+  /** Adds a declaration {@code message}. The first one that is violated refuses the message. */
+  void addMessage(String name, List<Violation> found) {
+    messages.add(name);
+    if (refused || found.isEmpty()) {
+      return;
+    }
+    List<Violation> faults = found.stream().filter(it -> !it.isWithin(excused)).toList();
+    if (!faults.isEmpty()) {
+      refused = true;
+      violations = faults;
+    }
   }
 
   void setViolations(List<Violation> found) {

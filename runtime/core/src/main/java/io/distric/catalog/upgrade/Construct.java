@@ -67,6 +67,7 @@ public record Construct(
               Schedule.class,
               it -> CronTimes.hasLastDay(it.cron())),
           item(EngineFeature.SUBJECTS, "'subject'", Schema.class, it -> it.subject().isPresent()),
+          item(EngineFeature.ENFORCED_MESSAGES, "'message'", Schema.class, Schema::isMessage),
           kind(EngineFeature.DECISION_TABLES, ItemKind.DECISION),
           item(EngineFeature.DMN_FILES, "a DMN file", Decision.class, it -> it.dmn().isPresent()),
           item(

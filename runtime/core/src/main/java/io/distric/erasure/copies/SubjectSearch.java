@@ -4,6 +4,7 @@ import io.distric.api.Event;
 import io.distric.catalog.ActiveCatalog;
 import io.distric.command.Erasure;
 import io.distric.command.TaggedFields;
+import io.distric.dsl.ast.Schema;
 import io.distric.dsl.ast.Sender;
 import io.distric.dsl.match.MalformedMessage;
 import io.distric.dsl.match.Matcher;
@@ -14,6 +15,7 @@ import io.distric.dsl.value.Value;
 import io.distric.dsl.value.ValueTooLargeException;
 import io.distric.facts.KeptMessage;
 import io.distric.message.SubjectFields;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -31,6 +33,9 @@ public final class SubjectSearch {
   private final MessageView view;
   private final Matches matches;
 
+  /** The names of the declarations {@code message}, which apply whatever type a message has. */
+  private final List<String> declared;
+
   /** Creates a search. It finds nothing if the erasure has another kind of selector. */
   public SubjectSearch(Erasure erasure, ActiveCatalog catalog) {
     this.erasure = erasure;
@@ -38,6 +43,8 @@ public final class SubjectSearch {
     this.matcher = catalog.matcher();
     this.view = matcher.newView();
     this.matches = matcher.newMatches();
+    this.declared =
+        catalog.model().schemas().stream().filter(Schema::isMessage).map(Schema::name).toList();
   }
 
   /** Returns whether the additional fields of an instance have the subject. */
@@ -69,7 +76,7 @@ public final class SubjectSearch {
     Map<String, List<String>> paths = hints.subjects().bySchema();
     String type = message.type();
     if (paths.isEmpty()
-        || (type != null && !paths.containsKey(type))
+        || (type != null && declared.isEmpty() && !paths.containsKey(type))
         || message.payload().length == 0) {
       return false;
     }
@@ -81,29 +88,36 @@ public final class SubjectSearch {
     if (candidates.isEmpty()) {
       return false;
     }
-    String schema = type == null ? schema(client, message) : type;
+    List<String> schemas =
+        type != null && declared.isEmpty() ? List.of(type) : schemas(client, message);
+    if (!Collections.disjoint(schemas, candidates)) {
+      return true;
+    }
     // A rule can have removed a field that the condition of the schema reads.
-    return schema == null
-        ? !message.changes().lost().isEmpty() && !hints.digits()
-        : candidates.contains(schema);
+    boolean unknown =
+        schemas.isEmpty()
+            || (Collections.disjoint(schemas, declared)
+                && !Collections.disjoint(candidates, declared));
+    return unknown && !message.changes().lost().isEmpty() && !hints.digits();
   }
 
   private boolean isValue(@Nullable String text) {
     return text != null && text.length() == hints.length() && erasure.hasValue(text);
   }
 
-  private @Nullable String schema(String client, Event.KeptMessage message) {
+  private List<String> schemas(String client, Event.KeptMessage message) {
     byte[] sent = message.changes().undo(message.payload());
     try {
-      view.readData(sent, 0, sent.length, message.receivedAt(), null);
+      view.readData(sent, 0, sent.length, message.receivedAt(), message.type());
       view.setSender(new Sender(client, message.roles()));
       matcher.match(view, matches);
-      return view.schema();
+      return view.schemas();
     } catch (MalformedMessage _) {
-      return null;
+      String type = message.type();
+      return type == null ? List.of() : List.of(type);
     } catch (ValueTooLargeException _) {
       // The rules run after the schema is selected.
-      return view.schema();
+      return view.schemas();
     }
   }
 }

@@ -297,6 +297,8 @@ public final class Replay {
                 "a rule removed or overwrote %s in %d messages; rules, live tables and new or changed windows do not see its original value"
                     .formatted(field, count)));
     disagreeing.report("matched other rules on the node than the same catalog does here", notes);
+    before.refused.report("are refused by the old catalog", notes);
+    after.refused.report("are refused by the new catalog", notes);
     unreadable.report("could not be read", notes);
     if (hasEvicted()) {
       notes.add("the windows exceeded their memory, so some values are too low");

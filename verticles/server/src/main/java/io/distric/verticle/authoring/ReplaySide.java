@@ -37,6 +37,7 @@ final class ReplaySide {
   final Matcher matcher;
   final LocalWindows windows;
   final WindowGaps gaps;
+  final MessageCount refused = new MessageCount();
 
   final Queue<Replay.Input> cases = new ArrayDeque<>();
   final Queue<Result> results = new ArrayDeque<>();
@@ -149,6 +150,7 @@ final class ReplaySide {
       throws MalformedMessage {
     view.readData(input.json(), 0, input.json().length, input.now(), input.type());
     view.setSender(EndpointSettings.withDeclaredRoles(input.sender(), model));
+    view.excuse(input.lost());
     WindowPlan plan = input.hasAllValues() ? recounted : matcher.windows();
     Value.Fields computed =
         plan.isEmpty() ? Facts.NONE.windows() : windows.countIn(plan, view, input.time());
@@ -158,6 +160,9 @@ final class ReplaySide {
     }
     view.setFacts(new Facts(LazyFields.from(values), rows));
     matcher.match(view, matches);
+    if (view.isRefused()) {
+      refused.add(input.name() + ", at " + view.violations().getFirst().pointer());
+    }
     List<String> uncounts = matches.uncounts();
     windows.uncount(uncounts);
     for (int i = 0; i < matches.size(); i++) {

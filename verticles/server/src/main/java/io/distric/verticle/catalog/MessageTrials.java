@@ -156,7 +156,7 @@ final class MessageTrials {
     List<Command.Run> runs = List.of();
     Problem refusal = null;
     Problem tooLarge = Refusals.ofReply(matches.reply());
-    if (config.validation().equals("strict") && !violations.isEmpty()) {
+    if (view.isRefused() || (config.validation().equals("strict") && !violations.isEmpty())) {
       refusal = Refusals.of(violations);
     } else if (tooLarge != null) {
       refusal = tooLarge;

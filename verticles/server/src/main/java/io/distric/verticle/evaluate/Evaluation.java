@@ -262,7 +262,7 @@ final class Evaluation {
       view.setFacts(new Facts(windows, rows == null ? LiveRows.NONE : rows));
     }
     catalog.matcher().match(view, matches);
-    if (settings.strict() && !view.violations().isEmpty()) {
+    if (settings.refuses(view)) {
       output.reply(sent, Refusals.of(view.violations()));
       return;
     }
@@ -440,7 +440,7 @@ final class Evaluation {
       runs = KeyedRuns.of(runs, settings.namespace(), reader.body(), id, changed);
     }
     FieldChanges changes = results.changes(message);
-    String subject = runs.isEmpty() ? null : subjects.in(view.schema(), payload);
+    String subject = runs.isEmpty() ? null : subjects.in(view.schemas(), payload);
     TaggedFields fields =
         Command.AcceptMessage.fields(message.sender(), results.storable(view.violations()))
             .with(TaggedFields.Field.REPLY, MatchResults.text(matches.reply()))

@@ -5,6 +5,7 @@ import io.distric.catalog.runs.UnmatchedMessages;
 import io.distric.config.IngestConfig;
 import io.distric.config.MemorySize;
 import io.distric.config.NodeConfig;
+import io.distric.dsl.match.MessageView;
 import io.distric.message.MessageIds;
 import io.distric.message.PartitionSlots;
 import io.distric.partition.PartitionChoice;
@@ -80,5 +81,10 @@ record EvaluationSettings(
 
   String newId() {
     return ids.next().toString();
+  }
+
+  /** Returns whether a message is refused because of its fields, once its schemas are selected. */
+  boolean refuses(MessageView view) {
+    return view.isRefused() || (strict && !view.violations().isEmpty());
   }
 }

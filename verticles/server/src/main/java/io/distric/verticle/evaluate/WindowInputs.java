@@ -116,9 +116,7 @@ final class WindowInputs {
     }
     MessageReader.Decoded decoded = reader.save(message, view);
     WindowRequest request = catalog.matcher().windows().request(view, hasher);
-    if (settings.strict()
-        && !view.violations().isEmpty()
-        && !EndpointIds.isKnown(message, partitions)) {
+    if (settings.refuses(view) && !EndpointIds.isKnown(message, partitions)) {
       batch.refuse(position, Refusals.of(view.violations()));
       return null;
     }

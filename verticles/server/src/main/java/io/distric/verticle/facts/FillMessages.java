@@ -93,11 +93,12 @@ final class FillMessages {
     List<String> lost = texts(entry, "lost");
     lost.forEach(this::refuseIfRead);
     read(entry, Json.write(message), time);
+    view.excuse(lost);
     WindowPlan plan = catalog.matcher().windows();
     WindowRequest request = plan.request(view, hasher);
     if (violates(lost)) {
       invalid++;
-      // A stored message was accepted, so it counts.
+      // A stored message was accepted, so it counts unless it violates a declaration "message".
       if (strict && receivedAt == WindowCommand.NOT_RECEIVED) {
         return;
       }
@@ -138,9 +139,7 @@ final class FillMessages {
 
   /** Fields that rules have removed or overwritten are no fault of the message. */
   private boolean violates(List<String> lost) {
-    return view.violations().stream()
-        .map(violation -> violation.pointer() + "/")
-        .anyMatch(place -> lost.stream().noneMatch(it -> place.startsWith(it + "/")));
+    return view.violations().stream().anyMatch(violation -> !violation.isWithin(lost));
   }
 
   private void refuseIfRead(String pointer) {

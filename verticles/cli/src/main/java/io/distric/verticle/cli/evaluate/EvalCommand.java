@@ -162,6 +162,11 @@ public final class EvalCommand implements CliCommand {
         MessageFormat.Message message = sequence.next(lines.number(), lines.bytes());
         MessageView view = sequence.view();
         sequence.match(matches);
+        if (view.isRefused()) {
+          refused++;
+          results.add(lines.number(), text.refused(lines.number(), Refusals.of(view.violations())));
+          continue;
+        }
         String id = message.exported() ? message.input().name() : view.messageId();
         results.add(
             lines.number(), text.matched(lines.number(), id, matches, sequence.facts().windows()));

@@ -209,6 +209,7 @@ public final class ExplainCommand implements CliCommand {
     try {
       Replay.Input input = sequence.next(0, json).input();
       explainer.setSender(sequence.sender(input));
+      explainer.excuse(input.lost());
       return only == null
           ? explainer.all(input.json(), input.now(), input.type(), sequence.facts())
           : List.of(explainer.one(only, input.json(), input.now(), input.type(), sequence.facts()));

@@ -62,6 +62,7 @@ final class MessageSequence {
       view.readData(input.json(), 0, input.json().length, input.now(), input.type());
     }
     view.setSender(sender(input));
+    view.excuse(input.lost());
     lost.addAll(input.lost());
     facts = new Facts(Facts.NONE.windows(), rows);
     if (!matcher.windows().isEmpty()) {

@@ -67,12 +67,13 @@ final class EndpointReports {
             ? EndpointRefusal.Reason.BAD_PAYLOAD
             : EndpointRefusal.Reason.LIMIT;
     // The detail can quote values of the message.
+    String field = problem.pointer().isEmpty() ? "" : ", at %.200s".formatted(problem.pointer());
     Problem brief =
         Problem.of(
             problem.status(),
             problem.code(),
             problem.title(),
-            problem.code() + " " + problem.title());
+            problem.code() + " " + problem.title() + field);
     log(endpoint, sender, new EndpointRefusal(reason, brief), List.of());
   }
 
