@@ -180,6 +180,11 @@ public final class ReleasedTexts {
     return message.startsWith(strictFailure(step, ofValue));
   }
 
+  /** Returns whether the stored failure of a loop comes from the condition of a step inside it. */
+  public static boolean hasUndecidedCondition(String message, String step) {
+    return message.contains(strictFailure(step, false));
+  }
+
   /** Removes the value from the reason of a violation. That record is public and stored. */
   public static String withoutValue(String reason) {
     int value = reason.indexOf(", not ");

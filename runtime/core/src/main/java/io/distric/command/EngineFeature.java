@@ -677,7 +677,10 @@ public enum EngineFeature {
   COLLECTION_FUNCTIONS(10),
 
   /** The key of a workflow can have {@code once} or {@code on_running}. */
-  KEY_OPTIONS(11);
+  KEY_OPTIONS(11),
+
+  /** Workflows can have the block {@code steps}. */
+  WRITTEN_ORDER(11);
 
   /** The level of a new partition, before its first leader raises it. */
   public static final int LEVEL_MIN = 1;

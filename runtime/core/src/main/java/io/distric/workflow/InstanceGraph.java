@@ -12,7 +12,9 @@ import io.distric.workflow.state.instance.InstanceState;
 import io.distric.workflow.state.steps.NestedRuns;
 import io.distric.workflow.state.steps.TaskState;
 import io.distric.workflow.state.views.InstanceRecords;
+import java.util.ArrayDeque;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -98,7 +100,10 @@ final class InstanceGraph {
    */
   StepGraph read(@Nullable String withInput) {
     return new StepGraph(
-        Arrays.stream(plan.nodes).map(node -> step(node, node.id().equals(withInput))).toList(),
+        Arrays.stream(plan.nodes)
+            .filter(node -> node.unnamed() == null)
+            .map(node -> step(node, node.id().equals(withInput)))
+            .toList(),
         plan.conditions);
   }
 
@@ -113,11 +118,30 @@ final class InstanceGraph {
         node.id(),
         node.work() instanceof PlanNode.Choose ? "switch" : InstanceRecords.type(node),
         node.part().name().toLowerCase(Locale.ROOT),
-        Arrays.stream(node.before()).mapToObj(before -> plan.node(before).id()).toList(),
+        predecessors(node),
         List.of(),
         undo < 0 ? null : plan.node(undo).id(),
         progress(node),
         withInput ? input(node) : null);
+  }
+
+  /** Edges pass through the steps without a name. */
+  private List<String> predecessors(PlanNode node) {
+    BitSet found = new BitSet();
+    ArrayDeque<PlanNode> open = new ArrayDeque<>(List.of(node));
+    while (!open.isEmpty()) {
+      for (int before : open.remove().before()) {
+        if (!found.get(before) && plan.node(before).unnamed() != null) {
+          open.add(plan.node(before));
+        }
+        found.set(before);
+      }
+    }
+    return found.stream()
+        .mapToObj(plan::node)
+        .filter(it -> it.unnamed() == null)
+        .map(PlanNode::id)
+        .toList();
   }
 
   private GraphStep.@Nullable Progress progress(PlanNode node) {

@@ -1,7 +1,6 @@
 package io.distric.catalog.tasks;
 
 import io.distric.api.TaskDemand;
-import io.distric.dsl.ast.Control;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.TaskConnection;
@@ -69,30 +68,13 @@ public final class TaskChecker {
   }
 
   private List<Diagnostic> check(Workflow workflow) {
-    steps(workflow.steps());
-    workflow.onFailure().ifPresent(failure -> steps(failure.steps()));
-    return diagnostics;
-  }
-
-  private void steps(List<Step> steps) {
-    for (Step step : steps) {
-      switch (step) {
-        case Step.Task task -> {
-          task(task.type(), task.params(), task.span());
-          task.undo().ifPresent(undo -> task(undo.type(), undo.params(), task.span()));
-        }
-        case Step.Switch it -> {
-          it.cases().forEach(way -> steps(way.steps()));
-          steps(it.otherwise());
-        }
-        case Step.Foreach it -> steps(it.steps());
-        case Step.Repeat it -> steps(it.steps());
-        case Step.Wait it -> it.inside().forEach(this::steps);
-        case Step.Child _, Step.Detached _, Step.Fail _, Step.Finish _, Control _ -> {
-          // These steps have no task of their own.
-        }
+    for (Step step : workflow.allSteps()) {
+      if (step instanceof Step.Task task) {
+        task(task.type(), task.params(), task.span());
+        task.undo().ifPresent(undo -> task(undo.type(), undo.params(), task.span()));
       }
     }
+    return diagnostics;
   }
 
   private void task(String type, List<Expr.Entry> params, Span span) {

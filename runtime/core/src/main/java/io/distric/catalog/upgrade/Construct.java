@@ -61,6 +61,7 @@ public record Construct(
       List.of(
           kind(EngineFeature.ALL_STEPS, ItemKind.DESCRIPTOR),
           kind(EngineFeature.SCHEDULES, ItemKind.SCHEDULE),
+          item(EngineFeature.WRITTEN_ORDER, "'steps'", Workflow.class, Workflow::isOrdered),
           item(
               EngineFeature.LAST_DAY_OF_MONTH,
               "'L' for the last day",

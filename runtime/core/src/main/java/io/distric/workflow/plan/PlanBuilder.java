@@ -15,6 +15,8 @@ import io.distric.dsl.expand.ResultReads;
 import io.distric.dsl.expand.SecretCalls;
 import io.distric.dsl.expand.TaskSettings;
 import io.distric.dsl.expand.WorkflowConstants;
+import io.distric.dsl.order.GraphForm;
+import io.distric.dsl.order.UnnamedSteps;
 import io.distric.dsl.source.Span;
 import io.distric.dsl.task.TaskDescriptions;
 import io.distric.workflow.plan.PlanNode.Branch;
@@ -26,7 +28,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -46,13 +47,15 @@ public final class PlanBuilder {
   /** Maximum number of elements that a {@code foreach} processes at the same time. */
   static final int PARALLEL_MAX = 1000;
 
+  private final Workflow written;
   private final Workflow workflow;
+  private final @Nullable UnnamedSteps unnamed;
   private final long version;
   private final WorkflowLanguage language;
   private final int level;
   private final Expressions expressions;
   private final Probe.Factory probes;
-  private final List<PlanDraft> drafts = new ArrayList<>();
+  private final PlanDraft.Table drafts;
   private final Map<PlanDraft, Step.Undo> undos = new LinkedHashMap<>();
 
   /**
@@ -66,8 +69,11 @@ public final class PlanBuilder {
   private final PlanTypes types;
   private final List<VariableTypes.Loop> around;
 
-  private PlanBuilder(Workflow workflow, long version, WorkflowLanguage language, int level) {
-    this.workflow = workflow;
+  private PlanBuilder(Workflow written, long version, WorkflowLanguage language, int level) {
+    this.written = written;
+    this.workflow = GraphForm.of(written);
+    this.unnamed = written.isOrdered() ? new UnnamedSteps(workflow) : null;
+    this.drafts = PlanDraft.Table.of(workflow);
     this.version = version;
     this.language = language;
     this.level = level;
@@ -81,7 +87,10 @@ public final class PlanBuilder {
 
   /** Creates the builder for the body of a loop or a wait. */
   private PlanBuilder(PlanBuilder outer, Step loop) {
+    this.written = outer.written;
     this.workflow = outer.workflow;
+    this.unnamed = outer.unnamed;
+    this.drafts = PlanDraft.Table.ofBody(loop);
     this.version = outer.version;
     this.language = outer.language;
     this.level = outer.level;
@@ -140,9 +149,11 @@ public final class PlanBuilder {
     expressions.compile(types, around);
     loops.add(ownNames);
     return new WorkflowPlan(
+        written,
         workflow,
+        unnamed,
         version,
-        new PlanEdges(workflow.id(), drafts).resolve(),
+        new PlanEdges(workflow.id(), drafts.all()).resolve(),
         ownNames.names().contains(WorkflowPlan.MESSAGE),
         workflow.output().isEmpty() ? null : output.get(),
         probes.ofOutput("output", workflow.output()),
@@ -175,9 +186,11 @@ public final class PlanBuilder {
     expressions.compile(types, around);
     loops.add(ownNames);
     return new WorkflowPlan(
+        written,
         workflow,
+        unnamed,
         version,
-        new PlanEdges(workflow.id(), drafts).resolve(),
+        new PlanEdges(workflow.id(), drafts.all()).resolve(),
         false,
         reply.map(Supplier::get).orElse(null),
         loop.map(it -> probes.ofPassed(it.id(), values)).orElse(null),
@@ -230,7 +243,7 @@ public final class PlanBuilder {
     WorkflowConstants.carried(loop).forEach(draft.names::add);
     Supplier<List<PlanNode.Carry>> first = carried(loop.values(), Step.Carry::first);
     long every = loop.pause().toMillis();
-    draft.inside = inner.ids();
+    draft.inside = inner.drafts.ids();
     // The pause is computed after each round.
     expressions.step = null;
     @Nullable Supplier<CompiledExpression> computed = compile(draft, loop.computedEvery());
@@ -255,25 +268,15 @@ public final class PlanBuilder {
 
   /** Adds the variables that the body of a loop reads from outside. */
   private void addReads(PlanDraft loop, PlanBuilder body, String item) {
-    Set<String> inside = body.ids();
+    Set<String> inside = body.drafts.ids();
     inside.add(item);
     ownNames.addNames(body.ownNames.without(inside));
-    for (PlanDraft draft : body.drafts) {
+    for (PlanDraft draft : body.drafts.all()) {
       // An undo runs after all other steps. The loop does not wait for the steps that it reads.
       if (draft.part != Part.UNDO) {
         loop.names.addNames(draft.names.without(inside));
       }
     }
-  }
-
-  /** Returns the ids of all steps whose results expressions can read. */
-  private Set<String> ids() {
-    Set<String> ids = new TreeSet<>();
-    for (PlanDraft draft : drafts) {
-      ids.add(draft.id);
-      ids.addAll(draft.inside);
-    }
-    return ids;
   }
 
   private void addWait(Step.Wait pause, Part part, @Nullable Branch within) {
@@ -288,6 +291,7 @@ public final class PlanBuilder {
     int block = pause.block().map(steps -> addBlock(pause, draft, steps)).orElse(-1);
     long timeout = pause.timeout().map(Duration::toMillis).orElse(Long.MAX_VALUE);
     AnswerRule rule = AnswerRule.of(pause);
+    boolean hasHandler = unnamed != null && unnamed.handler(pause.id()).isPresent();
     draft.work =
         () ->
             new PlanNode.Wait(
@@ -299,16 +303,17 @@ public final class PlanBuilder {
                 until == null ? null : until.get(),
                 rule,
                 show == null ? null : show.get(),
-                block);
+                block,
+                hasHandler);
   }
 
   /** Adds the steps after {@code while}. The wait does not begin before they can. */
   private int addBlock(Step.Wait pause, PlanDraft wait, Step.Block block) {
-    PlanDraft draft = draft(Step.Block.id(pause.id()), wait.part, List.of(), wait.within);
+    PlanDraft draft = draft(Step.Block.id(pause.id()), wait.part, wait.within);
     PlanBuilder inner = new PlanBuilder(this, pause);
     WorkflowPlan body = inner.buildBody(block.steps(), "", Optional.empty());
     addReads(wait, inner, "");
-    wait.inside = inner.ids();
+    wait.inside = inner.drafts.ids();
     wait.block = draft;
     draft.owner = wait;
     draft.work = () -> new PlanNode.Block(wait.ordinal, block.undoOn(), block.endsWait(), body);
@@ -414,14 +419,16 @@ public final class PlanBuilder {
               .toList());
     }
     Supplier<CompiledExpression> on = compile(draft, choice.on());
-    Probe probe = probes.of(choice.id(), ConditionExpressions.isAnyCase(choice), Use.CONDITION);
+    Probe probe = probes.ofChoice(choice);
+    UnnamedSteps.Part block = unnamed == null ? null : unnamed.find(choice.id()).orElse(null);
     draft.choice = true;
     draft.work =
         () ->
             new PlanNode.Choose(
                 on.get(),
                 branches.stream().map(is -> is.stream().map(Supplier::get).toList()).toList(),
-                probe);
+                probe,
+                block);
     for (int i = 0; i < choice.cases().size(); i++) {
       Branch inside = new Branch(draft.ordinal, i);
       choice.cases().get(i).steps().forEach(step -> add(step, part, inside));
@@ -433,7 +440,7 @@ public final class PlanBuilder {
   private void addUndos() {
     undos.forEach(
         (done, undo) -> {
-          PlanDraft draft = draft(undo.id(), Part.UNDO, List.of(), null);
+          PlanDraft draft = draft(undo.id(), Part.UNDO, null);
           List<Expr> reads = ResultReads.of(undo.params(), done.id);
           draft.work = task(draft, undo.type(), undo.params(), undo.options(), reads);
           draft.values = probes.ofTask(undo.id(), undo.params(), undo.options());
@@ -442,7 +449,8 @@ public final class PlanBuilder {
   }
 
   private PlanDraft draft(Step step, Part part, @Nullable Branch within) {
-    PlanDraft draft = draft(step.id(), part, step.after(), within);
+    PlanDraft draft = drafts.add(step, part, within);
+    expressions.step = draft;
     draft.optional = step.optional();
     draft.condition = compile(draft, ConditionExpressions.of(step));
     draft.probe = step.condition().map(it -> probes.of(step.id(), it, Use.CONDITION)).orElse(null);
@@ -450,17 +458,8 @@ public final class PlanBuilder {
     return draft;
   }
 
-  private PlanDraft draft(String id, Part part, List<String> after, @Nullable Branch within) {
-    if (drafts.size() >= WorkflowPlan.NODES_MAX) {
-      throw new BadDefinitionException(
-          "a workflow can have at most "
-              + WorkflowPlan.NODES_MAX
-              + " steps; '"
-              + id
-              + "' exceeds this");
-    }
-    PlanDraft draft = new PlanDraft(drafts.size(), id, part, after, within);
-    drafts.add(draft);
+  private PlanDraft draft(String id, Part part, @Nullable Branch within) {
+    PlanDraft draft = drafts.add(id, part, List.of(), within);
     expressions.step = draft;
     return draft;
   }

@@ -1,15 +1,20 @@
 package io.distric.workflow.plan;
 
+import io.distric.dsl.ast.Step;
+import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.compile.CompiledExpression;
+import io.distric.dsl.order.Unnamed;
 import io.distric.workflow.plan.PlanNode.Branch;
 import io.distric.workflow.plan.PlanNode.Part;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A node of a plan before its edges are known and its expressions are compiled. */
@@ -85,5 +90,87 @@ final class PlanDraft {
         optional,
         readsClock,
         Objects.requireNonNull(work, "each step has work").get());
+  }
+
+  /**
+   * The drafts of one plan. {@link Unnamed} steps get the last ordinals. Default idempotency keys
+   * contain the ordinals of tasks, so a new block must not change these.
+   */
+  static final class Table {
+    private final List<PlanDraft> named = new ArrayList<>();
+    private final List<PlanDraft> unnamed = new ArrayList<>();
+    private final int firstUnnamed;
+
+    private Table(int firstUnnamed) {
+      this.firstUnnamed = firstUnnamed;
+    }
+
+    static Table of(Workflow workflow) {
+      int onFailure = workflow.onFailure().map(it -> namedNodes(it.steps(), false)).orElse(0);
+      return new Table(namedNodes(workflow.steps(), true) + onFailure);
+    }
+
+    static Table ofBody(Step loop) {
+      return new Table(namedNodes(loop.inside().getFirst(), true));
+    }
+
+    private static int namedNodes(List<Step> steps, boolean withUndos) {
+      return steps.stream().mapToInt(step -> namedNodes(step, withUndos)).sum();
+    }
+
+    private static int namedNodes(Step step, boolean withUndos) {
+      return switch (step) {
+        case Step.Task task when withUndos && task.undo().isPresent() -> 2;
+        case Step.Wait pause when pause.block().isPresent() -> 2;
+        case Step.Switch choice ->
+            (Unnamed.is(choice) ? 0 : 1)
+                + choice.inside().stream().mapToInt(it -> namedNodes(it, withUndos)).sum();
+        default -> 1;
+      };
+    }
+
+    PlanDraft add(Step step, Part part, @Nullable Branch within) {
+      if (!Unnamed.is(step)) {
+        return add(step.id(), part, step.after(), within);
+      }
+      int ordinal = firstUnnamed + unnamed.size();
+      return addTo(unnamed, new PlanDraft(ordinal, step.id(), part, step.after(), within));
+    }
+
+    PlanDraft add(String id, Part part, List<String> after, @Nullable Branch within) {
+      return addTo(named, new PlanDraft(named.size(), id, part, after, within));
+    }
+
+    private PlanDraft addTo(List<PlanDraft> drafts, PlanDraft draft) {
+      if (named.size() + unnamed.size() >= WorkflowPlan.NODES_MAX) {
+        throw new BadDefinitionException(
+            "a workflow can have at most "
+                + WorkflowPlan.NODES_MAX
+                + " steps; '"
+                + draft.id
+                + "' exceeds this");
+      }
+      drafts.add(draft);
+      return draft;
+    }
+
+    /** Returns the drafts by their ordinals. Call it when all steps have been added. */
+    List<PlanDraft> all() {
+      if (named.size() != firstUnnamed) {
+        throw new IllegalStateException(
+            "internal error: the plan has " + named.size() + " named steps, not " + firstUnnamed);
+      }
+      return Stream.concat(named.stream(), unnamed.stream()).toList();
+    }
+
+    /** Returns the ids of all steps whose results expressions can read. */
+    Set<String> ids() {
+      Set<String> ids = new TreeSet<>();
+      for (PlanDraft draft : named) {
+        ids.add(draft.id);
+        ids.addAll(draft.inside);
+      }
+      return ids;
+    }
   }
 }

@@ -2,10 +2,14 @@ package io.distric.workflow.plan;
 
 import io.distric.api.Event;
 import io.distric.api.TaskDemand;
+import io.distric.cause.ReleasedTexts;
 import io.distric.dsl.ast.ComputedTimes;
 import io.distric.dsl.ast.Options;
 import io.distric.dsl.ast.Step;
+import io.distric.dsl.ast.TaskError;
 import io.distric.dsl.compile.CompiledExpression;
+import io.distric.dsl.order.Unnamed;
+import io.distric.dsl.order.UnnamedSteps;
 import io.distric.dsl.value.Scope;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -45,6 +49,21 @@ public record PlanNode(
     boolean readsClock,
     Work work) {
 
+  /** The {@link #kind} of an {@code if} block and of a block {@code on timeout}. */
+  public static final String UNNAMED_CHOICE = "'(choice)'";
+
+  /** Returns the kind of a step without a name. Lists and events leave such steps out. */
+  public @Nullable Unnamed unnamed() {
+    return work instanceof Choose choice && choice.written() != null
+        ? choice.written().kind()
+        : null;
+  }
+
+  /** Returns whether the node is an {@code if} block or a block {@code on timeout}. */
+  public boolean isUnnamedChoice() {
+    return unnamed() == Unnamed.IF || unnamed() == Unnamed.TIMEOUT;
+  }
+
   /** Returns the work of a node that runs a task. */
   public RunTask task() {
     if (work instanceof RunTask task) {
@@ -82,15 +101,26 @@ public record PlanNode(
   /**
    * Returns whether the workflow goes on after a failure of the step. For a wait with a signal,
    * {@code optional} does not cover a limit or a {@code show} that cannot be computed. It never
-   * covers the condition of the step.
+   * covers the condition of the step, or that of an {@code if} block inside it.
    */
   public boolean tolerates(Event.@Nullable Failure cause) {
+    if (work instanceof Wait handled && handled.hasHandler()) {
+      return cause != null && cause.code().equals(TaskError.TIMEOUT.code());
+    }
     return optional
+        && !(cause != null && isOfInnerIf(cause))
         && !(probe != null && cause != null && probe.hasCaused(cause))
         && !(work instanceof Wait wait
             && !wait.signals().isEmpty()
             && cause != null
             && (cause.code().equals(Wait.NO_TIME) || (wait.show() != null && isOfShow(cause))));
+  }
+
+  private boolean isOfInnerIf(Event.Failure cause) {
+    return cause.code().equals(Probe.INVALID)
+        && inside(_ -> null).stream()
+            .filter(inner -> inner.unnamed() == Unnamed.IF)
+            .anyMatch(inner -> ReleasedTexts.hasUndecidedCondition(cause.message(), inner.id));
   }
 
   private boolean isOfShow(Event.Failure cause) {
@@ -121,7 +151,8 @@ public record PlanNode(
       case Fail _ -> "'fail'";
       case Finish _ -> "'finish'";
       case Detach _ -> "'detached'";
-      case Choose _ -> "'switch'";
+      case Choose _ when isUnnamedChoice() -> UNNAMED_CHOICE;
+      case Choose _ -> unnamed() == null ? "'switch'" : "'(commit)'";
     };
   }
 
@@ -200,8 +231,13 @@ public record PlanNode(
    * @param branches conditions of each branch, one of which must be true. If no branch matches, the
    *     {@code else} branch is chosen, whose number follows the last one.
    * @param probe finds the faults of the value, and of its comparison with the cases
+   * @param written the block or {@code commit} that the switch stands for, or null
    */
-  public record Choose(CompiledExpression on, List<List<CompiledExpression>> branches, Probe probe)
+  public record Choose(
+      CompiledExpression on,
+      List<List<CompiledExpression>> branches,
+      Probe probe,
+      UnnamedSteps.@Nullable Part written)
       implements Work {}
 
   /**
@@ -216,6 +252,7 @@ public record PlanNode(
    * @param rule who may answer, and with which payload
    * @param show computes the values that the person decides on, or null
    * @param block ordinal of the node with the steps that run meanwhile, or -1
+   * @param hasHandler whether it has a block {@code on timeout}
    */
   public record Wait(
       List<String> signals,
@@ -226,7 +263,8 @@ public record PlanNode(
       @Nullable CompiledExpression until,
       AnswerRule rule,
       @Nullable Binding show,
-      int block)
+      int block,
+      boolean hasHandler)
       implements Work {
 
     /** Code of the failure of a wait whose end cannot be computed. */

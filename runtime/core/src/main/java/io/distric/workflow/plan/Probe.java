@@ -10,6 +10,7 @@ import io.distric.dsl.ast.Step;
 import io.distric.dsl.expand.Inspection;
 import io.distric.dsl.expand.Inspection.Use;
 import io.distric.dsl.expand.SecretCalls;
+import io.distric.dsl.order.Unnamed;
 import io.distric.dsl.print.ExpressionPrinter;
 import io.distric.dsl.source.Span;
 import io.distric.dsl.value.Scope;
@@ -54,6 +55,14 @@ public final class Probe {
       boolean isStrict =
           coversParameters(use) ? defaults.hasStrictParameters() : defaults.hasStrictConditions();
       return new Probe(step, isStrict, expressions.withClock(source), use, types, loops);
+    }
+
+    /** The condition of an {@code if} block is strict, whatever the defaults say. */
+    Probe ofChoice(Step.Switch choice) {
+      return Unnamed.is(choice)
+          ? new Probe(
+              choice.id(), true, expressions.withClock(choice.on()), Use.CONDITION, types, loops)
+          : of(choice.id(), ConditionExpressions.isAnyCase(choice), Use.CONDITION);
     }
 
     /** Returns the probe of the expressions that a step computes at its start, or null. */

@@ -10,6 +10,7 @@ import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.expand.ReadPaths;
 import io.distric.dsl.expand.SubExpressions;
 import io.distric.dsl.expand.WorkflowConstants;
+import io.distric.dsl.order.Unnamed;
 import io.distric.dsl.print.ExpressionPrinter;
 import io.distric.dsl.print.ModelPrinter;
 import io.distric.dsl.value.Json;
@@ -53,6 +54,7 @@ public final class StepTerms {
 
   private static final String CONFIGURATION = "configuration";
 
+  private final WorkflowPlan plan;
   private final Workflow workflow;
   private final FixedValues fixed;
   private final WorkflowLanguage language;
@@ -68,6 +70,7 @@ public final class StepTerms {
 
   /** Describes the steps of a plan, also those in its loops. */
   public StepTerms(WorkflowPlan plan, WorkflowLanguage language) {
+    this.plan = plan;
     this.workflow = plan.source;
     this.fixed = plan.fixed;
     this.language = language;
@@ -93,6 +96,11 @@ public final class StepTerms {
   /** A branch is chosen if its case is equal and no earlier one is. */
   private static List<Expr> branch(List<Expr> around, Step.Switch choice, int number) {
     List<Expr> all = new ArrayList<>(around);
+    if (Unnamed.is(choice) && number == 0) {
+      // So a step keeps its hash if its own condition becomes an if block.
+      all.add(choice.on());
+      return all;
+    }
     all.add(new Expr.Literal(Value.Num.of(number), choice.span()));
     all.add(choice.on());
     choice.cases().stream().limit(number + 1L).forEach(each -> all.addAll(each.is()));
@@ -123,7 +131,9 @@ public final class StepTerms {
   public long condition(String id) {
     List<Expr> own = conditions(id);
     boolean isStrict = !own.isEmpty() && workflow.taskDefaults().hasStrictConditions();
-    return hash(isStrict ? Options.STRICT_VALUES : "", own);
+    // Without the option, an if block is strict, and the condition of a step is not.
+    String otherwise = plan.isOrdered && !own.isEmpty() ? "blocks" : "";
+    return hash(isStrict ? Options.STRICT_VALUES : otherwise, own);
   }
 
   /** Returns the expressions that decide whether a step runs, without the loops around it. */
@@ -280,6 +290,19 @@ public final class StepTerms {
     return ends(pause).isEmpty()
         ? fixedTime
         : hash(fixedTime + " " + pause.limit().until().isPresent(), ends(pause));
+  }
+
+  /** Returns a hash of the steps in the block {@code on timeout}, without their parameters. */
+  public long onTimeout(String id) {
+    long hash = 0;
+    for (Step step : plan.onTimeout(id)) {
+      String inner = step.id();
+      if (!Unnamed.is(step)) {
+        hash = Mix.mix(hash, inner + (step instanceof Step.Task task ? " " + task.type() : ""));
+        hash = Mix.mix(Mix.mix(Mix.mix(hash, condition(inner)), settings(inner)), timeout(inner));
+      }
+    }
+    return hash;
   }
 
   /** Returns a hash of the parameters of a task, without the headers of an HTTP task. */

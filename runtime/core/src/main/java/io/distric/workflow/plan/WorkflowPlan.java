@@ -5,9 +5,11 @@ import io.distric.command.Entry;
 import io.distric.command.WorkflowRetention;
 import io.distric.dsl.ast.Options;
 import io.distric.dsl.ast.Schema;
+import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.compile.CompiledExpression;
 import io.distric.dsl.expand.WorkflowConstants;
+import io.distric.dsl.order.UnnamedSteps;
 import io.distric.dsl.source.Span;
 import io.distric.dsl.task.SchedulingOptions;
 import io.distric.dsl.task.TaskDescriptions;
@@ -39,8 +41,17 @@ public final class WorkflowPlan {
   public final long version;
   public final PlanNode[] nodes;
 
-  /** The declaration. The body of a loop has that of its workflow. */
+  /** The declaration in the graph form. The body of a loop has that of its workflow. */
   public final Workflow source;
+
+  /** The declaration in the form that its author has chosen. */
+  public final Workflow written;
+
+  /** Whether the workflow is written with {@code steps}. */
+  public final boolean isOrdered;
+
+  /** Null for a workflow that is written in the graph form. */
+  private final @Nullable UnnamedSteps unnamed;
 
   public final StepConditions conditions;
 
@@ -111,7 +122,9 @@ public final class WorkflowPlan {
   private volatile Resolved last;
 
   WorkflowPlan(
+      Workflow written,
       Workflow source,
+      @Nullable UnnamedSteps unnamed,
       long version,
       PlanNode[] nodes,
       boolean readsMessage,
@@ -127,7 +140,10 @@ public final class WorkflowPlan {
       @Nullable Body body,
       String fault) {
     this.workflow = source.id();
+    this.written = written;
     this.source = source;
+    this.unnamed = unnamed;
+    this.isOrdered = written.isOrdered();
     this.version = version;
     this.nodes = nodes;
     this.conditions = new StepConditions(source, nodes);
@@ -151,7 +167,9 @@ public final class WorkflowPlan {
     this.fault = fault;
     int main = 0;
     for (PlanNode node : nodes) {
-      byId.put(node.id(), node);
+      if (node.unnamed() == null) {
+        byId.put(node.id(), node);
+      }
       main += node.part() == PlanNode.Part.MAIN ? 1 : 0;
     }
     for (PlanNode node : nodes) {
@@ -179,6 +197,8 @@ public final class WorkflowPlan {
             Span.NONE);
     return new WorkflowPlan(
         nothing,
+        nothing,
+        null,
         version,
         new PlanNode[0],
         false,
@@ -320,10 +340,26 @@ public final class WorkflowPlan {
     return byId.get(id);
   }
 
+  /** Does the same as {@link #named}, but also finds the steps without a name. */
+  public @Nullable PlanNode withId(String id) {
+    return Arrays.stream(nodes).filter(it -> it.id().equals(id)).findFirst().orElse(named(id));
+  }
+
+  /** Returns the steps in the block {@code on timeout} of a wait, at any depth. */
+  public List<Step> onTimeout(String wait) {
+    return unnamed == null ? List.of() : Step.all(unnamed.handler(wait).stream().toList());
+  }
+
   /** Returns the step that corresponds to a step of another version, or null. */
   public @Nullable PlanNode counterpart(PlanNode other) {
+    String id = other.id();
+    if (other.work() instanceof PlanNode.Choose choice && choice.written() != null) {
+      id = unnamed == null ? null : choice.written().idIn(unnamed).orElse(null);
+    }
     for (PlanNode node : nodes) {
-      if (node.id().equals(other.id()) && node.part() == other.part()) {
+      if (node.id().equals(id)
+          && node.part() == other.part()
+          && node.unnamed() == other.unnamed()) {
         return node;
       }
     }

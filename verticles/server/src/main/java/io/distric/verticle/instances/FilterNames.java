@@ -8,6 +8,8 @@ import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.TaskConnection;
 import io.distric.dsl.ast.Workflow;
+import io.distric.dsl.order.GraphForm;
+import io.distric.dsl.order.Unnamed;
 import io.distric.dsl.source.Suggestion;
 import java.util.List;
 import java.util.Optional;
@@ -46,7 +48,7 @@ public record FilterNames(Supplier<List<Workflow>> catalog) {
     String owner = id == null ? "the catalog" : "workflow '" + id + "'";
     List<String> labels =
         named.stream().flatMap(it -> it.labels().stream()).map(Expr.Entry::key).toList();
-    List<Step> steps = named.stream().flatMap(it -> it.allSteps().stream()).toList();
+    List<Step> steps = named.stream().flatMap(it -> GraphForm.of(it).allSteps().stream()).toList();
     String signal =
         InstanceFilter.APPROVAL.equals(filter.waitingFor()) ? null : filter.waitingFor();
     return check("workflow", "the catalog has no workflow", id, all.stream().map(Workflow::id))
@@ -120,6 +122,10 @@ public record FilterNames(Supplier<List<Workflow>> catalog) {
   private static Stream<String> ids(Step step) {
     if (step instanceof Step.Wait wait && wait.block().isPresent()) {
       return Stream.of(wait.id(), Step.Block.id(wait.id()));
+    }
+    if (Unnamed.is(step) && !Unnamed.IF.marks(step)) {
+      // Of the steps without a name, only an if can be the failed step of a dead letter.
+      return Stream.empty();
     }
     return step instanceof Step.Task task
         ? Stream.concat(Stream.of(task.id()), task.undo().map(Step.Undo::id).stream())

@@ -337,7 +337,9 @@ public final class StepDraft {
             result,
             cause,
             header.fieldsWithRetention());
-    instance.decision().events.add(event);
+    if (node().unnamed() == null) {
+      instance.decision().events.add(event);
+    }
     return event;
   }
 

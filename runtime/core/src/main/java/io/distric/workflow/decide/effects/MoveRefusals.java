@@ -17,6 +17,10 @@ public final class MoveRefusals {
   /** The task type that only reads, and so can be repeated with any input. */
   public static final String READ = "http.get";
 
+  public static final String LOST_COMMIT =
+      "it has passed a 'commit' which is missing in that version; keep the 'commit' behind the same"
+          + " steps";
+
   private MoveRefusals() {}
 
   public static String unknownEffectMessage(InstanceDraft instance, PlanNode node) {
@@ -44,7 +48,9 @@ public final class MoveRefusals {
 
   private static boolean hasStarted(StoppedRun.Step step, TaskState task) {
     boolean unused = task.stage() == Stage.CANCELLED || task.stage() == Stage.SKIPPED;
-    return !step.isIn(Part.ON_FAILURE) && !(unused && task.startedAt() == 0);
+    return !step.isUnnamedChoice()
+        && !step.isIn(Part.ON_FAILURE)
+        && !(unused && task.startedAt() == 0);
   }
 
   private static String inside(InstanceHeader header) {

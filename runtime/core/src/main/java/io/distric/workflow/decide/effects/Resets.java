@@ -100,7 +100,7 @@ public final class Resets {
         tasks[node.ordinal()] = task.failed(task.order(), task.completedAt(), own);
       }
     }
-    PlanNode failed = plan.named(cause.step());
+    PlanNode failed = plan.withId(cause.step());
     return ended
         .withSteps(tasks)
         .with(record.undoing().isUnfinished() ? record.with(Undoing.UNFINISHED) : record)

@@ -3,6 +3,8 @@ package io.distric.workflow.decide.flow;
 import io.distric.api.Event;
 import io.distric.api.Status;
 import io.distric.command.EngineFeature;
+import io.distric.dsl.order.Unnamed;
+import io.distric.dsl.order.UnnamedSteps;
 import io.distric.dsl.value.Value;
 import io.distric.dsl.value.ValueTooLargeException;
 import io.distric.workflow.decide.draft.Failures;
@@ -23,6 +25,7 @@ import io.distric.workflow.state.instance.Phase;
 import io.distric.workflow.state.instance.Phase.Transition;
 import io.distric.workflow.state.steps.TaskState;
 import java.util.ArrayDeque;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -235,6 +238,11 @@ public final class Flow {
       case PlanNode.Finish work -> Finishes.start(instance, node, work);
       case PlanNode.Detach _ ->
           instance.step(node).await(new FollowUp.Detach(instance.id(), node.ordinal()));
+      case PlanNode.Choose choice when choice.written() != null -> {
+        if (chooseUnnamed(instance, node, choice)) {
+          ended.add(node.ordinal());
+        }
+      }
       case PlanNode.Choose choice -> {
         if (!failsByValue(instance, node, choice.probe())) {
           choose(instance, node, choice);
@@ -296,6 +304,33 @@ public final class Flow {
             ? null
             : instance.counted(StepBudget.json(() -> instance.language().print(value)));
     instance.step(node).choose(branch, result);
+  }
+
+  /** Decides an {@code if} or {@code on timeout}, or passes a commit. Returns false if it fails. */
+  private static boolean chooseUnnamed(
+      InstanceDraft instance, PlanNode node, PlanNode.Choose choice) {
+    UnnamedSteps.Part written = Objects.requireNonNull(choice.written());
+    if (written.kind() == Unnamed.IF && failsByValue(instance, node, choice.probe())) {
+      return false;
+    }
+    Value value =
+        switch (written.kind()) {
+          case IF -> choice.on().evaluate(instance.scope());
+          case TIMEOUT -> Value.Bool.of(hasFailed(instance, written.waitId()));
+          case COMMIT -> Value.Bool.TRUE;
+        };
+    if (value instanceof Value.Bool(boolean isTrue)) {
+      instance.step(node).choose(isTrue ? 0 : 1, null);
+      return true;
+    }
+    String fault = "it is neither true nor false; check the values that it reads";
+    instance.step(node).failAtStart(choice.probe().failure(fault));
+    return false;
+  }
+
+  private static boolean hasFailed(InstanceDraft instance, String step) {
+    PlanNode node = Objects.requireNonNull(instance.plan().named(step));
+    return instance.isIn(node.ordinal(), TaskState.Stage.FAILED);
   }
 
   private static boolean allEnded(InstanceDraft instance, int[] ordinals) {

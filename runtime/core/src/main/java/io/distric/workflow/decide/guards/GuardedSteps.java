@@ -229,6 +229,9 @@ final class GuardedSteps {
     if (kind(node) == Kind.APPROVAL || node.work() instanceof PlanNode.Block) {
       own.add(new Term(Aspect.TIMEOUT, id, steps.timeout(id)));
     }
+    if (node.work() instanceof PlanNode.Wait wait && wait.hasHandler()) {
+      own.add(new Term(Aspect.ON_TIMEOUT, id, steps.onTimeout(id)));
+    }
     if (node.work() instanceof PlanNode.Wait wait && wait.rule().exact()) {
       own.add(new Term(Aspect.EXACT, id, 0));
       steps.shown(id).forEach(hash -> own.add(new Term(Aspect.SHOWN, id, hash)));
@@ -303,7 +306,7 @@ final class GuardedSteps {
   private static boolean holdsSteps(PlanNode node, List<Guarded> inner) {
     return switch (kind(node)) {
       case APPROVAL, SIGNAL_ROLES -> true;
-      case WAIT -> !node.optional();
+      case WAIT -> !node.optional() || ((PlanNode.Wait) node.work()).hasHandler();
       case CONTAINER ->
           !(node.work() instanceof PlanNode.Detach)
               && inner.stream().anyMatch(it -> it.protection.beside() != null);

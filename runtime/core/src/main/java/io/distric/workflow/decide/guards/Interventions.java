@@ -1,5 +1,6 @@
 package io.distric.workflow.decide.guards;
 
+import io.distric.dsl.ast.Step;
 import io.distric.dsl.value.Value;
 import io.distric.workflow.decide.values.InputChecks;
 import io.distric.workflow.plan.ChildPlans;
@@ -91,6 +92,8 @@ public final class Interventions {
     Predicate<String> isSkipped = id -> skipped.contains(Protection.key(plan.workflow, id));
     // A gate that runs a task has let the instance pass. Only a failure can stop it.
     if (isSkipped.test(guarded.id())
+        || plan.onTimeout(guarded.id()).stream()
+            .anyMatch(it -> it instanceof Step.Wait && isSkipped.test(it.id()))
         || gates.stream().flatMap(gate -> reads.withFail(gate.id())).anyMatch(isSkipped)) {
       return true;
     }

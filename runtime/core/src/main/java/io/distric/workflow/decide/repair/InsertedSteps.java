@@ -1,5 +1,6 @@
 package io.distric.workflow.decide.repair;
 
+import io.distric.dsl.order.Unnamed;
 import io.distric.workflow.decide.draft.StepSet;
 import io.distric.workflow.decide.guards.Interventions;
 import io.distric.workflow.plan.PlanNode;
@@ -13,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -64,7 +66,11 @@ final class InsertedSteps {
         late.add(node);
         continue;
       }
-      int branch = node.work() instanceof PlanNode.Choose ? startedBranch(ordinal) : -1;
+      int branch = branch(node);
+      if (branch < 0 && node.isUnnamedChoice() && !hasCompleted() && !isPassed(node)) {
+        // Only skipped steps are behind it, so its condition can still decide about the others.
+        continue;
+      }
       TaskState placeholder = steps.tasks[ordinal];
       // The order is corrected when all steps are known.
       TaskState ended =
@@ -106,13 +112,58 @@ final class InsertedSteps {
     return earlier;
   }
 
-  /** The id of a switch also names the steps in its branches; that of a wait, its block. */
+  /**
+   * The id of a switch also names the steps in its branches; that of a wait, its block. A step also
+   * names the {@code if} around it.
+   */
   private boolean isNamed(PlanNode node, List<String> ids) {
     if (node.work() instanceof PlanNode.Block block) {
       return isNamed(plan.node(block.owner()), ids);
     }
+    return withChoices(node).anyMatch(it -> ids.contains(it.id()))
+        || (node.isUnnamedChoice()
+            && startedBranch(node.ordinal()) < 0
+            && ids.stream()
+                .flatMap(id -> Stream.ofNullable(plan.named(id)))
+                .anyMatch(it -> isInside(it, node)));
+  }
+
+  /** Returns a step, and the switches around it. */
+  private Stream<PlanNode> withChoices(PlanNode node) {
     PlanNode.Branch within = node.within();
-    return ids.contains(node.id()) || (within != null && isNamed(plan.node(within.choice()), ids));
+    return Stream.concat(
+        Stream.of(node), within == null ? Stream.empty() : withChoices(plan.node(within.choice())));
+  }
+
+  private boolean isInside(PlanNode step, PlanNode choice) {
+    return MovedProgress.branchAround(plan, step, choice) >= 0;
+  }
+
+  /** Returns whether the instance has reached a step behind all branches of a switch. */
+  private boolean isPassed(PlanNode choice) {
+    return plan.followers(choice.ordinal()).stream()
+        .anyMatch(it -> reached.get(it) && !isInside(plan.node(it), choice));
+  }
+
+  /**
+   * Returns the branch that a new step gets, or -1. A commit on the taken path counts as passed.
+   */
+  private int branch(PlanNode node) {
+    if (node.unnamed() == Unnamed.COMMIT) {
+      return isOnTakenPath(node) ? 0 : -1;
+    }
+    return node.work() instanceof PlanNode.Choose ? startedBranch(node.ordinal()) : -1;
+  }
+
+  private boolean isOnTakenPath(PlanNode node) {
+    PlanNode.Branch within = node.within();
+    if (within == null) {
+      return true;
+    }
+    TaskState choice = steps.tasks[within.choice()];
+    return choice != null
+        && choice.stage() == Stage.COMPLETED
+        && choice.branch() == within.number();
   }
 
   /** Returns the branch of a new switch that contains a step that has run, or -1. */
@@ -156,9 +207,10 @@ final class InsertedSteps {
             + early.id()
             + "' would not wait for '"
             + node.id()
-            + "', because the instance has passed a step between them; add 'after "
-            + node.id()
-            + "' to it";
+            + "', because the instance has passed a step between them; "
+            + (plan.isOrdered
+                ? "move it when '" + node.id() + "' has ended"
+                : "add 'after " + node.id() + "' to it");
       }
     }
     return null;

@@ -154,6 +154,7 @@ public final class MoveComparison {
               for (PlanNode node : steps.plan.nodes) {
                 TaskState task = steps.tasks[node.ordinal()];
                 if (steps.outer != null
+                    && node.unnamed() == null
                     && task != null
                     && task.stage() == TaskState.Stage.SKIPPED) {
                   places.add(steps.prefix + node.id());

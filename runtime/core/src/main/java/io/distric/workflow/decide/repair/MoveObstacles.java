@@ -1,6 +1,8 @@
 package io.distric.workflow.decide.repair;
 
 import io.distric.command.EngineFeature;
+import io.distric.dsl.order.Unnamed;
+import io.distric.workflow.decide.effects.MoveRefusals;
 import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.plan.PlanNode.Part;
 import io.distric.workflow.plan.WorkflowPlan;
@@ -38,10 +40,16 @@ public final class MoveObstacles {
     boolean movesNested = state.has(EngineFeature.SAFE_MOVES);
     for (PlanNode old : instance.header.plan.nodes) {
       TaskState task = instance.tasks[old.ordinal()];
-      if (task == null || (!open && mayChange(old, task)) || (movesNested && hasNeverRun(task))) {
+      if (task == null
+          || old.isUnnamedChoice()
+          || (!open && mayChange(old, task))
+          || (movesNested && hasNeverRun(task))) {
         continue;
       }
       PlanNode node = plan.counterpart(old);
+      if (node == null && old.unnamed() == Unnamed.COMMIT) {
+        return MoveRefusals.LOST_COMMIT;
+      }
       boolean replaceable =
           state.has(EngineFeature.MOVES_BEFORE_ATTEMPTS) && UntriedTasks.mayBecome(old, task, node);
       String why = replaceable ? null : ofStep(state, old, task, node, open);

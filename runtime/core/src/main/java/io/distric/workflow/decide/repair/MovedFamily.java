@@ -110,8 +110,9 @@ final class MovedFamily {
     if (before.effects == null && needsRecord(header)) {
       refuse(
           before,
-          "it began before an upgrade and has no record of its effects, which carry, finish,"
-              + " detached and clock() need; let it end in its version");
+          "it began before an upgrade and has no record of its effects, which "
+              + (header.plan.isOrdered ? "steps, " : "")
+              + "carry, finish, detached and clock() need; let it end in its version");
     }
     if (move.open()
         && before.error != null
@@ -149,21 +150,26 @@ final class MovedFamily {
   }
 
   private boolean needsRecord(InstanceHeader header) {
-    return allSteps(header)
-        .anyMatch(
-            step ->
-                step instanceof Step.Finish
-                    || step instanceof Step.Detached
-                    || (step instanceof Step.Repeat loop && !loop.values().isEmpty())
-                    || Stream.concat(step.condition().stream(), WorkflowConstants.expressions(step))
-                        .anyMatch(ClockCalls::isIn));
+    return allPlans(header).anyMatch(plan -> plan.isOrdered)
+        || allSteps(header)
+            .anyMatch(
+                step ->
+                    step instanceof Step.Finish
+                        || step instanceof Step.Detached
+                        || (step instanceof Step.Repeat loop && !loop.values().isEmpty())
+                        || Stream.concat(
+                                step.condition().stream(), WorkflowConstants.expressions(step))
+                            .anyMatch(ClockCalls::isIn));
   }
 
   /** Returns the steps of a workflow and of its child workflows. */
   private Stream<Step> allSteps(InstanceHeader header) {
+    return allPlans(header).flatMap(plan -> plan.source.allSteps().stream());
+  }
+
+  private Stream<WorkflowPlan> allPlans(InstanceHeader header) {
     return Stream.concat(
-            Stream.of(header.plan), decision.context().definitions().allChildren(header.fields))
-        .flatMap(plan -> plan.source.allSteps().stream());
+        Stream.of(header.plan), decision.context().definitions().allChildren(header.fields));
   }
 
   /** Returns the header with its deadline and the violations of its input. */
@@ -211,6 +217,8 @@ final class MovedFamily {
     for (PlanNode node : own.plan.nodes) {
       own.added.set(node.ordinal(), old.header.plan.counterpart(node) == null);
     }
+    new MovedBlocks(decision.view(old).scope(), next.view(moved).scope())
+        .renameIn(old.header.plan, own);
     List<String> run = move.command().options().run();
     own.edit(
         next.view(moved).scope(),

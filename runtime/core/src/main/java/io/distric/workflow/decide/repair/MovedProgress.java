@@ -37,8 +37,11 @@ final class MovedProgress {
   }
 
   /** Branches have only numbers. So the steps of the chosen branch identify it. */
-  private static int branch(
+  static int branch(
       WorkflowPlan old, PlanNode oldChoice, int chosen, WorkflowPlan plan, PlanNode choice) {
+    if (choice.unnamed() != null) {
+      return branchOfBlock(old, oldChoice, chosen, plan, choice);
+    }
     for (PlanNode step : old.nodes) {
       boolean inBranch = new PlanNode.Branch(oldChoice.ordinal(), chosen).equals(step.within());
       PlanNode same = inBranch ? plan.counterpart(step) : null;
@@ -48,6 +51,31 @@ final class MovedProgress {
       }
     }
     return chosen;
+  }
+
+  /** A block has two branches. If the chosen one has kept no step, the other one identifies it. */
+  private static int branchOfBlock(
+      WorkflowPlan old, PlanNode oldChoice, int chosen, WorkflowPlan plan, PlanNode choice) {
+    int opposite = chosen;
+    for (PlanNode step : old.nodes) {
+      int before = branchAround(old, step, oldChoice);
+      PlanNode same = before < 0 ? null : plan.counterpart(step);
+      int after = same == null ? -1 : branchAround(plan, same, choice);
+      if (after >= 0 && before == chosen) {
+        return after;
+      }
+      opposite = after >= 0 && !choice.id().equals(oldChoice.id()) ? 1 - after : opposite;
+    }
+    return opposite;
+  }
+
+  /** Returns the branch of a switch that contains a step at any depth, or -1. */
+  static int branchAround(WorkflowPlan plan, PlanNode step, PlanNode choice) {
+    PlanNode.Branch within = step.within();
+    while (within != null && within.choice() != choice.ordinal()) {
+      within = plan.node(within.choice()).within();
+    }
+    return within == null ? -1 : within.number();
   }
 
   /** Gives a running loop another list, which must begin with the elements that have started. */

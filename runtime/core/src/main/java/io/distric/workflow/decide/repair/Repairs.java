@@ -189,6 +189,11 @@ final class Repairs {
     if (json != null && !isTask && !(node.work() instanceof PlanNode.RunWorkflow)) {
       fault = "step '" + node.id() + "' is no task or child workflow, so it can only be skipped";
     }
+    if (node.unnamed() != null) {
+      fault =
+          "a condition cannot be skipped or replaced; move the instance to a version that corrects"
+              + " it, or retry it from an earlier step";
+    }
     String obstacle = rules.repairObstacle(node, task);
     fault = obstacle == null ? fault : obstacle;
     steps.keepLastError(node, task);

@@ -78,7 +78,8 @@ record WaitChoice(
     OpenWait approval = fitting.getFirst();
     return fitting.size() > 1
         || mayMeanAnotherInstance(approval)
-        || (approval.work().where() == null && WaitCount.of(decision, receiver, this::hasName) > 1);
+        || (approval.work().where() == null
+            && WaitCount.beside(decision, receiver, approval, this::hasName) > 1);
   }
 
   /** An earlier run of a child workflow can have had the same business key or labels. */

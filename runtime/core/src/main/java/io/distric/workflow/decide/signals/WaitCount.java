@@ -7,9 +7,11 @@ import io.distric.workflow.plan.WorkflowPlan;
 import io.distric.workflow.state.instance.InstanceState;
 import io.distric.workflow.state.steps.NestedRuns;
 import io.distric.workflow.state.steps.TaskState;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Counts the waits that an instance can open in its life, also in loops and child workflows. */
 final class WaitCount {
@@ -29,6 +31,18 @@ final class WaitCount {
   /** Returns 0, 1 or {@link #SEVERAL}. Steps that the instance has skipped do not count. */
   static int of(Decision decision, InstanceState instance, Predicate<PlanNode.Wait> wanted) {
     return new WaitCount(decision, instance, waits(wanted)).inLife(instance);
+  }
+
+  /** Does the same without the block {@code on timeout} of an open wait, which has not begun. */
+  static int beside(
+      Decision decision, InstanceState instance, OpenWait open, Predicate<PlanNode.Wait> wanted) {
+    WorkflowPlan plan = open.instance().header.plan;
+    List<PlanNode> later =
+        plan.onTimeout(plan.node(open.ordinal()).id()).stream()
+            .flatMap(step -> Stream.ofNullable(plan.named(step.id())))
+            .toList();
+    return new WaitCount(decision, instance, waits(wanted).and(it -> !later.contains(it)))
+        .inLife(instance);
   }
 
   /** Counts the runs of a child workflow in the same way. */

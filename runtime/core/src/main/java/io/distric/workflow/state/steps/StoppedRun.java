@@ -60,6 +60,11 @@ public record StoppedRun(
       return name.endsWith(" 'fail' " + id()) && task != null && task.worker() == null;
     }
 
+    /** See {@link PlanNode#isUnnamedChoice}. */
+    public boolean isUnnamedChoice() {
+      return name.endsWith(" " + PlanNode.UNNAMED_CHOICE + " " + id());
+    }
+
     public boolean isIn(PlanNode.Part part) {
       return name.contains(" " + part + " '");
     }
@@ -92,6 +97,11 @@ public record StoppedRun(
   /** Returns a copy with another {@link #undoFailure}. */
   public StoppedRun withUndoFailure(Event.Failure failure) {
     return new StoppedRun(id, steps, signals, attempts, cause, failure, flags & ~AWAITS_UNDO);
+  }
+
+  /** Returns a copy with other {@link #steps}. */
+  public StoppedRun withSteps(List<Step> others) {
+    return new StoppedRun(id, List.copyOf(others), signals, attempts, cause, undoFailure, flags);
   }
 
   public boolean hasEffects() {

@@ -45,7 +45,9 @@ public record Term(Aspect aspect, String step, long hash) {
     /** The form {@code approval(…)}. */
     EXACT,
     /** A value in {@code show}. */
-    SHOWN
+    SHOWN,
+    /** The steps in the block {@code on timeout}. */
+    ON_TIMEOUT
   }
 
   boolean isTask() {
@@ -61,6 +63,7 @@ public record Term(Aspect aspect, String step, long hash) {
       case CONDITION -> "it changes the condition of '" + step + "'";
       case SETTINGS -> "it changes the signals, the options or the input of '" + step + "'";
       case TIMEOUT -> "it changes the time-out of the optional wait '" + step + "'";
+      case ON_TIMEOUT -> "it changes the steps in 'on timeout' of '" + step + "'";
       case GATE -> "it changes or removes the condition of '" + step + "', which reads the answer";
       case READER -> "it changes or removes '" + step + "', which depends on the answer";
       case APPROVED, PARAMETERS, ADDED, DROPPED -> "it changes a task behind the approval";

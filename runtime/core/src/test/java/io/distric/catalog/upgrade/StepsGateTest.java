@@ -1,0 +1,45 @@
+package io.distric.catalog.upgrade;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.distric.api.Problem;
+import io.distric.api.ProblemCode;
+import io.distric.catalog.CatalogHarness;
+import io.distric.catalog.change.CatalogChange;
+import io.distric.catalog.item.DslLanguage;
+import io.distric.config.NodeConfig;
+import io.distric.dsl.ast.Dialects;
+import io.distric.dsl.source.SourceText;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+final class StepsGateTest {
+
+  private final CatalogHarness harness =
+      new CatalogHarness(new DslLanguage(NodeConfig.defaults().ingest(), Dialects.NONE));
+
+  @AfterEach
+  void close() {
+    harness.close();
+  }
+
+  @Test
+  void shouldRefuseStepsAtLevel10() {
+    // given
+    String text = "workflow w { steps { task a: core.noop } }";
+    CatalogChange change =
+        new CatalogChange.Folder("rules", List.of(new SourceText("a.distric", text)));
+    harness.level = 10;
+
+    // when
+    Problem problem = harness.refused(change);
+    harness.level = 11;
+    harness.done(change);
+
+    // then
+    assertEquals(ProblemCode.UPGRADE_UNFINISHED.code(), problem.code(), problem.detail());
+    assertTrue(problem.detail().contains("'steps'"), problem.detail());
+  }
+}

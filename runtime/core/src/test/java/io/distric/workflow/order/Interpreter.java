@@ -1,0 +1,109 @@
+package io.distric.workflow.order;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Runs a {@link Program} from top to bottom, and notes when each task starts. Times are
+ * milliseconds.
+ */
+final class Interpreter {
+
+  /** The end of an entry that has ended the workflow. */
+  private static final long NEVER = Long.MAX_VALUE;
+
+  final List<Start> starts = new ArrayList<>();
+
+  /** The endings that the branches reach. The earliest one ends the workflow. */
+  final SortedMap<Long, Set<String>> endings = new TreeMap<>();
+
+  private final Map<String, Long> signals;
+  private final Set<String> results = new HashSet<>();
+  private boolean continues;
+
+  record Start(long time, String task) {}
+
+  Interpreter(List<Program> steps, Map<String, Long> signals, long start) {
+    this.signals = new HashMap<>(signals);
+    end(run(steps, start), "finish output");
+  }
+
+  private long run(List<Program> steps, long start) {
+    long time = start;
+    for (Program step : steps) {
+      if (time != NEVER && !continues) {
+        time = run(step, time);
+      }
+    }
+    return time;
+  }
+
+  private long run(Program step, long time) {
+    return switch (step) {
+      case Program.Task task -> task(task, time);
+      case Program.Pause pause ->
+          Math.max(run(pause.meanwhile(), time), time + pause.seconds() * 1000L);
+      case Program.Wait wait -> await(wait, time);
+      case Program.If choice -> choose(choice, time);
+      case Program.Switch choice -> choice.matches() ? run(choice.steps(), time) : time;
+      case Program.Parallel all ->
+          all.branches().stream().mapToLong(it -> run(it, time)).max().orElseThrow();
+      case Program.Loop loop -> loop(loop, time);
+      case Program.End end -> end(time, (end.fails() ? "fail " : "finish ") + end.id());
+      case Program.Continue _ -> {
+        continues = true;
+        yield time;
+      }
+    };
+  }
+
+  private long task(Program.Task task, long time) {
+    starts.add(new Start(time, task.id()));
+    long end = time + task.seconds() * 1000L;
+    if (!task.fails()) {
+      results.add(task.id());
+    }
+    return task.fails() && !task.optional() ? end(end, "fail " + task.id()) : end;
+  }
+
+  private long await(Program.Wait wait, long time) {
+    long limit = time + wait.seconds() * 1000L;
+    long arrival = signals.getOrDefault(wait.signal(), NEVER);
+    if (arrival < limit) {
+      signals.remove(wait.signal());
+      results.add(wait.id());
+      return Math.max(time, arrival);
+    }
+    long end =
+        wait.onTimeout().isEmpty() ? end(limit, "fail timeout") : run(wait.onTimeout(), limit);
+    continues = false;
+    return end;
+  }
+
+  private long choose(Program.If choice, long time) {
+    String name = choice.condition().name();
+    if (name.equals("absent")) {
+      return end(time, "fail value_invalid");
+    }
+    return run(
+        name.equals("yes") || results.contains(name) ? choice.then() : choice.otherwise(), time);
+  }
+
+  private long loop(Program.Loop loop, long time) {
+    Set<String> before = Set.copyOf(results);
+    long first = run(loop.steps(), time);
+    results.retainAll(before);
+    return first == NEVER ? NEVER : run(loop.steps(), first + (loop.repeats() ? 1000 : 0));
+  }
+
+  private long end(long time, String ending) {
+    endings.computeIfAbsent(time, _ -> new HashSet<>()).add(ending);
+    return NEVER;
+  }
+}

@@ -1,0 +1,134 @@
+package io.distric.workflow.order;
+
+import io.distric.workflow.order.Program.Condition;
+import io.distric.workflow.order.Program.Task;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+
+/** A random workflow with {@code steps}, with the behaviour of its tasks and its signals. */
+final class RandomProgram {
+
+  private static final int DEPTH_MAX = 3;
+
+  final Map<String, Task> tasks = new TreeMap<>();
+
+  /** When each signal arrives, in milliseconds. None arrives together with a time-out. */
+  final Map<String, Long> signals = new TreeMap<>();
+
+  final List<Program> steps;
+  final List<Program> onFailure;
+  private final SplittableRandom random;
+  private int ids;
+
+  RandomProgram(SplittableRandom random) {
+    this.random = random;
+    Set<String> earlier = new LinkedHashSet<>();
+    this.steps = IntStream.range(0, 4).mapToObj(_ -> entry(0, earlier)).toList();
+    this.onFailure = reliableTasks();
+  }
+
+  String text() {
+    return "workflow main {\nsteps %s\non failure %s\noutput { by: \"output\" }\n}"
+        .formatted(Program.block(steps), Program.block(onFailure));
+  }
+
+  /** Creates a block, and adds those of its steps to {@code earlier} that later ones can read. */
+  private List<Program> block(int depth, Set<String> earlier) {
+    List<Program> block = new ArrayList<>();
+    for (int left = random.nextInt(1, 4); left > 0; left--) {
+      block.add(entry(depth + 1, earlier));
+    }
+    return block;
+  }
+
+  private Program entry(int depth, Set<String> earlier) {
+    return switch (depth >= DEPTH_MAX ? -1 : random.nextInt(14)) {
+      case 0, 1, 2 -> choice(depth, earlier);
+      case 3 -> new Program.Parallel(branches(random.nextInt(2, 4), depth, earlier));
+      case 4 -> new Program.Loop(id(), true, block(depth, earlier));
+      case 5 -> new Program.Loop(id(), false, block(depth, new LinkedHashSet<>(earlier)));
+      case 6, 7 -> signalWait(depth, earlier);
+      case 8 -> new Program.Pause(id(), 30, random.nextBoolean() ? reliableTasks() : List.of());
+      case 9 -> new Program.Switch(id(), random.nextBoolean(), block(depth, earlier));
+      default -> {
+        boolean optional = random.nextInt(4) == 0;
+        Task task = task(random.nextInt(optional ? 2 : 50) == 0, optional);
+        earlier.add(task.id());
+        yield task;
+      }
+    };
+  }
+
+  private Program choice(int depth, Set<String> earlier) {
+    Condition condition = condition(earlier);
+    List<List<Program>> branches = branches(random.nextInt(1, 3), depth, earlier);
+    if (random.nextInt(8) == 0) {
+      branches.getFirst().add(new Program.End(id(), random.nextBoolean()));
+    }
+    return new Program.If(
+        condition, branches.getFirst(), branches.size() == 1 ? List.of() : branches.getLast());
+  }
+
+  private List<List<Program>> branches(int count, int depth, Set<String> earlier) {
+    List<String> before = List.copyOf(earlier);
+    List<List<Program>> branches = new ArrayList<>();
+    for (int i = 0; i < count; i++) {
+      Set<String> inBranch = new LinkedHashSet<>(before);
+      branches.add(block(depth, inBranch));
+      earlier.addAll(inBranch);
+    }
+    return branches;
+  }
+
+  private Program signalWait(int depth, Set<String> earlier) {
+    String id = id();
+    signals.put(id, random.nextInt(80) * 1000L + signals.size() + 1);
+    earlier.add(id);
+    List<Program> handler = new ArrayList<>();
+    if (random.nextInt(3) == 0) {
+      handler.add(
+          new Program.If(
+              condition(earlier), List.of(task(false, false), new Program.Continue()), List.of()));
+    }
+    handler.addAll(block(depth, earlier));
+    handler.add(
+        switch (random.nextInt(6)) {
+          case 0 -> new Program.End(id(), random.nextBoolean());
+          case 1, 2 -> new Program.Wait(id(), id, 40, List.of());
+          default -> new Program.Continue();
+        });
+    return new Program.Wait(id, id, random.nextInt(1, 20), handler);
+  }
+
+  private Condition condition(Set<String> earlier) {
+    if (!earlier.isEmpty() && random.nextBoolean()) {
+      return new Condition(List.copyOf(earlier).get(random.nextInt(earlier.size())), false);
+    }
+    String valid = random.nextBoolean() ? "yes" : "no";
+    return new Condition(random.nextInt(15) == 0 ? "absent" : valid, true);
+  }
+
+  private List<Program> reliableTasks() {
+    Condition condition = new Condition(random.nextBoolean() ? "yes" : "no", true);
+    return List.of(
+        task(false, false),
+        new Program.If(condition, List.of(task(false, false)), List.of()),
+        task(false, false));
+  }
+
+  private Task task(boolean fails, boolean optional) {
+    Task task = new Task(id(), random.nextInt(1, 9), fails, optional);
+    tasks.put(task.id(), task);
+    return task;
+  }
+
+  private String id() {
+    return "s" + ids++;
+  }
+}
