@@ -6,9 +6,11 @@ const anywhere = (keys: string) => new RegExp(`[\\s{,"](?:${keys})"? *:`);
 const SHAPES = [
   [outermost('rules'), anywhere('id'), anywhere('conditions|actions|when')],
   [outermost('workflows'), anywhere('id'), anywhere('tasks')],
+  [outermost('workflows'), anywhere('id'), anywhere('steps'), anywhere('task|wait|workflow|finish')],
   [outermost('schemas'), anywhere('name'), anywhere('fields')],
   [outermost('tests'), anywhere('given'), anywhere('expect')],
   [outermost('id'), outermost('(?:conditions|actions|when|tasks)')],
+  [outermost('id'), outermost('steps'), anywhere('task|wait|workflow|finish')],
 ];
 
 const SECTIONS =

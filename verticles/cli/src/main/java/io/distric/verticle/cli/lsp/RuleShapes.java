@@ -26,6 +26,12 @@ final class RuleShapes {
   private static final Pattern ITEM =
       Pattern.compile("(?m)^\\s{0,2}\"?(?:conditions|actions|when|tasks|on_failure)\"?\\s*:");
 
+  /** Many other tools have {@code steps}, so one of these keys must be there too. */
+  private static final String STEP_KINDS = "task|wait|workflow|finish";
+
+  private static final Pattern STEPS = Pattern.compile("(?m)^\\s{0,2}\"?steps\"?\\s*:");
+  private static final Pattern STEP = Pattern.compile(anywhere(STEP_KINDS));
+
   private static final Pattern ID = Pattern.compile("(?m)^\\s{0,2}\"?id\"?\\s*:");
 
   /** JSON in any layout that begins with a section. */
@@ -56,13 +62,18 @@ final class RuleShapes {
   }
 
   private static boolean isSingleItem(String text) {
-    return ID.matcher(text).find() && ITEM.matcher(text).find();
+    return ID.matcher(text).find()
+        && (ITEM.matcher(text).find() || (STEPS.matcher(text).find() && STEP.matcher(text).find()));
   }
 
   private static List<Pattern> shape(DeclarationKind kind) {
     String section = "(?m)(?:^ {0,2}%1$s|\"%1$s\") *:".formatted(kind.section());
-    Stream<String> keys = usualKeys(kind).map(key -> "[\\s{,\"](?:" + key + ")\"? *:");
+    Stream<String> keys = usualKeys(kind).map(RuleShapes::anywhere);
     return Stream.concat(Stream.of(section), keys).map(Pattern::compile).toList();
+  }
+
+  private static String anywhere(String keys) {
+    return "[\\s{,\"](?:" + keys + ")\"? *:";
   }
 
   private static Stream<String> usualKeys(DeclarationKind kind) {
@@ -78,7 +89,7 @@ final class RuleShapes {
       case MODEL -> Stream.of("name", "from", "inputs");
       case RULE -> Stream.of("id|rule_id", "conditions|actions|when|set|remove");
       case CHAIN -> Stream.of("id", "edges");
-      case WORKFLOW -> Stream.of("id|workflow_id", "tasks");
+      case WORKFLOW -> Stream.of("id|workflow_id", "tasks|steps", "tasks|" + STEP_KINDS);
       case SCHEDULE -> Stream.of("cron", "workflow");
       case TEST -> Stream.of("given", "expect");
     };

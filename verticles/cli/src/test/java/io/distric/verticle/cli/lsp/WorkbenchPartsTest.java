@@ -47,6 +47,14 @@ final class WorkbenchPartsTest {
   }
 
   @Test
+  void shouldTellStepsFromThoseOfOtherTools() {
+    assertTrue(RuleShapes.hasUsualKeys("workflows:\n- {id: w, steps: [{id: a, task: t}]}"));
+    assertTrue(RuleShapes.mayContainRules("id: w\nsteps: [{id: a, task: t}]"));
+    assertFalse(RuleShapes.hasUsualKeys("workflows:\n  ci: {steps: [{id: a, run: make}]}"));
+    assertFalse(RuleShapes.mayContainRules("id: build\nsteps: [{run: make}]"));
+  }
+
+  @Test
   void shouldRecognizeAFileWithAnySingleSection() {
     for (String section : SECTIONS) {
       assertTrue(RuleShapes.mayContainRules(section + ":\n  - {name: a}\n"), section);
