@@ -161,6 +161,9 @@ final class ControlTest {
           steps { task a: t output { a: 1 } }                 | move it out of this block
           steps { if x { carry a: 1 then 2 } }                | only a repeat can carry
           wait a: 1s on timeout { continue }                  | only a wait inside the block
+          task a: t if x { task b: t }                        | only a workflow with 'steps'
+          task a: t on failure { if x { task b: t } }         | only a workflow with 'steps'
+          steps { commit done }                               | 'commit' has no name
           key k with { once: 0s } steps {}                    | must be longer than 0
           key k with { on_running: skip } steps {}            | on_running of a key must be
           """)

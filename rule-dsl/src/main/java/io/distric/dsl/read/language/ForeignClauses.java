@@ -32,7 +32,9 @@ final class ForeignClauses {
       case "step", "tasks", "call", "run" ->
           "write task NAME: TYPE { … }, with a type such as http.get";
       case "parallel" -> "tasks run in parallel, unless 'after' makes one wait for another";
-      case "if" -> "write the condition after the task: task a: core.noop if …";
+      case "if" ->
+          "write the condition after the task: task a: core.noop if …; or use if blocks inside"
+              + " steps { … }";
       case "commit", "continue" -> "only the block steps { … } can have this step";
       case "compensate", "rollback" -> "write on failure { compensate }";
       case "title", "description", "name" ->

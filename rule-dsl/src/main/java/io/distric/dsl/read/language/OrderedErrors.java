@@ -16,7 +16,9 @@ import java.util.stream.Stream;
 import org.antlr.v4.runtime.Parser;
 import org.antlr.v4.runtime.ParserRuleContext;
 import org.antlr.v4.runtime.Token;
+import org.antlr.v4.runtime.TokenStream;
 import org.antlr.v4.runtime.misc.IntervalSet;
+import org.antlr.v4.runtime.tree.ParseTree;
 
 /** Syntax errors of workflows with {@code steps}. Most of them come from mixing the two forms. */
 final class OrderedErrors {
@@ -40,13 +42,18 @@ final class OrderedErrors {
           "'on failure' must follow the block 'steps'",
           "move it behind the closing brace of 'steps'");
 
+  private static final Sentence IF_IN_GRAPH =
+      sentence(
+          "only a workflow with 'steps' can have an 'if' with a block",
+          "put the steps of the workflow into steps { … }");
+
   private OrderedErrors() {}
 
   /** Returns the message for an unexpected token; empty if a general message fits. */
   static Optional<Sentence> of(Parser parser, Token found, IntervalSet expected) {
     ParserRuleContext rule = parser.getContext();
     if (!isOrdered(rule)) {
-      return inGraph(found, expected);
+      return isIfWithBlock(parser, found) ? Optional.of(IF_IN_GRAPH) : inGraph(found, expected);
     }
     if (rule instanceof DistricParser.OnTimeoutContext && found.getType() == DistricLexer.FAILURE) {
       return Optional.of(EARLY_FAILURE);
@@ -60,7 +67,7 @@ final class OrderedErrors {
       return Optional.of(TRAILING_IF).filter(_ -> endsStep(found));
     }
     if (expected.contains(DistricLexer.PARALLEL) && TokenTypes.isName(found.getType())) {
-      return graphPart(found).or(() -> noStep(found, parser.getTokenStream().LT(2)));
+      return graphPart(found).or(() -> noStep(found, parser.getTokenStream()));
     }
     return needsBlock ? graphPart(found) : Optional.empty();
   }
@@ -85,6 +92,19 @@ final class OrderedErrors {
                     || it instanceof DistricParser.OrderedFailureContext);
   }
 
+  /** Whether an {@code if} begins a block of a graph, or a brace follows a step's condition. */
+  private static boolean isIfWithBlock(Parser parser, Token found) {
+    ParserRuleContext rule = parser.getContext();
+    if (found.getType() == DistricLexer.IF) {
+      return rule instanceof DistricParser.BlockContext
+          || rule instanceof DistricParser.GraphFailureContext;
+    }
+    return found.getType() == DistricLexer.LEFT_BRACE
+        && Stream.<ParseTree>iterate(
+                rule, it -> it.getChildCount() > 0, it -> it.getChild(it.getChildCount() - 1))
+            .anyMatch(it -> it instanceof DistricParser.StepPartContext part && part.IF() != null);
+  }
+
   private static Optional<Sentence> inGraph(Token found, IntervalSet expected) {
     boolean followsOn = expected.size() == 1 && expected.contains(DistricLexer.FAILURE);
     return followsOn && found.getText().equals("timeout")
@@ -104,6 +124,7 @@ final class OrderedErrors {
 
   private static boolean endsStep(Token found) {
     return found.getType() == DistricLexer.RIGHT_BRACE
+        || found.getType() == DistricLexer.COLON
         || STEPS.contains(found.getText())
         || Clause.keywords(Clause.Parent.STEP).contains(found.getText())
         || Clause.keywords(Clause.Parent.REPEAT).contains(found.getText());
@@ -117,10 +138,17 @@ final class OrderedErrors {
     };
   }
 
-  private static Optional<Sentence> noStep(Token found, Token next) {
+  private static Optional<Sentence> noStep(Token found, TokenStream tokens) {
     String word = found.getText();
-    if (found.getType() == DistricLexer.ON && next.getType() == DistricLexer.FAILURE) {
+    if (found.getType() == DistricLexer.ON && tokens.LA(2) == DistricLexer.FAILURE) {
       return Optional.of(EARLY_FAILURE);
+    }
+    Token before = tokens.LT(-1);
+    boolean isBare =
+        before.getType() == DistricLexer.COMMIT || before.getType() == DistricLexer.CONTINUE;
+    if (isBare && before.getLine() == found.getLine()) {
+      return Optional.of(
+          sentence("'" + before.getText() + "' has no name", "write only the keyword"));
     }
     return found.getType() == DistricLexer.OPEN_TEXT
         ? Optional.empty()

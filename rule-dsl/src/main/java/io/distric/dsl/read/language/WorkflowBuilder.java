@@ -21,6 +21,7 @@ import org.antlr.v4.runtime.ParserRuleContext;
 /** Converts the syntax tree of a workflow to the model. */
 record WorkflowBuilder(ClauseParts parts, ClauseComments comments) {
 
+  /** Reports one error for each clause, and one for the rest. */
   Workflow workflow(DistricParser.WorkflowContext tree) {
     StepBuilder steps = new StepBuilder(parts, comments, tree.sequence() != null);
     Set<String> seen = new HashSet<>();
@@ -36,7 +37,6 @@ record WorkflowBuilder(ClauseParts parts, ClauseComments comments) {
     List<Expr.Entry> state = List.of();
     Allowed allowed = Allowed.NONE;
     for (ParserRuleContext clause : clauses(tree)) {
-      // One error is reported for each clause, and one for the rest.
       parts.errors().beginPart();
       switch (clause) {
         case DistricParser.WorkflowInputContext it -> inputs = inputs(once("input", it, seen));
