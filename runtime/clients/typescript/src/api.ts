@@ -2456,11 +2456,13 @@ export interface components {
             matched: string[];
             /** @description workflow instances that were started, and then those that got a signal */
             instances: string[];
-            /** @description the effects of runs with batch, cooldown or on_running postpone; absent if there are none */
+            /** @description the effects of runs with batch, cooldown or on_running postpone, and of workflows whose key has once or on_running; absent if there are none */
             starts?: {
                 workflow_id: string;
                 /** @enum {string} */
                 status: "started" | "batched" | "postponed" | "cooldown" | "skipped";
+                /** @description present if once has skipped the start: whether the instance has another input */
+                input_differs?: boolean;
                 /** Format: uuid */
                 workflow_instance_id: string;
             }[];

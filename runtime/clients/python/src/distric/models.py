@@ -412,6 +412,7 @@ class Receipt(TypedDict):
 class ReceiptStartsItem(TypedDict):
     workflow_id: str
     status: Literal['started', 'batched', 'postponed', 'cooldown', 'skipped']
+    input_differs: NotRequired[bool]
     workflow_instance_id: str
 
 

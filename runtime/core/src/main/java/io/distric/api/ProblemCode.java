@@ -36,6 +36,7 @@ public enum ProblemCode implements ProblemKind {
   UNKNOWN_MESSAGE_TYPE(1031, 422, "Unknown Protobuf type"),
   RECORDS_DELETED(1040, 410, "Records deleted"),
   BAD_START(1019, 422, "Invalid start time"),
+  BAD_START_KEY(1070, 422, "Missing or wrong key of a start"),
   BAD_SIGNATURE(1050, 401, "Signature missing or wrong"),
   ENDPOINT_NOT_FOUND(1051, 404, "Endpoint not found"),
   ENDPOINT_SECRET_MISSING(1052, 503, "Secret of endpoint missing"),

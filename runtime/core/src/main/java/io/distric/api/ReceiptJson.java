@@ -56,6 +56,9 @@ public final class ReceiptJson {
       for (StartReceipt start : starts) {
         out.object().name("workflow_id").text(start.workflow());
         out.name("status").text(start.effect().word());
+        if (start.effect().isRepeated()) {
+          out.name("input_differs").bool(start.inputDiffers());
+        }
         out.name("workflow_instance_id").id(start.instance()).endObject();
       }
       out.endList();

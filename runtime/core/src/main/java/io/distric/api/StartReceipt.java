@@ -8,7 +8,7 @@ import java.util.UUID;
 
 /**
  * The part of a {@link Receipt} about one run with {@code batch}, {@code cooldown} or {@code
- * on_running: "postpone"}.
+ * on_running: "postpone"}, or of a workflow whose key has options.
  */
 public record StartReceipt(String workflow, Effect effect, UUID instance) {
 
@@ -25,12 +25,26 @@ public record StartReceipt(String workflow, Effect effect, UUID instance) {
     /** Nothing has started, because the instance has started a short time ago. */
     COOLDOWN,
     /** Nothing has started, because the instance is open. */
-    SKIPPED;
+    SKIPPED,
+    /** Nothing has started, because the key has {@code once}, and the instance has used it. */
+    REPEATED,
+    /** The same, but the instance has another input than the run. */
+    REPEATED_WITH_OTHER_INPUT;
+
+    /** Returns whether {@code once} has skipped the start. */
+    public boolean isRepeated() {
+      return this == REPEATED || this == REPEATED_WITH_OTHER_INPUT;
+    }
 
     /** Returns the name in receipts. */
     public String word() {
-      return name().toLowerCase(Locale.ROOT);
+      return (isRepeated() ? SKIPPED : this).name().toLowerCase(Locale.ROOT);
     }
+  }
+
+  /** Returns whether {@code once} has skipped a start whose input is new. */
+  public boolean inputDiffers() {
+    return effect == Effect.REPEATED_WITH_OTHER_INPUT;
   }
 
   /** Writes a list. An empty one has no bytes, so the list must be the last part of its record. */

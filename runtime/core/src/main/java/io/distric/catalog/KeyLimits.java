@@ -18,10 +18,13 @@ import io.distric.dsl.source.Span;
 import io.distric.dsl.task.SchedulingOptions;
 import io.distric.message.PartitionFields;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
 
 /**
  * Finds items that limit tasks by a key, or that limit, signal or cancel instances. Each partition
@@ -36,7 +39,10 @@ final class KeyLimits {
   /** Returns the number of rules with a limit whose key does not select the partition. */
   static long count(Model model, PartitionFields fields) {
     SelectingKeys keys = new SelectingKeys(model, fields);
-    return model.rules().stream().filter(it -> hasLimit(it) && !keys.coverRuns(it)).count();
+    Set<String> limited = withKeyOptions(model);
+    return model.rules().stream()
+        .filter(it -> hasLimit(it, limited) && !keys.coverRuns(it))
+        .count();
   }
 
   /** Returns the items with the option {@code concurrency}, each with its first position. */
@@ -84,9 +90,13 @@ final class KeyLimits {
             });
     plan.model().workflows().forEach(it -> warnings.addAll(ofDetachedStarts(it, plan, partitions)));
     SelectingKeys keys = new SelectingKeys(plan.model(), fields);
+    Set<String> limited = withKeyOptions(plan.model());
+    Set<String> edited = new HashSet<>(limited);
+    edited.removeIf(id -> !plan.edits().containsKey(new ItemKey(ItemKind.WORKFLOW, id)));
     for (Rule rule : plan.model().rules()) {
       ItemKey key = new ItemKey(ItemKind.RULE, rule.id());
-      if (plan.edits().containsKey(key) && hasLimit(rule) && !keys.coverRuns(rule)) {
+      boolean isNew = plan.edits().containsKey(key) || runsAny(rule, edited);
+      if (isNew && hasLimit(rule, limited) && !keys.coverRuns(rule)) {
         warnings.add(
             CatalogFault.LIMIT_PER_PARTITION.at(
                 plan.files().getOrDefault(key, "catalog"),
@@ -134,8 +144,22 @@ final class KeyLimits {
         .toList();
   }
 
-  private static boolean hasLimit(Rule rule) {
-    return Construct.hasRunOption(rule, StartOptions.ON_RUNNING)
+  private static Set<String> withKeyOptions(Model model) {
+    return model.workflows().stream()
+        .filter(it -> !it.keyOptions().equals(Workflow.KeyOptions.NONE))
+        .map(Workflow::id)
+        .collect(Collectors.toSet());
+  }
+
+  private static boolean runsAny(Rule rule, Set<String> workflows) {
+    return !workflows.isEmpty()
+        && rule.effects().stream()
+            .anyMatch(it -> it instanceof Effect.Run run && workflows.contains(run.workflow()));
+  }
+
+  private static boolean hasLimit(Rule rule, Set<String> limited) {
+    return runsAny(rule, limited)
+        || Construct.hasRunOption(rule, StartOptions.ON_RUNNING)
         || Construct.hasRunOption(rule, StartOptions.PARALLEL)
         || Construct.hasRunOption(rule, StartOptions.BATCH)
         || Construct.hasRunOption(rule, StartOptions.COOLDOWN);

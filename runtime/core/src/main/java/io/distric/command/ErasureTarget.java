@@ -24,7 +24,9 @@ public record ErasureTarget(Kind kind, UUID id) {
     KEPT_SIGNAL,
     COOLDOWN,
     /** An instance that ends at once, without undos and guards. It is not erased yet. */
-    OPEN_INSTANCE
+    OPEN_INSTANCE,
+    /** The business key that {@code once} keeps. Its id is that of the instance. */
+    USED_KEY
   }
 
   /** Returns the id of something that has no id of its own. The function must not change. */

@@ -54,6 +54,8 @@ public final class TaggedFields {
     REPEATED_BATCH(270),
     /** Time in milliseconds after a start in which no instance with the same key starts. */
     COOLDOWN(152, true),
+    /** Present if a workflow has {@code once}, but no key has selected the partition of its run. */
+    WITHOUT_PARTITION_KEY(500, true),
     /** The time for which a schedule planned the message, see {@link PlannedTime}. */
     PLANNED_TIME(9),
     /** Present if a client has run a schedule outside of its planned times. */

@@ -230,10 +230,14 @@ public final class ErasureSearch {
       }
     }
     for (Cooldowns.Cooldown cooldown : state.cooldowns()) {
-      if (belongs(cooldown)) {
+      if (belongs(cooldown.instance(), cooldown.key().workflow(), cooldown.key().businessKey())) {
         targets.add(new ErasureTarget(Kind.COOLDOWN, cooldown.id()));
       }
     }
+    state
+        .usedKeys()
+        .filter(it -> belongs(it.instance(), it.workflow(), it.key()))
+        .forEach(it -> targets.add(new ErasureTarget(Kind.USED_KEY, it.instance())));
     state.forEachReceipt(
         (id, record) -> {
           if (belongs(record, messageIds)) {
@@ -281,11 +285,11 @@ public final class ErasureSearch {
         .anyMatch(time -> time > erasure.time());
   }
 
-  private boolean belongs(Cooldowns.Cooldown cooldown) {
-    return selection.has(cooldown.instance())
-        || selection.earlier.hasInstance(cooldown.instance())
-        || (InstanceIds.createdAt(cooldown.instance()) <= erasure.time()
-            && erasure.selectsKey(cooldown.key().workflow(), cooldown.key().businessKey()));
+  /** A business key can outlast the history of its instance. */
+  private boolean belongs(UUID instance, String workflow, String key) {
+    return selection.has(instance)
+        || selection.earlier.hasInstance(instance)
+        || (InstanceIds.createdAt(instance) <= erasure.time() && erasure.selectsKey(workflow, key));
   }
 
   private boolean belongs(DedupRecord record, Set<UUID> messageIds) {
@@ -318,6 +322,9 @@ public final class ErasureSearch {
     counts.put("receipts", count(Kind.RECEIPT));
     counts.put("kept_signals", count(Kind.KEPT_SIGNAL));
     counts.put("cooldowns", count(Kind.COOLDOWN));
+    if (count(Kind.USED_KEY) > 0) {
+      counts.put("used_keys", count(Kind.USED_KEY));
+    }
     return Collections.unmodifiableMap(counts);
   }
 

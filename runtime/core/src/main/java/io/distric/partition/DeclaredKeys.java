@@ -31,6 +31,12 @@ public final class DeclaredKeys {
     return withKey.containsKey(workflow) || given.text(TaggedFields.Field.BUSINESS_KEY) != null;
   }
 
+  /** Returns what the key of a workflow says about a second start. */
+  public Workflow.KeyOptions options(String workflow) {
+    Workflow declaring = withKey.get(workflow);
+    return declaring == null ? Workflow.KeyOptions.NONE : declaring.keyOptions();
+  }
+
   /** Returns the key that a start gives, or else the declared one, or null. */
   public @Nullable String ofFirstRun(Command.AcceptMessage message) {
     if (message.runs().isEmpty()) {

@@ -201,6 +201,9 @@ public final class Metrics {
   /** Gauge: open workflow instances that wait on disk, by tag {@link #PARTITION}. */
   public static final String INSTANCES_ON_DISK = "distric.instances.on.disk";
 
+  /** Gauge: part of the memory for open instances that the keys of ended ones take. */
+  public static final String USED_KEYS_RATIO = "distric.used.keys.ratio";
+
   /** Gauge: size of the files of waiting instances in bytes, by tag {@link #PARTITION}. */
   public static final String INSTANCES_DISK_BYTES = "distric.instances.disk.bytes";
 

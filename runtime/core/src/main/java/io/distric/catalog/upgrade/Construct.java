@@ -310,6 +310,11 @@ public record Construct(
           action(
               EngineFeature.STARTING_SIGNALS, "'start' in a signal", Effect.StartingSignal.class),
           item(EngineFeature.RULE_SIGNALS, "signal", Rule.class, Construct::sendsSignal),
+          item(
+              EngineFeature.KEY_OPTIONS,
+              "options of 'key'",
+              Workflow.class,
+              it -> !it.keyOptions().equals(Workflow.KeyOptions.NONE)),
           runOption(EngineFeature.BUSINESS_KEYS, StartOptions.KEY),
           runOption(EngineFeature.BUSINESS_KEYS, StartOptions.ON_RUNNING),
           runOption(EngineFeature.BUSINESS_KEYS, StartOptions.PARALLEL),

@@ -28,6 +28,7 @@ import io.distric.workflow.state.EngineState;
 import io.distric.workflow.state.Expiry;
 import io.distric.workflow.state.instance.InstanceState;
 import io.distric.workflow.state.messages.Cooldowns;
+import io.distric.workflow.state.messages.UsedKeys;
 import io.distric.workflow.state.queue.ReadyTimes;
 import io.distric.workflow.state.queue.UnendedAttempts;
 import java.util.List;
@@ -165,6 +166,10 @@ public final class EntryProcessor {
     if (state.cooldowns.nextExpiry() <= state.now) {
       Cooldowns.Swept swept = new Cooldowns.Swept(state.now, state.limits.timersPerAdvance());
       var _ = decide(d -> d.change(state.cooldowns, swept));
+    }
+    if (state.usedKeys.nextExpiry() <= state.now) {
+      UsedKeys.Swept swept = new UsedKeys.Swept(state.now, state.limits.timersPerAdvance());
+      var _ = decide(d -> d.change(state.usedKeys, swept));
     }
     if (state.unended.nextExpiry() <= state.now) {
       UnendedAttempts.Expired expired =

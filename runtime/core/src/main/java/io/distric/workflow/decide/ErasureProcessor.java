@@ -17,13 +17,14 @@ import io.distric.workflow.state.instance.Phase;
 import io.distric.workflow.state.messages.Cooldowns;
 import io.distric.workflow.state.messages.DedupWindow;
 import io.distric.workflow.state.messages.KeptSignals;
+import io.distric.workflow.state.messages.UsedKeys;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 
 /**
- * Removes the targets of an erasure from the state, and hides their events. It searches nothing, so
- * its time depends only on the number of targets. Targets of other partitions have no effect here.
+ * Removes the targets of an erasure from the state, and hides their events. It searches only the
+ * {@link UsedKeys}. Targets of other partitions have no effect here.
  */
 final class ErasureProcessor {
 
@@ -90,6 +91,10 @@ final class ErasureProcessor {
     decision.change(state.dedup, new DedupWindow.Erased(ids(erase, Kind.RECEIPT)));
     decision.change(state.cooldowns, new Cooldowns.Erased(ids(erase, Kind.COOLDOWN)));
     decision.change(state.keptSignals, new KeptSignals.Erased(ids(erase, Kind.KEPT_SIGNAL)));
+    // The removal of a dead letter has just added its key.
+    List<UUID> owners = new ArrayList<>(instances);
+    owners.addAll(ids(erase, Kind.USED_KEY));
+    decision.change(state.usedKeys, new UsedKeys.Erased(owners));
   }
 
   private static List<UUID> ids(Command.Erase erase, Kind kind) {

@@ -136,6 +136,8 @@ public sealed interface Outcome {
     /** A move, retry or cancellation would avoid an approval that its sender cannot answer. */
     APPROVAL_AVOIDED,
     /** Expressions of a workflow exceed their budget, and there is no step that could fail. */
-    VALUE_TOO_LARGE
+    VALUE_TOO_LARGE,
+    /** A start lacks the business key or the partition key that {@code once} needs. */
+    BAD_KEY
   }
 }

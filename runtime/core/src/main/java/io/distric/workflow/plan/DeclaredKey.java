@@ -1,11 +1,13 @@
 package io.distric.workflow.plan;
 
 import io.distric.command.EngineFeature;
+import io.distric.command.KeyLimit;
 import io.distric.command.KeyText;
 import io.distric.command.Spellings;
 import io.distric.dsl.value.Scope;
 import io.distric.dsl.value.Value;
 import java.time.Instant;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Computes the business key that a workflow declares, before its instance exists. */
@@ -37,6 +39,17 @@ public final class DeclaredKey implements Scope {
     return plan.key == null || !EngineFeature.WORKFLOW_KEYS.isIn(level)
         ? null
         : KeyText.of(plan.key.evaluate(new DeclaredKey(plan, language, start)));
+  }
+
+  /** Returns whether a workflow runs once for each key. */
+  public static boolean isOnce(WorkflowPlan plan) {
+    return plan.source.keyOptions().once().isPresent();
+  }
+
+  /** Returns the limit that {@code on_running} of the key gives, or null. */
+  public static @Nullable KeyLimit limit(WorkflowPlan plan) {
+    Optional<String> word = plan.source.keyOptions().onRunning();
+    return word.flatMap(KeyLimit.OnRunning::of).map(it -> new KeyLimit(it, 1)).orElse(null);
   }
 
   /** Returns the standard spelling of a key, if the workflow declares it as a number. */

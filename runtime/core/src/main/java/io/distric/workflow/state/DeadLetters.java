@@ -143,20 +143,28 @@ public final class DeadLetters implements StatePart<DeadLetters.Change> {
   @Override
   public void apply(Change change) {
     switch (change) {
-      case Discarded discarded -> discarded.instances.forEach(this::release);
+      case Discarded discarded -> discarded.instances.forEach(this::discard);
       case Replaced(InstanceState after) -> {
-        release(after.header.id());
+        var _ = release(after.header.id());
         add(after);
       }
     }
   }
 
-  /** Removes a dead letter, which then does not keep its definitions. */
-  private void release(UUID instance) {
+  private void discard(UUID instance) {
+    InstanceState removed = release(instance);
+    if (removed != null) {
+      state.usedKeys.discarded(removed, state.now);
+    }
+  }
+
+  /** Removes and returns a dead letter, which then does not keep its definitions. */
+  private @Nullable InstanceState release(UUID instance) {
     InstanceState removed = remove(instance);
     if (removed != null) {
       state.definitions.closed(removed.header);
     }
+    return removed;
   }
 
   @Override

@@ -19,8 +19,8 @@ import java.util.TreeSet;
  * @param openInstances number of workflow instances that have not ended
  * @param outermostInstances the same without elements, rounds and child workflows
  * @param oldPlans number of workflow versions whose open instances can lack the values of labels
- * @param openBytes estimated memory of the open instances, and of the cooldowns of their keys, as
- *     if none were on disk; see {@link InstanceMemory}
+ * @param openBytes estimated memory of the open instances, and of cooldowns and used keys, as if
+ *     none were on disk; see {@link InstanceMemory}
  * @param readyTasks number of tasks that wait for a free worker slot
  * @param heldTasks number of other tasks that wait for a limit of their type, without those that
  *     need certain workers
@@ -106,7 +106,7 @@ public record EngineGauges(
         state.instances.size(),
         state.outermost.count(),
         state.definitions.oldPlansInUse(),
-        state.instances.bytes() + state.cooldowns.bytes(),
+        state.openBytes(),
         state.ready.size() - state.ready.types.gated() - held.plain() - held.special(),
         held.plain(),
         held.until(),
@@ -120,7 +120,7 @@ public record EngineGauges(
             Math.min(Math.min(state.timers.next(), nextLimit), new Expiry(state).next()),
             Math.min(
                 Math.min(state.keptSignals.nextExpiry(), state.cooldowns.nextExpiry()),
-                state.broadcasts.dueAt())),
+                Math.min(state.usedKeys.nextExpiry(), state.broadcasts.dueAt()))),
         state.taskLimits.all(),
         state.definitions.size(),
         state.dedup.keys(),

@@ -18,6 +18,8 @@ import io.distric.workflow.state.messages.LastingIds;
 import io.distric.workflow.state.messages.PlannedTimes;
 import io.distric.workflow.state.messages.RefusedRecords;
 import io.distric.workflow.state.messages.SourcePositions;
+import io.distric.workflow.state.messages.UsedKey;
+import io.distric.workflow.state.messages.UsedKeys;
 import io.distric.workflow.state.queue.ClientUses;
 import io.distric.workflow.state.queue.ReadyQueue;
 import io.distric.workflow.state.queue.ReadyTimes;
@@ -42,7 +44,10 @@ import io.distric.workflow.state.tables.OutermostLoad;
 import io.distric.workflow.state.tables.TimerHeap;
 import io.distric.workflow.state.views.LimitReasons;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -68,6 +73,7 @@ public final class EngineState {
   public final TimerHeap timers;
   public final BusinessKeys keys;
   public final Cooldowns cooldowns = new Cooldowns();
+  public final UsedKeys usedKeys = new UsedKeys();
 
   public final TaskLimits taskLimits = new TaskLimits(SnapshotSection.TASK_LIMITS);
   public final TaskLimits connectionLimits = new TaskLimits(SnapshotSection.CONNECTION_LIMITS);
@@ -161,6 +167,7 @@ public final class EngineState {
           case CLIENTS -> ready.clients;
           case READY_TIMES -> readyTimes;
           case COOLDOWNS -> cooldowns;
+          case USED_KEYS -> usedKeys;
           case SCHEDULES -> planned;
           case TASK_LIMITS -> taskLimits;
           case CONNECTION_LIMITS -> connectionLimits;
@@ -218,6 +225,37 @@ public final class EngineState {
     UUID open = keys.find(workflow, key);
     UUID found = open == null ? deadLetters.withKey(workflow, key).findFirst().orElse(null) : open;
     return found == null && original != null ? original.openOrFailedWithKey(workflow, key) : found;
+  }
+
+  /**
+   * Returns the use that keeps a workflow with {@code once} from running for a key, or null.
+   *
+   * @param like has the workflow and the key
+   * @param ignored an instance whose own use does not count
+   */
+  public @Nullable UsedKey usedKey(InstanceHeader like, UUID ignored) {
+    String workflow = like.plan.workflow;
+    String key = Objects.requireNonNull(like.start.key());
+    return firstUse(keys.all(workflow, key).stream(), ignored)
+        .or(
+            () ->
+                Optional.ofNullable(usedKeys.find(workflow, UsedKey.keyOf(like), now))
+                    .filter(it -> !it.instance().equals(ignored)))
+        .or(() -> firstUse(deadLetters.withKey(workflow, key), ignored))
+        .orElseGet(() -> original == null ? null : original.usedKey(like, ignored));
+  }
+
+  private Optional<UsedKey> firstUse(Stream<UUID> ids, UUID ignored) {
+    return ids.filter(id -> !id.equals(ignored))
+        .map(id -> Objects.requireNonNull(openOrFailed(id)))
+        .filter(it -> !UsedKey.isLeftFreeBy(it))
+        .findFirst()
+        .map(it -> UsedKey.of(it.header, Long.MAX_VALUE));
+  }
+
+  /** Returns the estimated memory of the open instances, and of the keys that outlast them. */
+  long openBytes() {
+    return instances.bytes() + cooldowns.bytes() + usedKeys.bytes();
   }
 
   /** Returns the business key of the open instances that a search for a key finds. */

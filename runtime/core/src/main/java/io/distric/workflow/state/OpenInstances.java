@@ -83,6 +83,7 @@ public final class OpenInstances implements StatePart<OpenInstances.Change> {
       state.remove(header);
       // Its last decision can have used a signal, or have added a stopped run.
       state.unusedSignals.leave(update.after);
+      state.usedKeys.ended(update.after, state.now);
       if (record != null && isDeadLetter(record, header)) {
         state.deadLetters.add(update.after);
       }

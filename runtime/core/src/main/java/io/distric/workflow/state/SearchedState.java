@@ -8,6 +8,7 @@ import io.distric.workflow.state.messages.Cooldowns;
 import io.distric.workflow.state.messages.DedupRecord;
 import io.distric.workflow.state.messages.DedupWindow;
 import io.distric.workflow.state.messages.KeptSignals;
+import io.distric.workflow.state.messages.UsedKey;
 import io.distric.workflow.state.tables.InstanceFiles;
 import io.distric.workflow.state.tables.InstanceTable;
 import java.io.IOException;
@@ -30,6 +31,7 @@ public final class SearchedState implements AutoCloseable {
   private final List<KeptSignals.Kept> keptSignals;
   private final List<Broadcast> broadcasts;
   private final Supplier<List<Cooldowns.Cooldown>> cooldowns;
+  private final Supplier<Stream<UsedKey>> usedKeys;
   private final List<DedupLog.Records> receipts = new ArrayList<>();
   private final InstanceFiles.@Nullable Hold files;
 
@@ -45,6 +47,7 @@ public final class SearchedState implements AutoCloseable {
     keptSignals = state.keptSignals.all();
     broadcasts = state.broadcasts.stream().toList();
     cooldowns = state.cooldowns.current();
+    usedKeys = state.usedKeys.current();
     receipts.add(state.dedup.records());
     state.dedup.lasting().values().forEach(queue -> receipts.add(queue.records()));
   }
@@ -68,6 +71,10 @@ public final class SearchedState implements AutoCloseable {
 
   public List<Cooldowns.Cooldown> cooldowns() {
     return cooldowns.get();
+  }
+
+  public Stream<UsedKey> usedKeys() {
+    return usedKeys.get();
   }
 
   /** Passes on each receipt that is not erased, with its id for {@link DedupWindow.Erased}. */

@@ -102,12 +102,12 @@ public final class WaitingInstances {
   }
 
   public InstanceMemory memory() {
-    return new InstanceMemory(heapBytes(), onDisk);
+    return new InstanceMemory(heapBytes(), onDisk, state.usedKeys.bytes());
   }
 
   private long heapBytes() {
     long more = INDEX_BYTES * state.instances.size() + elementBytes;
-    return state.instances.bytes() + state.cooldowns.bytes() + more - savedBytes + letterBytes();
+    return state.openBytes() + more - savedBytes + letterBytes();
   }
 
   /** Returns the memory of the dead letters that have to move. */

@@ -277,6 +277,15 @@ final class DecisionConstructsTest {
     assertNeedsLevel(10, yaml, "every: 0s");
   }
 
+  @ParameterizedTest
+  @CsvSource({"once: 1d", "on_running: skip"})
+  void shouldRefuseOptionsOfAKeyUntilTheUpgradeIsFinished(String option) {
+    String yaml =
+        "workflows: [{id: w, key: {ref: input.id}, %s, tasks: [{id: t, task: core.echo}]}]"
+            .formatted(option);
+    assertNeedsLevel(11, yaml, "options of 'key'");
+  }
+
   @Test
   void shouldRefuseAWindowThatAsksAboutTheSenderUntilTheUpgradeIsFinished() {
     assertNeedsLevel(

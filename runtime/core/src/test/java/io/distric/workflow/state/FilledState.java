@@ -28,6 +28,7 @@ import io.distric.dsl.value.Value;
 import io.distric.task.api.TaskLog;
 import io.distric.workflow.EngineRig;
 import io.distric.workflow.PartitionEngine;
+import io.distric.workflow.TestWorld;
 import io.distric.workflow.outcome.Applied;
 import java.util.Collections;
 import java.util.List;
@@ -93,6 +94,11 @@ public final class FilledState {
     }
     if (EngineFeature.COMBINED_STARTS.isIn(rig.engine.gauges().level())) {
       start("c" + round, 1, Field.COOLDOWN, "60000");
+    }
+    if (EngineFeature.KEY_OPTIONS.isIn(rig.engine.gauges().level())) {
+      String once = "workflow once { key input.id with { once: 1d }  finish done: {} }";
+      rig.workflows.put("once", TestWorld.read(once).getFirst());
+      rig.start("once", "{\"id\":" + round + "}");
     }
     if (EngineFeature.ERASURE.isIn(rig.engine.gauges().level())) {
       Erasure erasure = Erasure.of("e" + round, Erasure.Kind.LABEL, "customer", "c", "k", rig.now);

@@ -311,7 +311,7 @@ final class EngineTrial {
     Applied applied = apply(definitions, List.of(command(id, message, List.of(command), actions)));
     Outcome outcome = applied.outcomes().getFirst();
     if (outcome instanceof Outcome.Rejection(var reason, String why, _)
-        && reason == Outcome.Reason.START_NOT_ALLOWED) {
+        && (reason == Outcome.Reason.START_NOT_ALLOWED || reason == Outcome.Reason.BAD_KEY)) {
       refusals.add(new Refusal(message.position(), false, why));
       runs.remove(id);
     } else if (outcome instanceof Outcome.Rejection(_, String why, _)) {

@@ -290,6 +290,7 @@ final class CommandReplies {
           case APPROVAL_AVOIDED -> ProblemCode.APPROVAL_AVOIDED.problem(rejection.message());
           case VALUE_TOO_LARGE -> ProblemCode.VALUE_TOO_LARGE.problem(rejection.message());
           case BAD_PAYLOAD -> ProblemCode.BAD_SIGNAL_PAYLOAD.problem(rejection.message());
+          case BAD_KEY -> ProblemCode.BAD_START_KEY.problem(rejection.message());
           case STALE_ATTEMPT, BAD_DEFINITION, INTERNAL ->
               ProblemCode.INTERNAL.problem(rejection.message());
         };

@@ -120,6 +120,10 @@ final class CoordinateMeters {
   void registerGauges(PartitionMachine machine, CoordinateConfig limits) {
     gauge(Metrics.INSTANCES_FULL, machine, it -> StorageLimits.isFull(limits, it.engine()) ? 1 : 0);
     gauge(Metrics.DEAD_LETTERS_KEEP, machine, _ -> limits.keepDeadLetters() ? 1 : 0);
+    gauge(
+        Metrics.USED_KEYS_RATIO,
+        machine,
+        it -> (double) it.engine().memory().usedKeyBytes() / StorageLimits.openBytesMax(limits));
     StoredMeters stored = new StoredMeters(registry, group);
     stored.add(
         "coordinate.dedupBytesMax",

@@ -254,7 +254,7 @@ public final class ScheduledRuns {
             List.of(),
             payload,
             FieldChanges.NONE,
-            past == null ? runs : queued(runs),
+            past == null ? runs : queued(runs, catalog),
             List.of(),
             fields);
     return new Manual(batch(0, catalog, List.of(message), now));
@@ -299,7 +299,7 @@ public final class ScheduledRuns {
     try {
       runs = runs(catalog, payload, planned);
       if (schedule.runsEachMissedTime() && planned <= missedUntil.getOrDefault(schedule.id(), 0L)) {
-        runs = queued(runs);
+        runs = queued(runs, catalog);
       }
     } catch (MalformedMessage | InvalidStartException | ValueTooLargeException e) {
       // The message is sent without runs, so that the engine regards this time as done.
@@ -338,23 +338,18 @@ public final class ScheduledRuns {
   }
 
   /** Runs for past times come in quick succession, and must not skip or replace each other. */
-  private static List<Command.Run> queued(List<Command.Run> runs) {
-    return runs.stream().map(ScheduledRuns::queued).toList();
+  private static List<Command.Run> queued(List<Command.Run> runs, ActiveCatalog catalog) {
+    DeclaredKeys keys = new DeclaredKeys(catalog.model());
+    return runs.stream().map(run -> queued(run, keys)).toList();
   }
 
-  private static Command.Run queued(Command.Run run) {
+  private static Command.Run queued(Command.Run run, DeclaredKeys keys) {
     KeyLimit limit = KeyLimit.of(run.fields());
-    if (limit == null) {
+    if (limit == null && keys.options(run.workflow()).onRunning().isEmpty()) {
       return run;
     }
-    String waits = new KeyLimit(KeyLimit.OnRunning.WAIT, limit.parallel()).toText();
-    return new Command.Run(
-        run.ruleId(),
-        run.workflow(),
-        run.version(),
-        run.input(),
-        run.options(),
-        run.fields().with(TaggedFields.Field.KEY_LIMIT, waits));
+    KeyLimit waits = new KeyLimit(KeyLimit.OnRunning.WAIT, limit == null ? 1 : limit.parallel());
+    return run.with(TaggedFields.Field.KEY_LIMIT, waits.toText());
   }
 
   private static Stream<Entry.Definition> definitions(ActiveCatalog catalog, Command.Run run) {

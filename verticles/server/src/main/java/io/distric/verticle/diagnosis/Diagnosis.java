@@ -343,6 +343,7 @@ public final class Diagnosis {
 
   private void checkInstances(List<Report> reports) {
     findings.addAll(DeadLetterFindings.of(reports));
+    findings.addAll(UsedKeyFindings.of(reports));
     long webhooks =
         reports.stream()
             .mapToLong(report -> report.metrics().sum("distric_webhooks_failing"))

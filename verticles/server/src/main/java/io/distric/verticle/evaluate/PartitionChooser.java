@@ -124,16 +124,39 @@ final class PartitionChooser {
 
   /** Returns the command of the last message for the log, and counts it if it lacks a key. */
   Command.AcceptMessage complete(int chosen, InboundMessage sent, Command.AcceptMessage command) {
-    if (settings.partitions() > 1
-        && !hasKey
-        && !sent.repeated()
-        && !sent.client().equals(Starter.RETRIES)) {
+    boolean lacksKey =
+        settings.partitions() > 1 && !hasKey && !sent.client().equals(Starter.RETRIES);
+    if (lacksKey && !sent.repeated()) {
       countIfKeyed(command);
     }
     if (lastId != null) {
       ofBatch.putIfAbsent(lastId, chosen);
     }
-    return choice.fields().isEmpty() ? command : choice.home(chosen).addTo(command);
+    Command.AcceptMessage marked =
+        lacksKey && command.runs().stream().anyMatch(this::isOnce) ? withoutKey(command) : command;
+    return choice.fields().isEmpty() ? marked : choice.home(chosen).addTo(marked);
+  }
+
+  /** The engine refuses such a message, unless it repeats an accepted one. */
+  private static Command.AcceptMessage withoutKey(Command.AcceptMessage message) {
+    return new Command.AcceptMessage(
+        message.client(),
+        message.messageId(),
+        message.bodyHash(),
+        message.key(),
+        message.type(),
+        message.receivedAt(),
+        message.catalogVersion(),
+        message.matched(),
+        message.payload(),
+        message.changes(),
+        message.runs(),
+        message.emits(),
+        message.fields().with(Field.WITHOUT_PARTITION_KEY, ""));
+  }
+
+  private boolean isOnce(Command.Run run) {
+    return keys.options(run.workflow()).once().isPresent();
   }
 
   private void countIfKeyed(Command.AcceptMessage command) {
@@ -145,6 +168,7 @@ final class PartitionChooser {
         starts = true;
         searches |=
             run.fields().text(Field.KEY_LIMIT) != null
+                || keys.options(run.workflow()).onRunning().isPresent()
                 || run.fields().text(Field.BATCH) != null
                 || run.fields().text(Field.COOLDOWN) != null;
       }

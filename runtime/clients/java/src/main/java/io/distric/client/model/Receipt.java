@@ -38,7 +38,10 @@ public record Receipt(JsonMap json) implements View {
     return json.texts("instances");
   }
 
-  /** The effects of runs with {@code batch}, {@code cooldown} or {@code "postpone"}. */
+  /**
+   * The effects of runs with {@code batch}, {@code cooldown} or {@code "postpone"}, and of
+   * workflows whose key has options.
+   */
   public List<StartReceipt> starts() {
     return json.objects("starts", StartReceipt::new);
   }

@@ -19,6 +19,11 @@ public record StartReceipt(JsonMap json) implements View {
     return json.text("status");
   }
 
+  /** Whether {@code once} has skipped the start, although the instance has another input. */
+  public boolean inputDiffers() {
+    return json.flag("input_differs");
+  }
+
   /** The id of the instance that has got the input, or because of which none has started. */
   public String instance() {
     return json.text("workflow_instance_id");

@@ -63,7 +63,7 @@ public final class DetachedStarts {
           Field.CLIENT_TRACE);
 
   /** With this limit, the new instance cannot start again beside another one with its key. */
-  private static final String ONLY_ONE = new KeyLimit(KeyLimit.OnRunning.SKIP, 1).toText();
+  private static final KeyLimit ONLY_ONE = new KeyLimit(KeyLimit.OnRunning.SKIP, 1);
 
   private final EngineState state;
 
@@ -172,7 +172,7 @@ public final class DetachedStarts {
       return own.get();
     }
     String id = earlier.find(identity);
-    Step.OnRunning onRunning = onRunning(outer, node);
+    Step.OnRunning onRunning = onRunning(outer, node, header.plan);
     if (id == null && onRunning != null) {
       KeyOwner owner = KeyOwner.find(state, header, lineage.outermost().header);
       Event.Failure failure = owner.failure(node.id(), onRunning);
@@ -190,9 +190,15 @@ public final class DetachedStarts {
     return Effect.ofStart(node.id(), id, identity, outer.record().position() + 1, onFailure);
   }
 
-  private static Step.@Nullable OnRunning onRunning(InstanceDraft outer, PlanNode node) {
-    return outer.has(EngineFeature.DETACHED_ON_RUNNING)
-        ? ((PlanNode.Detach) node.work()).onRunning()
+  /** Returns the option of the step, or else whether the workflow's key skips a second start. */
+  private static Step.@Nullable OnRunning onRunning(
+      InstanceDraft outer, PlanNode node, WorkflowPlan plan) {
+    Step.OnRunning own = ((PlanNode.Detach) node.work()).onRunning();
+    if (own != null && outer.has(EngineFeature.DETACHED_ON_RUNNING)) {
+      return own;
+    }
+    return DeclaredKey.isOnce(plan) || ONLY_ONE.equals(DeclaredKey.limit(plan))
+        ? Step.OnRunning.SKIP
         : null;
   }
 
@@ -238,6 +244,8 @@ public final class DetachedStarts {
     long limit = plan.deadlineMillis(Options.NONE, start);
     String key = DeclaredKey.of(plan, context.level(), context.language(), start);
     UUID id = NestedSteps.newId(outer, node.ordinal(), 0);
+    boolean isOwner = onRunning(outer, node, plan) != null && !DeclaredKey.isOnce(plan);
+    KeyLimit ofKey = isOwner ? ONLY_ONE : DeclaredKey.limit(plan);
     return new InstanceHeader(
         id,
         state.nextSequence,
@@ -253,8 +261,8 @@ public final class DetachedStarts {
         limit == Long.MAX_VALUE ? limit : context.now() + limit,
         DeclaredLabels.replace(fields, plan, context.level(), context.language(), start)
             .with(Field.BUSINESS_KEY, key == null ? null : state.keyOfStart(plan, key))
-            .with(Field.KEY_LIMIT, onRunning(outer, node) == null ? null : ONLY_ONE)
-            .with(Field.KEY_OWNER, onRunning(outer, node) == null ? null : ""),
+            .with(Field.KEY_LIMIT, ofKey == null ? null : ofKey.toText())
+            .with(Field.KEY_OWNER, isOwner ? "" : null),
         null,
         KeyHistory.NONE);
   }

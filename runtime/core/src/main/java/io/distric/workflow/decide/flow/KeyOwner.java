@@ -5,21 +5,24 @@ import io.distric.command.KeyLimit;
 import io.distric.command.TaggedFields.Field;
 import io.distric.dsl.ast.Step;
 import io.distric.workflow.decide.draft.Failures;
+import io.distric.workflow.plan.DeclaredKey;
 import io.distric.workflow.state.EngineState;
 import io.distric.workflow.state.instance.InstanceHeader;
 import io.distric.workflow.state.messages.HomePartition;
+import io.distric.workflow.state.messages.UsedKey;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The instance that already has the business key of a detached start with {@code on_running}.
+ * The instance that already has the business key of a detached start with {@code on_running} or
+ * {@code once}.
  *
  * <p>A detached instance lives in the partition of its starter, and no partition knows the keys of
  * another one. So all starters of a key must meet in one partition. This is certain only if the
  * business key has chosen their partition; each other start fails.
  *
  * @param started the instance that the step would start
- * @param id the instance that is open or a dead letter; null if there is none
+ * @param id the instance that is open or a dead letter, or has used the key; null if there is none
  * @param isCertain whether other partitions cannot have a detached instance with this key
  */
 record KeyOwner(InstanceHeader started, @Nullable String id, boolean isCertain) {
@@ -33,7 +36,7 @@ record KeyOwner(InstanceHeader started, @Nullable String id, boolean isCertain) 
     if (key == null) {
       return new KeyOwner(started, null, false);
     }
-    UUID owner = state.openOrFailedWithKey(started.plan.workflow, key);
+    UUID owner = owner(state, started, key);
     HomePartition home = HomePartition.of(starter.fields);
     boolean isCertain =
         home == null
@@ -43,13 +46,22 @@ record KeyOwner(InstanceHeader started, @Nullable String id, boolean isCertain) 
     return new KeyOwner(started, owner == null ? null : owner.toString(), isCertain);
   }
 
+  private static @Nullable UUID owner(EngineState state, InstanceHeader started, String key) {
+    if (!DeclaredKey.isOnce(started.plan)) {
+      return state.openOrFailedWithKey(started.plan.workflow, key);
+    }
+    UsedKey used = state.usedKey(started, started.id());
+    return used == null ? null : used.instance();
+  }
+
   /** Returns why a step fails, or null. */
   Event.@Nullable Failure failure(String step, Step.OnRunning onRunning) {
     String head =
         "'" + step + "' does not start workflow '" + started.plan.workflow + "', because ";
     String key = started.start.key();
     if (key == null) {
-      String why = "on_running needs its business key, which has no value";
+      String option = DeclaredKey.isOnce(started.plan) ? "once" : "on_running";
+      String why = option + " needs its business key, which has no value";
       return new Event.Failure("key_missing", head + why + "; pass the input that the key reads");
     }
     String named = "the business key '" + Failures.shortened(key, KEY_LENGTH_MAX) + "'";

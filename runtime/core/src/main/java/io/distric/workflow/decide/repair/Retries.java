@@ -19,6 +19,7 @@ import io.distric.workflow.decide.guards.HeldAnswers;
 import io.distric.workflow.decide.guards.PendingAuditEntry;
 import io.distric.workflow.decide.guards.Verdict;
 import io.distric.workflow.outcome.Outcome;
+import io.distric.workflow.plan.DeclaredKey;
 import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.plan.PlanNode.Part;
 import io.distric.workflow.plan.WorkflowPlan;
@@ -26,6 +27,7 @@ import io.distric.workflow.state.EngineState;
 import io.distric.workflow.state.instance.InstanceHeader;
 import io.distric.workflow.state.instance.InstanceState;
 import io.distric.workflow.state.instance.KeyHistory;
+import io.distric.workflow.state.messages.UsedKey;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Optional;
@@ -63,6 +65,19 @@ public final class Retries {
     }
   }
 
+  /** An instance with an invalid input has left its key to others. A move can make it valid. */
+  private @Nullable String obstacleOfKey(InstanceState failed) {
+    if (failed.header.start.key() == null
+        || !DeclaredKey.isOnce(failed.header.plan)
+        || !UsedKey.isLeftFreeBy(failed)) {
+      return null;
+    }
+    UsedKey used = state.usedKey(failed.header, failed.header.id());
+    return used == null
+        ? null
+        : "instance " + used.instance() + " has used its business key; discard this one";
+  }
+
   private static Optional<InstanceState> outermost(EngineState state, UUID id) {
     return Optional.ofNullable(state.openOrFailed(id)).filter(it -> it.header.nesting == null);
   }
@@ -90,6 +105,11 @@ public final class Retries {
       // A retry needs fewer rights than the start.
       decision.answer(
           refusal(retry.instance(), ": use 'distric task run' again for the failed hosts"));
+      return;
+    }
+    String ofKey = obstacleOfKey(failed);
+    if (ofKey != null) {
+      decision.answer(refusal(retry.instance(), ": its workflow has once, and " + ofKey));
       return;
     }
     String step = retry.way() instanceof Retry.From(String id) ? id : null;

@@ -23,6 +23,7 @@ import io.distric.workflow.decide.signals.Cancellations;
 import io.distric.workflow.decide.signals.RuleSignals;
 import io.distric.workflow.decide.values.InputChecks;
 import io.distric.workflow.outcome.Outcome;
+import io.distric.workflow.plan.DeclaredKey;
 import io.distric.workflow.plan.WorkflowPlan;
 import io.distric.workflow.state.EngineState;
 import io.distric.workflow.state.KeyOrigin;
@@ -109,6 +110,7 @@ public final class MessageStarts {
    */
   public boolean addAll(AcceptMessage message, List<UUID> ids, List<WorkflowPlan> plans) {
     StartHeaders headers = new StartHeaders(state, decision.context(), message);
+    OnceStarts once = new OnceStarts(state, decision.context(), message);
     for (int i = 0; i < ids.size(); i++) {
       Run run = message.runs().get(i);
       int ordinal = i;
@@ -133,7 +135,12 @@ public final class MessageStarts {
             verdict.refusal());
         return false;
       }
-      ids.set(i, add(header, rekeyed, verdict.approvals()));
+      Outcome.Rejection ofKey = once.refusal(run, header);
+      if (ofKey != null) {
+        decision.answer(ofKey);
+        return false;
+      }
+      ids.set(i, add(header, once, rekeyed, verdict.approvals()));
       if (ids.get(i).equals(header.id())) {
         PendingAuditEntry.add(state.values, decision, header, verdict);
       }
@@ -142,11 +149,19 @@ public final class MessageStarts {
   }
 
   /** Adds the instance that a run would start, and returns the id that the receipt names for it. */
-  private UUID add(InstanceHeader run, Rekeyed rekeyed, ApprovalHistory approvals) {
-    if (!looksAtOthers(run)) {
+  private UUID add(
+      InstanceHeader run, OnceStarts once, Rekeyed rekeyed, ApprovalHistory approvals) {
+    StartReceipt receipt;
+    if (DeclaredKey.isOnce(run.plan)) {
+      StartReceipt skipped = once.skip(run, created());
+      receipt = skipped == null ? receipt(run, create(run, approvals).header.id()) : skipped;
+    } else if (looksAtOthers(run)) {
+      receipt = combine(run, rekeyed, approvals);
+    } else if (DeclaredKey.limit(run.plan) != null) {
+      receipt = receipt(run, startOrSkip(run, approvals));
+    } else {
       return startOrSkip(run, approvals);
     }
-    StartReceipt receipt = combine(run, rekeyed, approvals);
     receipts.add(receipt);
     return receipt.instance();
   }
@@ -371,7 +386,12 @@ public final class MessageStarts {
       Endings.abort(instance, Status.FAILED, new Event.Failure(code, message));
       return;
     }
-    Starts.begin(instance);
+    Event.Failure withoutKey = OnceStarts.failure(instance.header());
+    if (withoutKey == null) {
+      Starts.begin(instance);
+    } else {
+      Endings.abort(instance, Status.FAILED, withoutKey);
+    }
   }
 
   private void change(Start start, InstanceState before) {

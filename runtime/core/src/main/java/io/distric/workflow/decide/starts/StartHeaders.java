@@ -3,6 +3,7 @@ package io.distric.workflow.decide.starts;
 import io.distric.command.Command.AcceptMessage;
 import io.distric.command.Command.Run;
 import io.distric.command.EngineFeature;
+import io.distric.command.KeyLimit;
 import io.distric.command.KeyText;
 import io.distric.command.PlannedTime;
 import io.distric.command.TaggedFields;
@@ -49,7 +50,8 @@ public record StartHeaders(EngineState state, EntryContext context, AcceptMessag
     DeclaredKey.Start start = new DeclaredKey.Start(input, message.payload(), message.receivedAt());
     long deadline = plan.deadlineMillis(run.options(), start);
     TaggedFields given = Restarts.instanceFields(fields(run, keys), context, message, run, plan);
-    TaggedFields fields = withKeys(state.definitions.ageOf(run).mark(given), plan, start);
+    TaggedFields fields =
+        withKeys(withLimit(state.definitions.ageOf(run).mark(given), plan), plan, start);
     if (context.has(EngineFeature.INPUT_VIOLATIONS)) {
       fields = InputChecks.withViolations(fields, context, plan, input);
     }
@@ -104,6 +106,14 @@ public record StartHeaders(EngineState state, EntryContext context, AcceptMessag
             && (keys == KeyOrigin.INSTANCE || run.fields().text(TaggedFields.Field.BATCH) == null)
         ? run.fields().without(TaggedFields.Field.START_KEY)
         : run.fields();
+  }
+
+  /** Adds {@code on_running} of the workflow's key, unless the start has a limit of its own. */
+  private static TaggedFields withLimit(TaggedFields fields, WorkflowPlan plan) {
+    KeyLimit declared = DeclaredKey.limit(plan);
+    return declared == null || KeyLimit.of(fields) != null
+        ? fields
+        : fields.with(TaggedFields.Field.KEY_LIMIT, declared.toText());
   }
 
   /**

@@ -28,6 +28,7 @@ public enum SnapshotSection {
   REFUSED_RECORDS(2 * 25 + 1, EngineFeature.TAGGED_FIELDS),
   KEPT_SIGNALS(2 * 30 + 1, EngineFeature.RULE_SIGNALS),
   COOLDOWNS(2 * 150 + 1, EngineFeature.COMBINED_STARTS),
+  USED_KEYS(2 * 151 + 1, EngineFeature.KEY_OPTIONS),
   BROADCASTS(2 * 140 + 1, EngineFeature.LABELS),
   LASTING_IDS(2 * 109 + 1, EngineFeature.ENDPOINT_IDS),
   LATE_LOGS(2 * 40 + 1, EngineFeature.TASK_LOGS),

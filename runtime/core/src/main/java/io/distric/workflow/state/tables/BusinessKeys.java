@@ -132,6 +132,11 @@ public final class BusinessKeys {
     return open.isEmpty() ? null : open.getFirst();
   }
 
+  /** Returns all open instances with a key, in the order of {@link #find}. */
+  public List<UUID> all(String workflow, String key) {
+    return between(workflow, key, Stage.STARTED, Stage.DELAYED, Integer.MAX_VALUE);
+  }
+
   /** Returns the standard spelling of a key if only that has open instances, else the key. */
   public String spelling(String workflow, String key) {
     String standard = Spellings.ofNumber(key);

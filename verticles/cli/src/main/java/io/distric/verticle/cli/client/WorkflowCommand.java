@@ -13,6 +13,7 @@ import io.distric.client.model.GraphStep;
 import io.distric.client.model.Instance;
 import io.distric.client.model.Receipt;
 import io.distric.client.model.Result;
+import io.distric.client.model.StartReceipt;
 import io.distric.client.model.Status;
 import io.distric.client.model.Violation;
 import io.distric.client.model.WorkflowGraph;
@@ -140,6 +141,13 @@ public final class WorkflowCommand implements CliCommand {
     List<Result> results = receipt.results();
     for (Violation violation : receipt.violations()) {
       terminal.printError("warning: the input " + violation.pointer() + " " + violation.reason());
+    }
+    for (StartReceipt start : receipt.starts()) {
+      if (start.status().equals("skipped")) {
+        terminal.printError(
+            "warning: nothing has started, because instance %s has this business key%s"
+                .formatted(start.instance(), start.inputDiffers() ? ", with another input" : ""));
+      }
     }
     if (output.json()) {
       terminal.print(AnswerJson.of(receipt).encode());

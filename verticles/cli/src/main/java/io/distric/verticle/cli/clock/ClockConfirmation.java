@@ -123,6 +123,7 @@ public final class ClockConfirmation {
       terminal.print(
           "Cooldowns end. Finished instances, events, stored messages and notes about refused"
               + " records are deleted if they are beyond their retention.");
+      terminal.print("Business keys with 'once' become free if their time has passed.");
       terminal.print("The jump also applies to work that arrives before you confirm.");
     }
   }

@@ -98,10 +98,10 @@ public final class ResultWaits {
     return wait;
   }
 
-  /** The instance that has begun a cooldown may have ended long ago. */
+  /** The instance that has begun a cooldown, or has used a key, may have ended long ago. */
   private static boolean hasOldInstances(Receipt receipt) {
     for (StartReceipt start : receipt.starts()) {
-      if (start.effect() == StartReceipt.Effect.COOLDOWN) {
+      if (start.effect() == StartReceipt.Effect.COOLDOWN || start.effect().isRepeated()) {
         return true;
       }
     }

@@ -57,6 +57,11 @@ final class GrpcReplies {
                             .build())
                 .toList())
         .addAllViolations(receipt.inputViolations().stream().map(GrpcReplies::encodeInput).toList())
+        .addAllViolations(
+            receipt.starts().stream()
+                .filter(StartReceipt::inputDiffers)
+                .map(it -> encodeInput(new InputViolation(it.workflow(), "", "input_differs")))
+                .toList())
         .addAllStarts(receipt.starts().stream().map(GrpcReplies::encodeStart).toList())
         .setReply(Objects.requireNonNullElse(receipt.reply(), ""))
         .addAllSignals(encodeActions(receipt.signals(), false))

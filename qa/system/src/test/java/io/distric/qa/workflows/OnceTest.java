@@ -1,0 +1,168 @@
+package io.distric.qa.workflows;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.google.protobuf.ByteString;
+import io.distric.grpc.v1.MessageReceipt;
+import io.distric.grpc.v1.SendRequest;
+import io.distric.qa.fixtures.GrpcClient;
+import io.distric.qa.fixtures.LocalNode;
+import io.distric.verticle.cli.Console;
+import io.vertx.core.json.JsonObject;
+import java.net.http.HttpResponse;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A key with {@code once}, on a node with two partitions. */
+final class OnceTest {
+
+  private static final String PARTITIONS = "coordinate.partitions";
+  private static final String RULES =
+      """
+      rules:
+        - id: placed
+          when: {expr: n > 0}
+          actions: [{workflow: order, params: {id: {ref: id}, n: {ref: n}}}]
+      schedules:
+        - {id: daily, cron: "0 3 1 1 *", workflow: order, params: {id: all, n: 1}}
+      workflows:
+        - {id: order, key: {ref: input.id}, once: 30d, tasks: [{id: pay, task: core.echo}]}
+        - {id: claim, key: {ref: input.id}, once: 30d, tasks: [{id: w, wait: {signal: go}}]}
+      """;
+
+  @TempDir private static Path shared;
+  private static LocalNode node;
+
+  @TempDir private Path dir;
+
+  @BeforeAll
+  static void start() throws Exception {
+    node = LocalNode.start(shared, RULES, PARTITIONS, "2");
+  }
+
+  @AfterAll
+  static void stop() {
+    node.close();
+  }
+
+  @Test
+  void shouldSayInEachReceiptThatTheStartWasSkipped() throws Exception {
+    String first = instance(place(node, "a", 1));
+
+    HttpResponse<String> same = post(node, "workflows/order/run?wait=result", "a", order("a", 1));
+
+    assertEquals(first, instance(same));
+    assertHas(same.body(), "\"skipped\",\"input_differs\":false", "\"completed\"");
+    assertHas(place(node, "a", 2).body(), "\"skipped\",\"input_differs\":true");
+    try (GrpcClient grpc = new GrpcClient(node.node())) {
+      ByteString payload = ByteString.copyFromUtf8(order("a", 2));
+      var sent = List.of(SendRequest.newBuilder().setKey("a").setPayload(payload).build());
+      var call =
+          grpc.call("distric.v1.Ingest", "Send", "", MessageReceipt.getDefaultInstance(), sent);
+      assertHas(call.next().toString(), "status: \"skipped\"", "reason: \"input_differs\"");
+    }
+  }
+
+  @Test
+  void shouldRefuseAStartWithoutItsKeys() throws Exception {
+    HttpResponse<String> unkeyed = node.send(order("b", 1), "Idempotency-Key", "m");
+    HttpResponse<String> other =
+        post(node, "workflows/order/run?business_key=x", "b", order("b", 1));
+
+    assertEquals(422, unkeyed.statusCode());
+    assertHas(unkeyed.body(), "DC-1070", "Message-Key");
+    assertHas(other.body(), "DC-1070", "gives the key 'x'");
+    assertHas(
+        node.send(order("b", 1), "Idempotency-Key", "m", "Message-Key", "b").body(), "\"started\"");
+  }
+
+  @Test
+  void shouldSkipTheSecondRunOfASchedule() {
+    assertHas(output(node, "schedule run daily -o json"), "\"started\"");
+    assertHas(output(node, "schedule run daily -o json"), "\"skipped\"");
+  }
+
+  @Test
+  void shouldLetAnOperatorStartACancelledInstanceAgain() throws Exception {
+    String first = instance(post(node, "workflows/claim/run", "c", order("c", 1)));
+    output(node, "instance cancel " + first);
+    assertEquals(first, instance(post(node, "workflows/claim/run", "c", order("c", 1))));
+
+    output(node, "instance retry " + first);
+
+    String second = instance(post(node, "workflows/claim/run", "c", order("c", 1)));
+    assertEquals("running", node.json("/api/v1/instances/" + second).getString("status"));
+  }
+
+  @Test
+  @Tag("all")
+  void shouldKeepTheKeysInABackup() throws Exception {
+    String first = instance(place(node, "d", 1));
+    Path file = dir.resolve("all.backup");
+    output(node, "backup create " + file);
+
+    Console console = new Console();
+    assertEquals(
+        0, console.run("backup restore " + file + " --data " + dir.resolve("data")), console::err);
+
+    try (LocalNode restored = LocalNode.start(dir, RULES, PARTITIONS, "2")) {
+      assertEquals(first, instance(place(restored, "d", 1)));
+    }
+  }
+
+  @Test
+  @Tag("all")
+  void shouldWarnAndThenRefuseStartsInsteadOfForgettingKeys() throws Exception {
+    String warning = "the keys that 'once' keeps take at least ";
+    String padding = "x".repeat(5000);
+    try (LocalNode small = LocalNode.start(dir, RULES, "coordinate.openBytesMax", "100Ki")) {
+      assertFalse(output(small, "doctor").contains(warning));
+      for (int i = 0; i < 20; i++) {
+        assertHas(
+            post(small, "messages?wait=result", "k", order(i + padding, 1)).body(), "started");
+        if (i == 10) {
+          assertHas(output(small, "doctor"), warning + "40 %");
+        }
+      }
+
+      assertEquals(429, place(small, "next", 1).statusCode());
+      assertHas(output(small, "doctor"), warning + "80 %");
+    }
+  }
+
+  private static String order(String id, int n) {
+    return JsonObject.of("n", n, "id", id).encode();
+  }
+
+  private static HttpResponse<String> place(LocalNode at, String id, int n) throws Exception {
+    return post(at, "messages?wait=result", id, order(id, n));
+  }
+
+  private static HttpResponse<String> post(LocalNode at, String path, String key, String json)
+      throws Exception {
+    return at.post("/api/v1/" + path, "application/json", json.getBytes(UTF_8), "Message-Key", key);
+  }
+
+  private static String instance(HttpResponse<String> receipt) {
+    assertEquals(2, receipt.statusCode() / 100, receipt::body);
+    return LocalNode.object(receipt).getJsonArray("instances").getString(0);
+  }
+
+  private static String output(LocalNode at, String command) {
+    Console console = new Console();
+    var _ = console.run(command + " --url " + at.node().url());
+    return console.out() + console.err();
+  }
+
+  private static void assertHas(String text, String... parts) {
+    List.of(parts).forEach(part -> assertTrue(text.contains(part), text));
+  }
+}

@@ -1,0 +1,61 @@
+package io.distric.workflow.state.messages;
+
+import io.distric.api.Event;
+import io.distric.message.JsonHash;
+import io.distric.workflow.plan.DeclaredKey;
+import io.distric.workflow.plan.PlanNode;
+import io.distric.workflow.state.instance.InstanceHeader;
+import io.distric.workflow.state.instance.InstanceState;
+import io.distric.workflow.state.steps.TaskState;
+import java.util.Arrays;
+import java.util.Objects;
+import java.util.UUID;
+
+/**
+ * The business key of an instance whose workflow has {@code once}.
+ *
+ * @param until engine time from which the key is free
+ * @param inputHash tells whether a second start has another input
+ */
+public record UsedKey(String workflow, String key, long until, UUID instance, int inputHash) {
+
+  /** Returns the key of an instance that has one. */
+  public static UsedKey of(InstanceHeader instance, long until) {
+    return new UsedKey(
+        instance.plan.workflow, keyOf(instance), until, instance.id(), hash(instance.input));
+  }
+
+  /** Returns the standard spelling of the key of an instance that has one. */
+  public static String keyOf(InstanceHeader instance) {
+    return DeclaredKey.standard(instance.plan, Objects.requireNonNull(instance.start.key()));
+  }
+
+  /** Returns whether an instance has failed for its input before any step, and so uses no key. */
+  public static boolean isLeftFreeBy(InstanceState instance) {
+    Event.Failure error = instance.error;
+    if (error == null || !error.code().equals("input_invalid")) {
+      return false;
+    }
+    // A step can fail with the same code.
+    return Arrays.stream(instance.header.plan.nodes)
+        .filter(node -> node.part() == PlanNode.Part.MAIN)
+        .map(node -> instance.tasks[node.ordinal()])
+        .filter(Objects::nonNull)
+        .map(TaskState::stage)
+        .allMatch(it -> it == TaskState.Stage.SKIPPED || it == TaskState.Stage.CANCELLED);
+  }
+
+  /** Compares an input with that of the instance, without regard to the order of its fields. */
+  public boolean hasInput(byte[] input) {
+    return inputHash == hash(input);
+  }
+
+  private static int hash(byte[] input) {
+    try {
+      return Long.hashCode(new JsonHash().of(input, 0, input.length));
+    } catch (IllegalStateException beyondLimits) {
+      // A computed input can have numbers that no message may have.
+      return Arrays.hashCode(input);
+    }
+  }
+}
