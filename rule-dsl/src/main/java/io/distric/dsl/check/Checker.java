@@ -77,6 +77,7 @@ public final class Checker {
       List<TaskDescription> tasks) {
     Checker checker = new Checker(model, fresh, sources, dialects);
     checker.check(model, fresh);
+    KeyChecker.checkSecondStarts(model, fresh, checker.declared, checker::diagnosticsOf);
     if (checker.hasNoErrorAfter(0)) {
       new CatalogShapes(checker.declared, sources, checker.comments, checker.diagnostics, tasks)
           .check(model, fresh);

@@ -12,6 +12,9 @@ import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.expand.ReadPaths;
 import io.distric.dsl.expand.WorkflowConstants;
 import io.distric.dsl.hint.FixHint;
+import io.distric.dsl.keys.KeyFault;
+import io.distric.dsl.keys.LateSignals;
+import io.distric.dsl.keys.SecondStarts;
 import io.distric.dsl.print.ExpressionPrinter;
 import io.distric.dsl.source.DiagnosticCode;
 import io.distric.dsl.value.Value;
@@ -22,7 +25,7 @@ import java.util.function.BiFunction;
 
 /**
  * Warns of keys and labels that do not tell instances or effects apart, and of signals that miss
- * their instance. The model must have no errors.
+ * their instance. For {@link #check}, the model must have no errors.
  */
 record KeyChecker(Model model, DeclaredNames declared, Rule rule, ItemDiagnostics diagnostics) {
 
@@ -48,6 +51,38 @@ record KeyChecker(Model model, DeclaredNames declared, Rule rule, ItemDiagnostic
     for (Schedule schedule : model.schedules()) {
       ConstantKeys keys = new ConstantKeys(diagnostics.apply(Sources.Part.SCHEDULE, schedule.id()));
       schedule.options().idempotencyKey().ifPresent(keys::idempotencyKey);
+    }
+  }
+
+  /** Reports the keys that are taken for one instance, although they can have several. */
+  static void checkSecondStarts(
+      Model model,
+      ChangedRules fresh,
+      DeclaredNames declared,
+      BiFunction<Sources.Part, String, ItemDiagnostics> diagnostics) {
+    SecondStarts starts = new SecondStarts(declared::workflow);
+    LateSignals signals =
+        new LateSignals(model.rules(), declared::workflow, it -> SignalChecker.waits(it, declared));
+    for (Rule rule : fresh.rules()) {
+      ItemDiagnostics own = diagnostics.apply(Sources.Part.RULE, rule.id());
+      report(starts.of(rule), own);
+      report(signals.of(rule), own);
+    }
+    for (Workflow workflow : model.workflows()) {
+      report(starts.of(workflow), diagnostics.apply(Sources.Part.WORKFLOW, workflow.id()));
+    }
+    for (Schedule schedule : model.schedules()) {
+      report(starts.of(schedule), diagnostics.apply(Sources.Part.SCHEDULE, schedule.id()));
+    }
+  }
+
+  private static void report(List<KeyFault> faults, ItemDiagnostics diagnostics) {
+    for (KeyFault fault : faults) {
+      if (fault.isError()) {
+        diagnostics.error(fault.code(), fault.span(), fault.message(), fault.hint());
+      } else {
+        diagnostics.doubt(fault.code(), fault.span(), fault.message(), fault.hint());
+      }
     }
   }
 

@@ -49,7 +49,9 @@ final class Surroundings {
     model.decisions().forEach(decision -> decisions.put(decision.name(), decision));
     model.workflows().forEach(workflow -> steps.put(workflow.id(), workflow.allSteps()));
     for (Workflow workflow : model.workflows()) {
-      workflow.key().ifPresent(_ -> keyed.add(workflow.id()));
+      if (workflow.key().isPresent() && workflow.keyOptions().equals(Workflow.KeyOptions.NONE)) {
+        keyed.add(workflow.id());
+      }
       for (Step step : workflow.allSteps()) {
         if (step instanceof Step.Child child) {
           children.add(child.workflow());

@@ -181,6 +181,9 @@ public enum DiagnosticCode {
   WAIT_WITHOUT_SIGNAL("R436", "the option needs a wait for a signal"),
   WAIT_UNANSWERABLE("R470", "allow.signal refuses all signals of a wait"),
   WRONG_PAYLOAD("R471", "the payload of a signal does not fit its wait"),
+  SECOND_START_UNDECIDED("R490", "a key does not say what a second start does"),
+  START_CONFLICT("R491", "a start contradicts the key of its workflow"),
+  SIGNAL_BY_REUSED_KEY("R492", "a signal can reach the next instance with its key"),
   PAYLOAD_DEFAULT("R437", "a field of a payload has a default"),
   BAD_ERROR_CODE("R438", "invalid error code"),
   WORKFLOW_CONSTANTS_TOO_LARGE("R439", "the constants of a workflow are too large"),
@@ -260,7 +263,8 @@ public enum DiagnosticCode {
   ACCOUNT_REVERSED("R860", "an undo reverses the earlier bookings of an account"),
   SECOND_ACCOUNT("R861", "a detached step can open a second account for a key"),
   MISSED_BOOKINGS("R862", "a schedule leaves out the bookings of missed times"),
-  SUM_CAN_BE_MISSING("R863", "a sum reads an optional field of its elements");
+  SUM_CAN_BE_MISSING("R863", "a sum reads an optional field of its elements"),
+  LATE_ANSWER("R880", "an answer can reach the next instance with its key");
 
   private final String code;
   private final String title;
