@@ -269,6 +269,9 @@ final class EngineTrial {
       return;
     }
     Sender sender = message.sender();
+    // Only a workflow with steps refuses each answer whose key can mean an earlier instance.
+    boolean isOrdered =
+        Objects.requireNonNull(catalog.workflows().get(signal.workflow())).isOrdered();
     Command.SendSignal direct =
         new Command.SendSignal(
             receiver.get(),
@@ -276,7 +279,7 @@ final class EngineTrial {
             signal.payload(),
             sender.name(),
             replies.keyOf(message),
-            null,
+            isOrdered ? KeyText.of(signal.key()) : null,
             sender.roles());
     Command command = message.step().map(step -> directed(direct, step)).orElse(direct);
     Applied applied = apply(List.of(), List.of(command));

@@ -7,6 +7,7 @@ import io.distric.workflow.decide.guards.Senders;
 import io.distric.workflow.decide.signals.SignalDelivery.Address;
 import io.distric.workflow.outcome.Outcome;
 import io.distric.workflow.plan.AnswerRule;
+import io.distric.workflow.plan.DeclaredKey;
 import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.state.EngineState;
 import io.distric.workflow.state.instance.InstanceState;
@@ -91,8 +92,16 @@ record WaitChoice(
       return fittingElsewhere().findAny().isPresent();
     }
     InstanceState outermost = Lineage.of(receiver, decision.instances::get).outermost();
-    return othersWithKey().findAny().isPresent()
+    return isByReusedKey()
+        || othersWithKey().findAny().isPresent()
         || WaitCount.runs(decision, outermost, receiver.header.plan.workflow) > 1;
+  }
+
+  /** The graph form takes such an answer, as in earlier releases. */
+  private boolean isByReusedKey() {
+    return address == Address.KEY
+        && receiver.header.plan.isOrdered
+        && !DeclaredKey.isOnce(receiver.header.plan);
   }
 
   private Stream<OpenWait> fittingElsewhere() {
@@ -145,7 +154,9 @@ record WaitChoice(
 
   private Outcome.Rejection ambiguous() {
     return conflict(
-        "could answer more than one wait; set 'step' to the wait_id that the list of approvals"
+        "could answer more than one wait"
+            + (isByReusedKey() ? ", also one of an earlier instance with this business key" : "")
+            + "; set 'step' to the wait_id that the list of approvals"
             + " gives, or give the approval a 'where' that fits only its own answer");
   }
 
