@@ -192,6 +192,26 @@ final class ControlTest {
   }
 
   @Test
+  void shouldLimitTheLevelsThatNeedNoFurtherBraces() {
+    // given
+    String chain = "workflow w { steps { if a {} %s } }";
+    String timed =
+        "workflow w { steps { wait a: 1s on timeout { %s } } }"
+            .formatted("if a { continue } ".repeat(64));
+    String yaml =
+        "{id: w, steps: [{if: a, then: [], else_if: [%s]}]}"
+            .formatted("{if: a, then: []}, ".repeat(64));
+    String waits = "wait a: 1s on timeout { continue } ".repeat(100);
+
+    // then
+    assertEquals(
+        List.of(), diagnostics("a.distric", chain.formatted("else if a {} ".repeat(63) + waits)));
+    assertOneError("a.distric", chain.formatted("else if a {} ".repeat(64)), "deeper than 64");
+    assertOneError("a.distric", timed, "deeper than 64");
+    assertOneError("a.yaml", yaml, "deeper than 64");
+  }
+
+  @Test
   void shouldReportTheErrorOfEachStep() {
     // given
     String text =

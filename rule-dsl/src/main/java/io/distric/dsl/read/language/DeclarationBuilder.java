@@ -57,7 +57,7 @@ record DeclarationBuilder(ClauseParts parts, ClauseComments comments) {
       case DistricParser.Rule_Context it -> placed(new RuleBuilder(parts, comments).rule(it));
       case DistricParser.ChainContext it -> placed(new ChainBuilder(parts, comments).chain(it));
       case DistricParser.WorkflowContext it ->
-          placed(new WorkflowBuilder(parts, comments).workflow(it));
+          placed(parts.context().limited(new WorkflowBuilder(parts, comments).workflow(it)));
       case DistricParser.ScheduleContext it -> new ChainBuilder(parts, comments).schedule(it);
       case DistricParser.Test_Context it -> new TestBuilder(parts, comments).test(it);
       case DistricParser.DecisionTableContext it ->

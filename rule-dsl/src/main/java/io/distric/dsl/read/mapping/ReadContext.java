@@ -2,10 +2,12 @@ package io.distric.dsl.read.mapping;
 
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Schema;
+import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.read.expression.ExpressionParser;
 import io.distric.dsl.read.expression.JsonPointer;
 import io.distric.dsl.read.expression.Literals;
 import io.distric.dsl.read.expression.ParserLimits;
+import io.distric.dsl.read.expression.StepDepth;
 import io.distric.dsl.read.yaml.InvisibleCharacters;
 import io.distric.dsl.read.yaml.TextPosition;
 import io.distric.dsl.source.DiagnosticCode;
@@ -108,6 +110,11 @@ public final class ReadContext {
       return List.of();
     }
     return items.elements().stream().flatMap(element -> read.apply(element).stream()).toList();
+  }
+
+  /** Applies the limit of {@link StepDepth}. */
+  public Workflow limited(Workflow workflow) {
+    return StepDepth.limited(workflow, diagnostics);
   }
 
   Expr expression(Node.Scalar text) {

@@ -26,6 +26,10 @@ record WorkflowReader(
           Keys.joined(Keys.of("inputs", "tasks"), Keys.KEY_OPTIONS));
 
   Workflow workflow(CheckedMap section) {
+    return context.limited(read(section));
+  }
+
+  private Workflow read(CheckedMap section) {
     Optional<String> input = section.oneOf(List.of("input", "inputs"), "the workflow");
     StepReader reader = section.has("steps") ? steps.ordered() : steps;
     Allowed allowed =
