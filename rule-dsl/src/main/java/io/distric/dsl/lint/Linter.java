@@ -39,6 +39,7 @@ public final class Linter {
     Model expanded = Expansion.of(model);
     checkItems(expanded, budget, findings);
     checkUses(model, findings);
+    new LiveRowLint(expanded, findings).check();
     new ValidityLint(expanded, findings).check();
     model.workflows().forEach(workflow -> new CarryLint(workflow, findings).check());
     for (InheritedOptions.Finding it : InheritedOptions.of(model)) {

@@ -264,6 +264,7 @@ public enum DiagnosticCode {
   SECOND_ACCOUNT("R861", "a detached step can open a second account for a key"),
   MISSED_BOOKINGS("R862", "a schedule leaves out the bookings of missed times"),
   SUM_CAN_BE_MISSING("R863", "a sum reads an optional field of its elements"),
+  ROW_FROM_ITSELF("R870", "a workflow writes a live row that is computed from the same row"),
   LATE_ANSWER("R880", "an answer can reach the next instance with its key");
 
   private final String code;
