@@ -48,13 +48,18 @@ public record Receipt(
   }
 
   public Receipt withSignals(List<SignalReceipt> others) {
+    return withSignals(others, instances);
+  }
+
+  /** Returns the receipt after signals have passed to other instances. */
+  public Receipt withSignals(List<SignalReceipt> others, List<UUID> receivers) {
     return new Receipt(
         messageId,
         accepted,
         duplicate,
         catalogVersion,
         matched,
-        instances,
+        receivers,
         partition,
         position,
         violations,

@@ -17,6 +17,7 @@ import io.vertx.core.json.JsonObject;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.FutureTask;
 import java.util.stream.Collectors;
@@ -63,6 +64,17 @@ final class StartingSignalsNodeTest {
         wait go: signal("go")
         wait got: signal("put") after go
         state { n: got.result.n }
+      }
+      """;
+
+  private static final String DEBITS =
+      """
+      rule put { when n is present  signal debit.put { n: n } with { key: id, start: { first: n } } }
+      workflow debit {
+        wait go: signal("go") if input.first == 1
+        fail early: "too_early" after go if input.first == 3
+        wait got: signal("put") after early
+        output { n: got.result.n }
       }
       """;
 
@@ -153,6 +165,44 @@ final class StartingSignalsNodeTest {
           signal(post(node, "catalog/trial", key(node, "admin"), "{\"message\": " + put(4) + "}"));
       assertEquals(JsonObject.of("first", 4), tried.getJsonObject("start"));
     }
+  }
+
+  @Test
+  void shouldGiveEachSenderTheResultOfItsOwnSignal() throws Exception {
+    try (LocalNode node = start(DEBITS, FileFormat.DSL)) {
+      // given
+      String key = key(node, "staff");
+      List<FutureTask<JsonObject>> senders = new ArrayList<>();
+      for (int number = 1; number <= 4; number++) {
+        String body = put(number);
+        senders.add(
+            new FutureTask<>(
+                () -> object(post(node, "messages?wait=result&timeout=60s", key, body))));
+        Thread.startVirtualThread(senders.getLast());
+        String count = "distric_signals_total{status=\"delivered\"} " + number;
+        await("signal " + number, () -> get(node, "/metrics").body().contains(count));
+      }
+
+      // when
+      post(node, "instances/" + holder(node, key, 1) + "/signals", key, "{\"name\": \"go\"}");
+
+      // then
+      assertEquals(JsonObject.of("n", 1), result(senders.get(0).get()).getJsonObject("output"));
+      assertEquals(JsonObject.of("n", 2), result(senders.get(1).get()).getJsonObject("output"));
+      assertEquals("failed", result(senders.get(2).get()).getString("status"));
+      JsonObject behind = senders.get(3).get();
+      assertEquals(JsonArray.of(), behind.getJsonArray("results"));
+      assertEquals("kept", behind.getJsonArray("signals").getJsonObject(0).getString("status"));
+      JsonObject again = object(post(node, "messages?wait=result", key, put(4)));
+      assertEquals(JsonArray.of(), again.getJsonArray("results"));
+    }
+  }
+
+  private static JsonObject result(JsonObject answer) {
+    JsonObject result = answer.getJsonArray("results").getJsonObject(0);
+    assertEquals(
+        JsonArray.of(result.getString("workflow_instance_id")), answer.getJsonArray("instances"));
+    return result;
   }
 
   private static void review(LocalNode node, String key, int number, boolean ok) throws Exception {

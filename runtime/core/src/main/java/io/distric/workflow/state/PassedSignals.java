@@ -27,12 +27,19 @@ public record PassedSignals(EngineState state) {
    *
    * @param key its business key, or null
    * @param place its index in the receipt of its message
+   * @param anyStage whether it is also found in the instance that has got it first
    */
-  public record Sought(@Nullable String key, long id, int place) {
+  public record Sought(@Nullable String key, long id, int place, boolean anyStage) {
+
+    /** Identifies a signal that has passed on. */
+    public Sought(@Nullable String key, long id, int place) {
+      this(key, id, place, false);
+    }
 
     private boolean isIn(List<Signal> signals) {
       return signals.stream()
-          .anyMatch(it -> it.id() == id && it.hasPassed() && it.requireStart().place() == place);
+          .filter(it -> anyStage ? it.start() != null : it.hasPassed())
+          .anyMatch(it -> it.id() == id && it.requireStart().place() == place);
     }
   }
 

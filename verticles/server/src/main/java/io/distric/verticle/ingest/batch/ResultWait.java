@@ -9,8 +9,10 @@ import io.distric.api.Status;
 import io.distric.codec.JsonText;
 import io.distric.command.Starter;
 import io.distric.command.TaggedFields;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
@@ -18,7 +20,6 @@ import org.jspecify.annotations.Nullable;
 /** Collects the results of the workflow instances of one message. */
 public final class ResultWait {
 
-  private final Receipt receipt;
   private final Client client;
   private final LongPredicate memory;
   private final Runnable complete;
@@ -26,6 +27,11 @@ public final class ResultWait {
   /** The results of the instances, in the order of the receipt. */
   private final Map<UUID, @Nullable Result> results = new LinkedHashMap<>();
 
+  /** The results that count only if no signal of the message has left their instance. */
+  private final Map<EndedReceiver, Result> unconfirmed = new LinkedHashMap<>(0);
+
+  private Receipt receipt;
+  private boolean ended;
   private int missing;
   private boolean notified;
 
@@ -61,22 +67,57 @@ public final class ResultWait {
     }
   }
 
+  void end() {
+    ended = true;
+  }
+
+  boolean hasEnded() {
+    return ended;
+  }
+
+  String sender() {
+    return client.name();
+  }
+
+  /** Returns an instance whose result waits for {@link #confirm}, or null. */
+  @Nullable EndedReceiver nextUnconfirmed() {
+    return unconfirmed.isEmpty() ? null : unconfirmed.keySet().iterator().next();
+  }
+
+  /** Waits for the instances of another receipt of the same message. */
+  void follow(Receipt current) {
+    receipt = current;
+    results.keySet().retainAll(current.instances());
+    current.instances().forEach(instance -> results.putIfAbsent(instance, null));
+    missing = Collections.frequency(results.values(), null);
+  }
+
+  /** Takes the result of an instance, if the receipt still names it. */
+  void confirm(EndedReceiver receiver) {
+    keep(receiver.id(), Objects.requireNonNull(unconfirmed.remove(receiver)));
+  }
+
   void add(Event.InstanceChanged event) {
-    add(
-        event.instance(),
-        visible(
-            new Result(event.workflow(), event.status(), event.output(), event.error()),
-            event.fields()));
+    Result result = new Result(event.workflow(), event.status(), event.output(), event.error());
+    add(event.instance(), event.messageId(), result, event.fields());
   }
 
   void add(InstanceRecord instance) {
     if (instance.status().terminal()) {
-      add(
-          instance.id(),
-          visible(
-              new Result(
-                  instance.workflow(), instance.status(), instance.output(), instance.error()),
-              instance.fields()));
+      Result result =
+          new Result(instance.workflow(), instance.status(), instance.output(), instance.error());
+      add(instance.id(), instance.messageId(), result, instance.fields());
+    }
+  }
+
+  private void add(UUID instance, String messageId, Result result, TaggedFields fields) {
+    String key = receipt.signals().isEmpty() ? null : fields.text(TaggedFields.Field.BUSINESS_KEY);
+    if (key == null
+        || !(receipt.signals().stream().anyMatch(it -> EndedReceiver.hasGot(instance, it))
+            || EndedReceiver.hasLeft(receipt, result.workflow, messageId))) {
+      keep(instance, visible(result, fields));
+    } else if (results.get(instance) == null) {
+      unconfirmed.putIfAbsent(new EndedReceiver(instance, key, messageId), visible(result, fields));
     }
   }
 
@@ -104,7 +145,7 @@ public final class ResultWait {
         });
   }
 
-  private void add(UUID instance, Result result) {
+  private void keep(UUID instance, Result result) {
     boolean awaited = results.containsKey(instance) && results.get(instance) == null;
     if (awaited && memory.test(result.bytes())) {
       results.put(instance, result);

@@ -87,15 +87,19 @@ public final class ResultWaits {
         || (hasOldInstances(receipt) && queries.replays())) {
       return null;
     }
-    for (UUID instance : receipt.instances()) {
-      waits.computeIfAbsent(instance, id -> new ArrayList<>(1)).add(wait);
-      instances++;
-    }
+    register(wait);
     if (hasOldInstances(receipt) || isPublished(receipt)) {
       toLookUp.add(wait);
       lookUp();
     }
     return wait;
+  }
+
+  private void register(ResultWait wait) {
+    for (UUID instance : wait.receipt().instances()) {
+      waits.computeIfAbsent(instance, id -> new ArrayList<>(1)).add(wait);
+      instances++;
+    }
   }
 
   /** The instance that has begun a cooldown, or has used a key, may have ended long ago. */
@@ -110,6 +114,11 @@ public final class ResultWaits {
 
   /** Stops waiting. */
   public void end(ResultWait wait) {
+    wait.end();
+    unregister(wait);
+  }
+
+  private void unregister(ResultWait wait) {
     for (UUID instance : wait.receipt().instances()) {
       List<ResultWait> all = waits.get(instance);
       if (all != null && all.remove(wait)) {
@@ -136,7 +145,7 @@ public final class ResultWaits {
         // A copy, because complete waits are removed.
         for (ResultWait wait : List.copyOf(waits.getOrDefault(changed.instance(), List.of()))) {
           wait.add(changed);
-          endIfComplete(wait);
+          advance(wait);
         }
       }
     }
@@ -155,18 +164,11 @@ public final class ResultWaits {
       return;
     }
     lookingUp = true;
-    List<ResultWait> asked = List.copyOf(toLookUp);
+    List<Runnable> reads = toLookUp.stream().map(this::nextRead).toList();
     toLookUp.clear();
     Thread.startVirtualThread(
         () -> {
-          for (ResultWait wait : asked) {
-            List<InstanceRecord> found = find(wait);
-            context.runOnContext(
-                done -> {
-                  found.forEach(wait::add);
-                  endIfComplete(wait);
-                });
-          }
+          reads.forEach(Runnable::run);
           context.runOnContext(
               done -> {
                 lookingUp = false;
@@ -175,10 +177,63 @@ public final class ResultWaits {
         });
   }
 
-  private List<InstanceRecord> find(ResultWait wait) {
+  /** Returns a read for another thread, which hands its findings to the context. */
+  private Runnable nextRead(ResultWait wait) {
+    Receipt receipt = wait.receipt();
+    EndedReceiver receiver = wait.nextUnconfirmed();
+    return () -> {
+      Receipt current = receiver == null ? receipt : follow(receiver, receipt, wait.sender());
+      if (current != null) {
+        List<InstanceRecord> found = find(current);
+        context.runOnContext(_ -> onRead(wait, receiver, current, found));
+      }
+    };
+  }
+
+  private @Nullable Receipt follow(EndedReceiver receiver, Receipt receipt, String sender) {
+    try {
+      return receiver.follow(receipt, sender, queries);
+    } catch (RuntimeException e) {
+      LOG.warn("A signal could not be found; its client gets the receipt after the time-out", e);
+      return null;
+    }
+  }
+
+  private void onRead(
+      ResultWait wait,
+      @Nullable EndedReceiver receiver,
+      Receipt current,
+      List<InstanceRecord> found) {
+    if (wait.hasEnded()) {
+      return;
+    }
+    if (!current.equals(wait.receipt())) {
+      unregister(wait);
+      wait.follow(current);
+      register(wait);
+      // The next receiver can have ended since the read.
+      toLookUp.add(wait);
+    }
+    if (receiver != null) {
+      wait.confirm(receiver);
+    }
+    found.forEach(wait::add);
+    advance(wait);
+  }
+
+  private void advance(ResultWait wait) {
+    if (wait.nextUnconfirmed() == null) {
+      endIfComplete(wait);
+    } else {
+      toLookUp.add(wait);
+      lookUp();
+    }
+  }
+
+  private List<InstanceRecord> find(Receipt receipt) {
     List<InstanceRecord> found = new ArrayList<>();
     try {
-      for (UUID instance : wait.receipt().instances()) {
+      for (UUID instance : receipt.instances()) {
         queries.find(instance).ifPresent(found::add);
       }
     } catch (IOException | UncheckedIOException e) {

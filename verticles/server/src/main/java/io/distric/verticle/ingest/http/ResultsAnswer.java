@@ -135,6 +135,11 @@ public final class ResultsAnswer implements PendingTable.Answer {
       return;
     }
     end();
+    for (int i = 0; i < replies.length; i++) {
+      // A signal can have passed to another instance.
+      ResultWait wait = waiting[i];
+      replies[i] = wait == null ? replies[i] : wait.receipt();
+    }
     form.write(replies, waiting, resultsMissing == 0 && !overLimit)
         .onComplete(sent -> memory.giveBack(held));
   }
