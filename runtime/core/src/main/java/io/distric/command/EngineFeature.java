@@ -673,6 +673,12 @@ public enum EngineFeature {
   /** The leader stores logs of attempts that exceed {@link LogLines#BYTES_MAX}. */
   LONG_LOGS(10),
 
+  /** A signal with {@code start} waits for the retry of a failed child workflow with its key. */
+  FAILED_CHILDREN(11),
+
+  /** The dry run of a retry, and the refusal of a withheld signal, name the repeated tasks. */
+  NAMED_REPEATS(11),
+
   /** Expressions can build lists and maps, and a round with a task needs no pause. */
   COLLECTION_FUNCTIONS(10),
 

@@ -17,6 +17,7 @@ import io.distric.workflow.decide.repair.Moves;
 import io.distric.workflow.decide.repair.Retries;
 import io.distric.workflow.decide.signals.Broadcaster;
 import io.distric.workflow.decide.signals.Cancellations;
+import io.distric.workflow.decide.signals.ChildHolds;
 import io.distric.workflow.decide.signals.RuleSignals;
 import io.distric.workflow.decide.signals.StartingSignals;
 import io.distric.workflow.decide.starts.StartHeaders;
@@ -165,7 +166,7 @@ public final class EntryProcessor {
     }
     if (state.cooldowns.nextExpiry() <= state.now) {
       Cooldowns.Swept swept = new Cooldowns.Swept(state.now, state.limits.timersPerAdvance());
-      var _ = decide(d -> d.change(state.cooldowns, swept));
+      var _ = decide(d -> new ChildHolds(state).sweep(d, swept));
     }
     if (state.usedKeys.nextExpiry() <= state.now) {
       UsedKeys.Swept swept = new UsedKeys.Swept(state.now, state.limits.timersPerAdvance());

@@ -117,12 +117,12 @@ public record SignalFate(SignalProgress progress, boolean awaitsRetry, List<Stri
   }
 
   /** A retry of such an instance only repeats its failed undos. */
-  private static boolean isUndone(InstanceState instance) {
+  public static boolean isUndone(InstanceState instance) {
     return instance.effects != null && instance.effects.undoing() != Undoing.NONE;
   }
 
   /** Returns the stopped instances that a retry would continue, at any depth. */
-  private static Stream<StoppedRun> stoppedIn(InstanceState instance, EngineState state) {
+  public static Stream<StoppedRun> stoppedIn(InstanceState instance, EngineState state) {
     Stream<StoppedRun> own =
         Arrays.stream(instance.header.plan.nodes)
             .flatMap(

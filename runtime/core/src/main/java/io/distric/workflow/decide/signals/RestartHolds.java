@@ -48,10 +48,20 @@ public record RestartHolds(EngineState state) {
       return;
     }
     for (InstanceDraft draft : decision.drafts) {
-      Cooldown hold = state.instances.slot(draft.id()) == null ? find(draft.header()) : null;
-      if (hold != null && !Causes.isCancelled(draft)) {
-        decision.change(state.cooldowns, new Cooldowns.Erased(List.of(hold.id())));
+      String key = draft.header().start.key();
+      if (key == null || state.instances.slot(draft.id()) != null || Causes.isCancelled(draft)) {
+        continue;
       }
+      release(decision, find(draft.header()));
+      if (!ChildHolds.opensForUndos(draft)) {
+        release(decision, new ChildHolds(state).find(draft.plan().workflow, key));
+      }
+    }
+  }
+
+  private void release(Decision decision, @Nullable Cooldown hold) {
+    if (hold != null) {
+      decision.change(state.cooldowns, new Cooldowns.Erased(List.of(hold.id())));
     }
   }
 

@@ -1,5 +1,6 @@
 package io.distric.workflow.decide.signals;
 
+import io.distric.api.Event;
 import io.distric.api.SignalReceipt;
 import io.distric.api.SignalStatus;
 import io.distric.command.Command.AcceptMessage;
@@ -361,6 +362,7 @@ public final class RuleSignals {
       // A dead letter that opens only for its undos leaves the signals to its restart.
       if (state.instances.get(draft.header().high, draft.header().low) == null
           && state.keptSignals.first(draft.header(), state.findsAnySpelling()) != null
+          && !ChildHolds.opensForUndos(draft)
           && !(draft.has(EngineFeature.RESTARTS_AFTER_UNDO) && Causes.isCancelled(draft))) {
         draft.follow(new FollowUp.TakeKept(draft.id()));
       }
@@ -391,8 +393,12 @@ public final class RuleSignals {
   }
 
   static void expire(Decision decision, EngineState state, KeptSignals.Kept kept) {
+    drop(decision, state, kept, kept.routed().expiry(decision.now()));
+  }
+
+  static void drop(Decision decision, EngineState state, KeptSignals.Kept kept, Event event) {
     decision.change(state.keptSignals, new KeptSignals.Removed(kept));
-    decision.events.add(kept.routed().expiry(decision.now()));
+    decision.events.add(event);
     RoutedSignal routed = kept.routed();
     // Clients know no status "expired" in a receipt.
 

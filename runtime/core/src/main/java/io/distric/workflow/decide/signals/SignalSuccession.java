@@ -32,10 +32,12 @@ import org.jspecify.annotations.Nullable;
  * {@code UnusedSignals} reports each signal that finds no other holder.
  *
  * @param forRestart whether an operator has undone the instance in order to restart it
+ * @param outermost the instance around a child that has failed or was cancelled; else null
  */
-public record SignalSuccession(InstanceState ended, Status status, boolean forRestart) {
+public record SignalSuccession(
+    InstanceState ended, Status status, boolean forRestart, @Nullable UUID outermost) {
 
-  /** Returns the succession if an instance ends with signals or for a restart, or null. */
+  /** Returns the succession if an instance ends with signals, or can keep its key; else null. */
   public static @Nullable SignalSuccession of(InstanceDraft instance) {
     InstanceRecord end = instance.finished();
     if (end == null
@@ -47,14 +49,23 @@ public record SignalSuccession(InstanceState ended, Status status, boolean forRe
         end.status() == Status.CANCELLED
             && !instance.isAborted()
             && instance.header().fields.text(Field.UNDO) != null;
-    return forRestart || !instance.signals().isEmpty()
-        ? new SignalSuccession(instance.toState(), end.status(), forRestart)
+    boolean isStoppedChild =
+        instance.header().nesting != null
+            && (end.status() == Status.FAILED || end.status() == Status.CANCELLED)
+            && instance.has(EngineFeature.FAILED_CHILDREN);
+    UUID outermost = isStoppedChild ? instance.lineage().outermost().header.id() : null;
+    return forRestart || isStoppedChild || !instance.signals().isEmpty()
+        ? new SignalSuccession(instance.toState(), end.status(), forRestart, outermost)
         : null;
   }
 
   /** Passes the signals on. Call it after the follow-ups of the end. */
   public void passOn(StartingSignals starts, Decider decider, Turn turn) {
     EngineState state = starts.state();
+    UUID outer = outermost;
+    if (outer != null) {
+      var _ = decider.decide(it -> new ChildHolds(state).begin(it, ended.header, outer));
+    }
     if (forRestart && owner(state) == null) {
       var _ = decider.decide(it -> new RestartHolds(state).begin(it, ended.header));
     }

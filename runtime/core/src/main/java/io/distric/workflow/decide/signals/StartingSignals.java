@@ -66,7 +66,10 @@ public record StartingSignals(EngineState state, Headers headers) {
           ? null
           : SignalDelivery.noRoom(failed).message();
     }
-    return awaitsRestart(routed) ? state.keptSignals.noRoom(routed, 0, keptBytesMax) : null;
+    boolean waits =
+        new ChildHolds(state).holder(routed.workflow(), key(routed)) != null
+            || awaitsRestart(routed);
+    return waits ? state.keptSignals.noRoom(routed, 0, keptBytesMax) : null;
   }
 
   /** Decides about the signal of a new message. */
@@ -78,7 +81,15 @@ public record StartingSignals(EngineState state, Headers headers) {
       SignalStatus status = refusal == null ? SignalStatus.KEPT : SignalStatus.REFUSED;
       return RuleSignals.report(decision, routed, status, failed.header.id(), refusal);
     }
-    if (awaitsRestart(routed)) {
+    ChildHolds children = new ChildHolds(state);
+    UUID parent = children.holder(routed.workflow(), key(routed));
+    if (parent != null) {
+      keep(decision, routed, state.now + ChildHolds.CHECK_MILLIS);
+      return RuleSignals.report(decision, routed, SignalStatus.KEPT, parent, null);
+    }
+    if (children.isAbandoned(routed.workflow(), key(routed))) {
+      children.dropSignals(decision, routed.workflow(), key(routed));
+    } else if (awaitsRestart(routed)) {
       keepForRestart(decision, routed);
       return RuleSignals.report(decision, routed, SignalStatus.KEPT, null, null);
     }
@@ -114,7 +125,8 @@ public record StartingSignals(EngineState state, Headers headers) {
   }
 
   private boolean awaitsRestart(RoutedSignal routed) {
-    return new RestartHolds(state).deadline(routed.workflow(), key(routed)).isPresent();
+    return new RestartHolds(state).deadline(routed.workflow(), key(routed)).isPresent()
+        && !new ChildHolds(state).isAbandoned(routed.workflow(), key(routed));
   }
 
   /** Adds a signal to those of a dead letter. Returns why that is not possible, or null. */
@@ -132,15 +144,15 @@ public record StartingSignals(EngineState state, Headers headers) {
   }
 
   void keepForRestart(Decision decision, RoutedSignal routed) {
+    keep(
+        decision,
+        routed,
+        new RestartHolds(state).deadline(routed.workflow(), key(routed)).orElse(state.now));
+  }
+
+  private void keep(Decision decision, RoutedSignal routed, long until) {
     Signal signal = routed.signal().passed();
-    RoutedSignal kept =
-        new RoutedSignal(
-            signal,
-            routed.messageId(),
-            routed.ruleId(),
-            routed.workflow(),
-            routed.key(),
-            new RestartHolds(state).deadline(routed.workflow(), key(routed)).orElse(state.now));
+    RoutedSignal kept = routed.with(signal).until(until);
     decision.change(
         state.keptSignals, state.keptSignals.keeping(kept, signal.requireStart().place()));
   }
@@ -150,8 +162,21 @@ public record StartingSignals(EngineState state, Headers headers) {
     // The instance of an earlier signal has taken all that wait for its key.
     if (kept.routed().signal().start() != null
         && state.keptSignals.contains(kept)
-        && decider.decide(it -> startAfterWait(it, kept)) != Outcome.Done.DONE) {
+        && decider.decide(it -> afterWait(it, kept)) != Outcome.Done.DONE) {
       var _ = decider.decide(it -> RuleSignals.expire(it, state, kept));
+    }
+  }
+
+  private void afterWait(Decision decision, KeptSignals.Kept kept) {
+    RoutedSignal routed = kept.routed();
+    ChildHolds children = new ChildHolds(state);
+    if (children.holder(routed.workflow(), key(routed)) != null) {
+      decision.change(state.keptSignals, new KeptSignals.Removed(kept));
+      decision.change(state.keptSignals, kept.until(state.now + ChildHolds.CHECK_MILLIS));
+    } else if (children.isAbandoned(routed.workflow(), key(routed))) {
+      children.drop(decision, kept);
+    } else {
+      startAfterWait(decision, kept);
     }
   }
 

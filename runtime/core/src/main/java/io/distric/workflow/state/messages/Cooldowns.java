@@ -88,6 +88,11 @@ public final class Cooldowns implements StatePart<Cooldowns.Change> {
     return found != null && found.until > now ? found : null;
   }
 
+  /** Returns the cooldowns that a sweep is going to remove. */
+  public List<Cooldown> removedBy(Swept sweep) {
+    return byEnd.stream().takeWhile(it -> it.until <= sweep.now).limit(sweep.max).toList();
+  }
+
   /** Returns the engine time of the next sweep, or {@link Long#MAX_VALUE}. */
   public long nextExpiry() {
     return byEnd.isEmpty()

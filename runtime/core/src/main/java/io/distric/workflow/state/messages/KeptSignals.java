@@ -50,6 +50,11 @@ public final class KeptSignals implements StatePart<KeptSignals.Change> {
    */
   public record Kept(Position position, RoutedSignal routed, int place) implements Change {
 
+    /** Returns the signal with another expiry, at the same position. */
+    public Kept until(long time) {
+      return new Kept(position, routed.until(time), place);
+    }
+
     /** Returns its id for {@link Erased}. Snapshots do not keep the position. */
     public UUID id() {
       return ErasureTarget.idOf(
@@ -115,11 +120,15 @@ public final class KeptSignals implements StatePart<KeptSignals.Change> {
     return first == null ? null : first.getValue();
   }
 
-  /** Returns the signals with {@code start} that wait for the restart of an undone instance. */
+  /** Returns the signals with {@code start} that wait for a restart, or for a failed child. */
   public List<Signal> withStart(String workflow, String key) {
+    return starting(workflow, key).stream().map(it -> it.routed.signal()).toList();
+  }
+
+  /** Returns the entries of these signals. */
+  public List<Kept> starting(String workflow, String key) {
     return of(workflow, key).values().stream()
-        .map(it -> it.routed.signal())
-        .filter(it -> it.start() != null)
+        .filter(it -> it.routed.signal().start() != null)
         .toList();
   }
 

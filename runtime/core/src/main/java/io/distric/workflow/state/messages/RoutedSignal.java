@@ -46,6 +46,10 @@ public record RoutedSignal(
     return new RoutedSignal(other, messageId, ruleId, workflow, key, expiresAt);
   }
 
+  public RoutedSignal until(long time) {
+    return new RoutedSignal(signal, messageId, ruleId, workflow, key, time);
+  }
+
   /** Returns the estimated memory in bytes. */
   public long bytes() {
     long texts = (long) messageId.length() + (key == null ? 0 : key.length());
