@@ -23,6 +23,13 @@ public final class ErrorFields {
     shown(failure.details()).forEach((name, value) -> out.name(name).raw(Json.write(value)));
   }
 
+  /** Returns the HTTP status in the details of a failure; 0 if there is none. */
+  public static int status(Event.Failure failure) {
+    return shown(failure.details()).get("status") instanceof Value.Num(var status)
+        ? status.intValue()
+        : 0;
+  }
+
   /** Returns details with only the shown fields, and without those that have more than a size. */
   public static String reduced(String details, int fieldBytesMax) {
     SequencedMap<String, Value> fields = shown(details);

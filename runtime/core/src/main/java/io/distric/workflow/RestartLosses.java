@@ -1,15 +1,19 @@
 package io.distric.workflow;
 
+import io.distric.api.ErrorFields;
 import io.distric.api.InstanceRecord;
 import io.distric.api.StandingEffects;
+import io.distric.api.Status;
 import io.distric.command.Entry;
 import io.distric.command.TaggedFields;
 import io.distric.command.TaggedFields.Field;
 import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.Workflow;
+import io.distric.dsl.value.Value;
 import io.distric.workflow.decide.effects.KeyRecipes;
 import io.distric.workflow.outcome.MoveEffect;
 import io.distric.workflow.outcome.MoveEffect.Kind;
+import io.distric.workflow.outcome.Repeats;
 import io.distric.workflow.plan.BadDefinitionException;
 import io.distric.workflow.plan.WorkflowLanguage;
 import io.distric.workflow.state.DeepStack;
@@ -109,6 +113,58 @@ public final class RestartLosses {
       }
     }
     return effects;
+  }
+
+  /** Lists the steps without a standing effect whose servers may have acted all the same. */
+  public List<MoveEffect> unclear() {
+    return ended.tasks().stream()
+        .filter(it -> it.status() == Status.FAILED || it.status() == Status.CANCELLED)
+        .filter(it -> !stands(it.step()) && !isSettledByUndo(it.step()))
+        .flatMap(it -> Repeats.ofStatuses(it.step(), it.type(), statuses(it)).stream())
+        .toList();
+  }
+
+  private boolean stands(String step) {
+    StandingEffects standing = StandingEffects.of(ended);
+    return standing == null || standing.listed().stream().anyMatch(it -> it.step().equals(step));
+  }
+
+  /** Returns whether a step was undone, or is an undo, which the new start does not repeat. */
+  private boolean isSettledByUndo(String id) {
+    Workflow root = workflows.get(ended.workflow());
+    for (Step step : root == null ? List.<Step>of() : root.allSteps()) {
+      if (step instanceof Step.Task task && task.undo().isPresent()) {
+        String undo = task.undo().get().id();
+        if (undo.equals(id) || (task.id().equals(id) && hasCompleted(undo))) {
+          return true;
+        }
+      }
+    }
+    return false;
+  }
+
+  private boolean hasCompleted(String step) {
+    return ended.tasks().stream()
+        .anyMatch(it -> it.step().equals(step) && it.status() == Status.COMPLETED);
+  }
+
+  private Stream<Integer> statuses(InstanceRecord.TaskRecord task) {
+    byte[] past = ended.fields().bytes(Field.PAST_ATTEMPTS);
+    List<Integer> statuses = new ArrayList<>();
+    if (task.error() != null) {
+      statuses.add(ErrorFields.status(task.error()));
+    }
+    if (past != null && language.parse(past) instanceof Value.Items(var attempts)) {
+      for (Value attempt : attempts) {
+        if (attempt instanceof Value.Fields(var fields)
+            && new Value.Text(task.step()).equals(fields.get("task_definition_id"))
+            && fields.get("error") instanceof Value.Fields(var error)
+            && error.get("status") instanceof Value.Num(var status)) {
+          statuses.add(status.intValue());
+        }
+      }
+    }
+    return statuses.stream();
   }
 
   private List<String> carriedIn(Step step) {

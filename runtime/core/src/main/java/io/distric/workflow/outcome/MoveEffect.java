@@ -62,7 +62,7 @@ public record MoveEffect(
     WITHHELD,
     /** The operator accepts a doubt about effects that have no record. The detail names it. */
     DOUBT,
-    /** A new instance runs a task again whose effect stands. */
+    /** A task can run again although its effect stands or is possible, see {@link Repeats}. */
     REPEAT,
     /** A restart first undoes an effect. The detail names the undo task. */
     COMPENSATE,

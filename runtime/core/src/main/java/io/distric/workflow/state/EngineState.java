@@ -220,6 +220,11 @@ public final class EngineState {
         : standard;
   }
 
+  /** Returns whether this is the copy on which a dry run works. */
+  public boolean isTrial() {
+    return original != null;
+  }
+
   /** Returns an open instance with a business key, or else a dead letter with it, or null. */
   public @Nullable UUID openOrFailedWithKey(String workflow, String key) {
     UUID open = keys.find(workflow, key);

@@ -134,7 +134,7 @@ final class World {
   /** A dry run leaves the counted effects that it names to the operator. */
   private void named(MoveEffect effect) {
     List<String> path = CountedEffects.steps(effect.step());
-    if (path.size() > 1) {
+    if (path.size() > 1 && effect.kind() != MoveEffect.Kind.REPEAT) {
       journal.add("    the dry run names " + effect.step() + ": " + effect.detail());
       ledger.forget(catalog.step(path.getLast()));
     }

@@ -172,13 +172,13 @@ record DeadLetterRoutes(DeadLetters deadLetters, BlockingReads threads, FilterNa
     withIds(
         call,
         ids -> {
-          Map<UUID, List<MoveEffect>> doubts =
-              confirmed ? deadLetters.doubts(ids, call.workflows(), call.client()) : Map.of();
+          Map<UUID, List<MoveEffect>> risks =
+              deadLetters.risks(ids, call.workflows(), confirmed, call.client());
           return results(
               call,
               action,
               deadLetters.retry(ids, call.workflows(), confirmed, call.client()),
-              doubts);
+              risks);
         });
   }
 
@@ -198,12 +198,12 @@ record DeadLetterRoutes(DeadLetters deadLetters, BlockingReads threads, FilterNa
         call, BODY_BYTES_MAX, Set.of("instances"), threads, body -> action.apply(body.instances()));
   }
 
-  /** Audits the outcomes and returns them. Warns of the doubts of those that were not refused. */
+  /** Audits the outcomes and returns them. Warns of the risks of those that were not refused. */
   private static JsonText results(
       Call call,
       String action,
       Changed<Map<UUID, Optional<Problem>>> changed,
-      Map<UUID, List<MoveEffect>> doubts) {
+      Map<UUID, List<MoveEffect>> risks) {
     AuditedActions.describe(call, action, changed.value());
     List<MoveEffect> accepted = new ArrayList<>();
     JsonText out = new JsonText(1024).object().name("results").list();
@@ -212,7 +212,7 @@ record DeadLetterRoutes(DeadLetters deadLetters, BlockingReads threads, FilterNa
         .forEach(
             (id, problem) -> {
               List<MoveEffect> own =
-                  problem.isEmpty() ? doubts.getOrDefault(id, List.of()) : List.of();
+                  problem.isEmpty() ? risks.getOrDefault(id, List.of()) : List.of();
               accepted.addAll(own);
               write(out, id, problem.orElse(null), Losses.warnings(own));
             });

@@ -113,26 +113,33 @@ public final class DeadLetters {
         id -> new Command.RetryInstance(id, client.requester(), new Retry.Continue(), confirmed));
   }
 
-  /** Returns the doubts that a confirmed {@link #retry} would accept, for each dead letter. */
-  Map<UUID, List<MoveEffect>> doubts(Set<UUID> ids, NamePatterns allowed, Client client) {
-    // The retries report a failure of this call.
-    var _ = gateway.catchUp().join();
-    Map<UUID, List<MoveEffect>> doubts = new LinkedHashMap<>();
+  /** Returns for each dead letter what a {@link #retry} would accept or repeat. */
+  Map<UUID, List<MoveEffect>> risks(
+      Set<UUID> ids, NamePatterns allowed, boolean confirmed, Client client) {
+    if (confirmed) {
+      // The retries report a failure of this call.
+      var _ = gateway.catchUp().join();
+    }
+    Map<UUID, List<MoveEffect>> risks = new LinkedHashMap<>();
     for (UUID id : ids) {
-      var retry = new Command.RetryInstance(id, client.requester(), new Retry.Continue(), true);
+      var retry =
+          new Command.RetryInstance(id, client.requester(), new Retry.Continue(), confirmed);
       partition(id, allowed)
           .ifPresent(
               partition ->
-                  doubts.put(
+                  risks.put(
                       id,
                       queries
                           .previewRepair(partition, retry, gateway.clock().millis())
                           .effects()
                           .stream()
-                          .filter(it -> it.kind() == MoveEffect.Kind.DOUBT)
+                          .filter(
+                              it ->
+                                  it.kind() == MoveEffect.Kind.DOUBT
+                                      || it.kind() == MoveEffect.Kind.REPEAT)
                           .toList()));
     }
-    return doubts;
+    return risks;
   }
 
   /** Removes instances from the dead letters. */

@@ -326,8 +326,8 @@ public final class Instances {
     if (queries.supports(EngineFeature.WITHHELD_SIGNALS)) {
       losses.addAll(lost.withheld(input));
     }
-    List<MoveEffect> named =
-        client.scope().workflows().isLimited() ? lost.withoutChildren(losses) : losses;
+    List<MoveEffect> named = new ArrayList<>(losses(shown).unclear());
+    named.addAll(client.scope().workflows().isLimited() ? lost.withoutChildren(losses) : losses);
     return new RestartEffects(
         shown, InstanceRoutes.visibleTo(client, shown), detached, reached, named);
   }

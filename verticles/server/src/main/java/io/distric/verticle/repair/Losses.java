@@ -45,20 +45,26 @@ public final class Losses {
    * cheaper than a dry run.
    */
   public static boolean arePossible(InstanceRecord instance, boolean retries) {
-    return instance.tasks().stream()
-        .map(InstanceRecord.TaskRecord::type)
-        .anyMatch(type -> NESTING.contains(type) || (retries && type.equals("wait")));
+    return retries
+        || instance.tasks().stream()
+            .map(InstanceRecord.TaskRecord::type)
+            .anyMatch(NESTING::contains);
   }
 
-  /** Returns the effects that add, drop or forget values of loops or signals, and the doubts. */
+  /**
+   * Returns the effects that add, drop or forget values of loops or signals, the doubts and the
+   * repeats.
+   */
   public static List<MoveEffect> among(List<MoveEffect> effects) {
-    Set<Kind> kinds = EnumSet.of(Kind.CARRY, Kind.MISSING, Kind.FORGET, Kind.DOUBT, Kind.UNCOUNTED);
+    Set<Kind> kinds =
+        EnumSet.of(Kind.CARRY, Kind.MISSING, Kind.FORGET, Kind.DOUBT, Kind.UNCOUNTED, Kind.REPEAT);
     return effects.stream().filter(it -> kinds.contains(it.kind())).toList();
   }
 
-  /** Returns at most four warnings, since an answer has only room for a few. */
+  /** Returns one warning for each kind, since an answer has only room for a few. */
   public static List<String> warnings(List<MoveEffect> effects) {
     List<String> warnings = new ArrayList<>();
+    warningOfRepeats(effects).ifPresent(warnings::add);
     List<String> doubts = texts(effects, Kind.DOUBT, MoveEffect::detail);
     if (!doubts.isEmpty()) {
       warnings.add(
@@ -81,6 +87,20 @@ public final class Losses {
     }
     warningOfUncounted(effects).ifPresent(warnings::add);
     return warnings;
+  }
+
+  static Optional<String> warningOfRepeats(List<MoveEffect> effects) {
+    List<String> places =
+        texts(
+            effects,
+            Kind.REPEAT,
+            it -> it.detail().isEmpty() ? it.step() : it.step() + " (" + it.detail() + ")");
+    return places.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            "these effects were not undone, and their tasks can run again: "
+                + joined(places, ", ")
+                + ". Each happens twice if its idempotency key changes or is ignored");
   }
 
   static Optional<String> warningOfUncounted(List<MoveEffect> effects) {

@@ -5,6 +5,7 @@ import io.distric.api.StandingEffects;
 import io.distric.api.Status;
 import io.distric.workflow.outcome.MoveEffect;
 import io.distric.workflow.outcome.MoveEffect.Kind;
+import io.distric.workflow.outcome.Repeats;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -34,7 +35,7 @@ public final class RestartEffects {
 
   private final List<MoveEffect> kept;
 
-  /** The uncounted effects, forgotten values and withheld signals. */
+  /** The unclear and uncounted effects, forgotten values and withheld signals. */
   private final List<MoveEffect> losses;
 
   /**
@@ -119,7 +120,7 @@ public final class RestartEffects {
       effects.add(more((kept.size() - LISTED_MAX) + " more detached instances are not listed"));
     }
     if (standing == null) {
-      startedSteps().forEach(step -> effects.add(new MoveEffect(Kind.REPEAT, step, "possible")));
+      startedSteps().forEach(step -> effects.add(Repeats.of(step, false)));
     } else {
       standing.listed().forEach(effect -> effects.add(effect(effect, undo)));
       if (standing.more() > 0) {
@@ -147,7 +148,7 @@ public final class RestartEffects {
   private static MoveEffect effect(StandingEffects.Listed effect, boolean undo) {
     return undo && !effect.undo().isEmpty()
         ? new MoveEffect(Kind.COMPENSATE, effect.step(), effect.undo())
-        : new MoveEffect(Kind.REPEAT, effect.step(), effect.certain() ? "" : "possible");
+        : Repeats.of(effect.step(), effect.certain());
   }
 
   private static MoveEffect more(String text) {
@@ -192,6 +193,7 @@ public final class RestartEffects {
             listOf(Kind.KEEP).map(list -> "these detached instances stay as they are: " + list),
             warningOfEffects(),
             warningOfSignals(resends),
+            Losses.warningOfRepeats(losses),
             Losses.warningOfUncounted(losses),
             warningOfValues())
         .flatMap(Optional::stream)
@@ -202,7 +204,12 @@ public final class RestartEffects {
     List<String> names =
         losses.stream()
             .filter(it -> it.kind() == Kind.WITHHELD)
-            .map(it -> "'" + it.detail() + "'")
+            .map(
+                it ->
+                    "'"
+                        + it.detail()
+                        + "'"
+                        + (it.step().isEmpty() ? "" : " (task " + it.step() + ")"))
             .distinct()
             .toList();
     String text =

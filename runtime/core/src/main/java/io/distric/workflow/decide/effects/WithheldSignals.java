@@ -23,7 +23,6 @@ import io.distric.workflow.state.views.EffectLists;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.function.Function;
@@ -206,14 +205,26 @@ public final class WithheldSignals {
         .findFirst()
         .map(
             it ->
-                String.format(
-                    Locale.ROOT,
-                    "check_effects: the signal '%s' was sent before a restart, and instance %s"
-                        + " would repeat its effects under other idempotency keys; check them"
-                        + " before you send it with a new key or id",
-                    name,
-                    restart.header.id()))
+                "check_effects: the signal '"
+                    + name
+                    + "' was sent before a restart, and instance "
+                    + restart.header.id()
+                    + risk(decision, it))
         .map(why -> new Outcome.Rejection(Outcome.Reason.NOT_POSSIBLE, why, Cause.WITHHELD_SIGNAL))
         .orElse(null);
+  }
+
+  private static String risk(Decision decision, SignalEffects.Task task) {
+    if (!decision.has(EngineFeature.NAMED_REPEATS)) {
+      return " would repeat its effects under other idempotency keys; check them before you send it"
+          + " with a new key or id";
+    }
+    String effect =
+        task.path().isEmpty()
+            ? "effects that an older release has not traced"
+            : "task '" + task.path() + "', possibly under another idempotency key";
+    return " can repeat "
+        + effect
+        + "; check this, then use a new key or id, or restart with --resend-signals";
   }
 }

@@ -82,7 +82,8 @@ final class ForgottenProgress {
         && runs.stopped().get(0) == null;
   }
 
-  private static boolean continues(StepSet steps) {
+  /** Returns whether the retry continues the run that has these steps. */
+  static boolean continues(StepSet steps) {
     StepSet.Outer outer = steps.outer;
     if (outer == null) {
       return true;
@@ -95,7 +96,7 @@ final class ForgottenProgress {
     return runs && continues(outer.steps());
   }
 
-  private static @Nullable EffectRecord record(StepSet steps, @Nullable EffectRecord outermost) {
+  static @Nullable EffectRecord record(StepSet steps, @Nullable EffectRecord outermost) {
     StepSet.Outer outer = steps.outer;
     if (outer == null) {
       return outermost;

@@ -144,6 +144,11 @@ public final class Retries {
               ? rules.resetUndos(decision.context(), next)
               : rules.resetSteps(decision.context(), next, anew);
       decision.consequences.addAll(ForgottenProgress.of(next, reset, decision.view(next).scope()));
+      if (state.isTrial()
+          && state.has(EngineFeature.NAMED_REPEATS)
+          && !rules.retriesOnlyUndos(failed)) {
+        decision.consequences.addAll(RepeatedEffects.of(reset, decision.view(next).scope()));
+      }
       Starts.retry(decision.draft(SignalWork.retried(decision, failed, reset, anew)), state.keys);
     }
   }

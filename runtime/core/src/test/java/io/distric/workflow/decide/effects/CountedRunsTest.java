@@ -365,7 +365,7 @@ final class CountedRunsTest {
     List<MoveEffect> effects = rig.engine.previewRepair(retry, rig.now).effects();
     assertEquals(List.of(Outcome.Done.DONE), run(retry).outcomes());
     return effects.stream()
-        .filter(it -> it.step().contains("[*]"))
+        .filter(it -> it.step().contains("[*]") && it.kind() != MoveEffect.Kind.REPEAT)
         .map(it -> it.step() + ": " + it.detail())
         .toList();
   }

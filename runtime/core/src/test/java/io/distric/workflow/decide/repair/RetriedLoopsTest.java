@@ -105,7 +105,8 @@ final class RetriedLoopsTest {
     // then
     assertEquals(
         "forget open each signal 'opened' that it has taken; forget r its 3 rounds; forget r the"
-            + " value r.total; forget r each signal 'paid' that its steps have taken; start open",
+            + " value r.total; forget r each signal 'paid' that its steps have taken; "
+            + "repeat r[0].post; repeat r[1].post; start open",
         effects);
     assertEquals("{'total':3}", account.state());
   }

@@ -310,6 +310,9 @@ final class WithheldSignalsTest {
     restart("b", TaggedFields.NONE);
     assertEquals("withheld", repeat(payment));
     assertEquals(2, rig.world.effects.size());
+    String reason =
+        String.valueOf(SignalRig.receipt(rig.world.run(payment)).signals().getFirst().reason());
+    assertTrue(reason.matches(".* can repeat task '.*post'.* --resend-signals"), reason);
   }
 
   @Test

@@ -37,7 +37,9 @@ final class MoveEffectText {
           Map.entry(
               "doubt",
               "the effects of the instance have no record; check this in the other systems"),
-          Map.entry("repeat", "this effect stands, and the new instance can have it a second time"),
+          Map.entry(
+              "repeat",
+              "this effect stands or is possible, and its task can have it a second time"),
           Map.entry(
               "uncounted",
               "this effect stands, but one loop has not counted it; an inner loop may have"),

@@ -4,6 +4,7 @@ import io.distric.access.VisibleText;
 import io.distric.client.Client;
 import io.distric.client.Cluster;
 import io.distric.client.DistricException;
+import io.distric.dsl.task.UnclearAnswers;
 import io.distric.verticle.cli.session.AnswerJson;
 import io.distric.verticle.cli.session.ItemList;
 import io.distric.verticle.cli.session.OutputOption;
@@ -96,6 +97,7 @@ record WhyReport(Terminal terminal, OutputOption output, Client client) {
     }
     printWaiting(terminal, new JsonArray(tasks));
     late.ifPresent(terminal::print);
+    tasks.forEach(task -> printUnclear(task, past));
     for (JsonObject fault : faults) {
       terminal.print(
           "in the condition of '%s', %s"
@@ -104,6 +106,24 @@ record WhyReport(Terminal terminal, OutputOption output, Client client) {
     terminal.print("");
     new ItemList(STEP, "attempt", "assigned_worker", "started_at", "completed_at", "error")
         .print(terminal, output, attempts);
+  }
+
+  private void printUnclear(JsonObject task, List<JsonObject> past) {
+    if (task.getValue("assigned_worker") == null || task.getValue("result") != null) {
+      return;
+    }
+    String step = task.getString(STEP);
+    String type = task.getString("task_type", "");
+    Stream.concat(Stream.of(task), past.stream().filter(it -> step.equals(it.getString(STEP))))
+        .flatMap(it -> Stream.ofNullable(it.getJsonObject("error")))
+        .map(it -> it.getValue("status") instanceof Number status ? status.intValue() : 0)
+        .filter(status -> UnclearAnswers.isUnclear(type, status))
+        .findFirst()
+        .ifPresent(
+            status ->
+                terminal.print(
+                    "task '%s' got status %s, so it may have had its effect; check this unless its undo has run"
+                        .formatted(step, status)));
   }
 
   /** The report also works without a leader, and with a node of an older release. */

@@ -1,0 +1,139 @@
+package io.distric.workflow.decide.repair;
+
+import io.distric.api.ErrorFields;
+import io.distric.api.Event;
+import io.distric.workflow.decide.draft.StepSet;
+import io.distric.workflow.outcome.MoveEffect;
+import io.distric.workflow.outcome.Repeats;
+import io.distric.workflow.plan.ChildPlans;
+import io.distric.workflow.plan.PlanNode;
+import io.distric.workflow.state.effects.CountedEffects;
+import io.distric.workflow.state.effects.Effect;
+import io.distric.workflow.state.effects.EffectRecord;
+import io.distric.workflow.state.effects.EndedRun;
+import io.distric.workflow.state.instance.InstanceState;
+import io.distric.workflow.state.steps.AttemptHistory;
+import io.distric.workflow.state.steps.NestedRuns;
+import io.distric.workflow.state.steps.TaskState;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Finds the standing effects of the steps that a retry or a repair runs again. Used once. */
+final class RepeatedEffects {
+
+  /** Leaves room for the other entries of a dry run. */
+  private static final int LISTED_MAX = 50;
+
+  private final Set<MoveEffect> effects = new LinkedHashSet<>();
+
+  private RepeatedEffects() {}
+
+  /** Reads the state from which a retry continues. */
+  static List<MoveEffect> of(InstanceState reset, ChildPlans children) {
+    RepeatedEffects found = new RepeatedEffects();
+    StepSet.of(reset).edit(children, steps -> found.addSteps(steps, reset));
+    return List.copyOf(found.effects);
+  }
+
+  private void addSteps(StepSet steps, InstanceState reset) {
+    EffectRecord record = ForgottenProgress.record(steps, reset.effects);
+    if (record == null || !ForgottenProgress.continues(steps)) {
+      return;
+    }
+    AttemptHistory attempts = steps.outer == null ? reset.attempts : steps.outer.run().attempts();
+    for (PlanNode node : steps.plan.nodes) {
+      TaskState task = steps.tasks[node.ordinal()];
+      if (!runsAgain(steps, node, task)) {
+        continue;
+      }
+      if (node.work() instanceof PlanNode.RunTask) {
+        addTask(steps.prefix, node, record, errors(node, task, attempts));
+      } else {
+        addNested(steps.prefix, node, NestedRuns.of(task), record);
+      }
+    }
+  }
+
+  /** The steps of a stopped run are only reset when it continues. */
+  private static boolean runsAgain(StepSet steps, PlanNode node, @Nullable TaskState task) {
+    return node.part() == PlanNode.Part.MAIN
+        && (task == null
+            || (steps.outer == null
+                ? task.stage() == TaskState.Stage.RESET
+                : !task.isFinished(node)));
+  }
+
+  private static Stream<Event.Failure> errors(
+      PlanNode node, @Nullable TaskState task, AttemptHistory attempts) {
+    return Stream.concat(
+        Stream.ofNullable(task == null ? null : task.error()),
+        attempts.past().stream().filter(it -> it.step().equals(node.id())).map(it -> it.error()));
+  }
+
+  private void addTask(
+      String prefix, PlanNode node, EffectRecord record, Stream<Event.Failure> errors) {
+    List<Effect> own = record.own().stream().filter(it -> it.step().equals(node.id())).toList();
+    own.forEach(it -> add(prefix, it));
+    if (own.stream().noneMatch(it -> it.stands() || it.isUndone())) {
+      Repeats.ofStatuses(prefix + node.id(), node.task().type(), errors.map(ErrorFields::status))
+          .ifPresent(this::add);
+    }
+  }
+
+  private void addNested(
+      String prefix, PlanNode node, @Nullable NestedRuns kept, EffectRecord record) {
+    for (EndedRun run : record.ended().list()) {
+      if (run.place().step().equals(node.id()) && (kept == null || beginsAgain(run, kept))) {
+        addRun(prefix, run);
+      }
+    }
+    if (kept == null) {
+      addCounted(prefix, record, node.id() + CountedEffects.INSIDE);
+    }
+  }
+
+  private static boolean beginsAgain(EndedRun run, NestedRuns kept) {
+    int number = run.place().number();
+    return kept.stopped().get(number) == null
+        && switch (run.place().kind()) {
+          case ELEMENT -> kept.results().get(number) == null;
+          case ROUND -> number >= kept.next() || run.record().cause() != null;
+          case BLOCK, CHILD -> true;
+        };
+  }
+
+  private void addRun(String outer, EndedRun run) {
+    String prefix = outer + run.place().name() + ".";
+    run.record().own().forEach(it -> add(prefix, it));
+    run.record().ended().list().forEach(it -> addRun(prefix, it));
+    addCounted(prefix, run.record(), "");
+  }
+
+  private void addCounted(String prefix, EffectRecord record, String pathStart) {
+    record
+        .counted()
+        .forEach(
+            (path, counted) -> {
+              if (counted.count() > 0 && !counted.onFailure() && path.startsWith(pathStart)) {
+                add(Repeats.of(prefix + path, true));
+              }
+            });
+  }
+
+  /** A detached instance does not start a second time. */
+  private void add(String prefix, Effect effect) {
+    if (effect.stands() && !effect.is(Effect.START | Effect.ON_FAILURE)) {
+      add(Repeats.of(prefix + effect.step(), effect.request().isCertain()));
+    }
+  }
+
+  /** Above the limit, one entry represents all further elements and rounds of a task. */
+  private void add(MoveEffect effect) {
+    String step =
+        effects.size() < LISTED_MAX ? effect.step() : effect.step().replaceAll("\\[[0-9]+]", "[*]");
+    effects.add(new MoveEffect(effect.kind(), step, effect.detail()));
+  }
+}
