@@ -136,8 +136,9 @@ final class ExampleLayoutTest {
         .matcher(example.text())
         .results()
         .filter(it -> STEP_WITH_PARAMETERS.matcher(it.group()).find())
+        .filter(it -> !it.group().contains("\n  steps {"))
         .filter(it -> !it.group().contains("strict_values: \"all\""))
-        .map(it -> example.file() + ": add defaults { strict_values: \"all\" } to " + it.group(1));
+        .map(it -> example.file() + ": use steps, or strict_values: \"all\", in " + it.group(1));
   }
 
   private static List<Example> examples() throws IOException {
