@@ -3670,7 +3670,7 @@ export interface components {
             /** @description place of the changes in the log */
             position: string;
         };
-        /** @description Either skip, or complete with result. A step is named by its id, or by its place such as each[3].charge */
+        /** @description Either skip, or complete with result, or undo. A step is named by its id, or by its place such as each[3].charge */
         Repair: {
             /** @description the failed step to skip; an id stands for all failed steps with it */
             skip?: string;
@@ -3678,6 +3678,8 @@ export interface components {
             complete?: string;
             /** @description any JSON value */
             result?: unknown;
+            /** @description true: runs all undos of the failed instance, also those before its point of no return. It ends as cancelled */
+            undo?: boolean;
             /** @description true: only lists the effects, like the query parameter; a node that has no dry run of repairs refuses this field */
             dry_run?: boolean;
         };

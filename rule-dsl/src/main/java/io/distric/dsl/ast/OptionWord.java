@@ -78,6 +78,21 @@ public enum OptionWord {
       "In `defaults`. `true`: a step fails if its condition reads a missing value, or compares"
           + " values of different types. `\"all\"`: also if its parameters do.",
       Place.WORKFLOW),
+  STRICT_EFFECTS(
+      Form.BOOLEAN,
+      "`true`: status 500, 502 or 504, or an unexpected exception, leaves a possible effect.",
+      Place.WORKFLOW,
+      Place.TASK),
+  AUTO_RETRY(
+      Form.BOOLEAN,
+      "In `defaults`. `true`: tasks and undos without a `retry` are repeated for about five"
+          + " minutes, if this is safe.",
+      Place.WORKFLOW),
+  AUTO_UNDO(
+      Form.BOOLEAN,
+      "In `defaults`. `true`: a failure or cancellation runs the undos, up to the point of no"
+          + " return.",
+      Place.WORKFLOW),
   RETENTION(
       Form.DURATION,
       "In `defaults`. Finished instances, events and messages of the workflow are deleted after"

@@ -67,6 +67,9 @@ public enum TaskError {
    */
   private static final List<String> TEMPORARY = List.of("http_408", "http_425", "http_429");
 
+  /** Statuses from 500 to 599 with which a server says that it has not processed the request. */
+  private static final Pattern UNPROCESSED = Pattern.compile("http_5(0[135-9]|1[01])");
+
   private static final Set<TaskError> UNDONE =
       EnumSet.of(
           TIMEOUT, WORKER_LOST, CONNECTION_LOST, RESULT_TOO_LARGE, TOO_LARGE, EFFECT_UNKNOWN);
@@ -119,6 +122,16 @@ public enum TaskError {
   /** Whether a task that failed with this exact code may have done its work all the same. */
   public static boolean leavesEffectUnknown(String code) {
     return of(code).filter(UNDONE::contains).isPresent();
+  }
+
+  /**
+   * Whether this exact code leaves a possible effect only with {@link Options#STRICT_EFFECTS}.
+   * These are an unexpected exception, 500, 502, 504, and the statuses above 511 that gateways
+   * define.
+   */
+  public static boolean mayHideEffect(String code) {
+    return code.equals(PLUGIN_ERROR.code)
+        || (general(code).equals(HTTP_5XX.code) && !UNPROCESSED.matcher(code).matches());
   }
 
   /** Whether another attempt can succeed. True for unknown codes, such as those of plugins. */

@@ -124,7 +124,13 @@ record OptionsChecker(ExpressionChecker expressions, ItemDiagnostics diagnostics
               "write exclusive: true");
         }
       }
-      case Options.OPTIONAL, Options.STRICT_INPUT, Options.STRICT_VALUES, Options.RETENTION -> {
+      case Options.OPTIONAL,
+          Options.STRICT_INPUT,
+          Options.STRICT_VALUES,
+          Options.RETENTION,
+          Options.STRICT_EFFECTS,
+          Options.AUTO_RETRY,
+          Options.AUTO_UNDO -> {
         // The reader has checked its value.
       }
       default ->

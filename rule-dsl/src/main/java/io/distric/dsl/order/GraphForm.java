@@ -58,7 +58,7 @@ public final class GraphForm {
         written
             .onFailure()
             .map(it -> new Workflow.OnFailure(it.compensate(), chain(it.steps()), it.span()));
-    return written.withSteps(steps, onFailure);
+    return SafeDefaults.addTo(written.withSteps(steps, onFailure));
   }
 
   private List<Step> chain(List<Step> steps) {

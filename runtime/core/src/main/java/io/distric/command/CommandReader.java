@@ -128,7 +128,7 @@ final class CommandReader {
 
   private static Retry way(@Nullable String from, TaggedFields fields) {
     if (fields.text(TaggedFields.Field.UNDO) != null) {
-      return new Retry.UndoOnly();
+      return new Retry.UndoOnly(!Retry.UndoOnly.FINAL.equals(fields.text(TaggedFields.Field.UNDO)));
     }
     String repaired = fields.text(TaggedFields.Field.REPAIRED_STEP);
     return repaired == null

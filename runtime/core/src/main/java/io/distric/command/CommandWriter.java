@@ -135,7 +135,8 @@ final class CommandWriter {
           TaggedFields.NONE
               .with(TaggedFields.Field.REPAIRED_STEP, repair.step())
               .with(TaggedFields.Field.SUPPLIED_RESULT, repair.result());
-      case Retry.UndoOnly _ -> TaggedFields.NONE.with(TaggedFields.Field.UNDO, "");
+      case Retry.UndoOnly(boolean restarts) ->
+          TaggedFields.NONE.with(TaggedFields.Field.UNDO, restarts ? "" : Retry.UndoOnly.FINAL);
     };
   }
 

@@ -685,6 +685,9 @@ public enum EngineFeature {
   /** The key of a workflow can have {@code once} or {@code on_running}. */
   KEY_OPTIONS(11),
 
+  /** Workflows can have automatic retries, strict effects, and undos up to a point of no return. */
+  SAFE_DEFAULTS(11),
+
   /** Workflows can have the block {@code steps}. */
   WRITTEN_ORDER(11);
 

@@ -22,8 +22,19 @@ public sealed interface Retry {
   /**
    * No step runs again: the instance undoes its effects and ends as cancelled. See {@link
    * EngineFeature#RESTARTS_AFTER_UNDO}.
+   *
+   * @param restarts whether a restart follows, for which signals then wait. False needs {@link
+   *     EngineFeature#SAFE_DEFAULTS}
    */
-  record UndoOnly() implements Retry {}
+  record UndoOnly(boolean restarts) implements Retry {
+    /** The stored value of an undo without a restart. */
+    static final String FINAL = "final";
+
+    /** Creates the undo before a restart. */
+    public UndoOnly() {
+      this(true);
+    }
+  }
 
   /** Returns the retry for a request in which the step is optional. */
   static Retry from(@Nullable String step) {

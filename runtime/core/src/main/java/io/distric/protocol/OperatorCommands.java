@@ -23,6 +23,13 @@ public record OperatorCommands(int partition, List<Command> commands) {
    * Command.RaiseLevel}.
    */
   public int engineLevel() {
+    if (commands.stream()
+        .anyMatch(
+            it ->
+                it instanceof Command.RetryInstance retry
+                    && retry.way().equals(new Retry.UndoOnly(false)))) {
+      return EngineFeature.SAFE_DEFAULTS.level();
+    }
     if (commands.stream().anyMatch(OperatorCommands::acceptsUnrecorded)) {
       return EngineFeature.CONFIRMED_RETRIES.level();
     }

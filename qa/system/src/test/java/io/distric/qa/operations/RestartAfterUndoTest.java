@@ -39,6 +39,9 @@ final class RestartAfterUndoTest {
         fail invalid: "bad_iban" after charge if input.iban == "typo"
         wait shipped: signal("shipped") after charge if input.iban == "slow"
       }
+      workflow sold {
+        steps { task charge: core.echo undo { task refund: core.echo }  commit  task mail: core.fail }
+      }
       workflow stuck { task book: core.echo undo { task free: core.fail }  fail no: "no" after book }
       workflow slow { task hold: core.echo undo { task drop: core.noop }  fail no: "no" after hold }
       """;
@@ -83,6 +86,24 @@ final class RestartAfterUndoTest {
     assertEquals(Status.COMPLETED, client.instance(idOf(first)).await(LONG).status());
     assertTrue(run(0, "instance show " + idOf(first)).out().contains("2; -o json lists them"));
     assertFalse(node.get("/api/v1/instances").body().contains("standing_effects"));
+  }
+
+  @Test
+  void shouldUndoCommittedEffectsWithoutARestart() throws Exception {
+    // given
+    InstanceHandle old = failed("sold", Map.of());
+    String preview = run(0, "instance undo " + old.id() + " --dry-run").out();
+    assertTrue(preview.contains("compensate charge (refund)"), preview);
+    assertEquals(List.of("charge"), standing(old));
+
+    // when
+    run(0, "instance undo " + old.id());
+
+    // then
+    assertEquals(Status.CANCELLED, old.await(LONG).status());
+    assertEquals(List.of(), standing(old));
+    assertEquals(0, restartsOf(old));
+    assertThrows(ProblemException.class, old::undo);
   }
 
   @Test

@@ -33,7 +33,13 @@ public record OptionsReader(ReadContext context, ParameterReader parameters) {
       Set.of("timeout", "retry", "priority", "deadline", "affinity", "idempotency_key");
 
   /** Options in {@link Options#more} that must be true or false. */
-  private static final Set<String> FLAGS = Set.of(Options.OPTIONAL, Options.STRICT_INPUT);
+  private static final Set<String> FLAGS =
+      Set.of(
+          Options.OPTIONAL,
+          Options.STRICT_INPUT,
+          Options.STRICT_EFFECTS,
+          Options.AUTO_RETRY,
+          Options.AUTO_UNDO);
 
   private static final Set<String> RETRY = OptionWord.words(Place.RETRY);
   private static final BigDecimal THOUSAND = BigDecimal.valueOf(1_000);

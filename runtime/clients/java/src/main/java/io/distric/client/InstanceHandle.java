@@ -248,6 +248,20 @@ public final class InstanceHandle {
     return call(confirmable("/instances/{}/repair").json(Map.of("skip", step)));
   }
 
+  /**
+   * Starts all undos of the failed instance, also those before its point of no return. It then ends
+   * as cancelled.
+   */
+  public Instance undo() {
+    return call(Request.post("/instances/{}/repair", id).json(Map.of("undo", true)));
+  }
+
+  /** Returns the effects that {@link #undo} would have, and changes nothing. */
+  public List<MoveEffect> previewUndo() {
+    return effects(
+        Request.post("/instances/{}/repair", id).json(Map.of("undo", true, "dry_run", true)));
+  }
+
   /** Gives a failed task or child workflow a result, and continues the failed instance. */
   public Instance complete(String step, @Nullable Object result) {
     return call(confirmable("/instances/{}/repair").json(completion(step, result)));

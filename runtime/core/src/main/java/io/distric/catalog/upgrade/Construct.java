@@ -258,6 +258,13 @@ public record Construct(
               "the option 'strict_values'",
               Workflow.class,
               workflow -> workflow.taskDefaults().find(Options.STRICT_VALUES).isPresent()),
+          safeDefault(Options.AUTO_RETRY),
+          safeDefault(Options.AUTO_UNDO),
+          safeDefault(Options.STRICT_EFFECTS),
+          task(
+              EngineFeature.SAFE_DEFAULTS,
+              "'strict_effects' at a task",
+              (_, options) -> options.find(Options.STRICT_EFFECTS).isPresent()),
           item(
               EngineFeature.WORKFLOW_RETENTION,
               "the option 'retention'",
@@ -339,6 +346,11 @@ public record Construct(
             declaration instanceof OfItem(var item)
                 && type.isInstance(item)
                 && uses.test(type.cast(item)));
+  }
+
+  private static Construct safeDefault(String option) {
+    Predicate<Workflow> uses = it -> it.taskDefaults().find(option).isPresent();
+    return item(EngineFeature.SAFE_DEFAULTS, "the option '" + option + "'", Workflow.class, uses);
   }
 
   /** A setting of endpoints, connections or windows. */

@@ -20,6 +20,7 @@ import io.distric.task.http.HttpStatuses;
 import io.distric.task.http.HttpTask;
 import io.distric.task.http.UnresolvedException;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -126,6 +127,17 @@ public sealed interface MockedAttempt {
       return Optional.ofNullable(errorCode(status.intValue(), method(type, input), input));
     } catch (IOException e) {
       return Optional.empty();
+    }
+  }
+
+  /** Returns the failure for a result for which {@link #errorOnNode} has a code. */
+  static Command failureOnNode(Assignment task, byte[] result, TaskRunner runner) {
+    try {
+      Map<String, Object> input = PlainJson.readObject(task.input());
+      return new Request(method(task.type(), input), "of '" + task.step() + "'", input)
+          .answered(task, result, runner);
+    } catch (IOException e) {
+      throw new UncheckedIOException("internal error: the result of a mock has no status", e);
     }
   }
 

@@ -41,6 +41,14 @@ public record TaskPolicy(
   private static final Options.Retry ONCE =
       new Options.Retry(1, new Options.Backoff(Duration.ZERO, Duration.ZERO, 100), 0, List.of());
 
+  /** The retries of {@link Options#AUTO_RETRY}. The ten delays add up to at most 303 seconds. */
+  private static final Options.Retry AUTOMATIC =
+      new Options.Retry(
+          11,
+          new Options.Backoff(Duration.ofSeconds(1), Duration.ofMinutes(1), 200),
+          200,
+          List.of("connect_failed", "connect_timeout", "http_429", "http_503"));
+
   /**
    * Combines the options of a step.
    *
@@ -49,7 +57,9 @@ public record TaskPolicy(
   static TaskPolicy of(Options own, Options run, Options defaults, boolean isolable) {
     long timeout =
         first(own.timeout(), run.timeout(), defaults.timeout()).map(TaskPolicy::millis).orElse(0L);
-    Options.Retry retry = first(own.retry(), run.retry(), defaults.retry()).orElse(ONCE);
+    Options.Retry retry =
+        first(own.retry(), run.retry(), defaults.retry())
+            .orElse(defaults.isSet(Options.AUTO_RETRY) ? AUTOMATIC : ONCE);
     int priority = first(own.priority(), run.priority(), defaults.priority()).orElse(PRIORITY);
     Optional<Locality> locality = first(own.locality(), run.locality(), defaults.locality());
     return new TaskPolicy(
@@ -78,6 +88,12 @@ public record TaskPolicy(
   /** Returns the time limit of the whole instance, or {@link Long#MAX_VALUE}. */
   public static long deadlineMillis(Options run, Options defaults) {
     return run.deadline().or(defaults::deadline).map(TaskPolicy::millis).orElse(Long.MAX_VALUE);
+  }
+
+  /** Returns whether the retries are those of {@link Options#AUTO_RETRY}. */
+  @SuppressWarnings("ReferenceEquality") // an author can write an equal option
+  public boolean retriesAutomatically() {
+    return retry == AUTOMATIC;
   }
 
   /**

@@ -148,7 +148,9 @@ public final class WorkflowPlan {
     this.nodes = nodes;
     this.conditions = new StepConditions(source, nodes);
     this.defaults = source.taskDefaults();
-    this.compensates = source.onFailure().map(Workflow.OnFailure::compensate).orElse(false);
+    this.compensates =
+        source.onFailure().map(Workflow.OnFailure::compensate).orElse(false)
+            || defaults.isSet(Options.AUTO_UNDO);
     this.readsMessage = readsMessage;
     this.askedEffects = WorkflowConstants.askedEffects(source);
     this.output = output;

@@ -247,6 +247,7 @@ final class UpgradeGateTest {
   @ParameterizedTest
   @CsvSource({
     "strict_input, true, STRICT_INPUT",
+    "auto_undo, false, SAFE_DEFAULTS",
     "strict_values, true, CONDITION_FAULTS",
     "retention, 1d, WORKFLOW_RETENTION"
   })

@@ -56,6 +56,12 @@ final class Catalog implements Plot {
     return new Catalog(steps, repairs, limits, 2 + random.nextInt(2));
   }
 
+  /** Gives the outermost workflow, and most of its children, the form with {@code steps}. */
+  Catalog ordered(SplittableRandom random) {
+    WrittenOrder.arrange(step(MAIN), true, random);
+    return this;
+  }
+
   @Override
   public Journal tell(Partition partition, SplittableRandom random, int firstLevel, int lastLevel) {
     return new Story(this, partition, random, firstLevel, lastLevel).run();

@@ -4,6 +4,8 @@ import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * Writes one version of random workflows. Each task sends its {@link Place} as {@code at}, and its
@@ -14,6 +16,9 @@ final class CatalogText {
   private final StringBuilder text = new StringBuilder();
   private final int version;
   private final int rounds;
+
+  /** Whether the current workflow has {@code steps}. */
+  private boolean ordered;
 
   private CatalogText(int version, int rounds) {
     this.rounds = rounds;
@@ -32,7 +37,14 @@ final class CatalogText {
 
   private void workflow(Step workflow) {
     line("", "workflow " + workflow.id + " {");
-    steps(workflow.steps, "  ", "${input.at}");
+    ordered = workflow.ordered;
+    if (ordered) {
+      line("  ", "steps {");
+      steps(workflow.steps, "    ", "${input.at}");
+      line("  ", "}");
+    } else {
+      steps(workflow.steps, "  ", "${input.at}");
+    }
     boolean compensates = version >= workflow.compensatesSince;
     if (compensates || !workflow.onFailure.isEmpty()) {
       line("  ", compensates ? "on failure { compensate" : "on failure {");
@@ -43,6 +55,28 @@ final class CatalogText {
   }
 
   private void steps(List<Step> steps, String indent, String outer) {
+    if (!ordered) {
+      each(steps, indent, outer);
+      return;
+    }
+    for (List<Step> stage :
+        steps.stream()
+            .collect(Collectors.groupingBy(it -> it.stage, TreeMap::new, Collectors.toList()))
+            .values()) {
+      if (stage.getFirst().afterCommit) {
+        line(indent, "commit");
+      }
+      if (stage.stream().filter(it -> version >= it.existsSince).count() > 1) {
+        line(indent, "parallel {");
+        each(stage, indent + "  ", outer);
+        line(indent, "}");
+      } else {
+        each(stage, indent, outer);
+      }
+    }
+  }
+
+  private void each(List<Step> steps, String indent, String outer) {
     for (Step step : steps) {
       if (version >= step.existsSince) {
         step(step, indent, outer + "/" + step.id);
@@ -58,7 +92,8 @@ final class CatalogText {
       case FINISH -> {
         String test =
             step.source == null ? "" : " if (" + step.source.id + ".result.n ?? 0) % 2 == 1";
-        line(indent, "finish %s: { by: \"%s\" }%s%s".formatted(id, id, after(step), test));
+        String end = "finish %s: { by: \"%s\" }%s".formatted(id, id, after(step));
+        line(indent, ordered && !test.isEmpty() ? test.strip() + " { " + end + " }" : end + test);
       }
       case DETACHED -> {
         String head = "workflow %s: %s { %s }".formatted(id, id, fields(step, at));
@@ -102,7 +137,9 @@ final class CatalogText {
     String form = version >= task.otherBodySince ? "new" : "";
     String body = fields(task, at) + (form.isEmpty() ? "" : ", form: \"new\"");
     body += task.readsClock ? ", clock: clock()" : "";
-    String attempts = "retry: { attempts: " + task.count + " }";
+    // Without a retry of its own, a task in steps gets the automatic one.
+    String attempts =
+        ordered && task.count > 1 ? "priority: 5" : "retry: { attempts: " + task.count + " }";
     String options = attempts + (task.optional ? ", optional: true" : "");
     if (task.ownKey) {
       options += ", idempotency_key: \"" + Request.ownKey(at, task.values, form) + "\"";
@@ -125,7 +162,7 @@ final class CatalogText {
   private String after(Step step) {
     Set<String> ids = new LinkedHashSet<>();
     addPredecessors(step, ids);
-    return ids.isEmpty() ? "" : " after " + String.join(", ", ids);
+    return ids.isEmpty() || ordered ? "" : " after " + String.join(", ", ids);
   }
 
   /** Replaces steps of later versions by their predecessors, so that the order stays the same. */

@@ -24,6 +24,9 @@ final class Endings {
   /** Whether the story begins below the engine level at which it ends. */
   boolean upgraded;
 
+  /** Whether an operator has ordered all undos. */
+  boolean undosOrdered;
+
   private final Catalog catalog;
   private final Ledger ledger;
   private final Journal journal;
@@ -75,9 +78,19 @@ final class Endings {
     if (compensationFailed && !task.inOnFailure) {
       journal.broke(Rule.WENT_ON_IN_COMPENSATION, "the compensation has failed");
     }
-    if (task.kind == Step.Kind.PROBE && task.source != null && request.values().equals("paid")) {
+    if (task.kind == Step.Kind.PROBE
+        && task.source != null
+        && request.values().equals("paid")
+        && !WrittenOrder.hasCommit(task.source)) {
       int ended = waitsEnded.getOrDefault(task.source.id, version);
       expectNone(Rule.LEFT_BY_UNDO_ON, ledger.left(request.place().beside(task.source), ended));
+    }
+  }
+
+  /** Checks that an effect may be undone. */
+  void undone(Effect effect) {
+    if (catalog.step(Catalog.MAIN).ordered && !undosOrdered) {
+      expectNone(Rule.UNDONE_BEFORE_POINT, ledger.keepers(effect, version));
     }
   }
 
@@ -89,7 +102,15 @@ final class Endings {
   void ended(InstanceRecord instance, boolean now) {
     Place place = Place.of(Request.field(EngineRig.text(instance.input()), "at"), catalog);
     Event.Failure error = instance.error() == null ? new Event.Failure("", "") : instance.error();
-    boolean compensates = version >= place.step().compensatesSince;
+    boolean compensates = version >= place.step().compensatesSince || place.step().ordered;
+    boolean stopsAtPoint = error.message().contains("point of no return") && !undosOrdered;
+    // A dead letter with steps has to say why it leaves effects.
+    boolean givesNoReason =
+        place.step().ordered
+            && instance.status() == Status.FAILED
+            && !mayLackUndos
+            && !stopsAtPoint
+            && !error.code().equals(COMPENSATION_FAILED);
     boolean mayFail = undoFailed || mayLackUndos;
     // A cancellation during the steps of on failure ends the instance at once.
     boolean namesEffects =
@@ -99,7 +120,8 @@ final class Endings {
       ledger.forget(place.text());
     }
     if (instance.status() == Status.COMPENSATED
-        || (cancelled && compensates && !now && !namesEffects)) {
+        || (cancelled && compensates && !now && !namesEffects && !stopsAtPoint)
+        || givesNoReason) {
       List<Effect> left = ledger.left(place.text(), version);
       if (instance.parent() != null && upgraded) {
         leftToOuter.addAll(left);

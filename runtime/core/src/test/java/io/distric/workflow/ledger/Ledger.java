@@ -243,6 +243,11 @@ final class Ledger {
     effects.forEach(it -> it.abandoned = true);
   }
 
+  /** Returns the later requests that forbid the undo of an effect. */
+  List<Effect> keepers(Effect effect, int version) {
+    return effects.stream().filter(it -> WrittenOrder.keeps(it, effect, version)).toList();
+  }
+
   /** Returns the effects inside a step that stand, although they have an undo in a version. */
   List<Effect> left(String outer, int version) {
     return effects.stream()

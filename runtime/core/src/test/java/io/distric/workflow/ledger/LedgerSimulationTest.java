@@ -25,6 +25,21 @@ final class LedgerSimulationTest {
   }
 
   @Test
+  void shouldKeepTheRulesOfWorkflowsWithSteps() {
+    Stories.ofSteps(EngineFeature.LEVEL_MAX).expectNoFault(first, Cases.of(600, 10_000));
+  }
+
+  @Test
+  void shouldNotLetAMoveAddAnUndoBeforeAPointOfNoReturn() {
+    Stories.ofSteps(EngineFeature.LEVEL_MAX).expectNoFault(1_001_010, 1);
+  }
+
+  @Test
+  void shouldNotLetAnEarlierPointOfNoReturnStopAnUndoOn() {
+    Stories.ofSteps(EngineFeature.LEVEL_MAX).expectNoFault(1_005_660, 40);
+  }
+
+  @Test
   void shouldKeepTheRulesOfAccounts() {
     Stories.ofAccounts(EngineFeature.LEVEL_MAX).expectNoFault(first, Cases.of(100, 3000));
   }

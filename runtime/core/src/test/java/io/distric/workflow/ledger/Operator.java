@@ -86,7 +86,16 @@ final class Operator {
   /** Tries a random repair of the dead letter. */
   void repair() {
     Repairing repair = any(repairs);
-    if (repair.moves()) {
+    if (catalog.step(Catalog.MAIN).ordered && random.nextInt(12) == 0) {
+      Command undo = new Command.RetryInstance(world.instance(), OTTO, new Retry.UndoOnly(false));
+      world.apply(
+          "undo",
+          undo,
+          () -> {
+            retried("undo");
+            world.endings.undosOrdered = true;
+          });
+    } else if (repair.moves()) {
       if (!move(random.nextBoolean()) || (world.status == Status.FAILED && random.nextBoolean())) {
         retry(null);
       }

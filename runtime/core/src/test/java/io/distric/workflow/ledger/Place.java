@@ -96,6 +96,7 @@ record Place(String text, List<Part> parts) {
         return false;
       }
     }
-    return true;
+    // Behind a point of no return, an operator can skip a task whose possible effect was undone.
+    return !(parts.getFirst().step.ordered && replaced.contains(step().id));
   }
 }

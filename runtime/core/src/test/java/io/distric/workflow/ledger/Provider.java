@@ -65,13 +65,14 @@ final class Provider {
     int id = effect == null ? 0 : effect.id;
     String result = fate == Fate.ANSWERED ? result(request, id) : "";
     journal.lines.add(line, "    #" + id + " " + request + " -> " + fate + " " + result);
+    boolean strict = request.place().step().ordered;
     Command report =
         switch (fate) {
           case ANSWERED -> EngineRig.completion(task, result);
           case REFUSED -> failure(task, "http_4xx", false);
-          case UNAVAILABLE -> failure(task, "http_5xx", true);
+          case UNAVAILABLE -> failure(task, strict ? "http_503" : "http_5xx", true);
           case ANSWER_LOST, REQUEST_LOST ->
-              random.nextInt(4) == 0 ? null : failure(task, "timeout", true);
+              random.nextInt(4) == 0 ? null : failure(task, strict ? "http_504" : "timeout", true);
         };
     return new Answer(task, request, effect, report);
   }

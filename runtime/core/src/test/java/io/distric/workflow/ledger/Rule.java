@@ -8,6 +8,8 @@ enum Rule {
   UNDONE_WITH_OTHER_VALUES,
   /** An effect of {@code on failure} was undone. */
   UNDONE_IN_ON_FAILURE,
+  /** An effect was undone before a point of no return, without the order of an operator. */
+  UNDONE_BEFORE_POINT,
   /** An instance is compensated or cancelled, but an effect with an undo stands. */
   LEFT_BY_COMPENSATION,
   /** An {@code undo_on} has finished, but an effect with an undo stands. */

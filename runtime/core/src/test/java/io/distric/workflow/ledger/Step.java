@@ -53,6 +53,15 @@ final class Step {
   boolean endsWithSteps;
   boolean readsClock;
 
+  /** Whether a workflow has {@code steps}, or another step is a part of such a workflow. */
+  boolean ordered;
+
+  /** In {@code steps}: the position in its list. Steps with the same one run in parallel. */
+  int stage;
+
+  /** Whether a {@code commit} stands just before its stage. */
+  boolean afterCommit;
+
   /** Whether a workflow has a {@code finish}. */
   boolean mayFinish;
 

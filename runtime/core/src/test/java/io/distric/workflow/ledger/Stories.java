@@ -50,6 +50,19 @@ final class Stories {
     return new Stories(level, level, random -> Catalog.counted(random, some(all, random), level));
   }
 
+  /** Returns stories with all repairs, whose workflows have {@code steps}. */
+  static Stories ofSteps(int level) {
+    Set<Repairing> all = EnumSet.allOf(Repairing.class);
+    return new Stories(
+        level,
+        level,
+        random ->
+            (random.nextInt(4) == 0
+                    ? Catalog.counted(random, some(all, random), level)
+                    : new Catalog(random, some(all, random), level))
+                .ordered(random));
+  }
+
   static Stories ofAccounts(int level) {
     return new Stories(level, level, random -> new Account(random, level));
   }

@@ -183,9 +183,12 @@ final class World {
     sent.put(task.task(), request);
     boolean alerts = request.place().step().inOnFailure;
     running.add(provider.call(task, request, alerts ? endings.run(task.instance()) : ""));
+    Effect effect = running.getLast().effect();
     if (!request.undoes()) {
       endings.sent(request);
       boundaries.sent(request);
+    } else if (effect != null) {
+      endings.undone(effect);
     }
     String earlier = timeline == null ? request.key() : timeline.add(request, lost);
     if (restored && !earlier.equals(request.key())) {

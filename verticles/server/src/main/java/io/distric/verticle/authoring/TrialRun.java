@@ -287,7 +287,18 @@ final class TrialRun {
     }
     Optional<Answer> answer = own.or(() -> mocks.next(assignment.type()));
     if (answer.isPresent()) {
+      if (failsByStatus(assignment, answer.get())) {
+        return delayed(
+            MockedAttempt.failureOnNode(assignment, answer.get().result(), core),
+            answer.get(),
+            now);
+      }
       checkStatus(assignment, answer.get());
+      if (steps.hasSafeDefaults(assignment.task())
+          && command(assignment, answer.get()) instanceof Command.FailTask failed
+          && CommandTask.hasRun(failed.code())) {
+        return delayed(TaskRunner.afterEffect(failed), answer.get(), now);
+      }
       answer.get().fault().ifPresent(code -> checkExit(assignment, code));
       return delayed(command(assignment, answer.get()), answer.get(), now);
     }
@@ -322,7 +333,13 @@ final class TrialRun {
         : new Report(now + mock.millis(), () -> results.noted(report));
   }
 
-  /** Without a connection, each result of a mock completes an HTTP task. */
+  private boolean failsByStatus(Assignment task, Answer answer) {
+    return answer.fault().isEmpty()
+        && steps.hasSafeDefaults(task.task())
+        && MockedAttempt.errorOnNode(task, answer.result()).isPresent();
+  }
+
+  /** In other workflows, each result of a mock completes an HTTP task without a connection. */
   private void checkStatus(Assignment task, Answer answer) {
     if (answer.fault().isEmpty()) {
       MockedAttempt.errorOnNode(task, answer.result())

@@ -267,8 +267,8 @@ public final class Instances {
     return queries.deadLetterPartition(failed.id()).orElseThrow(() -> refused(failed, why));
   }
 
-  /** Skips a failed step of a dead letter or supplies its result, and continues the instance. */
-  public Changed<InstanceRecord> repair(UUID id, Repair repair, boolean confirmed, Client client)
+  /** Skips a failed step of a dead letter, supplies its result, or undoes the instance. */
+  public Changed<InstanceRecord> repair(UUID id, Retry repair, boolean confirmed, Client client)
       throws IOException {
     return gateway.confirmed(
         () -> submit(repairable(id), command(id, repair, confirmed, client), id));
@@ -285,7 +285,9 @@ public final class Instances {
     return gateway.confirmed(
         () -> {
           int partition =
-              way instanceof Repair ? repairable(id) : retriable(outermost(id, "retry"));
+              way instanceof Repair || way instanceof Retry.UndoOnly
+                  ? repairable(id)
+                  : retriable(outermost(id, "retry"));
           return effects(queries.previewRepair(partition, retry, gateway.clock().millis()));
         });
   }

@@ -10,6 +10,7 @@ import io.distric.verticle.gateway.Changed;
 import io.distric.verticle.refusal.RefusedException;
 import io.distric.verticle.repair.GivenValues;
 import io.distric.verticle.repair.Losses;
+import io.distric.verticle.repair.RestartEffects;
 import io.distric.verticle.repair.UnrecordedEffects;
 import io.distric.verticle.route.AuditedActions;
 import io.distric.verticle.route.BlockingReads;
@@ -30,6 +31,7 @@ import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -161,9 +163,12 @@ record OperatorRoutes(
     JsonBody.read(
         call,
         BYTES_MAX,
-        Set.of("skip", "complete", "result", DRY_RUN),
+        Set.of("skip", "complete", "result", "undo", DRY_RUN),
         threads,
         body -> {
+          if (flag(body, "undo")) {
+            return undo(call, within(call, id), body, flag(body, DRY_RUN) || dryRun);
+          }
           Repair repair = repair(body);
           if (flag(body, DRY_RUN) || dryRun) {
             return preview(call, within(call, id), repair, confirmed);
@@ -186,6 +191,27 @@ record OperatorRoutes(
         });
   }
 
+  private JsonText undo(Call call, UUID id, JsonBody body, boolean dryRun) throws IOException {
+    if (!Set.of("undo", DRY_RUN).containsAll(body.fields().fields().keySet())) {
+      throw RefusedException.badParameter(
+          "\"undo\" undoes the whole instance; leave out the step and its result", "undo");
+    }
+    Retry undo = new Retry.UndoOnly(false);
+    // The dry run also refuses the command while a member of an older release could misread it.
+    List<MoveEffect> effects = instances.previewOfDeadLetter(id, undo, false, call.client());
+    if (dryRun) {
+      AuditedActions.describe(call, List.of("done: dry run of an undo of instance " + id));
+      InstanceRecord failed = instances.find(id);
+      List<MoveEffect> undos =
+          RestartEffects.undos(InstanceRoutes.visibleTo(call.client(), failed));
+      return MoveEffectJson.add(
+          answers.json(call, failed), Stream.concat(undos.stream(), effects.stream()).toList());
+    }
+    Changed<InstanceRecord> changed = instances.repair(id, undo, false, call.client());
+    AuditedActions.describe(call, List.of("done: undo instance " + id));
+    return answers.json(call, changed);
+  }
+
   /** Nodes of older releases ignore an unknown query parameter, but refuse an unknown field. */
   private static boolean flag(JsonBody body, String name) {
     if (body.fields().fields().getOrDefault(name, Value.Bool.of(false))
@@ -206,7 +232,7 @@ record OperatorRoutes(
 
   private static Repair repair(JsonBody body) {
     Set<String> keys = new HashSet<>(body.fields().fields().keySet());
-    keys.remove(DRY_RUN);
+    keys.removeAll(Set.of(DRY_RUN, "undo"));
     if (keys.equals(Set.of("skip"))) {
       return new Repair(body.text("skip"), null);
     }

@@ -151,6 +151,17 @@ public final class RestartEffects {
         : Repeats.of(effect.step(), effect.certain());
   }
 
+  /** Returns the undos of the effects that stand in an instance, for a dry run. */
+  public static List<MoveEffect> undos(InstanceRecord visible) {
+    StandingEffects all = StandingEffects.of(visible);
+    List<MoveEffect> undos = new ArrayList<>();
+    listed(all).filter(it -> !it.undo().isEmpty()).forEach(it -> undos.add(effect(it, true)));
+    if (all != null && all.more() > 0) {
+      undos.add(more(all.more() + " more effects stand"));
+    }
+    return undos;
+  }
+
   private static MoveEffect more(String text) {
     return new MoveEffect(Kind.MORE, "", text);
   }

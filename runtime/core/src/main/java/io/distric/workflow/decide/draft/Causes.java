@@ -35,6 +35,9 @@ public final class Causes {
   /** The steps of a block could not be undone after the end of its wait. */
   public static final String NOT_UNDONE = "not_undone";
 
+  /** A cancellation has left effects with an undo, about which an operator has to decide. */
+  public static final String POINT_OF_NO_RETURN = "point_of_no_return";
+
   public static final Event.Failure DEADLINE =
       new Event.Failure("deadline", ReleasedTexts.DEADLINE);
 

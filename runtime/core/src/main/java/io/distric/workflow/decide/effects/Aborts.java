@@ -50,6 +50,7 @@ public final class Aborts {
       InstanceDraft nested = instance.decision().view(open);
       nested.abort();
       collect(nested, cause);
+      PointsOfNoReturn.noteCommits(nested);
       Successors.supersede(nested);
       UndoValues.keepAll(nested);
       UncountedRounds.mark(nested);

@@ -83,6 +83,9 @@ public final class HandOvers {
   /** Adds what the nested instance with an id has left to the record of the outer one. */
   public static void add(InstanceDraft outer, EndedRun ended, UUID id) {
     WithheldSignals.noteRound(outer, ended);
+    if (!ended.record().commits().isEmpty() && !ended.place().onFailure()) {
+      outer.keep(outer.record().withCommit(ended.place().step()));
+    }
     EffectRecord record = outer.record();
     EffectRecord inner = ended.record();
     EffectCounts counts = inner.counts();
@@ -182,6 +185,7 @@ public final class HandOvers {
   private static boolean isDoneForGood(InstanceDraft outer, EndedRun run) {
     return outer.header().nesting == null
         && outer.record().undoing().isUnfinished()
+        && outer.record().limit() == null
         && outer.record().ended().runs() > outer.decision().growth.recordLimits().runsMax()
         && run.record().undoing() == Undoing.FINISHED
         && !run.counts().hasUndos()
@@ -211,6 +215,7 @@ public final class HandOvers {
     return record.mapAll(
         each ->
             each.mapOwn(Effect::ofEarlierRun)
+                .withoutLimit()
                 .with(each.undoing() == Undoing.FINISHED ? Undoing.NONE : each.undoing()));
   }
 }

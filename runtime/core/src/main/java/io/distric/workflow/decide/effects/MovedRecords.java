@@ -138,6 +138,14 @@ public final class MovedRecords {
         moved.undoing() == Undoing.FINISHED
             && !pair.compensated
             && (place == null || place.kind() == RunPlace.Kind.CHILD);
+    if ((startsAgain || moved.undoing().isUnfinished())
+        && moved.limit() == null
+        && PointsOfNoReturn.wouldKeep(pair.moved, moved)
+        && !PointsOfNoReturn.wouldKeep(pair.old, record)) {
+      refuse(
+          "its undos have begun, and that version has an undo before a point of no return; let it"
+              + " go on in its version first");
+    }
     return startsAgain && moved.counts().pending() > 0 ? moved.with(Undoing.UNFINISHED) : moved;
   }
 

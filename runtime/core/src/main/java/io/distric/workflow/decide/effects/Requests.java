@@ -1,7 +1,9 @@
 package io.distric.workflow.decide.effects;
 
+import io.distric.command.EngineFeature;
 import io.distric.command.TaskOwners;
 import io.distric.dsl.ast.Locality;
+import io.distric.dsl.ast.Options;
 import io.distric.dsl.ast.TaskError;
 import io.distric.workflow.decide.draft.EntryContext;
 import io.distric.workflow.decide.draft.InstanceDraft;
@@ -107,7 +109,7 @@ public final class Requests {
   }
 
   /** A user's task type with the name of a reading task can have an effect. */
-  static boolean isHarmless(EntryContext context, PlanNode.RunTask task) {
+  public static boolean isHarmless(EntryContext context, PlanNode.RunTask task) {
     return isHarmless(task)
         || (TaskOwners.READING_TYPES.contains(task.type())
             && TaskOwners.allowsBuiltIn(task.type(), context.level(), context.values()));
@@ -149,7 +151,30 @@ public final class Requests {
       InstanceDraft instance, PlanNode node, String exactCode, boolean retryable) {
     boolean refused = !retryable && !NO_VERDICT.contains(exactCode);
     Request.End answer = refused ? Request.End.REFUSED : Request.End.NO_EFFECT;
-    ended(instance, node, TaskError.leavesEffectUnknown(exactCode) ? Request.End.UNKNOWN : answer);
+    boolean unknown = leavesEffect(instance, node, exactCode);
+    ended(instance, node, unknown ? Request.End.UNKNOWN : answer);
+    EffectRecord record = instance.effects();
+    if (unknown && record != null && node.part() == Part.MAIN && isStrict(instance, node)) {
+      Effect effect = Objects.requireNonNull(record.last(node.id()));
+      long timeLimit = instance.task(node.ordinal()).mark();
+      instance.keep(
+          record.with(effect.with(effect.request().activeUntil(timeLimit), effect.order())));
+    }
+  }
+
+  /** Returns whether an attempt that has ended with an error may have had its effect. */
+  public static boolean leavesEffect(InstanceDraft instance, PlanNode node, String exactCode) {
+    return TaskError.leavesEffectUnknown(exactCode)
+        || (TaskError.mayHideEffect(exactCode) && isStrict(instance, node));
+  }
+
+  private static boolean isStrict(InstanceDraft instance, PlanNode node) {
+    return instance.has(EngineFeature.SAFE_DEFAULTS)
+        && node.task()
+            .options()
+            .find(Options.STRICT_EFFECTS)
+            .flatMap(Options::constant)
+            .orElse(instance.plan().defaults.isSet(Options.STRICT_EFFECTS));
   }
 
   /** Records the end of the last attempt of a step. Does nothing for steps that are no tasks. */

@@ -10,6 +10,9 @@ import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.plan.PlanNode.Part;
 import io.distric.workflow.plan.WorkflowPlan;
 import io.distric.workflow.state.effects.EffectRecord;
+import io.distric.workflow.state.effects.EndedRun;
+import io.distric.workflow.state.effects.RunPlace;
+import io.distric.workflow.state.effects.UndoLimit;
 import io.distric.workflow.state.effects.Undoing;
 import io.distric.workflow.state.instance.InstanceHeader;
 import io.distric.workflow.state.instance.InstanceState;
@@ -18,6 +21,7 @@ import io.distric.workflow.state.steps.NestedRuns;
 import io.distric.workflow.state.steps.TaskState;
 import io.distric.workflow.state.steps.TaskState.Stage;
 import java.util.BitSet;
+import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
@@ -35,9 +39,22 @@ public final class Resets {
 
   private Resets() {}
 
-  /** Returns the state in which the steps run again that have not finished. */
-  public static InstanceState steps(EntryContext context, InstanceState failed) {
-    return steps(context, failed, new BitSet());
+  /**
+   * Returns the steps that must run from their beginning after a limited compensation: those whose
+   * results or progress it has undone, and all steps after them.
+   */
+  public static BitSet undoneSteps(
+      WorkflowPlan plan, @Nullable TaskState[] tasks, @Nullable EffectRecord record) {
+    BitSet anew = new BitSet();
+    UndoLimit limit = record == null ? null : record.limit();
+    for (String step : limit == null ? List.<String>of() : limit.steps()) {
+      PlanNode node = plan.named(step);
+      TaskState task = node == null ? null : tasks[node.ordinal()];
+      if (node != null && task != null && (task.isFinished(node) || task.runs() != null)) {
+        anew.or(plan.followers(node.ordinal()));
+      }
+    }
+    return anew;
   }
 
   /**
@@ -56,11 +73,12 @@ public final class Resets {
         past = past.withLastError(node.id(), task);
         tasks[node.ordinal()] =
             task.retried(
-                restarts ? null : progress(context, header, node, task),
+                restarts ? null : progress(context, failed, node, task),
                 earliestRetry(header, node.ordinal(), task));
       }
     }
-    EffectRecord record = Objects.requireNonNull(failed.effects).withCause(null).handled(false);
+    EffectRecord record =
+        Objects.requireNonNull(failed.effects).withCause(null).handled(false).withoutLimit();
     record = anew.isEmpty() ? record : ofEarlierRun(record, header.plan, anew);
     return failed.withSteps(tasks).with(past).with(record).retryingSteps();
   }
@@ -80,10 +98,14 @@ public final class Resets {
   /** Returns the state in which a dead letter repeats its failed undos. */
   public static InstanceState undos(InstanceState failed) {
     EffectRecord record = FailedUndos.repeated(Objects.requireNonNull(failed.effects));
-    // A move can have added 'compensate'. A workflow that a finish has stopped never compensates.
-    EffectRecord.Cause cause = Objects.requireNonNull(record.cause());
-    boolean compensates = failed.header.compensates() && !Causes.wasStopped(cause);
-    return forUndos(failed.with(compensates ? record.with(Undoing.UNFINISHED) : record));
+    // A move can have added 'compensate'.
+    return forUndos(failed.with(compensates(failed) ? record.with(Undoing.UNFINISHED) : record));
+  }
+
+  /** Returns whether a dead letter compensates. One that a finish has stopped never does. */
+  public static boolean compensates(InstanceState failed) {
+    EffectRecord.Cause cause = Objects.requireNonNull(failed.effects).cause();
+    return failed.header.compensates() && !Causes.wasStopped(Objects.requireNonNull(cause));
   }
 
   /** Returns the state in which an ended instance compensates, with the cause in its record. */
@@ -137,7 +159,7 @@ public final class Resets {
 
   /** Returns the progress with which a step continues; null: it starts from its beginning. */
   private static @Nullable NestedRuns progress(
-      EntryContext context, InstanceHeader header, PlanNode node, TaskState task) {
+      EntryContext context, InstanceState failed, PlanNode node, TaskState task) {
     NestedRuns runs = task.runs();
     if (runs == null || node.work() instanceof PlanNode.Block) {
       return runs == null ? null : runs.again(0);
@@ -152,16 +174,31 @@ public final class Resets {
     if (runs.carried() != null) {
       return runs.again(runs.carried().rounds());
     }
+    if (hasUndoneLastRound(failed, node, runs)) {
+      return runs.again(runs.next() - 1);
+    }
     boolean betweenRounds =
         node.work() instanceof PlanNode.Repeat
             && (task.stage() == Stage.CANCELLED
-                || (hasFailedBetweenRounds(task) && keepsRounds(context, header, node)))
+                || (hasFailedBetweenRounds(task) && keepsRounds(context, failed.header, node)))
             && runs.failure() == null
             && runs.open().isEmpty();
     // An earlier retry may have failed before it could continue the stopped instance.
     return betweenRounds || runs.stopped().get(runs.next()) != null
         ? runs.again(runs.next())
         : null;
+  }
+
+  /** Returns whether a loop has undone its last round, while the earlier ones were kept. */
+  private static boolean hasUndoneLastRound(InstanceState failed, PlanNode node, NestedRuns runs) {
+    EffectRecord record = Objects.requireNonNull(failed.effects);
+    int last = runs.next() - 1;
+    if (record.limit() == null || last < 0 || !(node.work() instanceof PlanNode.Repeat)) {
+      return false;
+    }
+    EndedRun round =
+        record.ended().get(RunPlace.of(failed.header.plan, node, runs.label(last), last));
+    return round != null && round.record().cause() != null;
   }
 
   /**

@@ -74,19 +74,29 @@ public final class Attempts {
             && instance.task(ordinal).mayHaveTakenEffect();
     instance
         .step(ordinal)
-        .mayHaveTakenEffect(earlier || known && TaskError.leavesEffectUnknown(exactCode));
+        .mayHaveTakenEffect(
+            earlier || known && Requests.leavesEffect(instance, instance.node(ordinal), exactCode));
     Requests.failed(instance, instance.node(ordinal), exactCode, retryable);
     TaskPolicy policy = instance.header().policy(ordinal);
     boolean mayRetry =
         instance.has(EngineFeature.RETRY_BY_ERROR_CODE)
             ? policy.retries(cause.code(), exactCode, retryable && !mayHaveCompleted)
             : retryable && policy.retries(cause.code());
-    if (mayRetry) {
+    if (mayRetry || (retryable && policy.retriesAutomatically() && onlyReads(instance, ordinal))) {
       retryOrFail(
           instance, ordinal, cause, Math.min(fault.retryAfterMillis(), RETRY_AFTER_MILLIS_MAX));
     } else {
       Flow.failed(instance, ordinal, cause);
     }
+  }
+
+  /** An undo has an effect whatever its type is, and {@code core.fail} fails on purpose. */
+  private static boolean onlyReads(InstanceDraft instance, int ordinal) {
+    PlanNode node = instance.node(ordinal);
+    return node.part() != PlanNode.Part.UNDO
+        && node.undo() < 0
+        && !node.task().type().equals("core.fail")
+        && Requests.isHarmless(instance.context(), node.task());
   }
 
   private static boolean isDetached(InstanceDraft instance, int ordinal) {

@@ -6,6 +6,8 @@ import io.distric.command.EngineFeature;
 import io.distric.workflow.decide.draft.Causes;
 import io.distric.workflow.decide.draft.InstanceDraft;
 import io.distric.workflow.decide.effects.FailedUndos;
+import io.distric.workflow.decide.effects.PointsOfNoReturn;
+import io.distric.workflow.decide.effects.Successors;
 import io.distric.workflow.decide.flow.Undos.Extent;
 import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.plan.PlanNode.Part;
@@ -13,6 +15,7 @@ import io.distric.workflow.state.effects.Effect;
 import io.distric.workflow.state.effects.EffectCounts;
 import io.distric.workflow.state.effects.EffectRecord;
 import io.distric.workflow.state.effects.EndedRun;
+import io.distric.workflow.state.effects.UndoLimit;
 import io.distric.workflow.state.effects.Undoing;
 import io.distric.workflow.state.instance.Phase.Transition;
 import io.distric.workflow.state.steps.NestedRuns;
@@ -25,9 +28,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * Undoes the effects in the record of an instance that has failed or was cancelled, one after the
  * other, the last one first. If an effect cannot be undone, compensation continues with the next
- * one. It first waits for running tasks that can be undone.
+ * one. It first waits for running tasks that can be undone. It leaves out the steps that {@link
+ * PointsOfNoReturn} keeps.
  */
 public final class Compensation {
+
+  private static final String NO_RETURN = "; the undos stop at the point of no return: ";
 
   private Compensation() {}
 
@@ -60,6 +66,7 @@ public final class Compensation {
 
   /** Starts compensation if the instance has it, and if there is something to undo. */
   static void compensate(InstanceDraft instance) {
+    PointsOfNoReturn.noteCommits(instance);
     EffectCounts counts = instance.record().counts();
     if (!Causes.compensates(instance)
         || Causes.isStopping(instance)
@@ -67,8 +74,9 @@ public final class Compensation {
       end(instance);
       return;
     }
-    instance.keep(instance.record().with(Undoing.UNFINISHED));
-    if (counts.pending() > 0) {
+    instance.keep(PointsOfNoReturn.limited(instance).with(Undoing.UNFINISHED));
+    UndoLimit limit = instance.record().limit();
+    if (counts.pending() > 0 && (limit == null || !limit.steps().isEmpty())) {
       enter(instance, Transition.COMPENSATE);
     }
     undoNext(instance);
@@ -97,13 +105,12 @@ public final class Compensation {
     boolean started = false;
     while (!started) {
       Effect effect = all ? lastPending(instance.record()) : null;
-      EndedRun run = instance.record().ended().lastToUndo(all);
+      EndedRun run = instance.record().ended().lastToUndo(all, instance.record()::undoes);
       if (effect != null && (run == null || effect.order() > run.order())) {
         started = Undos.start(instance, effect);
       } else if (run != null) {
-        started =
-            Undos.reopen(
-                instance, run, all && !run.place().onFailure() ? Extent.ALL : Extent.UNFINISHED);
+        boolean whole = instance.record().undoes(run.place().step()) && !run.place().onFailure();
+        started = Undos.reopen(instance, run, whole ? Extent.ALL : Extent.UNFINISHED);
       } else {
         end(instance);
         return;
@@ -113,7 +120,7 @@ public final class Compensation {
 
   private static @Nullable Effect lastPending(EffectRecord record) {
     return record.own().stream()
-        .filter(Effect::awaitsUndo)
+        .filter(effect -> effect.awaitsUndo() && record.undoes(effect.step()))
         .max(Comparator.comparingInt(Effect::order))
         .orElse(null);
   }
@@ -126,8 +133,11 @@ public final class Compensation {
     Event.Failure cause = cause(instance);
     Causes.record(instance, cause);
     boolean failed = instance.record().hasFailedUndo();
+    UndoLimit limit = instance.record().limit();
     if (failed) {
       FailedUndos.report(instance, cause);
+    } else if (limit != null && !stopping) {
+      stopAt(instance, limit, cause);
     } else if (!stopping) {
       setStatus(instance, cause);
     }
@@ -138,6 +148,28 @@ public final class Compensation {
     } else {
       Flow.beginOnFailure(instance);
     }
+  }
+
+  /** Ends a limited compensation. Its steps stay as they are, so that a retry can continue them. */
+  private static void stopAt(InstanceDraft instance, UndoLimit limit, Event.Failure cause) {
+    Successors.supersede(instance);
+    instance.keep(instance.record().with(Undoing.NONE));
+    instance.stopCompensating();
+    boolean cancelled = Causes.isCancelled(instance);
+    if (instance.plan().body != null || (cancelled && !instance.record().counts().hasUndos())) {
+      return;
+    }
+    // The error of a child workflow has the note already.
+    String note =
+        cause.message().contains(NO_RETURN)
+            ? ""
+            : NO_RETURN
+                + limit.point()
+                + "; go on with 'distric instance retry', or undo the rest with 'distric instance"
+                + " undo'";
+    String code =
+        cancelled && instance.header().nesting == null ? Causes.POINT_OF_NO_RETURN : cause.code();
+    instance.restateFailure(new Event.Failure(code, cause.message() + note, cause.details()));
   }
 
   /** The error of a step also tells of the undos that have failed inside it. */

@@ -12,6 +12,7 @@ import io.distric.workflow.decide.draft.InstanceDraft;
 import io.distric.workflow.decide.draft.LastRound;
 import io.distric.workflow.decide.draft.Turn;
 import io.distric.workflow.decide.effects.HandOvers;
+import io.distric.workflow.decide.effects.PointsOfNoReturn;
 import io.distric.workflow.decide.effects.Successors;
 import io.distric.workflow.decide.effects.WithheldSignals;
 import io.distric.workflow.decide.values.RoundReplies;
@@ -49,6 +50,7 @@ public final class NestedEnds {
     Status status = ending.status();
     Nesting nesting = instance.header().nesting;
     if (nesting != null || status == Status.FAILED) {
+      PointsOfNoReturn.noteCommits(instance);
       Successors.supersede(instance);
       UndoValues.keepAll(instance);
     }

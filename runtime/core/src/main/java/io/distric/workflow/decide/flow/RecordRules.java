@@ -15,18 +15,22 @@ import io.distric.workflow.decide.effects.FailedUndos;
 import io.distric.workflow.decide.effects.HandOvers;
 import io.distric.workflow.decide.effects.IdempotencyKeys;
 import io.distric.workflow.decide.effects.MovedRecords;
+import io.distric.workflow.decide.effects.PointsOfNoReturn;
 import io.distric.workflow.decide.effects.Requests;
 import io.distric.workflow.decide.effects.Resets;
 import io.distric.workflow.decide.effects.Successors;
 import io.distric.workflow.decide.guards.HeldAnswers;
 import io.distric.workflow.decide.values.NestedHeaders;
+import io.distric.workflow.plan.ChildPlans;
 import io.distric.workflow.plan.PlanNode;
+import io.distric.workflow.plan.WorkflowPlan;
 import io.distric.workflow.state.OpenInstances;
 import io.distric.workflow.state.effects.Effect;
 import io.distric.workflow.state.effects.EffectCounts;
 import io.distric.workflow.state.effects.EffectRecord;
 import io.distric.workflow.state.effects.EndedRun;
 import io.distric.workflow.state.effects.RunPlace;
+import io.distric.workflow.state.effects.UndoLimit;
 import io.distric.workflow.state.instance.InstanceHeader;
 import io.distric.workflow.state.instance.InstanceState;
 import io.distric.workflow.state.instance.KeyHistory;
@@ -127,10 +131,11 @@ public final class RecordRules implements EffectRules {
           EarlierRuns.withClocks(outer, header, HandOvers.forNewRun(outer.record(), place)));
       Flow.start(nested);
     } else {
-      InstanceState failed =
-          HeldAnswers.dropped(outer.decision(), InstanceState.of(stopped, header), new BitSet());
       EffectRecord record = HandOvers.forRetry(outer.record(), place);
-      Flow.retry(outer.decision().draft(Resets.steps(outer.context(), failed.with(record)), null));
+      InstanceState ended = InstanceState.of(stopped, header);
+      BitSet anew = Resets.undoneSteps(header.plan, ended.tasks, record);
+      InstanceState failed = HeldAnswers.dropped(outer.decision(), ended, anew).with(record);
+      Flow.retry(outer.decision().draft(Resets.steps(outer.context(), failed, anew), null));
     }
   }
 
@@ -153,9 +158,18 @@ public final class RecordRules implements EffectRules {
   @Override
   public boolean undoBlock(InstanceDraft instance, PlanNode node) {
     EndedRun run = Blocks.hasUndoSignal(instance, node) ? block(instance, node) : null;
-    return run != null
-        && run.record().counts().pending() > 0
-        && Undos.reopen(instance, run, Undos.Extent.ALL);
+    if (run == null || run.record().counts().pending() == 0) {
+      return false;
+    }
+    WorkflowPlan body = ((PlanNode.Block) node.work()).body();
+    EndedRun limited =
+        run.with(PointsOfNoReturn.limitedByCommits(run.record(), body, instance.scope()));
+    UndoLimit limit = limited.record().limit();
+    if (limit != null && (limit.steps().isEmpty() || run.record().undoing().isUnfinished())) {
+      return false;
+    }
+    instance.keep(instance.record().with(limited));
+    return Undos.reopen(instance, limited, Undos.Extent.ALL);
   }
 
   @Override
@@ -205,7 +219,13 @@ public final class RecordRules implements EffectRules {
 
   @Override
   public InstanceState resetUndos(EntryContext context, InstanceState failed) {
-    return Resets.undos(failed);
+    // A move can have added the compensation.
+    EffectRecord record = Objects.requireNonNull(failed.effects);
+    ChildPlans children = context.definitions().childrenOf(failed.header.fields);
+    return Resets.undos(
+        Resets.compensates(failed)
+            ? failed.with(PointsOfNoReturn.limited(record, failed.header.plan, children))
+            : failed);
   }
 
   @Override

@@ -7,6 +7,7 @@ import io.distric.workflow.decide.draft.Causes;
 import io.distric.workflow.decide.draft.FollowUp;
 import io.distric.workflow.decide.draft.InstanceDraft;
 import io.distric.workflow.decide.effects.FailedUndos;
+import io.distric.workflow.decide.effects.PointsOfNoReturn;
 import io.distric.workflow.decide.effects.Resets;
 import io.distric.workflow.decide.values.ConditionChecks;
 import io.distric.workflow.decide.values.NestedHeaders;
@@ -16,6 +17,7 @@ import io.distric.workflow.plan.WorkflowPlan;
 import io.distric.workflow.state.effects.Effect;
 import io.distric.workflow.state.effects.EffectRecord;
 import io.distric.workflow.state.effects.EndedRun;
+import io.distric.workflow.state.effects.Request;
 import io.distric.workflow.state.effects.RunPlace;
 import io.distric.workflow.state.effects.Undo;
 import io.distric.workflow.state.effects.Undoing;
@@ -68,6 +70,13 @@ public final class Undos {
             : new Event.Failure(Causes.RESULT_MISSING, lack + BY_HAND);
     if (cause == null) {
       Steps.ready(instance, node.ordinal());
+      Request request = effect.request();
+      if (!request.isCertain() && request.activeUntil() > instance.now()) {
+        // An undo that overtakes its request finds nothing, and the effect comes afterwards.
+        TaskState ready = instance.task(node.ordinal());
+        long earliest = ready.stage() == TaskState.Stage.WAITING ? ready.mark() : 0;
+        instance.step(node).delay(Math.max(earliest, request.activeUntil()));
+      }
       return true;
     }
     instance.step(node).failBeforeReady(cause);
@@ -115,6 +124,12 @@ public final class Undos {
     boolean ownCompensation = plan.body == null && plan.compensates && run.record().cause() != null;
     boolean compensates =
         extent == Extent.ALL || ownCompensation || run.record().undoing().isUnfinished();
+    if (ownCompensation && extent == Extent.UNFINISHED) {
+      outer.keep(
+          outer
+              .record()
+              .with(run.with(PointsOfNoReturn.limited(run.record(), plan, outer.scope()))));
+    }
     StoppedRun steps = run.steps();
     // A completed instance stays completed if only a child of it repeats its undos.
     UUID id =

@@ -20,15 +20,16 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Undoes the effects of a dead letter before a restart, also if its workflow does not compensate.
- * The instance ends as cancelled, or as a dead letter if an undo fails.
+ * Undoes the effects of a dead letter for an operator, also before a point of no return, and if its
+ * workflow does not compensate. The instance ends as cancelled, or as a dead letter if an undo
+ * fails.
  */
 final class DeadLetterUndos {
 
   private DeadLetterUndos() {}
 
-  static void decide(Decision decision, UUID id, @Nullable InstanceState failed) {
-    if (!decision.has(EngineFeature.RESTARTS_AFTER_UNDO)) {
+  static void decide(Decision decision, UUID id, @Nullable InstanceState failed, boolean restarts) {
+    if (!decision.has(restarts ? EngineFeature.RESTARTS_AFTER_UNDO : EngineFeature.SAFE_DEFAULTS)) {
       refuse(decision, id, "this needs a finished upgrade; run 'distric cluster finish-upgrade'");
     } else if (failed == null) {
       refuse(decision, id, "it is not in the list of dead letters");
@@ -37,33 +38,42 @@ final class DeadLetterUndos {
           decision,
           id,
           "it began before an upgrade, and its effects are not certain; undo them by hand, and"
-              + " restart it without 'undo'");
+              + (restarts ? " restart it without 'undo'" : " discard it"));
     } else {
-      undo(decision, failed, failed.effects);
+      undo(decision, failed, failed.effects, restarts);
     }
   }
 
-  private static void undo(Decision decision, InstanceState failed, EffectRecord record) {
+  private static void undo(
+      Decision decision, InstanceState failed, EffectRecord record, boolean restarts) {
     KeyHistory history =
         decision.rules(failed).historyForRetry(decision.view(failed), new BitSet());
     InstanceState cancelled =
         failed
             .with(failed.header.retriedAt(decision.now(), history))
-            .with(record.withCause(cancellation(record)).with(Undoing.UNFINISHED));
+            .with(
+                record
+                    .mapAll(EffectRecord::withoutLimit)
+                    .withCause(cancellation(record, restarts))
+                    .with(Undoing.UNFINISHED));
     InstanceDraft undoing = decision.draft(Resets.undos(cancelled));
-    if (decision.has(EngineFeature.STARTING_SIGNALS) && failed.header.start.key() != null) {
+    if (restarts
+        && decision.has(EngineFeature.STARTING_SIGNALS)
+        && failed.header.start.key() != null) {
       undoing.mark(TaggedFields.Field.UNDO);
     }
     Flow.retry(undoing);
   }
 
-  private static EffectRecord.Cause cancellation(EffectRecord record) {
+  private static EffectRecord.Cause cancellation(EffectRecord record, boolean restarts) {
     EffectRecord.Cause earlier =
         Objects.requireNonNull(record.cause(), "a dead letter has a cause");
     if (earlier.step().isEmpty() && earlier.failure().code().equals(Causes.CANCELLED)) {
       return earlier;
     }
-    String why = Failures.withEarlier("an operator undid it for a restart", earlier.failure());
+    String why =
+        Failures.withEarlier(
+            "an operator undid it" + (restarts ? " for a restart" : ""), earlier.failure());
     return new EffectRecord.Cause(new Event.Failure(Causes.CANCELLED, why), "");
   }
 

@@ -3,6 +3,7 @@ package io.distric.workflow.decide.repair;
 import io.distric.api.Event;
 import io.distric.command.EngineFeature;
 import io.distric.command.TaggedFields;
+import io.distric.dsl.ast.Options;
 import io.distric.dsl.ast.Step;
 import io.distric.dsl.expand.WorkflowConstants;
 import io.distric.workflow.decide.draft.Decision;
@@ -112,6 +113,7 @@ final class MovedFamily {
           before,
           "it began before an upgrade and has no record of its effects, which "
               + (header.plan.isOrdered ? "steps, " : "")
+              + (header.plan.defaults.isSet(Options.AUTO_UNDO) ? "auto_undo, " : "")
               + "carry, finish, detached and clock() need; let it end in its version");
     }
     if (move.open()
@@ -150,7 +152,8 @@ final class MovedFamily {
   }
 
   private boolean needsRecord(InstanceHeader header) {
-    return allPlans(header).anyMatch(plan -> plan.isOrdered)
+    return allPlans(header)
+            .anyMatch(plan -> plan.isOrdered || plan.defaults.isSet(Options.AUTO_UNDO))
         || allSteps(header)
             .anyMatch(
                 step ->

@@ -11,6 +11,7 @@ import io.distric.workflow.decide.draft.InstanceDraft;
 import io.distric.workflow.decide.draft.StepSet;
 import io.distric.workflow.decide.effects.FailedUndos;
 import io.distric.workflow.decide.effects.Requests;
+import io.distric.workflow.decide.effects.Resets;
 import io.distric.workflow.decide.effects.UncountedRounds;
 import io.distric.workflow.decide.guards.ApprovedValues;
 import io.distric.workflow.decide.guards.Guards;
@@ -23,6 +24,8 @@ import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.plan.PlanNode.Part;
 import io.distric.workflow.state.ClusterValues;
 import io.distric.workflow.state.effects.EffectRecord;
+import io.distric.workflow.state.effects.EndedRun;
+import io.distric.workflow.state.effects.RunPlace;
 import io.distric.workflow.state.instance.InstanceState;
 import io.distric.workflow.state.steps.NestedRuns;
 import io.distric.workflow.state.steps.TakenSignals;
@@ -196,6 +199,12 @@ final class Repairs {
     }
     String obstacle = rules.repairObstacle(node, task);
     fault = obstacle == null ? fault : obstacle;
+    if (node.part() == Part.MAIN && runsAnew(steps, node)) {
+      fault =
+          "step '"
+              + node.id()
+              + "' depends on tasks that were undone; retry the instance, which runs them again";
+    }
     steps.keepLastError(node, task);
     // Compensation repeats each undo task that has not completed.
     byte[] none = node.part() == Part.UNDO ? InstanceDraft.NOTHING : null;
@@ -210,6 +219,31 @@ final class Repairs {
     for (StepSet.Outer outer = steps.outer; outer != null; outer = outer.steps().outer) {
       interventions.change(outer.steps().plan, outer.node());
     }
+  }
+
+  /** Returns whether the retry runs a step from its beginning, and so would drop its repair. */
+  private boolean runsAnew(StepSet steps, PlanNode node) {
+    StepSet.Outer outer = steps.outer;
+    return Resets.undoneSteps(steps.plan, steps.tasks, recordOf(steps)).get(node.ordinal())
+        || (outer != null && runsAnew(outer.steps(), outer.node()));
+  }
+
+  private @Nullable EffectRecord recordOf(StepSet steps) {
+    StepSet.Outer outer = steps.outer;
+    if (outer == null) {
+      return record;
+    }
+    EffectRecord around = recordOf(outer.steps());
+    NestedRuns runs = NestedRuns.of(outer.steps().tasks[outer.node().ordinal()]);
+    if (around == null || runs == null) {
+      return null;
+    }
+    int number = outer.number();
+    EndedRun run =
+        around
+            .ended()
+            .get(RunPlace.of(outer.steps().plan, outer.node(), runs.label(number), number));
+    return run == null ? null : run.record();
   }
 
   /** Returns a record in which a task with a supplied result has had its effect. */

@@ -11,6 +11,7 @@ import io.distric.workflow.decide.draft.Doubts;
 import io.distric.workflow.decide.draft.EffectRules;
 import io.distric.workflow.decide.draft.EntryContext;
 import io.distric.workflow.decide.draft.InstanceDraft;
+import io.distric.workflow.decide.effects.Resets;
 import io.distric.workflow.decide.flow.SignalWork;
 import io.distric.workflow.decide.flow.Starts;
 import io.distric.workflow.decide.guards.ApprovedValues;
@@ -85,8 +86,8 @@ public final class Retries {
   private void decide(Decision decision, Command.RetryInstance retry) {
     UUID id = retry.instance();
     InstanceState failed = state.deadLetters.get(id);
-    if (retry.way() instanceof Retry.UndoOnly) {
-      DeadLetterUndos.decide(decision, id, failed);
+    if (retry.way() instanceof Retry.UndoOnly(boolean restarts)) {
+      DeadLetterUndos.decide(decision, id, failed, restarts);
     } else if (failed != null) {
       decide(decision, failed, retry, new Doubts(decision, retry.acceptsUnrecorded()));
     } else {
@@ -121,6 +122,10 @@ public final class Retries {
       decision.answer(refusal);
       return;
     }
+    EffectRules rules = decision.rules(failed);
+    if (!rules.retriesOnlyUndos(failed)) {
+      anew.or(Resets.undoneSteps(failed.header.plan, failed.tasks, failed.effects));
+    }
     Verdict verdict = new Guards(decision.context()).retry(failed, anew, retry.requester());
     verdict = ApprovedValues.ofRetry(decision, failed, anew, retry.requester(), verdict);
     if (verdict.refusal() != null) {
@@ -128,7 +133,7 @@ public final class Retries {
       decision.reject(Outcome.Reason.APPROVAL_AVOIDED, why);
       return;
     }
-    EffectRules rules = decision.rules(failed);
+
     KeyHistory history = rules.historyForRetry(decision.view(failed), anew);
     InstanceHeader header = failed.header.retriedAt(decision.now(), history);
     InstanceState next = failed.with(header).with(failed.attempts.with(verdict.approvals()));

@@ -17,6 +17,7 @@ import io.distric.workflow.state.effects.RunPlace;
 import io.distric.workflow.state.effects.SignalTraces;
 import io.distric.workflow.state.effects.Site;
 import io.distric.workflow.state.effects.Undo;
+import io.distric.workflow.state.effects.UndoLimit;
 import io.distric.workflow.state.effects.Undoing;
 import io.distric.workflow.state.steps.TaskState;
 import java.util.List;
@@ -42,6 +43,12 @@ final class EffectCodec {
   /** Flag of a record that has marks of uncounted rounds after its signals. */
   private static final int UNCOUNTED = 8;
 
+  /** Flag of a record that has its commits after those marks. */
+  private static final int COMMITS = 16;
+
+  /** Flag of a record that has the limit of its compensation after its commits. */
+  private static final int LIMIT = 32;
+
   /** Flag for {@link CountedEffects#changed}. */
   private static final int CHANGED = 1;
 
@@ -53,6 +60,9 @@ final class EffectCodec {
 
   /** Flag of a request that ends with its site. */
   private static final int SITE = 2;
+
+  /** Flag of a request that has {@link Request#activeUntil} after its site. */
+  private static final int ACTIVE = 4;
 
   private EffectCodec() {}
 
@@ -114,19 +124,31 @@ final class EffectCodec {
   }
 
   private static void writeFlags(WireWriter out, EffectRecord record, boolean hasElements) {
+    UndoLimit limit = record.limit();
     boolean hasSignals = !record.signals().isEmpty();
     boolean uncounted = record.isUncounted() || record.moreUncounted() > 0;
     out.u8(
         (record.isReopened() ? REOPENED : 0)
             + (hasElements ? ELEMENTS : 0)
             + (hasSignals ? SIGNALS : 0)
-            + (uncounted ? UNCOUNTED : 0));
+            + (uncounted ? UNCOUNTED : 0)
+            + (record.commits().isEmpty() ? 0 : COMMITS)
+            + (limit == null ? 0 : LIMIT));
     if (hasSignals) {
       record.signals().writeTo(out);
     }
     if (uncounted) {
       out.flag(record.isUncounted());
       out.varint(record.moreUncounted());
+    }
+    if (!record.commits().isEmpty()) {
+      out.varint(record.commits().size());
+      record.commits().forEach(out::text);
+    }
+    if (limit != null) {
+      out.text(limit.point());
+      out.varint(limit.steps().size());
+      limit.steps().forEach(out::text);
     }
   }
 
@@ -176,10 +198,14 @@ final class EffectCodec {
     out.i64(request.body());
     out.u8(request.state().ordinal());
     Site site = request.site();
-    out.u8((request.open() ? OPEN : 0) + (site == null ? 0 : SITE));
+    boolean active = request.activeUntil() != 0;
+    out.u8((request.open() ? OPEN : 0) + (site == null ? 0 : SITE) + (active ? ACTIVE : 0));
     if (site != null) {
       SchedulingCodec.write(out, site.locality());
       out.text(site.commands());
+    }
+    if (active) {
+      out.i64(request.activeUntil());
     }
   }
 
@@ -221,13 +247,19 @@ final class EffectCodec {
             .withOwn(in.list(10, () -> readEffect(in, words)), number(in))
             .with(constant(in, Undoing.values()))
             .handled(in.flag());
-    int flags = in.varintIn(0, REOPENED + ELEMENTS + SIGNALS + UNCOUNTED);
+    int flags = in.varintIn(0, REOPENED + ELEMENTS + SIGNALS + UNCOUNTED + COMMITS + LIMIT);
     record = record.reopened((flags & REOPENED) != 0);
     if ((flags & SIGNALS) != 0) {
       record = record.with(SignalTraces.readFrom(in));
     }
     if ((flags & UNCOUNTED) != 0) {
       record = record.uncounted(in.flag()).plusUncounted(in.varint());
+    }
+    for (int left = (flags & COMMITS) == 0 ? 0 : in.count(1); left > 0; left--) {
+      record = record.withCommit(in.text());
+    }
+    if ((flags & LIMIT) != 0) {
+      record = record.with(new UndoLimit(in.text(), in.list(1, in::text)));
     }
     Event.Failure cause = FailureCodec.read(in, words);
     record = cause == null ? record : record.withCause(new EffectRecord.Cause(cause, words.get()));
@@ -329,9 +361,10 @@ final class EffectCodec {
     String suffix = in.text();
     long body = in.i64();
     Request.State state = constant(in, Request.State.values());
-    int flags = in.varintIn(0, OPEN + SITE);
+    int flags = in.varintIn(0, OPEN + SITE + ACTIVE);
     Site site = (flags & SITE) == 0 ? null : new Site(SchedulingCodec.readLocality(in), in.text());
-    return new Request(key, suffix, body, state, (flags & OPEN) != 0, site);
+    long activeUntil = (flags & ACTIVE) == 0 ? 0 : in.i64();
+    return new Request(key, suffix, body, state, (flags & OPEN) != 0, site, activeUntil);
   }
 
   private static <T> T constant(WireReader in, T[] all) {

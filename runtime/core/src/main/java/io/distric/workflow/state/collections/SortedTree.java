@@ -42,6 +42,22 @@ public final class SortedTree<K extends Comparable<K>, V> {
     return root == null ? null : last(root).value;
   }
 
+  /** Returns the last value that passes a test, or null. */
+  public @Nullable V findLast(Predicate<V> test) {
+    return findLast(root, test);
+  }
+
+  private @Nullable V findLast(@Nullable Node<K, V> node, Predicate<V> test) {
+    if (node == null) {
+      return null;
+    }
+    V higher = findLast(node.right, test);
+    if (higher != null) {
+      return higher;
+    }
+    return test.test(node.value) ? node.value : findLast(node.left, test);
+  }
+
   /** Tests the values in the order of their keys, up to the first one that fails. */
   public boolean allMatch(Predicate<V> test) {
     return allMatch(root, test);

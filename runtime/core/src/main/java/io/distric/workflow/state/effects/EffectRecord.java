@@ -9,6 +9,7 @@ import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,6 +39,8 @@ public final class EffectRecord {
   private long moreUncounted;
   private int position;
   private Undoing undoing = Undoing.NONE;
+  private List<String> commits = List.of();
+  private @Nullable UndoLimit limit;
   private @Nullable Cause cause;
   private boolean handled;
   private boolean reopened;
@@ -111,6 +114,22 @@ public final class EffectRecord {
 
   public Undoing undoing() {
     return undoing;
+  }
+
+  /** The ids of the commits that the instance has passed, and of the steps that contain one. */
+  public List<String> commits() {
+    return commits;
+  }
+
+  /** Null unless the compensation leaves out some steps. */
+  public @Nullable UndoLimit limit() {
+    return limit;
+  }
+
+  /** Returns whether an unfinished compensation of this instance includes a step. */
+  public boolean undoes(String step) {
+    return undoing.isUnfinished()
+        && (limit == null || limit.steps().contains(CountedEffects.steps(step).getFirst()));
   }
 
   /** Null until the instance ends, and if it has completed. */
@@ -240,6 +259,20 @@ public final class EffectRecord {
     return change(copy -> copy.undoing = state);
   }
 
+  public EffectRecord with(UndoLimit other) {
+    return change(copy -> copy.limit = other);
+  }
+
+  public EffectRecord withoutLimit() {
+    return limit == null ? this : change(copy -> copy.limit = null);
+  }
+
+  public EffectRecord withCommit(String step) {
+    return commits.contains(step)
+        ? this
+        : change(copy -> copy.commits = Stream.concat(commits.stream(), Stream.of(step)).toList());
+  }
+
   public EffectRecord with(SignalTraces traces) {
     return change(copy -> copy.signals = traces);
   }
@@ -352,6 +385,8 @@ public final class EffectRecord {
     copy.moreUncounted = moreUncounted;
     copy.position = position;
     copy.undoing = undoing;
+    copy.commits = commits;
+    copy.limit = limit;
     copy.cause = cause;
     copy.handled = handled;
     copy.reopened = reopened;

@@ -93,9 +93,12 @@ public final class EndedRuns {
    *
    * @param compensates whether the outer instance compensates. If not, only the unfinished
    *     compensations that a retry continues count
+   * @param steps the steps that its compensation includes
    */
-  public @Nullable EndedRun lastToUndo(boolean compensates) {
-    return compensates ? pending.last() : repeated.last();
+  public @Nullable EndedRun lastToUndo(boolean compensates, Predicate<String> steps) {
+    return compensates
+        ? pending.findLast(run -> steps.test(run.place().step()) || run.counts().repeated() > 0)
+        : repeated.last();
   }
 
   /** Returns their number, with those inside them. */

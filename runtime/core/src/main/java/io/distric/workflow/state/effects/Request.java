@@ -10,9 +10,17 @@ import org.jspecify.annotations.Nullable;
  * @param state what the attempts that have ended say about the effect
  * @param open whether the last attempt has started, and has not reported an outcome
  * @param site null unless an agent has got an attempt that requires labels
+ * @param activeUntil the time until which the receiver may still work on an attempt that has
+ *     failed; 0 if an undo need not wait
  */
 public record Request(
-    String key, String suffix, long body, State state, boolean open, @Nullable Site site) {
+    String key,
+    String suffix,
+    long body,
+    State state,
+    boolean open,
+    @Nullable Site site,
+    long activeUntil) {
 
   /** Whether a request had its effect. The ordinals are stored: only append constants. */
   public enum State {
@@ -45,11 +53,15 @@ public record Request(
 
   /** Creates a request that no agent has got. */
   public Request(String key, String suffix, long body, State state, boolean open) {
-    this(key, suffix, body, state, open, null);
+    this(key, suffix, body, state, open, null, 0);
   }
 
   public Request at(Site where) {
-    return new Request(key, suffix, body, state, open, where);
+    return new Request(key, suffix, body, state, open, where, activeUntil);
+  }
+
+  public Request activeUntil(long time) {
+    return new Request(key, suffix, body, state, open, site, Math.max(activeUntil, time));
   }
 
   /** Returns whether the request had its effect, or may have had it. */
@@ -69,7 +81,7 @@ public record Request(
   /** Returns the request after the start of an attempt. Only an own key can get another body. */
   public Request started(long newBody) {
     State known = open && !isCertain() ? State.POSSIBLE : state;
-    return new Request(key, suffix, isCertain() ? body : newBody, known, true, site);
+    return new Request(key, suffix, isCertain() ? body : newBody, known, true, site, activeUntil);
   }
 
   public Request ended(End end) {
@@ -80,7 +92,7 @@ public record Request(
           case NO_EFFECT -> state;
           case REFUSED -> state == State.NONE ? state : State.DENIED;
         };
-    return new Request(key, suffix, body, isCertain() ? state : next, false, site);
+    return new Request(key, suffix, body, isCertain() ? state : next, false, site, activeUntil);
   }
 
   /** Returns the estimated memory of its texts in bytes. */

@@ -53,7 +53,9 @@ public enum FailureKind {
 
   private static boolean hasUnfinishedCompensation(InstanceState failed) {
     if (failed.effects != null) {
-      return failed.effects.counts().unfinished() > 0 || failed.effects.hasFailedUndo();
+      return failed.effects.counts().unfinished() > 0
+          || failed.effects.hasFailedUndo()
+          || (failed.effects.limit() != null && failed.effects.counts().hasUndos());
     }
     for (PlanNode node : failed.header.plan.nodes) {
       TaskState task = failed.tasks[node.ordinal()];

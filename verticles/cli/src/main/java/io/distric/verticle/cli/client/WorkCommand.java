@@ -166,6 +166,10 @@ public final class WorkCommand implements CliCommand {
       repair.previewRestart(instance(node.client()), data, terminal, output);
       return ExitCode.OK;
     }
+    if (dryRun && verb == OfInstance.undo) {
+      MoveEffectText.print(terminal, output, instance(node.client()).previewUndo(), "undone");
+      return ExitCode.OK;
+    }
     if (all || (dryRun && id == null)) {
       return moveAll(terminal);
     }
@@ -181,6 +185,7 @@ public final class WorkCommand implements CliCommand {
       case OfTask.release -> release(terminal);
       case OfInstance.cancel -> show(terminal, cancel(instance(node.client())));
       case OfInstance.retry -> show(terminal, retry(terminal, node.client()));
+      case OfInstance.undo -> show(terminal, instance(node.client()).undo());
       case OfInstance.state -> state(terminal, node.client());
       case OfInstance.signal -> {
         Instance answer = signal(terminal, node.client());

@@ -57,6 +57,15 @@ public sealed interface WorkVerb {
         optionTexts = "--body The whole new input.",
         example = "\"$id\" -f input.json --undo")
     restart,
+    @VerbSpec(
+        description = {
+          "Runs all undos of a failed instance.",
+          "It ignores the point of no return. The instance ends as cancelled."
+        },
+        arguments = "ID",
+        options = "node output --dry-run",
+        example = "\"$id\" --dry-run")
+    undo,
 
     @VerbSpec(
         description = {

@@ -1,0 +1,43 @@
+package io.distric.dsl.order;
+
+import io.distric.dsl.ast.Expr;
+import io.distric.dsl.ast.Options;
+import io.distric.dsl.ast.Step;
+import io.distric.dsl.ast.Workflow;
+import io.distric.dsl.source.Span;
+import io.distric.dsl.value.Value;
+import java.util.stream.Stream;
+
+/**
+ * The defaults of a workflow with {@code steps}. The engine plans stored workflows with them, so a
+ * change needs a new engine level.
+ */
+final class SafeDefaults {
+  private SafeDefaults() {}
+
+  /** Returns a workflow with each safe option that its author has left out. */
+  static Workflow addTo(Workflow workflow) {
+    Options options = workflow.taskDefaults();
+    options = with(options, Options.STRICT_INPUT, Value.Bool.TRUE);
+    options = with(options, Options.STRICT_VALUES, new Value.Text(Options.ALL_VALUES));
+    options = with(options, Options.STRICT_EFFECTS, Value.Bool.TRUE);
+    options = with(options, Options.AUTO_RETRY, Value.Bool.TRUE);
+    // A cancellation counts the last round of a loop only if the workflow does not compensate.
+    if (Step.all(workflow.steps()).stream().anyMatch(SafeDefaults::mayHaveUndo)) {
+      options = with(options, Options.AUTO_UNDO, Value.Bool.TRUE);
+    }
+    return workflow.withTaskDefaults(options);
+  }
+
+  private static boolean mayHaveUndo(Step step) {
+    return step instanceof Step.Child
+        || (step instanceof Step.Task task && task.undo().isPresent());
+  }
+
+  private static Options with(Options options, String name, Value value) {
+    Expr.Entry entry = new Expr.Entry(name, new Expr.Literal(value, Span.NONE));
+    return options.find(name).isPresent()
+        ? options
+        : options.withMore(Stream.concat(options.more().stream(), Stream.of(entry)).toList());
+  }
+}

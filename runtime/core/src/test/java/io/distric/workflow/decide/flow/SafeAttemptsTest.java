@@ -1,0 +1,84 @@
+package io.distric.workflow.decide.flow;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.distric.workflow.TestWorld;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Tests the times of automatic retries, and of the undo of a possible effect. */
+final class SafeAttemptsTest {
+  private static final String CHARGE =
+      "task charge: bank.charge with { timeout: 1m } undo { task refund: bank.refund }";
+
+  @ParameterizedTest
+  @CsvSource({
+    "steps { CHARGE }",
+    "steps { foreach e: i in [1] { CHARGE } }",
+    "defaults { strict_effects: true } CHARGE on failure { compensate }"
+  })
+  void shouldUndoAPossibleEffectAfterItsTimeLimit(String body) {
+    // given
+    TestWorld world = start(body, "http_504");
+    world.advance(59_999);
+    assertEquals(List.of("charge"), world.requests);
+
+    // when
+    world.advance(1);
+
+    // then
+    assertEquals(List.of("charge", "refund"), world.requests);
+    assertEquals("compensated http_504", world.status());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"http_503", "http_504"})
+  void shouldLeaveAChildTheDefaultsOfItsForm(String code) {
+    // when
+    TestWorld world = start("steps { workflow c: c {} } } workflow c { CHARGE", code);
+
+    // then
+    assertEquals(List.of("charge"), world.requests);
+    assertEquals("failed " + code, world.status());
+  }
+
+  @Test
+  void shouldRepeatATaskForAboutFiveMinutes() {
+    // given
+    TestWorld world = start("steps { CHARGE }", "http_503");
+
+    // when
+    for (int retries = 0; retries < 10; retries++) {
+      world.advance(world.rig.engine.gauges().nextTimer() - world.rig.now);
+    }
+
+    // then
+    long millis = world.end().completedAt() - world.end().createdAt();
+    assertEquals("failed http_503", world.status());
+    assertTrue(millis >= 240_000 && millis <= 303_000, millis + " ms");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "input { id: string } steps { CHARGE }",
+    "steps { task t: bank.charge { id: input.id } }"
+  })
+  void shouldSendNoMissingValue(String body) {
+    // when
+    TestWorld world = start(body, "unused");
+
+    // then
+    assertEquals(List.of(), world.requests);
+    assertTrue(world.status().startsWith("failed"), world.status());
+  }
+
+  private static TestWorld start(String body, String code) {
+    TestWorld world = new TestWorld("workflow main { " + body.replace("CHARGE", CHARGE) + " }");
+    world.failing.put("charge", code);
+    world.start("{}");
+    return world;
+  }
+}
