@@ -3,6 +3,7 @@ import { useEffect, useMemo } from 'preact/hooks';
 import type { RunTree } from '../loops/runs.ts';
 import { api } from '../shell/api.ts';
 import { useLoad } from '../shell/load.ts';
+import { withHandledTimeouts } from './chart.ts';
 import { stepsOf, type Step } from './model.ts';
 
 type Bodies = ReadonlyMap<string, readonly Step[]>;
@@ -14,7 +15,7 @@ async function loadBody(step: Step, tree: RunTree): Promise<Step[]> {
     api('get', '/api/v1/instances/{id}', { path: { id }, verbatim: true }),
     api('get', '/api/v1/instances/{id}/graph', { path: { id } }),
   ]);
-  const steps = stepsOf(block, graph.steps, tree).map((it) => ({ ...it, block }));
+  const steps = withHandledTimeouts(stepsOf(block, graph.steps, tree), graph.chart).map((it) => ({ ...it, block }));
   return withBodies(steps, await loadBodies(steps, tree));
 }
 

@@ -18,6 +18,7 @@ import { Status } from '../ui/status.tsx';
 import { Who } from '../ui/who.tsx';
 import { Actions } from './actions.tsx';
 import { useBlocks } from './blocks.ts';
+import { withHandledTimeouts, type Chart } from './chart.ts';
 import { ClockNotice } from './clock.tsx';
 import { EffectsNote, StandingEffects, UncountedNote } from './effects.tsx';
 import { Graph } from './graph.tsx';
@@ -47,7 +48,7 @@ async function loadInstance(id: string) {
     api('get', '/api/v1/instances/{id}', { path: { id }, verbatim: true }),
     api('get', '/api/v1/instances/{id}/graph', { path: { id } }),
   ]);
-  return { instance, graph: graph.steps };
+  return { instance, graph: graph.steps, chart: graph.chart };
 }
 
 export function InstancePage({ id }: { id: string }) {
@@ -65,7 +66,7 @@ export function InstancePage({ id }: { id: string }) {
     return () => clearInterval(timer);
   }, [open, load.reload]);
   const steps = useMemo(
-    () => (load.data ? stepsOf(load.data.instance, load.data.graph, tree) : []),
+    () => (load.data ? withHandledTimeouts(stepsOf(load.data.instance, load.data.graph, tree), load.data.chart) : []),
     [load.data, tree],
   );
   return (
@@ -77,7 +78,7 @@ export function InstancePage({ id }: { id: string }) {
       actions={instance && <Actions instance={instance} onChange={load.reload} />}
     >
       <Loaded from={load}>
-        {({ instance, graph }) => (
+        {({ instance, graph, chart }) => (
           <>
             <Summary instance={instance} />
             {open && <ClockNotice />}
@@ -90,7 +91,7 @@ export function InstancePage({ id }: { id: string }) {
             )}
             {!nested.data && !nested.error && steps.some(isLoop) && <p class="muted">Loading the loops…</p>}
             {!tree.complete && <IncompleteNote />}
-            <Views instance={instance} steps={steps} tree={tree} onChange={load.reload} />
+            <Views instance={instance} steps={steps} chart={chart} tree={tree} onChange={load.reload} />
           </>
         )}
       </Loaded>
@@ -224,7 +225,7 @@ function Data({ instance }: { instance: Instance }) {
   );
 }
 
-function Views(props: { instance: Instance; steps: readonly Step[]; tree: RunTree; onChange: () => void }) {
+function Views(props: { instance: Instance; steps: readonly Step[]; chart?: Chart; tree: RunTree; onChange: () => void }) {
   const { instance, tree, onChange } = props;
   const { steps, error } = useBlocks(props.steps, tree);
   const all = withInnerSteps(steps);
@@ -256,7 +257,7 @@ function Views(props: { instance: Instance; steps: readonly Step[]; tree: RunTre
         {view === 'data' && (dataHidden.value ? <Hidden /> : <Data instance={instance} />)}
         {['graph', 'timeline', 'table'].includes(view) && (
           <div class="split">
-            {view === 'graph' && <Graph {...shown} />}
+            {view === 'graph' && <Graph chart={props.chart} {...shown} />}
             {view === 'timeline' && <Timeline instance={instance} tree={tree} {...shown} />}
             {view === 'table' && <StepTable {...shown} />}
             {selected && (

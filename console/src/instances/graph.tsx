@@ -3,6 +3,7 @@ import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { Button } from '../ui/controls.tsx';
 import { Icon, type IconName } from '../ui/icon.tsx';
 import { lookOf } from '../ui/status.tsx';
+import { figuresOf, type Chart, type Figure, type Sign } from './chart.ts';
 import './instances.css';
 import { layOut, NODE_HEIGHT, type Layout, type Slot } from './layout.ts';
 import { hidesFailure, runsNested, withInnerSteps, type Step } from './steps.ts';
@@ -31,10 +32,11 @@ const ICONS = new Map<string, IconName>([
   ['workflow', 'steps'],
 ]);
 
-export function Graph({ steps, selected, onSelect }: StepsProps) {
+export function Graph({ steps, chart = [], selected, onSelect }: StepsProps & { chart?: Chart }) {
   const all = withInnerSteps(steps);
-  const shape = JSON.stringify(all.map(({ id, after, body }) => [id, after, body?.length ?? 0]));
-  const layout = useMemo(() => layOut(steps), [shape]);
+  const figures = figuresOf(steps, chart);
+  const shape = JSON.stringify(figures, ['id', 'after', 'body', 'size', 'width', 'height']);
+  const layout = useMemo(() => layOut(figures), [shape]);
   const viewport = useRef<HTMLDivElement>(null);
   const [zoom, setZoom] = useState(1);
   const zoomTo = (factor: number) => setZoom(Math.max(ZOOM_MIN, Math.min(ZOOM_MAX, factor)));
@@ -60,7 +62,7 @@ export function Graph({ steps, selected, onSelect }: StepsProps) {
           class="graph-canvas"
           style={{ width: `${layout.width}px`, height: `${layout.height}px`, zoom: String(zoom) }}
         >
-          <Level layout={layout} steps={steps} selected={selected} onSelect={onSelect} />
+          <Level layout={layout} figures={figures} captioned={chart.length === 0} selected={selected} onSelect={onSelect} />
         </div>
       </div>
       <div class="graph-zoom">
@@ -103,18 +105,26 @@ function boxOf({ x, y, width }: Slot, height: number) {
   return { left: `${x - width / 2}px`, top: `${y}px`, width: `${width}px`, height: `${height}px` };
 }
 
+interface LevelProps extends Omit<StepsProps, 'steps'> {
+  layout: Layout;
+  figures: readonly Figure[];
+  /** Whether each step has its condition above it. A flow chart draws the branches instead. */
+  captioned: boolean;
+}
+
 /** Draws steps with their edges. A step with a body is the head of a frame around that body. */
-function Level({ layout, steps, selected, onSelect }: StepsProps & { layout: Layout }) {
+function Level({ layout, figures, captioned, selected, onSelect }: LevelProps) {
   return (
     <>
-      <Edges layout={layout} steps={steps} selected={selected?.id} />
-      {steps.map((step) => {
-        const slot = layout.slots.get(step.id);
-        const inner = layout.bodies.get(step.id);
+      <Edges layout={layout} figures={figures} selected={selected?.id} />
+      {figures.map(({ id, of: step, body = [] }) => {
+        const slot = layout.slots.get(id);
+        const inner = layout.bodies.get(id);
         if (!slot) return null;
+        if ('lines' in step) return <SignNode key={id} sign={step} slot={slot} />;
         return (
           <Fragment key={step.id}>
-            <Node step={step} slot={slot} chosen={step === selected} onSelect={onSelect} />
+            <Node step={step} slot={slot} captioned={captioned} chosen={step === selected} onSelect={onSelect} />
             {inner && (
               <div
                 class="graph-body"
@@ -122,7 +132,7 @@ function Level({ layout, steps, selected, onSelect }: StepsProps & { layout: Lay
                 role="group"
                 aria-label={`Steps in ${step.id}`}
               >
-                <Level layout={inner} steps={step.body ?? []} selected={selected} onSelect={onSelect} />
+                <Level layout={inner} figures={body} captioned={captioned} selected={selected} onSelect={onSelect} />
               </div>
             )}
           </Fragment>
@@ -133,8 +143,8 @@ function Level({ layout, steps, selected, onSelect }: StepsProps & { layout: Lay
 }
 
 /** The edges of the selected step stand out, and are drawn last. In a crowded graph, the others fade. */
-function Edges({ layout, steps, selected }: { layout: Layout; steps: readonly Step[]; selected: string | undefined }) {
-  const afterFailure = new Set(steps.filter((step) => step.part !== 'main').map((step) => step.id));
+function Edges({ layout, figures, selected }: { layout: Layout; figures: readonly Figure[]; selected?: string }) {
+  const afterFailure = new Set(figures.filter((it) => it.exceptional).map((it) => it.id));
   const draw = (own: boolean) =>
     layout.edges
       .filter(({ from, to }) => own === (from === selected || to === selected))
@@ -149,14 +159,23 @@ function Edges({ layout, steps, selected }: { layout: Layout; steps: readonly St
   );
 }
 
+function SignNode({ sign, slot }: { sign: Sign; slot: Slot }) {
+  return (
+    <div class="graph-sign" data-kind={sign.kind} style={boxOf(slot, slot.height)}>
+      {sign.lines.join('\n')}
+    </div>
+  );
+}
+
 interface NodeProps {
   step: Step;
   slot: Slot;
+  captioned: boolean;
   chosen: boolean;
   onSelect: (step: Step) => void;
 }
 
-function Node({ step, slot, chosen, onSelect }: NodeProps) {
+function Node({ step, slot, captioned, chosen, onSelect }: NodeProps) {
   const look = lookOf(hidesFailure(step) ? 'failing' : step.status);
   const [tone, icon] = step.task ? look : (['neutral', ICONS.get(step.type) ?? 'play'] as const);
   const attempts = (step.task?.attempt ?? 0) > 1 ? `${step.task?.attempt}×` : '';
@@ -180,7 +199,7 @@ function Node({ step, slot, chosen, onSelect }: NodeProps) {
       <span class="grow">
         <span class="clip strong">{step.id}</span> <span class="clip muted small">{details}</span>
       </span>
-      {step.conditions.length > 0 && (
+      {captioned && step.conditions.length > 0 && (
         <span class="graph-condition clip small" title={step.conditions.join('\n')} aria-hidden="true">
           {captionOf(step.conditions[0] ?? '')}
         </span>

@@ -14,6 +14,8 @@ interface Ordered {
   readonly id: string;
   readonly after: readonly string[];
   readonly body?: readonly Ordered[];
+  /** Without it, the size is that of a step. */
+  readonly size?: { readonly width: number; readonly height: number };
 }
 
 /** A step, or the lane of an edge. `x` is its centre, and `y` its top. */
@@ -116,6 +118,7 @@ export function layOut(steps: readonly Ordered[]): Layout {
   const levels: Slot[][] = [];
   const routes: { from: string; to: string; slots: Slot[] }[] = [];
   const bodies = new Map(steps.flatMap(({ id, body }) => (body?.length ? [[id, layOut(body)] as const] : [])));
+  const sizes = new Map(steps.map(({ id, size }) => [id, size]));
   const add = (level: number, width: number, height: number, above: Slot[]): Slot => {
     const slot = { x: 0, y: 0, width, height, above };
     (levels[level] ??= []).push(slot);
@@ -126,7 +129,8 @@ export function layOut(steps: readonly Ordered[]): Layout {
     const before = after.flatMap((it) => placed.get(it) ?? []);
     const level = Math.max(-1, ...before.map((it) => it.level)) + 1;
     const body = bodies.get(id);
-    const slot = add(level, body?.width ?? NODE_WIDTH, NODE_HEIGHT + (body?.height ?? 0), []);
+    const { width = NODE_WIDTH, height = NODE_HEIGHT } = sizes.get(id) ?? {};
+    const slot = add(level, body?.width ?? width, height + (body?.height ?? 0), []);
     for (const from of before) {
       const route = [from.slot];
       for (let passed = from.level + 1; passed < level && lanes++ < LANES_MAX; passed++) {

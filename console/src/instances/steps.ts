@@ -4,7 +4,7 @@ import type { Schema } from '../shell/request.ts';
 export interface Step {
   readonly id: string;
   readonly type: string;
-  /** The status of its task, or `waiting`. Empty for a switch, which has no task. */
+  /** The status of its task, `waiting` or `timed out`. Empty for a switch, which has no task. */
   readonly status: string;
   /** Whether its task waits for something else than another step. */
   readonly waits?: boolean;

@@ -8,7 +8,8 @@ export const KINDS = {
   },
   workflow: {
     title: 'Workflows',
-    template: 'workflow review {\n  input { payment: string }\n  task note: core.echo { text: input.payment }\n}\n',
+    template:
+      'workflow review {\n  input { payment: string }\n  steps {\n    task note: core.echo { text: input.payment }\n  }\n}\n',
   },
   decision: {
     title: 'Decision tables',
@@ -19,7 +20,7 @@ export const KINDS = {
   window: { title: 'Windows', template: 'window per_card { key card  over 1h }\n' },
   table: { title: 'Tables', template: 'table blocked key card live\n' },
   schema: {
-    title: 'Schemas',
+    title: 'Messages and schemas',
     template: 'schema Payment match type == "payment" {\n  type: string\n  amount: decimal\n}\n',
   },
   constant: { title: 'Constants', template: 'const LIMIT = 1000\n' },
@@ -32,6 +33,9 @@ export const KINDS = {
 };
 
 export const DMN_TEMPLATE = 'decision route from "loan.dmn" {\n}\n';
+
+/** The catalog stores a `message` among the schemas. */
+export const MESSAGE_TEMPLATE = KINDS.schema.template.replace('schema', 'message');
 
 export type Kind = keyof typeof KINDS;
 

@@ -102,6 +102,11 @@ export function ItemList() {
           New from a DMN file
         </a>
       )}
+      {kind === 'schema' && (
+        <a class="button" href={href(['rules', 'new', kind], { from: 'message' })}>
+          New message
+        </a>
+      )}
       <a class="button primary" href={href(['rules', 'new', kind])}>
         <Icon name="plus" />
         New {kind}

@@ -6,13 +6,15 @@ import { Loaded } from '../ui/feedback.tsx';
 import { ItemList } from './list.tsx';
 import './rules.css';
 import { ItemPage } from './item.tsx';
-import { DMN_TEMPLATE, KINDS, isKind } from './kinds.ts';
+import { DMN_TEMPLATE, KINDS, MESSAGE_TEMPLATE, isKind } from './kinds.ts';
 import { RevisionPage } from './revise.tsx';
 
 /** The paths are `rules`, `rules/ID`, `rules/KIND/ID`, `rules/new/KIND` and `rules/revise/PROPOSAL`. */
 export function RulesPage() {
   const [, first, second] = route.value.path;
   if (first === undefined || (first === 'new' && isKind(second) && !may('applyCatalog'))) return <ItemList />;
+  if (first === 'new' && second === 'schema' && parameter('from') === 'message')
+    return <ItemPage key="message" kind="schema" title="New message" template={MESSAGE_TEMPLATE} />;
   if (first === 'new' && isKind(second)) {
     const template = second === 'decision' && parameter('from') === 'dmn' ? DMN_TEMPLATE : KINDS[second].template;
     return <ItemPage key={template} kind={second} template={template} />;

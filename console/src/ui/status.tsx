@@ -6,6 +6,7 @@ export type Tone = 'neutral' | 'info' | 'good' | 'warn' | 'bad' | 'violet';
 const LOOKS: Record<string, readonly [Tone, IconName]> = {
   pending: ['neutral', 'clock'],
   waiting: ['warn', 'clock'],
+  'timed out': ['warn', 'alert'],
   paused: ['warn', 'pause'],
   running: ['info', 'play'],
   completed: ['good', 'check'],

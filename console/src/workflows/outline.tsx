@@ -24,7 +24,7 @@ function GraphWithPanel({ graph }: { graph: WorkflowGraph }) {
   const selected = withInnerSteps(steps).find((step) => step.id === parameter('step')) ?? steps[0];
   return (
     <div class="split">
-      <Graph steps={steps} selected={selected} onSelect={(step) => setParameters({ step: step.id })} />
+      <Graph steps={steps} chart={graph.chart} selected={selected} onSelect={(step) => setParameters({ step: step.id })} />
       <aside class="card" aria-label="Details">
         <div class="card-body stack">
           <h2>Input</h2>

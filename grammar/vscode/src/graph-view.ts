@@ -126,7 +126,7 @@ export class GraphView implements vscode.Disposable {
     const clicked = around.find((step) => step.id === this.clicked && cursor?.isEqual(rangeOf(step.range).start));
     const selected = (clicked ?? innermost)?.id;
     this.panel.title = this.graph?.workflow.name ? `Graph of ${this.graph.workflow.name}` : 'Graph';
-    void this.panel.webview.postMessage({ steps, selected, notice: this.notice } satisfies Picture);
+    void this.panel.webview.postMessage({ steps, chart: this.graph?.chart, selected, notice: this.notice } satisfies Picture);
   }
 
   private async select(id: string, preserveFocus: boolean): Promise<void> {

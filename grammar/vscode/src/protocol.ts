@@ -1,5 +1,6 @@
 // The requests of ViewRequests.java, and the messages between the extension and its webview.
 import type { Range, TextDocumentPositionParams } from 'vscode-languageclient';
+import type { Chart } from '../../../console/src/instances/chart.ts';
 
 /** The parameters and the result of each request. */
 export interface Requests {
@@ -26,6 +27,7 @@ export interface TestResult {
 export interface WorkflowGraph {
   readonly workflow: Declaration;
   readonly steps: readonly GraphNode[];
+  readonly chart?: Chart;
   readonly problem?: string;
 }
 
@@ -43,6 +45,7 @@ export interface GraphNode {
 
 export interface Picture {
   readonly steps: readonly GraphNode[];
+  readonly chart?: Chart;
   readonly selected?: string;
   readonly notice?: string;
 }

@@ -24,7 +24,7 @@ function Page({ picture }: { picture: Picture }) {
     editor.postMessage({ kind: 'select', step: step.id, byKeyboard: document.querySelector(':focus-visible') !== null });
   return (
     <main>
-      {selected && <Graph steps={steps} selected={selected} onSelect={select} />}
+      {selected && <Graph steps={steps} chart={picture.chart} selected={selected} onSelect={select} />}
       <footer>
         {selected && <Conditions of={selected} />}
         {picture.notice && (

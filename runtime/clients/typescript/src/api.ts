@@ -3536,6 +3536,8 @@ export interface components {
             /** Format: int64 */
             workflow_version: number;
             steps: components["schemas"]["GraphStep"][];
+            /** @description flow chart of the whole workflow, without undo tasks; absent for the graph form */
+            chart?: components["schemas"]["ChartNode"][];
             /** @description the steps inside of other steps, at any depth, by the id of the outer step */
             bodies: {
                 [key: string]: components["schemas"]["GraphStep"][];
@@ -3551,6 +3553,18 @@ export interface components {
         };
         InstanceGraph: {
             steps: components["schemas"]["GraphStep"][];
+            /** @description flow chart of the whole workflow, without undo tasks; absent for the graph form */
+            chart?: components["schemas"]["ChartNode"][];
+        };
+        ChartNode: {
+            /** @description step, if, branch, timeout, parallel, commit, on_failure or end; a release can add kinds */
+            kind: string;
+            /** @description id of a step; for the other kinds, a text for people */
+            label: string;
+            /** @description positions in the chart of the nodes that lead here */
+            after: number[];
+            /** @description id of the loop or while block that contains the node */
+            parent?: string;
         };
         GraphStep: {
             task_definition_id: string;

@@ -104,6 +104,13 @@ class ChangeCounts(TypedDict):
     unchanged: NotRequired[int]
 
 
+class ChartNode(TypedDict):
+    kind: str
+    label: str
+    after: list[int]
+    parent: NotRequired[str]
+
+
 class ConditionFault(TypedDict):
     task_definition_id: str
     kind: Literal['missing_value', 'wrong_type']
@@ -527,6 +534,7 @@ class WorkflowGraph(TypedDict):
     workflow_id: str
     workflow_version: int
     steps: list[GraphStep]
+    chart: NotRequired[list[ChartNode]]
     bodies: dict[str, list[GraphStep]]
     inputs: dict[str, Any]
     input_defaults: dict[str, Any]

@@ -104,7 +104,8 @@ final class InstanceGraph {
             .filter(node -> node.unnamed() == null)
             .map(node -> step(node, node.id().equals(withInput)))
             .toList(),
-        plan.conditions);
+        plan.conditions,
+        plan.written);
   }
 
   /** Returns the steps, with their conditions in an analysis of their workflow. */

@@ -1,5 +1,8 @@
 package io.distric.workflow;
 
+import io.distric.dsl.ast.Workflow;
+import io.distric.dsl.order.ChartNode;
+import io.distric.dsl.order.FlowChart;
 import io.distric.workflow.plan.StepConditions;
 import io.distric.workflow.state.DeepStack;
 import java.util.List;
@@ -9,8 +12,14 @@ import java.util.Map;
  * The steps of an instance, as they were read from the state of a partition. Thread-safe.
  *
  * @param steps the steps without their conditions
+ * @param written the whole workflow as its author wrote it
  */
-public record StepGraph(List<GraphStep> steps, StepConditions conditions) {
+public record StepGraph(List<GraphStep> steps, StepConditions conditions, Workflow written) {
+
+  /** Returns the flow chart of the whole workflow; empty for the graph form. */
+  public List<ChartNode> chart() {
+    return DeepStack.get(() -> FlowChart.of(written));
+  }
 
   /** Returns the steps with their conditions. Must be called outside the partition's lock. */
   public List<GraphStep> withConditions() {

@@ -3,6 +3,8 @@ package io.distric.workflow;
 import io.distric.command.EngineFeature;
 import io.distric.command.Entry;
 import io.distric.dsl.flow.FlowText;
+import io.distric.dsl.order.ChartNode;
+import io.distric.dsl.order.FlowChart;
 import io.distric.dsl.print.ModelPrinter;
 import io.distric.workflow.decide.DryRuns;
 import io.distric.workflow.plan.PlanBuilder;
@@ -21,12 +23,14 @@ import java.util.TreeMap;
  * The steps and inputs of a workflow, without an instance.
  *
  * @param bodies the steps in each step that contains others, at any depth, by the id of this step
+ * @param chart the flow chart; empty for the graph form
  * @param inputs the declared inputs as JSON, in the form of YAML files
  * @param inputDefaults a JSON object with the values of the inputs that have a default
  */
 public record WorkflowOutline(
     List<GraphStep> steps,
     SortedMap<String, List<GraphStep>> bodies,
+    List<ChartNode> chart,
     byte[] inputs,
     byte[] inputDefaults) {
 
@@ -48,6 +52,7 @@ public record WorkflowOutline(
     return new WorkflowOutline(
         InstanceGraph.of(plan, unused).steps(flow),
         Collections.unmodifiableSortedMap(bodies),
+        FlowChart.of(plan.written),
         language.print(ModelPrinter.fields(plan.inputs)),
         plan.inputDefaults.complete(new byte[] {'{', '}'}, language));
   }

@@ -1,6 +1,7 @@
 package io.distric.verticle.instances;
 
 import io.distric.codec.JsonText;
+import io.distric.dsl.order.ChartNode;
 import io.distric.workflow.GraphStep;
 import java.util.List;
 
@@ -9,10 +10,30 @@ final class GraphJson {
 
   private GraphJson() {}
 
-  static JsonText of(List<GraphStep> steps) {
+  static JsonText of(List<GraphStep> steps, List<ChartNode> chart) {
     JsonText out = new JsonText(1024).object().name("steps");
     write(out, steps);
+    writeChart(out, chart);
     return out.endObject();
+  }
+
+  /** Writes the field {@code chart}, unless the workflow has none. */
+  static void writeChart(JsonText out, List<ChartNode> chart) {
+    if (chart.isEmpty()) {
+      return;
+    }
+    out.name("chart").list();
+    for (ChartNode node : chart) {
+      out.object().name("kind").text(node.kind().word()).name("label").text(node.label());
+      out.name("after").list();
+      for (int position : node.after()) {
+        out.number(position);
+      }
+      out.endList();
+      out.optional("parent", node.parent());
+      out.endObject();
+    }
+    out.endList();
   }
 
   /** Writes a list of steps. */

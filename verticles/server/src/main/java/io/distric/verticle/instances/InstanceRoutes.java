@@ -23,7 +23,6 @@ import io.distric.verticle.route.PositionJson;
 import io.distric.verticle.route.Routes;
 import io.distric.verticle.workers.ConnectedWorkers;
 import io.distric.workflow.InstanceQueries;
-import io.distric.workflow.StepGraph;
 import io.distric.workflow.state.instance.InstanceIds;
 import io.distric.workflow.state.views.InstanceCounts;
 import java.io.IOException;
@@ -94,11 +93,10 @@ public final class InstanceRoutes implements Routes {
     reads.json(
         call,
         () ->
-            GraphJson.of(
-                queries
-                    .graph(instances.findFor(call.client(), id), withInput)
-                    .map(StepGraph::withConditions)
-                    .orElse(List.of())));
+            queries
+                .graph(instances.findFor(call.client(), id), withInput)
+                .map(graph -> GraphJson.of(graph.withConditions(), graph.chart()))
+                .orElseGet(() -> GraphJson.of(List.of(), List.of())));
   }
 
   private void count(Call call) {

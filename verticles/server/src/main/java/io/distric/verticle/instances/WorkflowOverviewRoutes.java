@@ -67,6 +67,7 @@ record WorkflowOverviewRoutes(
     JsonText out = new JsonText(1024).object();
     out.name("workflow_id").text(id).name("workflow_version").number(definition.version());
     GraphJson.write(out.name("steps"), outline.steps());
+    GraphJson.writeChart(out, outline.chart());
     out.name("bodies").object();
     outline.bodies().forEach((step, body) -> GraphJson.write(out.name(step), body));
     out.endObject();

@@ -51,9 +51,22 @@ public interface ViewRequests {
    * The steps of a workflow at all depths.
    *
    * @param workflow its name is empty if no workflow was found
+   * @param chart the flow chart; empty for the graph form
    * @param problem the error because of which there are no steps
    */
-  record WorkflowGraph(Declaration workflow, List<GraphNode> steps, @Nullable String problem) {}
+  record WorkflowGraph(
+      Declaration workflow,
+      List<GraphNode> steps,
+      List<ChartEntry> chart,
+      @Nullable String problem) {
+
+    static WorkflowGraph empty(Declaration workflow, @Nullable String problem) {
+      return new WorkflowGraph(workflow, List.of(), List.of(), problem);
+    }
+  }
+
+  /** A {@link io.distric.dsl.order.ChartNode} in the form that the HTTP API gives it. */
+  record ChartEntry(String kind, String label, List<Integer> after, @Nullable String parent) {}
 
   /**
    * A {@link io.distric.workflow.GraphStep} with its place in the source.

@@ -7,10 +7,12 @@ import io.distric.dsl.editor.Symbol;
 import io.distric.dsl.editor.TextLines;
 import io.distric.dsl.editor.TextRange;
 import io.distric.dsl.expand.WorkflowConstants;
+import io.distric.dsl.order.FlowChart;
 import io.distric.dsl.read.ReadResult;
 import io.distric.dsl.source.Diagnostic;
 import io.distric.dsl.source.Severity;
 import io.distric.verticle.authoring.CatalogCheck;
+import io.distric.verticle.cli.lsp.ViewRequests.ChartEntry;
 import io.distric.verticle.cli.lsp.ViewRequests.Declaration;
 import io.distric.verticle.cli.lsp.ViewRequests.GraphNode;
 import io.distric.verticle.cli.lsp.ViewRequests.WorkflowGraph;
@@ -43,13 +45,12 @@ record WorkflowSource(
       error = firstError(diagnosticsInside());
     }
     if (error.isPresent() || workflow.isEmpty()) {
-      return new WorkflowGraph(declaration, List.of(), error.orElse(null));
+      return WorkflowGraph.empty(declaration, error.orElse(null));
     }
     try {
-      return new WorkflowGraph(declaration, nodes(workflow.get()), null);
+      return new WorkflowGraph(declaration, nodes(workflow.get()), chart(workflow.get()), null);
     } catch (BadDefinitionException unusable) {
-      return new WorkflowGraph(
-          declaration, List.of(), "The workflow cannot run: " + unusable.getMessage());
+      return WorkflowGraph.empty(declaration, "The workflow cannot run: " + unusable.getMessage());
     }
   }
 
@@ -85,6 +86,12 @@ record WorkflowSource(
     outline.steps().forEach(step -> nodes.add(node(step, null, places)));
     outline.bodies().forEach((id, body) -> body.forEach(step -> nodes.add(node(step, id, places))));
     return nodes;
+  }
+
+  private static List<ChartEntry> chart(Workflow workflow) {
+    return FlowChart.of(workflow).stream()
+        .map(it -> new ChartEntry(it.kind().word(), it.label(), it.after(), it.parent()))
+        .toList();
   }
 
   private static void addNames(Symbol symbol, Map<String, TextRange> places) {

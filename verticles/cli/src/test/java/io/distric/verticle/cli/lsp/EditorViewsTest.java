@@ -126,6 +126,21 @@ final class EditorViewsTest {
   }
 
   @Test
+  void shouldAddAFlowChartToAWorkflowWithSteps() {
+    // given
+    String text = "workflow w { input { a: int }  steps { if input.a > 1 { task t: core.noop } } }";
+
+    // when
+    WorkflowGraph graph = graph(open("a.distric", text), 0);
+
+    // then
+    assertEquals(List.of("t"), graph.steps().stream().map(it -> it.id()).toList(), graph::toString);
+    assertEquals(
+        List.of("if input.a > 1", "yes", "t", "no", "end"),
+        graph.chart().stream().map(it -> it.label()).toList());
+  }
+
+  @Test
   void shouldDrawEveryWorkflowOfTheExamples() {
     // given
     Path examples = Path.of("../../examples").toAbsolutePath().normalize();

@@ -4,7 +4,9 @@ import{B as n}from"./chunk-32KATVGP.js";var i={rule:{title:"Rules",template:`rul
 }
 `},workflow:{title:"Workflows",template:`workflow review {
   input { payment: string }
-  task note: core.echo { text: input.payment }
+  steps {
+    task note: core.echo { text: input.payment }
+  }
 }
 `},decision:{title:"Decision tables",template:`decision fee {
   when { amount: decimal }
@@ -18,7 +20,7 @@ import{B as n}from"./chunk-32KATVGP.js";var i={rule:{title:"Rules",template:`rul
 }
 `},window:{title:"Windows",template:`window per_card { key card  over 1h }
 `},table:{title:"Tables",template:`table blocked key card live
-`},schema:{title:"Schemas",template:`schema Payment match type == "payment" {
+`},schema:{title:"Messages and schemas",template:`schema Payment match type == "payment" {
   type: string
   amount: decimal
 }
@@ -35,6 +37,6 @@ import{B as n}from"./chunk-32KATVGP.js";var i={rule:{title:"Rules",template:`rul
 `},connection:{title:"Connections",template:`connection payments {
   url "https://pay.example/v1"
 }
-`}},l=`decision route from "loan.dmn" {
+`}},s=`decision route from "loan.dmn" {
 }
-`;function a(e){return e!==void 0&&Object.hasOwn(i,e)}function o(e,t){return e==="rule"?["rules",t]:["rules",e,t]}function s(e,t){return n(o(e,t))}function c(e){return e.startsWith("folder:")?e.slice(7):void 0}export{i as a,l as b,a as c,o as d,s as e,c as f};
+`,a=i.schema.template.replace("schema","message");function l(e){return e!==void 0&&Object.hasOwn(i,e)}function o(e,t){return e==="rule"?["rules",t]:["rules",e,t]}function c(e,t){return n(o(e,t))}function m(e){return e.startsWith("folder:")?e.slice(7):void 0}export{i as a,s as b,a as c,l as d,o as e,c as f,m as g};
