@@ -247,6 +247,10 @@ public final class Explainer {
     if (!chains.admits(rule.id())) {
       return explanation(rule, Outcome.CHAIN, chains.why(rule.id()));
     }
+    return explainConditions(rule, names);
+  }
+
+  private Explanation explainConditions(Rule rule, RuleVariables names) {
     Evaluator evaluator = new Evaluator(inRule(rule, names));
     ReasonText wording = new ReasonText(evaluator, rule.lets());
     int held = 0;
