@@ -75,6 +75,20 @@ final class ValidationTest {
   }
 
   @Test
+  void shouldRefuseAViolatedMessageInsteadOfFlaggingIt() throws Exception {
+    String catalog = CATALOG.replace("- name: Payment", "- name: Payment\n    message: true");
+    try (LocalNode node = LocalNode.start(dir, catalog)) {
+      // when
+      HttpResponse<String> refused = node.send(WRONG);
+      HttpResponse<String> corrected = node.send(WRONG.replace("\"1500\"", "1500"));
+
+      // then
+      assertEquals(422, refused.statusCode(), refused.body());
+      assertEquals(202, corrected.statusCode(), corrected.body());
+    }
+  }
+
+  @Test
   void shouldNotCheckMessagesIfValidationIsOff() throws Exception {
     try (LocalNode node = LocalNode.start(dir, CATALOG, "ingest.validation", "off")) {
       // when
