@@ -43,10 +43,9 @@ public final class LateSignals {
     this.waits = waits;
   }
 
-  /** Checks the signals of a rule. */
+  /** Checks the signals of a rule. One with {@code start} is meant for any instance of its key. */
   public List<KeyFault> of(Rule rule) {
     return rule.effects().stream()
-        .map(it -> it instanceof Effect.StartingSignal starting ? starting.signal() : it)
         .flatMap(it -> it instanceof Effect.Signal signal ? check(signal).stream() : Stream.empty())
         .toList();
   }
@@ -60,10 +59,15 @@ public final class LateSignals {
     return waits
         .apply(receiver)
         .filter(it -> it.signals().contains(signal.name()) && it.answer().where().isEmpty())
-        .filter(it -> it.answer().isApproval() || (isKept && checksKeep(receiver)))
+        .filter(it -> isApproval(it, receiver) || (isKept && checksKeep(receiver)))
         .filter(it -> receiver.isOrdered() || !refusesRules(it, receiver))
         .findFirst()
         .map(wait -> fault(signal, receiver, wait));
+  }
+
+  /** Files of earlier releases also give roles to the waits for events, such as a payment. */
+  private static boolean isApproval(Step.Wait wait, Workflow receiver) {
+    return receiver.isOrdered() ? wait.answer().isApproval() : wait.answer().approval().isPresent();
   }
 
   /** An approval in a loop takes no answer of a rule at all, which has a warning of its own. */
@@ -101,7 +105,7 @@ public final class LateSignals {
             .formatted(
                 wait.id(),
                 receiver.id(),
-                wait.answer().isApproval() ? "an answer" : "a kept signal"),
+                isApproval(wait, receiver) ? "an answer" : "a kept signal"),
         "give the workflow's key with { once: 30d }, or send the id of the request and compare it,"
             + " as in where: %s.result.request == input.request".formatted(wait.id()));
   }

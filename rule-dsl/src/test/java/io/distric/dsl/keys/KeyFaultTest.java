@@ -36,6 +36,7 @@ final class KeyFaultTest {
           R492 | SKIP steps { %s } | SEND } } | ASK } | WAIT
           R880 | key input.id ASK %s } | SEND } } | '' | , where: a.result.id == input.id
           R880 | %s ASK } | SEND } } | key input.id | ONCE
+          R880 | key input.id wait a: %s("ok") with { roles: ["bank"] } | SEND } } | approval | signal
           R880 | key input.id WAIT | SEND, keep: 1h } } RUN %s } | with { on_running: "replace" } | ''
           """)
   void shouldReportAKeyThatIsTakenForAnInstance(

@@ -201,7 +201,7 @@ public final class Metrics {
   /** Gauge: open workflow instances that wait on disk, by tag {@link #PARTITION}. */
   public static final String INSTANCES_ON_DISK = "distric.instances.on.disk";
 
-  /** Gauge: part of the memory for open instances that the keys of ended ones take. */
+  /** Gauge: part of the limit of open instances that used keys take, by tag {@link #PARTITION}. */
   public static final String USED_KEYS_RATIO = "distric.used.keys.ratio";
 
   /** Gauge: size of the files of waiting instances in bytes, by tag {@link #PARTITION}. */

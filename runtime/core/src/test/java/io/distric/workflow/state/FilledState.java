@@ -95,11 +95,7 @@ public final class FilledState {
     if (EngineFeature.COMBINED_STARTS.isIn(rig.engine.gauges().level())) {
       start("c" + round, 1, Field.COOLDOWN, "60000");
     }
-    if (EngineFeature.KEY_OPTIONS.isIn(rig.engine.gauges().level())) {
-      String once = "workflow once { key input.id with { once: 1d }  finish done: {} }";
-      rig.workflows.put("once", TestWorld.read(once).getFirst());
-      rig.start("once", "{\"id\":" + round + "}");
-    }
+    useKey(round);
     if (EngineFeature.ERASURE.isIn(rig.engine.gauges().level())) {
       Erasure erasure = Erasure.of("e" + round, Erasure.Kind.LABEL, "customer", "c", "k", rig.now);
       var target = new ErasureTarget(ErasureTarget.Kind.MESSAGE, new UUID(rig.now, round));
@@ -113,6 +109,14 @@ public final class FilledState {
           MatchedSignals.of(new Matches.Cancel("rule", "f", new Value.Text(key), Map.of()));
       MessageSignals signals = new MessageSignals(List.of(cancel), List.of(), 0);
       rig.apply(message("x" + round, signals.addTo(TaggedFields.NONE)));
+    }
+  }
+
+  private void useKey(int round) {
+    if (EngineFeature.KEY_OPTIONS.isIn(rig.engine.gauges().level())) {
+      String once = "workflow once { key input.id with { once: 1d }  finish done: {} }";
+      rig.workflows.put("once", TestWorld.read(once).getFirst());
+      rig.start("once", "{\"id\":" + round + "}");
     }
   }
 
