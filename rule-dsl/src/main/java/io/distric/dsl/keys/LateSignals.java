@@ -47,6 +47,7 @@ public final class LateSignals {
   public List<KeyFault> of(Rule rule) {
     return rule.effects().stream()
         .flatMap(it -> it instanceof Effect.Signal signal ? check(signal).stream() : Stream.empty())
+        .map(it -> it.in("rule", rule.id()))
         .toList();
   }
 

@@ -38,7 +38,6 @@ public record SecondStarts(Function<String, Optional<Workflow>> workflows) {
   /** Checks the key of a workflow, and the steps that start other workflows. */
   public List<KeyFault> of(Workflow workflow) {
     List<KeyFault> faults = new ArrayList<>();
-    workflow.key().flatMap(key -> ofKey(workflow, key)).ifPresent(faults::add);
     for (Step step : workflow.allSteps()) {
       if (step instanceof Step.Child child && isOnce(child.workflow())) {
         String use = "'%s' cannot run it as a child".formatted(child.id());
@@ -49,6 +48,8 @@ public record SecondStarts(Function<String, Optional<Workflow>> workflows) {
         faults.add(besideOnce(start.workflow(), start.span(), StartOptions.ON_RUNNING));
       }
     }
+    faults.replaceAll(it -> it.in("workflow", workflow.id()));
+    workflow.key().flatMap(key -> ofKey(workflow, key)).ifPresent(faults::addFirst);
     return faults;
   }
 
@@ -64,12 +65,14 @@ public record SecondStarts(Function<String, Optional<Workflow>> workflows) {
         faults.add(besideOnce(signal.workflow(), signal.span(), "no signal can start it", remedy));
       }
     }
-    return faults;
+    return faults.stream().map(it -> it.in("rule", rule.id())).toList();
   }
 
   /** Checks the start of a schedule. */
   public List<KeyFault> of(Schedule schedule) {
-    return ofStart(schedule.workflow(), schedule.options()).stream().toList();
+    return ofStart(schedule.workflow(), schedule.options()).stream()
+        .map(it -> it.in("schedule", schedule.id()))
+        .toList();
   }
 
   private static Optional<KeyFault> ofKey(Workflow workflow, Expr key) {

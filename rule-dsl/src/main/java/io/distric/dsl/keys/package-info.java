@@ -1,5 +1,5 @@
 /**
- * Finds the places where a business key is taken for one instance, although it can have several.
+ * Checks the starts and signals of workflows in which a business key can have several instances.
  * Pure functions of a model; the checker reports their results.
  */
 @NullMarked
