@@ -39,7 +39,7 @@ final class DamagedHistoryTest {
     try (LocalNode node = LocalNode.start(dir, "rules: []")) {
       // given
       order(node);
-      damageThirdOrder(dir.resolve("data"));
+      damageThirdOrder(dir.resolve("data/journal/tasks-0"));
 
       // when
       JsonObject page = node.json(LIST);
@@ -68,7 +68,7 @@ final class DamagedHistoryTest {
       LocalNode node = cluster.node(1);
 
       // when
-      damageThirdOrder(cluster.data(1));
+      damageThirdOrder(cluster.data(1).resolve("journal/tasks-0"));
       Path snapshot;
       try (Stream<Path> files = Files.walk(cluster.data(1))) {
         snapshot =
@@ -91,6 +91,25 @@ final class DamagedHistoryTest {
     }
   }
 
+  @Test
+  void shouldReplaceADamagedLogFileBeforeAStartNeedsIt() throws Exception {
+    try (LocalNode node = LocalNode.start(dir, "rules: []")) {
+      // given
+      order(node);
+    }
+    try (LocalNode node = LocalNode.start(dir, "rules: []")) {
+      // when: before the first scan
+      damageThirdOrder(dir.resolve("data/raft"));
+
+      // then
+      await("the file is replaced", () -> count(node, "hint", "log") == 1);
+      assertEquals(List.of(), FileSearch.filesWith("#buyer-3", dir));
+    }
+    try (LocalNode node = LocalNode.start(dir, "rules: []")) {
+      assertEquals(ORDERS, node.count("completed"));
+    }
+  }
+
   private static void order(LocalNode node) throws Exception {
     node.post("/api/v1/catalog", "text/x-distric", RULES.getBytes(StandardCharsets.UTF_8));
     for (int n = 1; n <= ORDERS; n++) {
@@ -102,8 +121,8 @@ final class DamagedHistoryTest {
   }
 
   /** Damages each record with the name of the buyer, but leaves the name. */
-  private static void damageThirdOrder(Path data) throws IOException {
-    Path file = FileSearch.filesWith("buyer-3", data.resolve("journal/tasks-0")).getFirst();
+  private static void damageThirdOrder(Path folder) throws IOException {
+    Path file = FileSearch.filesWith("buyer-3", folder).getFirst();
     String content =
         Files.readString(file, StandardCharsets.ISO_8859_1).replace("\"buyer-3", "#buyer-3");
     Files.writeString(file, content, StandardCharsets.ISO_8859_1, StandardOpenOption.WRITE);

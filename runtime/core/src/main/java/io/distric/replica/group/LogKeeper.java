@@ -7,6 +7,7 @@ import io.distric.replica.StateCopy;
 import io.distric.replica.correction.Candidacy;
 import io.distric.replica.damage.Acceptance;
 import io.distric.replica.damage.Healing;
+import io.distric.replica.damage.LiveSegment;
 import io.distric.replica.damage.LogCopy;
 import io.distric.replica.damage.LogMark;
 import io.distric.replica.damage.LogRepair;
@@ -286,6 +287,16 @@ public final class LogKeeper {
 
   public Optional<Acceptance> acceptance() {
     return Optional.ofNullable(acceptance);
+  }
+
+  /** Returns the segments with committed entries. Blocks. */
+  public List<LiveSegment> segments() {
+    try {
+      return LiveSegment.in(log.group(), mark.committed().getIndex());
+    } catch (IOException unreadable) {
+      // The regular check reports a folder that is gone.
+      return List.of();
+    }
   }
 
   public Path folder() {

@@ -17,6 +17,7 @@ import io.distric.replica.StateCopy;
 import io.distric.replica.correction.CacheDeadlock;
 import io.distric.replica.correction.MetadataCheck;
 import io.distric.replica.damage.Acceptance;
+import io.distric.replica.damage.LiveSegment;
 import io.distric.replica.folder.GroupFolders;
 import io.distric.replica.group.LogKeeper;
 import io.distric.replica.group.RatisGroup;
@@ -179,6 +180,11 @@ final class OpenLogs {
       keeper.acceptance().ifPresent(decision -> all.put(keeper.group().name(), decision));
     }
     return all;
+  }
+
+  List<LiveSegment> segments(String name) {
+    LogKeeper keeper = keepers.get(id(name));
+    return keeper == null ? List.of() : keeper.segments();
   }
 
   List<LogDamage> damages() {

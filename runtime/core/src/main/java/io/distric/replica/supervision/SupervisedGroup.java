@@ -6,6 +6,7 @@ import io.distric.replica.Peers;
 import io.distric.replica.RelayedEntry;
 import io.distric.replica.ReplicaGroup;
 import io.distric.replica.correction.Candidacy;
+import io.distric.replica.damage.LiveSegment;
 import io.distric.replica.files.SnapshotFiles;
 import io.distric.replica.group.LogRenewal;
 import io.distric.replica.group.RatisGroup;
@@ -302,6 +303,12 @@ public final class SupervisedGroup implements ReplicaGroup {
   /** Returns the snapshots on this node; empty while the log is not open. */
   public Optional<SnapshotFiles> snapshots() {
     return Optional.ofNullable(group()).map(it -> it.machine().getStateMachineStorage());
+  }
+
+  /** Returns the segments with committed entries; none while the log is not open. Blocks. */
+  public List<LiveSegment> segments() {
+    OpenLogs open = supervisor.logs();
+    return open == null ? List.of() : open.segments(name);
   }
 
   private LogRenewal renewal() throws IOException {

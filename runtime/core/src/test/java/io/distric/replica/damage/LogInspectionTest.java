@@ -1,6 +1,7 @@
 package io.distric.replica.damage;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -56,6 +57,29 @@ class LogInspectionTest {
         TestReplicas.apply(replicas, Integer.toString(i).repeat(ENTRY_BYTES));
       }
     }
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"EMPTY", "HALF", "BIT", "LENGTH_BIT"})
+  void shouldFindDamageInTheCommittedEntriesOfASegment(Harm harm) throws IOException {
+    // given
+    LiveSegment segment = LiveSegment.in(files.group(), ENTRIES).getLast();
+    assertFalse(segment.isDamaged());
+
+    // when
+    harm.to(segment.file());
+
+    // then
+    assertTrue(segment.isDamaged());
+  }
+
+  @Test
+  void shouldNotTakeAnUnfinishedWriteForDamage() throws IOException {
+    // when
+    Harm.HALF.to(files.lastSegment());
+
+    // then
+    assertFalse(LiveSegment.in(files.group(), 1).getLast().isDamaged());
   }
 
   @ParameterizedTest

@@ -3,6 +3,7 @@ package io.distric.verticle.data;
 import io.distric.job.Jobs;
 import io.distric.job.NextRound;
 import io.distric.job.RunsOn;
+import io.distric.replica.damage.LiveSegment;
 import io.distric.replica.files.SnapshotFiles;
 import io.distric.replica.supervision.Replicas;
 import io.distric.replica.supervision.SupervisedGroup;
@@ -16,12 +17,13 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Confined to its job. Slowly reads the journals and snapshots of a namespace, to find damage while
- * other copies still exist. Journals repair themselves, and a sweep replaces the snapshots.
+ * Confined to its job. Slowly reads the journals, logs and snapshots of a namespace, to find damage
+ * while other copies still exist. Journals repair themselves, and a sweep replaces the other files.
  */
 public final class DamageScan {
 
@@ -41,8 +43,8 @@ public final class DamageScan {
   private final Sweep sweep;
   private final Deque<JournalRepair.Check> checks = new ArrayDeque<>();
 
-  /** A damaged snapshot file of each log, until it is replaced. */
-  private final Map<SupervisedGroup, Path> damaged = new HashMap<>();
+  /** The damaged files by their topic, until they are replaced. */
+  private final Map<String, LogFile> damaged = new HashMap<>();
 
   private long passBytes;
   private long dueNanos;
@@ -62,7 +64,7 @@ public final class DamageScan {
   }
 
   private NextRound round() {
-    damaged.entrySet().removeIf(it -> noteIfReplaced(it.getKey(), it.getValue()));
+    damaged.values().removeIf(this::noteIfReplaced);
     if (System.nanoTime() - dueNanos >= 0) {
       long pause = checkNext();
       dueNanos = System.nanoTime() + pause;
@@ -79,9 +81,11 @@ public final class DamageScan {
       for (SupervisedGroup log : replicas.groups()) {
         log.snapshots()
             .flatMap(SnapshotFiles::skipped)
-            .filter(_ -> !damaged.containsKey(log))
-            .ifPresent(file -> reportReplaced(log, file));
-        files(log).forEach(file -> checks.add(() -> check(log, file)));
+            .map(file -> snapshot(log, file))
+            .filter(file -> !damaged.containsKey(file.topic()))
+            .ifPresent(this::reportReplaced);
+        files(log).forEach(file -> checks.add(() -> check(snapshot(log, file))));
+        log.segments().forEach(file -> checks.add(() -> check(segment(log, file))));
       }
       partitions.repairs().forEach(it -> checks.addAll(it.checks()));
     }
@@ -100,39 +104,70 @@ public final class DamageScan {
     return log.snapshots().map(SnapshotFiles::paths).orElse(List.of());
   }
 
-  private long check(SupervisedGroup log, Path file) {
-    if (log.snapshots().filter(it -> it.isDamaged(file)).isPresent()) {
-      LOG.error(
-          "The snapshot '{}' is damaged or missing. New ones replace it. Check the disk", file);
-      damaged.put(log, file);
-      report(
-          log,
-          true,
-          "the snapshot '%s' is damaged or missing".formatted(file),
-          "keep the node running until it has written new snapshots, and check the disk");
-      sweep.repeat(log.name());
-    }
-    return file.toFile().length();
+  private static LogFile snapshot(SupervisedGroup log, Path file) {
+    return new LogFile(
+        log.name(),
+        Damage.Kind.SNAPSHOT,
+        file,
+        () -> log.snapshots().filter(it -> it.isDamaged(file)).isPresent(),
+        () -> log.snapshots().isPresent() && !files(log).contains(file));
   }
 
-  private boolean noteIfReplaced(SupervisedGroup log, Path file) {
-    boolean replaced = log.snapshots().isPresent() && !files(log).contains(file);
+  private static LogFile segment(SupervisedGroup log, LiveSegment segment) {
+    return new LogFile(
+        log.name(), Damage.Kind.LOG, segment.file(), segment::isDamaged, () -> !segment.exists());
+  }
+
+  private long check(LogFile file) {
+    if (file.isDamaged.getAsBoolean()) {
+      LOG.error("The {} is damaged or missing. New ones replace it. Check the disk", file.name());
+      damaged.put(file.topic(), file);
+      report(
+          file,
+          true,
+          "is damaged or missing",
+          "keep the node running until it has written new snapshots, and check the disk");
+      sweep.repeat(file.log);
+    }
+    return file.path.toFile().length();
+  }
+
+  private boolean noteIfReplaced(LogFile file) {
+    boolean replaced = file.isReplaced.getAsBoolean();
     if (replaced) {
-      reportReplaced(log, file);
+      reportReplaced(file);
     }
     return replaced;
   }
 
-  private void reportReplaced(SupervisedGroup log, Path file) {
+  private void reportReplaced(LogFile file) {
     report(
-        log,
+        file,
         false,
-        "the snapshot '%s' was damaged or missing, but nothing is lost".formatted(file),
+        "was damaged or missing, but nothing is lost",
         "check the disk. A restart removes this hint");
   }
 
-  private void report(SupervisedGroup log, boolean problem, String what, String remedy) {
+  private void report(LogFile file, boolean problem, String what, String remedy) {
     known.report(
-        "snapshot of " + log.name(), new Damage(Damage.Kind.SNAPSHOT, problem, what, remedy));
+        file.topic(), new Damage(file.kind, problem, "the " + file.name() + " " + what, remedy));
+  }
+
+  /** A snapshot or a segment of a replicated log. */
+  private record LogFile(
+      String log,
+      Damage.Kind kind,
+      Path path,
+      BooleanSupplier isDamaged,
+      BooleanSupplier isReplaced) {
+
+    String name() {
+      return "%s '%s'".formatted(kind == Damage.Kind.SNAPSHOT ? "snapshot" : "log file", path);
+    }
+
+    /** The list of damage has one entry for each topic. */
+    String topic() {
+      return kind + " of " + log;
+    }
   }
 }
