@@ -342,7 +342,7 @@ public final class StepTerms {
   /** Returns a hash of the whole workflow. */
   public long definition() {
     if (definition == null) {
-      String text = Json.text(ModelPrinter.declaration(workflow));
+      String text = Json.text(ModelPrinter.declaration(plan.written));
       definition = hash(text, WorkflowConstants.expressions(workflow));
     }
     return definition;
