@@ -230,6 +230,12 @@ public sealed interface Step
       return LaterClauses.REPEAT.with(values, LaterClauses.REPLY, reply);
     }
 
+    /** Returns a copy with other {@link #steps} and another {@link #after}. */
+    public Repeat withSteps(List<Step> body, List<String> before) {
+      return new Repeat(
+          id, until, every, computedEvery, max, carries, body, before, optional, condition, span);
+    }
+
     /** Returns the literal pause between two rounds, or zero. */
     public Duration pause() {
       return every.equals(NO_PAUSE) ? Duration.ZERO : every;

@@ -24,7 +24,7 @@ final class StepCopies {
               it.span());
       case Step.Switch it -> ofSwitch(it, after, inner);
       case Step.Foreach it -> ofForeach(it, after, inner.apply(it.steps()));
-      case Step.Repeat it -> ofRepeat(it, after, inner.apply(it.steps()));
+      case Step.Repeat it -> it.withSteps(inner.apply(it.steps()), after);
       case Step.Wait it -> ofWait(it, after, inner, it.optional());
       case Step.Fail it ->
           new Step.Fail(it.id(), it.code(), it.message(), after, it.condition(), it.span());
@@ -62,21 +62,6 @@ final class StepCopies {
         loop.as(),
         loop.in(),
         loop.parallel(),
-        steps,
-        after,
-        loop.optional(),
-        loop.condition(),
-        loop.span());
-  }
-
-  private static Step ofRepeat(Step.Repeat loop, List<String> after, List<Step> steps) {
-    return new Step.Repeat(
-        loop.id(),
-        loop.until(),
-        loop.every(),
-        loop.computedEvery(),
-        loop.max(),
-        loop.carries(),
         steps,
         after,
         loop.optional(),

@@ -31,7 +31,7 @@ public enum Unnamed {
     }
   }
 
-  /** Returns the part that a step stands for; empty if the author has written the step. */
+  /** Returns the kind of an added switch; empty if the author has written the step. */
   @SuppressWarnings("ReferenceEquality") // see MARKS
   public static Optional<Unnamed> of(Step step) {
     if (!(step instanceof Step.Switch choice) || choice.cases().size() != 1) {
@@ -49,7 +49,7 @@ public enum Unnamed {
     return of(step).isPresent();
   }
 
-  /** Returns whether a step stands for a part of this kind. */
+  /** Returns whether a step is an added switch of this kind. */
   public boolean marks(Step step) {
     return of(step).orElse(null) == this;
   }

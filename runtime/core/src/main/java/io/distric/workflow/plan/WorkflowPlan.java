@@ -167,12 +167,17 @@ public final class WorkflowPlan {
     this.types = types;
     this.body = body;
     this.fault = fault;
-    int main = 0;
+    this.mainNodes =
+        (int) Arrays.stream(nodes).filter(it -> it.part() == PlanNode.Part.MAIN).count();
+    this.last = resolve(Options.NONE);
+    indexNames();
+  }
+
+  private void indexNames() {
     for (PlanNode node : nodes) {
       if (node.unnamed() == null) {
         byId.put(node.id(), node);
       }
-      main += node.part() == PlanNode.Part.MAIN ? 1 : 0;
     }
     for (PlanNode node : nodes) {
       if (node.work() instanceof PlanNode.Repeat repeat) {
@@ -181,8 +186,6 @@ public final class WorkflowPlan {
         block.body().byId.keySet().forEach(id -> byId.putIfAbsent(id, node));
       }
     }
-    this.mainNodes = main;
-    this.last = resolve(Options.NONE);
   }
 
   /** Creates a plan without steps for a workflow that cannot run. */
