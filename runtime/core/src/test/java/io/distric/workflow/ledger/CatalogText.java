@@ -1,5 +1,6 @@
 package io.distric.workflow.ledger;
 
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -66,14 +67,24 @@ final class CatalogText {
       if (stage.getFirst().afterCommit) {
         line(indent, "commit");
       }
-      if (stage.stream().filter(it -> version >= it.existsSince).count() > 1) {
-        line(indent, "parallel {");
-        each(stage, indent + "  ", outer);
-        line(indent, "}");
-      } else {
-        each(stage, indent, outer);
-      }
+      stage(stage, indent, outer);
     }
+  }
+
+  /** All conditions are true. From version to version, they come, change and go. */
+  private void stage(List<Step> stage, String indent, String outer) {
+    long steps = stage.stream().filter(it -> version >= it.existsSince).count();
+    int limit = Math.floorMod(stage.getFirst().id.hashCode() + version, 3);
+    List<String> blocks = new ArrayList<>();
+    if (steps > 0 && limit > 0) {
+      blocks.add("if FEE > " + limit);
+    }
+    if (steps > 1) {
+      blocks.add("parallel");
+    }
+    blocks.forEach(head -> line(indent, head + " {"));
+    each(stage, blocks.isEmpty() ? indent : indent + "  ", outer);
+    blocks.forEach(_ -> line(indent, "}"));
   }
 
   private void each(List<Step> steps, String indent, String outer) {

@@ -126,6 +126,28 @@ final class GuardedBlocksTest {
   }
 
   @Test
+  void shouldNotLetAnUndoneStepDecideTheConditionAgain() {
+    // given
+    String undone =
+        "task hold: x.hold undo { task free: x.free } commit task quote: x.quote undo { task drop:"
+            + " x.drop }";
+    String text =
+        PAYMENT
+            .replace("task quote: x.quote", undone)
+            .replace("\"ann\" }", "\"ann\" } with { optional: true }");
+    MoveRig rig = new MoveRig(text, LARGE);
+    List.of(DAY, HOUR, 2 * DAY).forEach(rig.world::advance);
+
+    // when
+    String outcome =
+        rig.apply(new Command.RetryInstance(rig.world.instance(), OTTO, Retry.from(null)));
+
+    // then
+    assertEquals("drop", rig.world.effects.getLast());
+    assertRefused(APPROVAL_AVOIDED, "finance", outcome);
+  }
+
+  @Test
   void shouldLetAnOperatorSkipTheReminder() {
     // given
     MoveRig rig = MoveRig.failing(PAYMENT, LARGE, "remind ann");

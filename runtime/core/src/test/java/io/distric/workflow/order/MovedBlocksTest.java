@@ -102,6 +102,20 @@ final class MovedBlocksTest {
   }
 
   @Test
+  void shouldKeepEffectsBeforeACommitThatAMoveInserts() {
+    // given
+    String steps = "A undo { U } %s B undo { V } wait w: 1h C";
+    MoveRig rig = MoveRig.failing(tasks(steps.formatted("")), INPUT, "C");
+
+    // when
+    rig.move(tasks(steps.formatted("commit")));
+    rig.world.advance(HOUR);
+
+    // then
+    assertEquals(List.of("A", "B", "V"), rig.world.effects);
+  }
+
+  @Test
   void shouldRefuseToDropAPassedCommit() {
     // given
     MoveRig rig = new MoveRig(tasks("A commit wait w: 1h B"), INPUT);

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class WrittenOrderTest {
 
   static String ordered(String steps) {
-    return "workflow main { defaults { strict_values: \"all\" } steps { " + steps + " } }";
+    return "workflow main { steps { " + steps + " } }";
   }
 
   @ParameterizedTest
