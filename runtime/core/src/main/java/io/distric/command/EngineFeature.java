@@ -688,6 +688,9 @@ public enum EngineFeature {
   /** Workflows can have automatic retries, strict effects, and undos up to a point of no return. */
   SAFE_DEFAULTS(11),
 
+  /** After a move, no task gets the key of an earlier attempt of a changed undo. */
+  REPLACED_UNDO_KEYS(11),
+
   /** Workflows can have the block {@code steps}. */
   WRITTEN_ORDER(11);
 

@@ -35,6 +35,11 @@ final class LedgerSimulationTest {
   }
 
   @Test
+  void shouldNotLetAnAddedUndoTakeTheKeyOfAChangedOne() {
+    Stories.ofSteps(EngineFeature.LEVEL_MAX).expectNoFault(7_000_119, 1);
+  }
+
+  @Test
   void shouldNotLetAnEarlierPointOfNoReturnStopAnUndoOn() {
     Stories.ofSteps(EngineFeature.LEVEL_MAX).expectNoFault(1_005_660, 40);
   }

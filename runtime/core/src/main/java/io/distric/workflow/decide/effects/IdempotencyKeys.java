@@ -194,9 +194,16 @@ public final class IdempotencyKeys {
           undo != null
               && !undo.step().equals(node.id())
               && undo.request() != null
-              && undo.request().key().startsWith(id);
+              && (undo.request().key().startsWith(id)
+                  || hasReplacedKey(instance, effect, undo.request()));
     }
     return (taken ? header.id() + ":" + node.id() : id) + suffix;
+  }
+
+  /** The record has only the last key of an undo. An earlier one can be the id of any task. */
+  private static boolean hasReplacedKey(InstanceDraft instance, Effect effect, Request undo) {
+    return instance.has(EngineFeature.REPLACED_UNDO_KEYS)
+        && !undo.suffix().equals(effect.request().suffix());
   }
 
   /**
