@@ -33,7 +33,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Compensation {
 
-  private static final String NO_RETURN = "; the undos stop at the point of no return: ";
+  private static final String ADVICE =
+      "; go on with 'distric instance retry', or undo the rest with 'distric instance undo'";
 
   private Compensation() {}
 
@@ -159,16 +160,14 @@ public final class Compensation {
     if (instance.plan().body != null || (cancelled && !instance.record().counts().hasUndos())) {
       return;
     }
-    // The error of a child workflow has the note already.
+    boolean outermost = instance.header().nesting == null;
     String note =
-        cause.message().contains(NO_RETURN)
-            ? ""
-            : NO_RETURN
-                + limit.point()
-                + "; go on with 'distric instance retry', or undo the rest with 'distric instance"
-                + " undo'";
-    String code =
-        cancelled && instance.header().nesting == null ? Causes.POINT_OF_NO_RETURN : cause.code();
+        "; the undos of '"
+            + instance.plan().workflow
+            + "' stop at the point of no return: "
+            + limit.point()
+            + (outermost ? ADVICE : "");
+    String code = cancelled && outermost ? Causes.POINT_OF_NO_RETURN : cause.code();
     instance.restateFailure(new Event.Failure(code, cause.message() + note, cause.details()));
   }
 

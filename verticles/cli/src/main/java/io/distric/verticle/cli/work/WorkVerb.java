@@ -57,15 +57,6 @@ public sealed interface WorkVerb {
         optionTexts = "--body The whole new input.",
         example = "\"$id\" -f input.json --undo")
     restart,
-    @VerbSpec(
-        description = {
-          "Runs all undos of a failed instance.",
-          "It ignores the point of no return. The instance ends as cancelled."
-        },
-        arguments = "ID",
-        options = "node output --dry-run",
-        example = "\"$id\" --dry-run")
-    undo,
 
     @VerbSpec(
         description = {
@@ -90,6 +81,15 @@ public sealed interface WorkVerb {
                 + " --accept-unrecorded-effects",
         example = "--workflow order --all --dry-run")
     move,
+    @VerbSpec(
+        description = {
+          "Runs all undos of a failed instance.",
+          "It ignores the point of no return. The instance ends as cancelled."
+        },
+        arguments = "ID",
+        options = "node output --dry-run",
+        example = "\"$id\" --dry-run")
+    undo,
 
     @VerbSpec(
         description = "Counts the open instances and dead letters of each workflow.",
