@@ -72,6 +72,10 @@ public final class CheckedMap {
       return "put the whole value in quotes, because it has a comma: \"exponential(1s, 1m)\"";
     }
 
+    if (key.equals("on_timeout") && keys.contains("until")) {
+      return "in 'steps', write on timeout { … } behind the wait; in the graph form, write"
+                 + " optional: true";
+    }
     return InvisibleCharacters.hint(key, keys);
   }
 

@@ -2,6 +2,7 @@ package io.distric.workflow.order;
 
 import static io.distric.workflow.decide.MoveRig.HOUR;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.workflow.decide.MoveRig;
@@ -50,6 +51,7 @@ final class WrittenOrderTest {
     // then
     assertEquals("failed value_invalid", rig.world.status());
     assertTrue(rig.world.error().contains("'if " + condition + "'"), rig.world.error());
+    assertFalse(rig.world.error().contains("??"), rig.world.error());
     assertEquals(List.of(), rig.world.requests);
   }
 

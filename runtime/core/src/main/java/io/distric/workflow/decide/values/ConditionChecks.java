@@ -44,9 +44,11 @@ public final class ConditionChecks {
       record(instance, faults);
     }
     ConditionFault first = faults.getFirst();
+    String remedy =
+        instance.plan().isOrdered ? "test with 'is present' first" : "give a fallback with ??";
     String advice =
         first.isMissing()
-            ? "; correct the name, or give a fallback with ??"
+            ? "; correct the name, or " + remedy
             : "; convert the value, for example with number() or text()";
     return probe.isStrict ? probe.failure(first.message() + advice) : null;
   }
