@@ -54,6 +54,7 @@ final class HiddenClausesTest {
   private static final Set<String> CREATORS =
       Set.of(
           "io.distric.workflow.plan.WorkflowPlan.unusable",
+          "io.distric.dsl.paths.MessageProposal.hint",
           "io.distric.dsl.read.dmn.DmnFile.source");
 
   private static final JavaClasses OURS =

@@ -77,6 +77,8 @@ final class WorkflowChecker {
     new ClockChecker(graph, declared, diagnostics).check(lowered);
     if (workflow.isOrdered()) {
       checkPaths();
+    } else if (diagnostics.errors() == 0) {
+      PathErrors.ofGraph(workflow).forEach(diagnostics::error);
     }
   }
 

@@ -5,6 +5,7 @@ import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.source.DiagnosticCode;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -86,6 +87,7 @@ final class EffectSlips {
     undoable.stream()
         .filter(task -> finish.follows(task) && isGivenUp(task, finish, tested))
         .filter(task -> !isTakenBack(task, finish) && !flow.isCommitted(task, finish))
+        .filter(task -> !isBeyondReturn(task, finish))
         .findFirst()
         .ifPresent(
             task ->
@@ -111,6 +113,24 @@ final class EffectSlips {
         && !flow.running(finish).and(flow.running(task)).isNever()
         && (!Subjects.isKnown(task, finish)
             || flow.running(finish).allows(flow.subjects.of(task).getFirst().outcomes.getFirst()));
+  }
+
+  /** Returns whether a later effect keeps {@code auto_undo} from undoing a task anyway. */
+  private boolean isBeyondReturn(FlowStep task, FlowStep finish) {
+    return slips.isOrdered()
+        && flow.workflow.onFailure().filter(Workflow.OnFailure::compensate).isEmpty()
+        && main.stream()
+            .filter(
+                it ->
+                    it.follows(task)
+                        && finish.follows(it)
+                        && Objects.equals(it.parent, task.parent))
+            .anyMatch(
+                it ->
+                    it.source instanceof Step.Task later
+                        && it.hasEffect()
+                        && !hasUndo(later)
+                        && !later.optional());
   }
 
   /** Returns whether a signal, or a task that equals its undo, reverses a task before a finish. */

@@ -94,6 +94,17 @@ public final class Flow {
     return Optional.empty();
   }
 
+  /** Returns whether a step can run after an optional step has failed. */
+  public boolean runsAfterFailure(String id, String optional) {
+    FlowStep step = order.named(id);
+    FlowStep failed = order.named(optional);
+    return step != null
+        && failed != null
+        && !steps.isEmpty()
+        && subjects.of(failed).getFirst().outcomes.stream()
+            .anyMatch(it -> it.isFailure() && running(step).allows(it));
+  }
+
   /** Returns whether a failure of a workflow can run its undos. */
   public static boolean undoesOnFailure(Workflow workflow) {
     return workflow.onFailure().filter(Workflow.OnFailure::compensate).isPresent()

@@ -3,6 +3,7 @@ package io.distric.dsl.paths;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Options;
 import io.distric.dsl.ast.Step;
+import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.expand.ReadPaths;
 import io.distric.dsl.expand.SubExpressions;
 import io.distric.dsl.expand.WorkflowConstants;
@@ -11,8 +12,12 @@ import io.distric.dsl.source.DiagnosticCode;
 import io.distric.dsl.value.Value;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Confined to one thread. Finds the branches that take a failed task for one without an effect. */
 final class FailureBranches {
@@ -53,7 +58,7 @@ final class FailureBranches {
   }
 
   private void check(Expr.Path path, Ending ending, Runs acting) {
-    if (!(ending.step() instanceof Step.Task task) || !isUnsafe(task)) {
+    if (!(ending.step() instanceof Step.Task task) || !isUnsafe(task, defaults, true)) {
       return;
     }
     Runs unsure = acting.and(ending.failed()).and(ending.doubtful());
@@ -63,25 +68,69 @@ final class FailureBranches {
     }
     informed.put(task.id(), facts.choices.all());
     faults.add(
-        new Fault(
-            DiagnosticCode.EFFECT_UNTESTED,
-            path.span(),
-            "this condition acts on a failure of '%s', but a failed task can have had its effect, for example after a time-out"
-                .formatted(task.id()),
+        fault(
+            path,
             ("first stop if that is possible: if %1$s.status == \"failed\" and %1$s.effect_stands {"
                     + " fail unsure: \"unclear\" }. If the effect does not matter, give the task"
                     + " strict_effects: false")
                 .formatted(task.id())));
   }
 
+  /** Checks the optional tasks of the graph form that ask for it with {@code strict_effects}. */
+  static List<Fault> ofGraph(Workflow workflow) {
+    Set<String> untested =
+        workflow.allSteps().stream()
+            .filter(
+                it ->
+                    it instanceof Step.Task task
+                        && task.optional()
+                        && isUnsafe(task, workflow.taskDefaults(), false))
+            .map(Step::id)
+            .collect(Collectors.toCollection(HashSet::new));
+    if (untested.isEmpty()) {
+      return List.of();
+    }
+    workflow.allSteps().stream()
+        .flatMap(FailureBranches::tested)
+        .filter(it -> Facts.field(it).equals(WorkflowConstants.EFFECT_STANDS))
+        .forEach(it -> untested.remove(it.head()));
+    Flow flow = new Flow(workflow);
+    List<Fault> found = new ArrayList<>();
+    for (Step step : workflow.allSteps()) {
+      for (Expr.Path path : tested(step).toList()) {
+        if (flow.runsAfterFailure(step.id(), path.head()) && untested.remove(path.head())) {
+          found.add(
+              fault(
+                  path,
+                  "also test %s.effect_stands, and stop if it is true".formatted(path.head())));
+        }
+      }
+    }
+    return found;
+  }
+
+  private static Stream<Expr.Path> tested(Step step) {
+    Stream<Expr> on = step instanceof Step.Switch choice ? Stream.of(choice.on()) : Stream.of();
+    return Stream.concat(step.condition().stream(), on).flatMap(it -> readsOfOutcomes(it).stream());
+  }
+
+  private static Fault fault(Expr.Path path, String hint) {
+    return new Fault(
+        DiagnosticCode.EFFECT_UNTESTED,
+        path.span(),
+        "this condition acts on a failure of '%s', but a failed task can have had its effect, for example after a time-out"
+            .formatted(path.head()),
+        hint);
+  }
+
   /** With {@code strict_effects: false}, the author takes a failure for "no". */
-  private boolean isUnsafe(Step.Task task) {
-    return Flow.hasEffect(task)
+  private static boolean isUnsafe(Step.Task task, Options defaults, boolean isStrictByDefault) {
+    return (Flow.hasEffect(task) || task.undo().isPresent())
         && task.options()
             .find(Options.STRICT_EFFECTS)
             .or(() -> defaults.find(Options.STRICT_EFFECTS))
             .flatMap(Options::constant)
-            .orElse(true);
+            .orElse(isStrictByDefault);
   }
 
   /** A comparison with "skipped" does not tell a failure from a success. */

@@ -23,24 +23,37 @@ record MissingValues(Facts facts, Conditions conditions, List<Fault> faults) {
 
   /** Checks a condition, and returns those of some runs in which it is true. */
   Runs checkCondition(Expr condition, Runs reaching) {
-    checkTested(condition, reaching);
+    for (Gap gap : first(gaps(condition, reaching, true))) {
+      String hint =
+          "test it inside if %s { … }, and decide in 'else' what happens without it"
+              .formatted(test(gap));
+      report(
+          DiagnosticCode.CONDITION_WITHOUT_VALUE, gap, "the condition", better(gap).orElse(hint));
+    }
     return reaching.and(conditions.holding(condition));
   }
 
-  /** Checks a value that chooses a branch. */
-  void checkTested(Expr value, Runs reaching) {
-    first(gaps(value, reaching, true))
-        .forEach(it -> report(DiagnosticCode.CONDITION_WITHOUT_VALUE, it, "the condition"));
+  void checkStep(List<Expr> values, Runs reaching, Step step) {
+    for (Gap gap : first(gaps(values, reaching, false))) {
+      String hint =
+          "read it only inside if %s { … }, or end the other paths before it with 'finish' or 'fail'"
+              .formatted(test(gap));
+      report(
+          DiagnosticCode.RESULT_CAN_BE_MISSING,
+          gap,
+          "'" + step.id() + "'",
+          better(gap).orElse(hint));
+    }
   }
 
-  /**
-   * Checks the values of a step or clause.
-   *
-   * @param reader names it in messages
-   */
-  void check(List<Expr> values, Runs reaching, String reader) {
-    first(gaps(values, reaching, false))
-        .forEach(it -> report(DiagnosticCode.RESULT_CAN_BE_MISSING, it, reader));
+  /** Checks values that cannot stand in a branch, such as the output. */
+  void checkClause(List<Expr> values, Runs reaching, String clause) {
+    for (Gap gap : first(gaps(values, reaching, false))) {
+      String hint =
+          "give a value for both cases, as in %s ? %s : …"
+              .formatted(test(gap), ExpressionPrinter.shown(gap.path));
+      report(DiagnosticCode.RESULT_CAN_BE_MISSING, gap, clause, hint);
+    }
   }
 
   void checkUndo(Step.Task task, Step.Undo undo, Runs reaching) {
@@ -141,25 +154,14 @@ record MissingValues(Facts facts, Conditions conditions, List<Fault> faults) {
     return gaps(operands.getLast(), rest, isTested);
   }
 
-  private void report(DiagnosticCode code, Gap gap, String reader) {
+  private void report(DiagnosticCode code, Gap gap, String reader, String hint) {
     String path = ExpressionPrinter.shown(gap.path);
     String message = "%s reads %s, which is missing if %s".formatted(reader, path, cause(gap));
-    String test = test(gap);
-    String hint =
-        "read it only inside if %s { … }, or end the other paths before it with 'finish' or 'fail'"
-            .formatted(test);
-    if (code == DiagnosticCode.CONDITION_WITHOUT_VALUE) {
-      hint =
-          "test it inside if %s { … }, and decide in 'else' what happens without it"
-              .formatted(test);
-    } else if (!reader.startsWith("'")) {
-      hint = "give a value for both cases, as in %s ? %s : …".formatted(test, path);
-    }
-    faults.add(new Fault(code, gap.path.span(), message, better(gap, reader).orElse(hint)));
+    faults.add(new Fault(code, gap.path.span(), message, hint));
   }
 
-  /** Prefers the blocks that the workflow already has to a further test. */
-  private Optional<String> better(Gap gap, String reader) {
+  /** Returns a hint for the cases that need another construct, and not a further test. */
+  private Optional<String> better(Gap gap) {
     Ending ending = endingOf(gap).orElse(null);
     if (ending == null || !ending.having(Facts.field(gap.path)).equals(ending.result())) {
       return Optional.empty();
@@ -170,7 +172,6 @@ record MissingValues(Facts facts, Conditions conditions, List<Fault> faults) {
     return ending.step() instanceof Step.Wait wait
             && wait.optional()
             && gap.runs.overlaps(ending.failed())
-            && !reader.equals(Walk.OUTPUT)
         ? Optional.of(
             "replace 'optional' of '%s' by on timeout { … }, and put the steps for this case there"
                 .formatted(wait.id()))

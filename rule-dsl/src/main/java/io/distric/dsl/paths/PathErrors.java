@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Finds the errors that only a workflow with {@code steps} can have. Used once. */
+/** Finds the errors in the paths of a workflow with {@code steps}. Used once. */
 public final class PathErrors {
 
   private final Workflow workflow;
@@ -54,6 +54,11 @@ public final class PathErrors {
       return Optional.of(errors.list()).filter(it -> !it.isEmpty());
     }
     return Optional.of(errors.list());
+  }
+
+  /** Finds the errors for which a workflow in the graph form has asked with an option. */
+  public static List<Fault> ofGraph(Workflow workflow) {
+    return FailureBranches.ofGraph(workflow);
   }
 
   /** A switch tests its value once for each case, but gets each error only once. */

@@ -20,8 +20,6 @@ import java.util.Map;
  */
 final class Walk {
 
-  static final String OUTPUT = "the output";
-
   private final Workflow workflow;
   private final List<Fault> faults;
   private final Facts facts;
@@ -47,7 +45,7 @@ final class Walk {
     Runs all = facts.choices.all();
     Runs completing = steps(workflow.body(), all);
     workflow.onFailure().ifPresent(it -> steps(it.steps(), all.some().without(completing)));
-    values.check(DeclarationTree.expressions(workflow.output()), completing, OUTPUT);
+    values.checkClause(DeclarationTree.expressions(workflow.output()), completing, "the output");
     checkUndos(workflow.body(), Flow.undoesOnFailure(workflow) ? all : facts.choices.none());
   }
 
@@ -109,7 +107,7 @@ final class Walk {
   }
 
   private void read(Step step, Runs reaching) {
-    values.check(WrittenOrder.readAtStart(step), reaching, "'" + step.id() + "'");
+    values.checkStep(WrittenOrder.readAtStart(step), reaching, step);
   }
 
   private Runs end(Ending ending) {
@@ -173,13 +171,13 @@ final class Walk {
     Runs ended = steps(loop.steps(), reaching);
     facts.add(Ending.of(loop, reaching, ended));
     String reader = "the end of each round of '" + loop.id() + "'";
-    values.check(loop.values().stream().map(Step.Carry::next).toList(), ended, reader);
+    values.checkClause(loop.values().stream().map(Step.Carry::next).toList(), ended, reader);
     conditions.forget(loop.id());
     Runs done = values.checkCondition(loop.until(), ended);
     failures.note(loop.until(), ended);
     failures.check(loop.until(), ended.without(done));
-    values.check(DeclarationTree.expressions(loop.reply()), ended, reader);
-    values.check(loop.computedEvery().stream().toList(), ended.without(done), reader);
+    values.checkClause(DeclarationTree.expressions(loop.reply()), ended, reader);
+    values.checkClause(loop.computedEvery().stream().toList(), ended.without(done), reader);
     return end(Ending.of(loop, reaching, done).withResult(ended, Map.of()));
   }
 
@@ -199,7 +197,7 @@ final class Walk {
     if (where == null) {
       return ending;
     }
-    values.check(List.of(where), answered, "'" + wait.id() + "'");
+    values.checkStep(List.of(where), answered, wait);
     Runs refused = answered.without(conditions.holding(where));
     signals.replaceAll((_, runs) -> runs.without(refused));
     return Ending.of(wait, reaching, completed.without(refused))

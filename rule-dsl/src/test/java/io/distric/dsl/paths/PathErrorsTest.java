@@ -1,11 +1,14 @@
 package io.distric.dsl.paths;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.dsl.flow.Flow;
 import io.distric.dsl.flow.FlowText;
+import io.distric.dsl.read.SourceReader;
 import io.distric.dsl.source.Diagnostic;
 import io.distric.dsl.source.Severity;
+import io.distric.dsl.source.SourceText;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -54,6 +57,16 @@ final class PathErrorsTest {
           R412 | task b: x.y undo { task c: x.y { v: %s } } task a: x.y | a.result.id | b.result.id ?? input.n
           R405 | %s | USE task a: x.y | task a: x.y USE
           R405 | %s { task a: x.y USE } | parallel | steps
+          """)
+  void shouldRefuseAReadThatCanLackItsValue(String code, String steps, String wrong, String right) {
+    assertMended(code, steps, wrong, right);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
           R481 | WAIT on timeout { task t: x.y %s } | '' | continue
           R481 | WAIT on timeout { if input.n > 1 { STOP } %s } | '' | else { AGAIN }
           R481 | WAIT on timeout { wait v: signal("%s") task t: x.y } | other | paid
@@ -67,11 +80,28 @@ final class PathErrorsTest {
           R482 | TRY %s if a.error is present { task b: x.y } | '' | if a.status == "failed" and a.effect_stands { STOP }
           R482 | %s if a.status == "completed" { finish done: {} } task b: x.y | TRY | GET
           R482 | repeat l: until %s with { max: 3, every: 1s } { TRY } | a.status == "completed" | a.effect_stands
+          R482 | task a: x.y with { optional: true %s } if a.result is missing { task b: x.y } | '' | , strict_effects: false
+          R483 | repeat l: until l.n > 3 with { max: 9, every: 1s } { carry n: 0 then l.n + 1 ~ UNDOABLE } %s | '' | } defaults { auto_undo: false
           R483 | wait w: signal("x") with { undo_on: ["x"] } while { UNDOABLE } %s | '' | } on failure { compensate
           R406 | if input.n > 1 { STOP } else if input.%s > 0 { task t: x.y } | m | n
           """)
-  void shouldRefuseAMistakeAndAcceptItsCorrection(
-      String code, String steps, String wrong, String right) {
+  void shouldRefuseAnUnsafeBlock(String code, String steps, String wrong, String right) {
+    assertMended(code, steps, wrong, right);
+  }
+
+  @Test
+  void shouldDemandATestOfTheEffectInAGraphThatAsksForIt() {
+    String text =
+        "workflow f { defaults { strict_effects: %s } TRY task b: x.y after a if a.status == %s }";
+
+    Checked.only("R482", Severity.ERROR, text.formatted(true, "\"failed\""));
+    assertEquals(List.of(), Checked.diagnostics(text.formatted(false, "\"failed\"")));
+    assertEquals(List.of(), Checked.diagnostics(text.formatted(true, "\"completed\"")));
+    assertEquals(
+        List.of(), Checked.diagnostics(text.formatted(true, "\"failed\" and not a.effect_stands")));
+  }
+
+  private static void assertMended(String code, String steps, String wrong, String right) {
     Checked.only(code, Severity.ERROR, Checked.workflow(steps.formatted(wrong)));
     assertEquals(List.of(), Checked.diagnostics(Checked.workflow(steps.formatted(right))), steps);
   }
@@ -93,6 +123,7 @@ final class PathErrorsTest {
           R531 | if input.n > 1 { STOP } %s task t: x.y | else { finish done: {} } | ''
           R531 | %s if a.status == "failed" { STOP } | task a: x.y | GET
           R803 | UNDOABLE %s WAIT on timeout { finish done: {} } | '' | commit
+          R803 | UNDOABLE %s WAIT on timeout { finish done: {} } | TRY | task ship: x.y
           R804 | foreach l: x in input.xs { if x > 1 { %s } task t: x.y } | finish done: {} | STOP
           R408 | if input.n > 1 { %s } task t: x.y | '' | STOP
           """)
@@ -112,6 +143,32 @@ final class PathErrorsTest {
     assertEquals(List.of(2, 8), List.of(found.span().line(), found.span().column()));
     assertEquals(
         "the condition reads r.result.ok, which is missing if 'r' has not run", found.message());
+  }
+
+  @Test
+  void shouldLeadFromAGuessedOptionToTheBlock() {
+    String text = Checked.workflow("wait w: signal(\"x\") with { on_timeout: \"continue\" }");
+
+    String hint =
+        new SourceReader().read(new SourceText("a.distric", text)).diagnostics().getFirst().hint();
+
+    assertTrue(hint.contains("write on timeout { … } behind the wait"), hint);
+  }
+
+  @Test
+  void shouldWarnIfItCannotFollowAllPaths() {
+    // The second condition pairs choices that lie far apart, so its diagram grows exponentially.
+    String all =
+        IntStream.range(0, 60).mapToObj(i -> "message.a" + i).collect(Collectors.joining(" and "));
+    String pairs =
+        IntStream.range(0, 30)
+            .mapToObj(i -> "message.a%d and message.a%d".formatted(i, i + 30))
+            .collect(Collectors.joining(" or "));
+
+    Checked.only(
+        "R480",
+        Severity.WARNING,
+        Checked.workflow("if %s { task a: x.y } if %s { task b: x.y }".formatted(all, pairs)));
   }
 
   @Test
