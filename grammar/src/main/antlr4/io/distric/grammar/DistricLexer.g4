@@ -102,6 +102,8 @@ CANCEL: 'cancel';
 REPLY: 'reply';
 ADD: 'add';
 UNCOUNT: 'uncount';
+ALWAYS: 'always';
+ACCEPT: 'accept';
 REQUEST: 'request';
 ALLOW: 'allow';
 LABELS: 'labels';

@@ -56,7 +56,7 @@ schemaSubject: NAME path;
 decisionClause
   : (WHEN | NAME) LEFT_BRACE fieldDeclaration* RIGHT_BRACE                  # decisionColumns
   | NAME cells ANSWER cells                                                 # decisionRow
-  | NAME (NAME | CARRY | plainText)                                         # decisionSetting
+  | NAME (NAME | CARRY | ALWAYS | ACCEPT | plainText)                                         # decisionSetting
   | INPUTS map                                                              # decisionInputs
   ;
 
@@ -183,13 +183,16 @@ testClause
   | EXPECT NO? TASK (plainName (DOT plainText)? | plainText DOT name) map? with? # expectTask
   | EXPECT NO? REQUEST plainId plainText map? with?                         # expectRequest
   | EXPECT expr                                                             # expectHolds
+  | ALWAYS expr                                                             # testAlways
+  | ACCEPT NAME qualified plainText                                         # testAccept
   ;
 
-/** A request in a test that passes no rule. */
+/** A request in a test that passes no rule. The name is "retry", which is no keyword. */
 direct
   : WORKFLOW plainName map?                                                 # directStart
   | SCHEDULE plainId                                                        # directSchedule
   | SIGNAL (plainName (DOT plainText)? | plainText DOT name) map?           # directSignal
+  | (CANCEL | NAME) plainName                                               # directOperation
   ;
 
 sender: FROM id;
@@ -298,6 +301,7 @@ name: reference | AND | OR | NOT | IN | IS | NULL | TRUE | FALSE;
 
 word
   : NAME | ENDPOINT | CONNECTION | DECISION | WINDOW | LIVE | SIGNAL | REPLY | ADD | REQUEST | ALLOW | LABELS
+  | ALWAYS | ACCEPT
   | STATE | MODEL | UNCOUNT | INPUTS | CANCEL | WHILE | CARRY | FINISH | FAIL
   | MESSAGE | STEPS | PARALLEL | CONTINUE | COMMIT
   ;

@@ -12,17 +12,18 @@ final class LengthLimits {
   private static final long TABLE_METHOD_LINES_MAX = 100;
 
   /**
-   * Programs name its nested records and call their older constructors, so it cannot be split. Its
-   * Javadoc does not count.
+   * Programs name their nested records and call their older constructors, so they cannot be split.
+   * Their Javadoc does not count.
    */
-  private static final String RELEASED_RECORDS = "io/distric/dsl/ast/Step.java";
+  private static final List<String> RELEASED_RECORDS =
+      List.of("io/distric/dsl/ast/Step.java", "io/distric/dsl/ast/Test.java");
 
   private LengthLimits() {}
 
   static List<Finding> check(JavaText file) {
     List<Finding> findings = new ArrayList<>();
     if (!isTable(file)) {
-      boolean isReleased = file.path().toString().endsWith(RELEASED_RECORDS);
+      boolean isReleased = RELEASED_RECORDS.stream().anyMatch(file.path().toString()::endsWith);
       check(
           file,
           1,

@@ -227,7 +227,19 @@ public enum Clause {
       "expect",
       "expect",
       "Expected result: `match`, `run`, `emit`, `reply`, `signal`, `cancel`, `request`,"
-          + " `workflow`, `task`, or a condition. `no` expects that something never happens.");
+          + " `workflow`, `task`, or a condition. `no` expects that something never happens."),
+  ALWAYS(
+      Parent.TEST,
+      "always",
+      "expect",
+      "A condition on the effects at the end of this story, and of each one that `--explore`"
+          + " derives from it: `always length(order.charge.effects) <= 1`."),
+  ACCEPT(
+      Parent.TEST,
+      "accept",
+      "expect",
+      "Accepts a finding of `--explore`, with a reason: `accept repeated quote \"it only"
+          + " computes\"`.");
 
   /** The part of a file that a clause belongs to. */
   public enum Parent {
@@ -276,6 +288,8 @@ public enum Clause {
                   "reply",
                   "add",
                   "uncount",
+                  "always",
+                  "accept",
                   "request",
                   "allow",
                   "labels",

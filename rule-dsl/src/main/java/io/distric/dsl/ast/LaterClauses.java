@@ -62,6 +62,14 @@ final class LaterClauses {
   static final Slot<String> STEP =
       new Slot<>("\0step", LaterClauses::textLiteral, LaterClauses::text);
 
+  /** The id of a message of a test. */
+  static final Slot<String> MESSAGE_ID =
+      new Slot<>("\0id", LaterClauses::textLiteral, LaterClauses::text);
+
+  /** Is present if a request of a test arrives together with the previous one. */
+  static final Slot<String> TOGETHER =
+      new Slot<>("\0together", LaterClauses::textLiteral, LaterClauses::text);
+
   /** The reply of the rounds of a loop. */
   static final Slot<Expr.MapOf> REPLY = Slot.of("\0reply", Expr.MapOf.class);
 
@@ -93,7 +101,7 @@ final class LaterClauses {
   /** The roles of a {@link Test.Given}. A line break separates a key from its text. */
   static final Carrier<String> GIVEN =
       new Carrier<>(
-          List.of(STEP),
+          List.of(STEP, MESSAGE_ID, TOGETHER),
           it -> it.split("\n", 2)[0],
           it -> Optional.of(textLiteral(it.substring(it.indexOf('\n') + 1))),
           (key, value) -> key + "\n" + text(value).orElseThrow());

@@ -146,14 +146,78 @@ public record Test(
 
     /** Returns a copy that names another wait, or none. */
     public Given withStep(Optional<String> step) {
-      List<String> stored = LaterClauses.GIVEN.with(roles, LaterClauses.STEP, step);
+      return with(LaterClauses.STEP, step);
+    }
+
+    /** Returns the id by which a node recognizes a repetition of the message. */
+    public Optional<String> id() {
+      return LaterClauses.GIVEN.find(roles, LaterClauses.MESSAGE_ID);
+    }
+
+    /** Returns a copy with another id, or none. */
+    public Given withId(Optional<String> id) {
+      return with(LaterClauses.MESSAGE_ID, id);
+    }
+
+    /** Returns whether it arrives before any task of the previous one has ended. */
+    public boolean together() {
+      return LaterClauses.GIVEN.find(roles, LaterClauses.TOGETHER).isPresent();
+    }
+
+    /** Returns a copy with another value of {@link #together}. */
+    public Given withTogether(boolean together) {
+      return with(LaterClauses.TOGETHER, together ? Optional.of("") : Optional.empty());
+    }
+
+    /** Returns a copy with other fields, another pause and another number. */
+    public Given with(Expr.MapOf fields, Duration pause, int number) {
+      return new Given(
+          schema, endpoint, fields, pause, number, roles, sender, direct, refused, span);
+    }
+
+    private Given with(LaterClauses.Slot<String> slot, Optional<String> clause) {
+      List<String> stored = LaterClauses.GIVEN.with(roles, slot, clause);
       return new Given(
           schema, endpoint, message, after, times, stored, sender, direct, refused, span);
+    }
+
+    /** Returns a request of an operator, without a pause. */
+    public static Given of(Direct.Operation operation) {
+      Expr.MapOf empty = new Expr.MapOf(List.of(), Span.NONE);
+      Optional<String> none = Optional.empty();
+      return new Given(
+          none,
+          none,
+          empty,
+          Duration.ZERO,
+          1,
+          List.of(),
+          none,
+          Optional.of(operation),
+          false,
+          Span.NONE);
     }
   }
 
   /** A request that passes no rule. */
   public sealed interface Direct {
+    /** Returns the business key of the instance that gets the request. */
+    default Optional<Expr> key() {
+      return Optional.empty();
+    }
+
+    /**
+     * An operator cancels an open instance, or retries a failed one.
+     *
+     * @param key its business key; empty: the oldest such instance
+     */
+    record Operation(boolean retries, String workflow, Optional<Expr> key) implements Direct {
+      /** The word in all file formats. */
+      public String word() {
+        return retries ? "retry" : "cancel";
+      }
+    }
+
     /** A client starts a workflow. */
     record Start(String workflow) implements Direct {}
 
@@ -187,7 +251,15 @@ public record Test(
 
     /** Returns the option {@code takes}: the simulated time until the answer. */
     public Optional<Expr> takes() {
-      return answer instanceof Answer.Delayed it ? Optional.of(it.takes()) : Optional.empty();
+      Answer timed = details().answer();
+      return timed instanceof Answer.Delayed it ? Optional.of(it.takes()) : Optional.empty();
+    }
+
+    /** Returns the other options, or their defaults. */
+    public Answer.Detailed details() {
+      return answer instanceof Answer.Detailed it
+          ? it
+          : new Answer.Detailed(answer, Optional.empty(), Optional.empty(), false);
     }
   }
 
@@ -207,6 +279,21 @@ public record Test(
 
     /** The answer comes after a duration. */
     record Delayed(Answer answer, Expr takes) implements Answer {}
+
+    /**
+     * An answer with at least one option beside {@code takes}.
+     *
+     * @param call the only attempt of the task that gets the answer, from 1 and in the whole test
+     * @param effect whether the attempt has its effect; empty: it follows from the answer
+     * @param lost whether the worker is lost before it reports the answer
+     */
+    record Detailed(Answer answer, Optional<Integer> call, Optional<Boolean> effect, boolean lost)
+        implements Answer {
+      @Override
+      public Answer outcome() {
+        return answer.outcome();
+      }
+    }
   }
 
   /** How a workflow ends, or that it has not ended. */
@@ -234,6 +321,25 @@ public record Test(
 
     public static Optional<Ending> of(String word) {
       return Arrays.stream(values()).filter(e -> e.word().equals(word)).findFirst();
+    }
+  }
+
+  /** A built-in check of {@code distric test --explore}. */
+  public enum Check {
+    /** A repetition causes a second effect. */
+    REPEATED,
+    /** An effect outlives a compensation or a cancellation. */
+    LEFTOVER,
+    /** An invalid value reaches a task, or changes the way of an instance. */
+    INVALID,
+    /** One temporary error changes an ending. */
+    FRAGILE,
+    /** Two messages at the same time act on the same old row. */
+    RACE;
+
+    /** The word in all file formats. */
+    public String word() {
+      return name().toLowerCase(Locale.ROOT);
     }
   }
 
@@ -394,6 +500,20 @@ public record Test(
             workflow, ending, error, output, ran, notRun, Optional.empty(), Optional.empty(), span);
       }
 
+      /** Expects an exact number of instances with a status, and nothing else of them. */
+      public static Ended count(String workflow, Ending ending, int times, Optional<Expr> at) {
+        return new Ended(
+            workflow,
+            ending,
+            Optional.empty(),
+            List.of(),
+            List.of(),
+            List.of(),
+            Optional.of(times),
+            at,
+            Span.NONE);
+      }
+
       /** Returns the expected fields of the output; the instance may have others too. */
       public List<Expr.Entry> expectedOutput() {
         return LaterClauses.ENDED.withoutClauses(output);
@@ -441,7 +561,7 @@ public record Test(
 
       /** All keys of {@code timing}. */
       public static final List<String> OPTIONS =
-          List.of("labels", "during", "at", "after", "before");
+          List.of("labels", "during", "at", "after", "before", "effects");
 
       public Task {
         params = List.copyOf(params);
@@ -451,6 +571,13 @@ public record Test(
       /** Returns one of the {@link #OPTIONS}. */
       public Optional<Expr> option(String key) {
         return timing.stream().filter(it -> it.key().equals(key)).map(Expr.Entry::value).findAny();
+      }
+
+      /** Returns the exact number of effects of these runs that must stand at the end. */
+      public Optional<Integer> effects() {
+        return option("effects").orElse(null) instanceof Expr.Literal(Value.Num(var number), _)
+            ? Optional.of(number.intValue())
+            : Optional.empty();
       }
 
       /** Returns the labels that the task must ask of its worker; it may ask for others too. */
@@ -494,5 +621,21 @@ public record Test(
 
     /** A condition is true for the message with the changes of all rules. */
     record Holds(Expr condition, Span span) implements Expectation {}
+
+    /** A condition on the effects is true at the end, also if the story is disturbed. */
+    record Always(Expr condition, Span span) implements Expectation {
+      /** The name of the list of all replies of rules. */
+      public static final String REPLIES = "replies";
+
+      /** The fields of {@code WORKFLOW.STEP}. */
+      public static final List<String> STEP_FIELDS = List.of("effect_stands", "effects", "runs");
+    }
+
+    /**
+     * The author accepts the findings of a check, in the stories of all tests.
+     *
+     * @param subject a rule, a workflow or {@code WORKFLOW.TASK}
+     */
+    record Accept(Check check, String subject, String reason, Span span) implements Expectation {}
   }
 }

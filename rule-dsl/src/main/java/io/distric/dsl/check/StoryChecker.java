@@ -52,6 +52,9 @@ record StoryChecker(
           "no client can have the name '" + given.sender().get() + "'",
           "write a name such as \"ann\"; for an endpoint, write given from NAME");
     }
+    if (given.together() && !given.after().isZero()) {
+      wrong(span, "a 'given' with 'together' cannot have a pause", "remove 'after' or 'together'");
+    }
     switch (given.direct().orElse(null)) {
       case null -> {}
       case Test.Direct.Start(String id) ->
@@ -62,6 +65,10 @@ record StoryChecker(
               model.schedules().stream().map(Schedule::id).toList(),
               span,
               "there is no schedule");
+      case Test.Direct.Operation it -> {
+        it.key().ifPresent(expressions::kind);
+        var _ = workflow(it.workflow(), span);
+      }
       case Test.Direct.Signal signal -> {
         signal.key().ifPresent(expressions::kind);
         checkSignal(signal.workflow(), signal.name(), span);
@@ -153,10 +160,20 @@ record StoryChecker(
           "step '" + task.step() + "' has no parameter");
       task.option("labels").ifPresent(labels -> checkLocality(task, labels));
       task.option("during").ifPresent(other -> checkOverlap(task, other));
+      if (task.effects().isPresent() && !StepNames.tasks(workflow).containsKey(task.step())) {
+        wrong(task.span(), "step '" + task.step() + "' is no task", "remove 'effects'");
+      }
+      if (task.effects().isPresent() && task.times().equals(Optional.of(0))) {
+        wrong(
+            task.span(), "'expect no' cannot have 'effects'", "remove 'no', and write effects: 0");
+      }
     }
   }
 
   void check(Test.Mock mock) {
+    if (mock.answer() instanceof Test.Answer.Detailed) {
+      checkDetails(mock);
+    }
     Expr takes = mock.takes().orElse(null);
     if (takes == null) {
       return;
@@ -167,6 +184,26 @@ record StoryChecker(
     } else if (kind != Kind.ANY && kind != Kind.DURATION && kind != Kind.TEXT) {
       wrong(takes.span(), "takes cannot be " + kind.words(), "write a duration, such as 5m");
     }
+  }
+
+  private void checkDetails(Test.Mock mock) {
+    boolean isTask = !mock.secret() && mock.request().isEmpty() && tasks().contains(mock.task());
+    if (!isTask) {
+      wrong(
+          mock.span(),
+          "'call', 'effect' and 'lost' need the mock of one task, but '"
+              + mock.task()
+              + "' is none",
+          "write mock WORKFLOW.TASK => …");
+    }
+  }
+
+  /** Returns {@code WORKFLOW.TASK} for all tasks and undo tasks. */
+  List<String> tasks() {
+    return declared.workflowIds().stream()
+        .flatMap(id -> declared.workflow(id).stream())
+        .flatMap(it -> StepNames.tasks(it).keySet().stream().map(id -> it.id() + "." + id))
+        .toList();
   }
 
   private void checkLocality(Expectation.Task task, Expr labels) {
@@ -193,11 +230,7 @@ record StoryChecker(
   }
 
   private void checkOverlap(Expectation.Task task, Expr other) {
-    List<String> tasks =
-        declared.workflowIds().stream()
-            .flatMap(id -> declared.workflow(id).stream())
-            .flatMap(it -> StepNames.tasks(it).keySet().stream().map(id -> it.id() + "." + id))
-            .toList();
+    List<String> tasks = tasks();
     if (!tasks.contains(task.workflow() + "." + task.step())) {
       wrong(other.span(), "step '" + task.step() + "' is no task", "remove 'during'");
     } else if (task.during().isEmpty()) {
@@ -388,7 +421,7 @@ record StoryChecker(
   }
 
   /** Reports a name that is not known. The message is the fault, followed by the name. */
-  private boolean isKnown(String name, Collection<String> known, Span span, String fault) {
+  boolean isKnown(String name, Collection<String> known, Span span, String fault) {
     if (!known.contains(name)) {
       unknown(span, fault + " '" + name + "'", known.isEmpty() ? "" : Suggestion.hint(name, known));
     }

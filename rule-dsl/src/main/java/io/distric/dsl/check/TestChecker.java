@@ -5,14 +5,17 @@ import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.Sender;
 import io.distric.dsl.ast.Test;
 import io.distric.dsl.ast.Workflow;
+import io.distric.dsl.expand.ReadPaths;
 import io.distric.dsl.source.DiagnosticCode;
 import io.distric.dsl.source.Span;
 import io.distric.dsl.source.Suggestion;
+import io.distric.dsl.story.StoryPaths;
 import io.distric.dsl.task.RequestPattern;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Checks that the rules, workflows, schemas and tasks that a test names exist. */
 record TestChecker(
@@ -107,6 +110,8 @@ record TestChecker(
           expressions.entries(ended.expectedState());
           checkSteps(ended);
         }
+        case Test.Expectation.Always always -> checkAlways(always, expressions);
+        case Test.Expectation.Accept accept -> checkAccept(accept, stories(expressions));
         case Test.Expectation.Task task -> stories(expressions).check(task);
         case Test.Expectation.Never never -> {
           if (stories(expressions).check(never)) {
@@ -118,6 +123,46 @@ record TestChecker(
             new ExpressionChecker(scope, diagnostics.errorsOnly())
                 .checkCondition(holds.condition());
       }
+    }
+  }
+
+  /** An unknown name would be a missing value, with which a condition can pass by mistake. */
+  private void checkAlways(Test.Expectation.Always always, ExpressionChecker expressions) {
+    Set<String> known = new LinkedHashSet<>(List.of(Test.Expectation.Always.REPLIES));
+    for (String id : declared.workflowIds()) {
+      Test.Ending.words().forEach(word -> known.add(id + "." + word));
+      for (String step : declared.workflow(id).map(StepNames::ids).orElse(Set.of())) {
+        Test.Expectation.Always.STEP_FIELDS.forEach(it -> known.add(id + "." + step + "." + it));
+      }
+    }
+    StoryPaths paths = new StoryPaths(declared.workflowIds());
+    for (Expr.Path path : ReadPaths.of(always.condition())) {
+      String name = StoryPaths.name(path);
+      boolean isDeclared =
+          !paths.contains(path)
+              && Stream.concat(model.constants().stream(), model.lists().stream())
+                  .anyMatch(it -> it.key().equals(path.head()));
+      if (!isDeclared && known.stream().noneMatch(it -> (name + ".").startsWith(it + "."))) {
+        var _ = stories(expressions).isKnown(name, known, path.span(), "'always' cannot read");
+      }
+    }
+    new ExpressionChecker(new RuleScope(declared, Optional.empty()), diagnostics.errorsOnly())
+        .checkCondition(paths.asFields(always.condition()));
+  }
+
+  private void checkAccept(Test.Expectation.Accept accept, StoryChecker stories) {
+    Set<String> known = new LinkedHashSet<>(rules);
+    known.addAll(declared.workflowIds());
+    known.addAll(stories.tasks());
+    var _ =
+        stories.isKnown(
+            accept.subject(), known, accept.span(), "there is no rule, workflow or task");
+    if (accept.reason().isBlank()) {
+      diagnostics.error(
+          DiagnosticCode.BAD_STORY,
+          accept.span(),
+          "'accept' has no reason",
+          "say why the finding does no harm");
     }
   }
 

@@ -30,7 +30,18 @@ public record CursorContext(
 
   /** Words after which a value follows, and not an operator. */
   private static final Set<String> CLAUSE_STARTS =
-      Set.of("when", "except", "if", "until", "expect", "case", "at", "priority", "tags", "in");
+      Set.of(
+          "when",
+          "except",
+          "if",
+          "until",
+          "expect",
+          "always",
+          "case",
+          "at",
+          "priority",
+          "tags",
+          "in");
 
   static CursorContext of(DocumentScanner scan, TextRange word, String prefix, boolean comment) {
     OpenBlock block = scan.block();

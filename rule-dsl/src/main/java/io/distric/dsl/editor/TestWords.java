@@ -35,7 +35,7 @@ record TestWords(DocumentScanner scan, OpenBlock block) {
         block.target = lexeme.name();
         scan.reference(Reference.Kind.WORKFLOW, lexeme);
       }
-      case "ending", "schedule" -> {}
+      case "ending", "schedule", "accept" -> {}
       default -> {
         return false;
       }
@@ -55,6 +55,10 @@ record TestWords(DocumentScanner scan, OpenBlock block) {
       block.clause = "run";
     } else if (!isLast && (lexeme.is("from") || lexeme.is("schedule"))) {
       block.clause = lexeme.text();
+    } else if ((lexeme.is("cancel") || lexeme.is("retry"))
+        && !isLast
+        && !scan.ahead(1).is("from")) {
+      block.clause = "cancel";
     } else if (lexeme.is("signal") && !isLast && !scan.ahead(1).is("from")) {
       block.clause = lexeme.text();
     } else {

@@ -105,6 +105,15 @@ public final class Vocabulary {
           new Word("step", "In `given signal`: the open wait that the signal answers."),
           new Word("refused", "In `given`. `true`: the start or the signal must be refused."),
           new Word("takes", "In `mock`: the simulated time until the answer, such as `5m`."),
+          new Word("id", "In `given`: the id of the message. A repetition with it has no effect."),
+          new Word(
+              "together",
+              "In `given`. `true`: it arrives before the tasks of the previous one have ended."),
+          new Word(
+              "call", "In `mock`: the only attempt of the task that gets this answer, from 1."),
+          new Word("effect", "In `mock`: whether the task has its effect, whatever it answers."),
+          new Word("lost", "In `mock`. `true`: the worker is lost before it reports the answer."),
+          new Word("effects", "Exact number of effects of the task that stand at the end."),
           new Word("times", "Exact number of instances, runs of a step, or requests."),
           new Word("at", "Time since the beginning of the test, such as `3d`, or a timestamp."),
           new Word("after", "Only runs of the step at this time or later count."),

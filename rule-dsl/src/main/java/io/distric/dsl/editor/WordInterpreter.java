@@ -31,6 +31,8 @@ record WordInterpreter(DocumentScanner scan) {
           "remove",
           "set",
           "expect",
+          "always",
+          "accept",
           "add",
           "uncount",
           "signal",

@@ -92,9 +92,7 @@ final class UseLint {
     test.rows().forEach(rows -> rows.rows().forEach(all));
     for (Test.Given given : test.givens()) {
       all.add(given.message());
-      if (given.direct().orElse(null) instanceof Test.Direct.Signal signal) {
-        signal.key().ifPresent(all);
-      }
+      given.direct().flatMap(Test.Direct::key).ifPresent(all);
     }
     for (Test.Mock mock : test.mocks()) {
       mock.takes().ifPresent(all);
@@ -107,7 +105,8 @@ final class UseLint {
 
   private static Stream<Expr> expressions(Expectation expectation) {
     return switch (expectation) {
-      case Expectation.Match _, Expectation.NoMatch _ -> Stream.empty();
+      case Expectation.Match _, Expectation.NoMatch _, Expectation.Accept _ -> Stream.empty();
+      case Expectation.Always it -> Stream.of(it.condition());
       case Expectation.Run it -> values(it.params(), List.of(), Optional.empty());
       case Expectation.Emit it -> values(it.data(), List.of(), Optional.empty());
       case Expectation.Reply it -> values(it.fields(), List.of(), Optional.empty());

@@ -118,6 +118,11 @@ public final class LocalWindows {
     return late;
   }
 
+  /** Returns whether a window has counted the last message, until {@link #uncount} is called. */
+  public boolean wasCounted() {
+    return last.accesses().stream().anyMatch(WindowAccess::counts);
+  }
+
   /** Returns the names of the windows that left out the last message, because it had no key. */
   public List<String> withoutKey() {
     return withoutKey;

@@ -39,14 +39,19 @@ final class TestPrinter {
             .putIfPresent("from", given.endpoint().map(Value.Text::new))
             .putIfPresent("sender", given.sender().map(Value.Text::new))
             .putUnlessEmpty("roles", MapBuilder.texts(given.roles()))
-            .putIfPresent(
-                "refused", given.refused() ? Optional.of(Value.Bool.TRUE) : Optional.empty());
+            .putIfPresent("refused", flag(given.refused()))
+            .putIfPresent("id", given.id().map(Value.Text::new))
+            .putIfPresent("together", flag(given.together()));
     Value.Fields data = Parameters.entries(given.message().entries());
     return switch (given.direct().orElse(null)) {
       case null -> map.put("message", Parameters.value(given.message())).done();
       case Test.Direct.Start(String workflow) ->
           map.put("workflow", workflow).putUnlessEmpty("input", data).done();
       case Test.Direct.Scheduled(String schedule) -> map.put("schedule", schedule).done();
+      case Test.Direct.Operation it ->
+          map.put(it.word(), it.workflow())
+              .putIfPresent("key", it.key().map(Parameters::value))
+              .done();
       case Test.Direct.Signal signal ->
           map.put("signal", signal.name())
               .put("to", signal.workflow())
@@ -55,6 +60,10 @@ final class TestPrinter {
               .putUnlessEmpty("payload", data)
               .done();
     };
+  }
+
+  private static Optional<Value> flag(boolean isSet) {
+    return isSet ? Optional.of(Value.Bool.TRUE) : Optional.empty();
   }
 
   private static Value mock(Test.Mock mock) {
@@ -70,6 +79,11 @@ final class TestPrinter {
     return switch (answer) {
       case Test.Answer.Value result -> mock.put("result", Parameters.value(result.value()));
       case Test.Answer.Fault fault -> mock.put("error", fault.code());
+      case Test.Answer.Detailed it ->
+          answer(it.answer(), mock)
+              .putIfPresent("call", it.call().map(Value.Num::of))
+              .putIfPresent("effect", it.effect().map(Value.Bool::of))
+              .putIfPresent("lost", flag(it.lost()));
       case Test.Answer.Delayed delayed ->
           answer(delayed.answer(), mock).put("takes", Parameters.value(delayed.takes()));
     };
@@ -117,6 +131,14 @@ final class TestPrinter {
       case Test.Expectation.Ended ended -> ended(ended);
       case Test.Expectation.Task task -> task(task);
       case Test.Expectation.Never never -> MapBuilder.single("never", expectation(never.action()));
+      case Test.Expectation.Always it ->
+          MapBuilder.single("always", Parameters.expression(it.condition()));
+      case Test.Expectation.Accept it ->
+          new MapBuilder()
+              .put("accept", it.check().word())
+              .put("of", it.subject())
+              .put("reason", it.reason())
+              .done();
       case Test.Expectation.Holds holds -> Parameters.expression(holds.condition());
     };
   }

@@ -22,8 +22,7 @@ final class TestText {
     test.at().ifPresent(at -> lines.line("at @" + at));
     lines.each("rows/", test.rows(), rows -> rows(rows, lines));
     lines.each("given/", test.givens(), given -> given(given, lines));
-    lines.each(
-        "mocks/", test.mocks(), m -> lines.line("mock " + mocked(m) + " => " + answer(m.answer())));
+    lines.each("mocks/", test.mocks(), m -> lines.line("mock " + mocked(m) + " => " + answer(m)));
     lines.each("expect/", test.expectations(), expected -> expectation("expect", expected, lines));
   }
 
@@ -45,14 +44,21 @@ final class TestText {
           case Test.Direct.Start(String workflow) ->
               " workflow " + PrintedNames.qualified(workflow);
           case Test.Direct.Scheduled(String schedule) -> " schedule " + PrintedNames.id(schedule);
-          case Test.Direct.Signal signal -> {
-            signal.key().ifPresent(key -> options.add("key: " + ExpressionPrinter.print(key)));
-            yield " signal " + part(signal.workflow(), signal.name());
-          }
+          case Test.Direct.Signal signal -> " signal " + part(signal.workflow(), signal.name());
+          case Test.Direct.Operation it ->
+              " " + it.word() + " " + PrintedNames.qualified(it.workflow());
         };
+    given
+        .direct()
+        .flatMap(Test.Direct::key)
+        .ifPresent(key -> options.add("key: " + ExpressionPrinter.print(key)));
     given.step().ifPresent(step -> options.add("step: " + TextLiterals.literal(step)));
     given.sender().ifPresent(name -> options.add("sender: " + TextLiterals.literal(name)));
     addTexts("roles", given.roles(), options);
+    given.id().ifPresent(id -> options.add("id: " + TextLiterals.literal(id)));
+    if (given.together()) {
+      options.add("together: true");
+    }
     if (given.refused()) {
       options.add("refused: true");
     }
@@ -76,15 +82,23 @@ final class TestText {
             + mock.request().map(it -> " " + TextLiterals.literal(it)).orElse("");
   }
 
+  private static String answer(Test.Mock mock) {
+    List<String> options = new ArrayList<>();
+    mock.takes().ifPresent(takes -> options.add("takes: " + ExpressionPrinter.print(takes)));
+    mock.details().call().ifPresent(call -> options.add("call: " + call));
+    mock.details().effect().ifPresent(effect -> options.add("effect: " + effect));
+    if (mock.details().lost()) {
+      options.add("lost: true");
+    }
+    return answer(mock.answer())
+        + (options.isEmpty() ? "" : " with { " + String.join(", ", options) + " }");
+  }
+
   private static String answer(Test.Answer answer) {
     return switch (answer) {
       case Test.Answer.Value value -> ExpressionPrinter.print(value.value());
       case Test.Answer.Fault fault -> "error " + TextLiterals.literal(fault.code());
-      case Test.Answer.Delayed delayed ->
-          answer(delayed.answer())
-              + " with { takes: "
-              + ExpressionPrinter.print(delayed.takes())
-              + " }";
+      case Test.Answer.Delayed _, Test.Answer.Detailed _ -> answer(answer.outcome());
     };
   }
 
@@ -115,6 +129,16 @@ final class TestText {
       case Test.Expectation.Ended ended -> ended(ended, lines);
       case Test.Expectation.Task task -> task(task, lines);
       case Test.Expectation.Never never -> expectation("expect no", never.action(), lines);
+      case Test.Expectation.Always it ->
+          lines.line("always " + ExpressionPrinter.print(it.condition()));
+      case Test.Expectation.Accept it ->
+          lines.line(
+              String.join(
+                  " ",
+                  "accept",
+                  it.check().word(),
+                  PrintedNames.qualified(it.subject()),
+                  TextLiterals.literal(it.reason())));
       case Test.Expectation.Holds holds ->
           lines.line("expect " + ExpressionPrinter.print(holds.condition()));
     }

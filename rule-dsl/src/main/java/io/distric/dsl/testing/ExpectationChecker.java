@@ -70,6 +70,11 @@ final class ExpectationChecker {
       case Test.Expectation.Task task ->
           new TaskExpectations(story).check(task).ifPresent(failures::add);
       case Test.Expectation.Never never -> checkNever(never);
+      case Test.Expectation.Always always -> {
+        AlwaysConditions conditions = new AlwaysConditions(story, story.effects());
+        conditions.incomplete(always).or(() -> conditions.check(always)).ifPresent(failures::add);
+      }
+      case Test.Expectation.Accept _ -> {}
       case Test.Expectation.Holds holds -> checkCondition(holds);
     }
   }

@@ -8,18 +8,33 @@ import io.distric.dsl.value.Json;
 import io.distric.dsl.value.Times;
 import io.distric.dsl.value.Value;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** The mocks of a test for one instance. Confined to one thread. */
 final class MockAnswers implements WorkflowTrials.Answers {
 
   private final Map<Target, Deque<Answer>> answers = new LinkedHashMap<>();
 
-  private record Target(String name, boolean secret, Optional<RequestPattern> request) {
+  private final Map<Target, List<Test.Mock>> written = new HashMap<>();
+  private final Usage usage;
+
+  /**
+   * The counts that all instances of a test share.
+   *
+   * @param calls the number of attempts of each task
+   * @param used the mocks whose targets have been asked for
+   */
+  record Usage(Map<String, Integer> calls, Set<Test.Mock> used) {}
+
+  /** The call is 0 for a mock without this option. */
+  private record Target(String name, boolean secret, Optional<RequestPattern> request, int call) {
     boolean selects(WorkflowTrials.Request sent) {
       return name.equals(sent.connection())
           && request.filter(it -> it.matches(sent.method(), sent.path())).isPresent();
@@ -41,11 +56,17 @@ final class MockAnswers implements WorkflowTrials.Answers {
   }
 
   /** Evaluates the mocks for the message that starts the instance. */
-  MockAnswers(List<Test.Mock> mocks, TestExpressions expressions, Observation one)
+  MockAnswers(List<Test.Mock> mocks, TestExpressions expressions, Observation one, Usage usage)
       throws MalformedMessage, InvalidDurationException {
+    this.usage = usage;
     for (Test.Mock mock : mocks) {
       Target target =
-          new Target(mock.task(), mock.secret(), mock.request().flatMap(RequestPattern::parse));
+          new Target(
+              mock.task(),
+              mock.secret(),
+              mock.request().flatMap(RequestPattern::parse),
+              mock.details().call().orElse(0));
+      written.computeIfAbsent(target, _ -> new ArrayList<>()).add(mock);
       answers.computeIfAbsent(target, _ -> new ArrayDeque<>()).add(answer(mock, expressions, one));
     }
   }
@@ -53,12 +74,14 @@ final class MockAnswers implements WorkflowTrials.Answers {
   private static Answer answer(Test.Mock mock, TestExpressions expressions, Observation one)
       throws MalformedMessage, InvalidDurationException {
     long millis = millis(mock, expressions, one);
+    Test.Answer.Detailed details = mock.details();
     if (mock.answer().outcome() instanceof Test.Answer.Fault(String code)) {
-      return new Answer(new byte[0], Optional.of(code), millis);
+      return new Answer(new byte[0], Optional.of(code), millis, details.effect(), details.lost());
     }
     Value value = expressions.answer(mock, one);
     Value given = value == Value.Missing.MISSING ? Value.Null.NULL : value;
-    return new Answer(Json.write(given), Optional.empty(), millis);
+    return new Answer(
+        Json.write(given), Optional.empty(), millis, details.effect(), details.lost());
   }
 
   /** The value has passed JSON, where a duration is a text. */
@@ -76,7 +99,13 @@ final class MockAnswers implements WorkflowTrials.Answers {
 
   @Override
   public Optional<Answer> next(String name) {
-    return take(new Target(name, false, Optional.empty()));
+    return take(new Target(name, false, Optional.empty(), 0));
+  }
+
+  @Override
+  public Optional<Answer> ofTask(String name) {
+    int call = usage.calls.merge(name, 1, Integer::sum);
+    return take(new Target(name, false, Optional.empty(), call)).or(() -> next(name));
   }
 
   @Override
@@ -90,10 +119,11 @@ final class MockAnswers implements WorkflowTrials.Answers {
 
   @Override
   public Optional<Answer> secret(String name) {
-    return take(new Target(name, true, Optional.empty()));
+    return take(new Target(name, true, Optional.empty(), 0));
   }
 
   private Optional<Answer> take(Target target) {
+    usage.used.addAll(written.getOrDefault(target, List.of()));
     return Optional.ofNullable(answers.get(target))
         .map(left -> left.size() > 1 ? left.remove() : left.getFirst());
   }

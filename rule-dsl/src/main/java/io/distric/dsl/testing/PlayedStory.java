@@ -80,6 +80,13 @@ record PlayedStory(TestScript script, TestExpressions expressions, WorkflowTrial
     return List.copyOf(failures.values());
   }
 
+  /** Returns whether the request at a position was refused but should not be, or the reverse. */
+  boolean isMisjudged(int position, Test.Given given) {
+    return fault(
+            given, story.refusals().stream().filter(it -> it.message() == position).findFirst())
+        .isPresent();
+  }
+
   private static Optional<String> fault(Test.Given given, Optional<Refusal> refusal) {
     if (refusal.isEmpty()) {
       return Optional.of("expected a refusal, but nothing was refused")
@@ -120,6 +127,15 @@ record PlayedStory(TestScript script, TestExpressions expressions, WorkflowTrial
    */
   Optional<Failure> incomplete(Span span, long until) {
     return incomplete(span, run -> run.until() <= until && script.canAffectTest(run));
+  }
+
+  /** Returns a failure if an instance could not go on that might have run one of some workflows. */
+  Optional<Failure> incompleteFor(Span span, Predicate<String> workflows) {
+    return incomplete(span, run -> script.canAffectRules(run) || script.canStart(run, workflows));
+  }
+
+  StoryEffects effects() {
+    return new StoryEffects(TaskFacts.of(script.model()), runs());
   }
 
   /** Returns a failure if a workflow could not go on that might have made other rules match. */

@@ -4,6 +4,7 @@ import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Test.Expectation;
 import io.distric.dsl.match.MalformedMessage;
 import io.distric.dsl.testing.PlayedStory.InvalidTimeException;
+import io.distric.dsl.testing.WorkflowTrials.Call;
 import io.distric.dsl.testing.WorkflowTrials.Run;
 import io.distric.dsl.testing.WorkflowTrials.StepRun;
 import io.distric.dsl.value.Value;
@@ -36,6 +37,7 @@ record TaskExpectations(PlayedStory story) {
     Period period = period(expected);
     List<String> details = new ArrayList<>();
     List<Long> found = new ArrayList<>();
+    List<Call> calls = new ArrayList<>();
     TaskOverlaps overlaps = new TaskOverlaps(story, expected);
     for (Run run : story.runs().stream().filter(it -> !it.child()).toList()) {
       for (StepRun step : run.steps()) {
@@ -47,6 +49,7 @@ record TaskExpectations(PlayedStory story) {
               && period.contains(step.at())
               && overlaps.selects(step, labels, notes)) {
             found.add(step.at());
+            calls.addAll(step.calls());
           }
           details.add(describe(step, notes));
         }
@@ -55,6 +58,9 @@ record TaskExpectations(PlayedStory story) {
     found.sort(null);
     String fault = fault(expected, period, found);
     boolean counts = expected.times().isPresent() || period.isComplete;
+    if (expected.effects().isPresent() && (fault == null || !counts)) {
+      return effects(expected, calls);
+    }
     Optional<Failure> incomplete = story.incomplete(expected.span(), period.before - 1);
     if (fault == null) {
       return incomplete
@@ -74,6 +80,30 @@ record TaskExpectations(PlayedStory story) {
             .flatMap(some -> some)
             .toList();
     return Optional.of(new Failure(expected.span(), fault, lines));
+  }
+
+  private Optional<Failure> effects(Expectation.Task expected, List<Call> calls) {
+    List<Call> standing = calls.stream().filter(story.effects()::stands).toList();
+    int wanted = expected.effects().orElseThrow();
+    Optional<Failure> incomplete =
+        story.incompleteFor(expected.span(), expected.workflow()::equals);
+    if (incomplete.isPresent() || standing.size() == wanted) {
+      return incomplete;
+    }
+    String sentence =
+        "expected %s of task '%s.%s' to stand, found %d"
+            .formatted(
+                PlayedStory.count(wanted, expected.params().isEmpty() ? "effect" : "such effect"),
+                expected.workflow(),
+                expected.step(),
+                standing.size());
+    Stream<String> times =
+        standing.stream()
+            .limit(PlayedStory.SHOWN_MAX)
+            .map(it -> "had an effect at " + story.shown(it.at()));
+    return Optional.of(
+        new Failure(
+            expected.span(), sentence, Stream.concat(times, story.notes().stream()).toList()));
   }
 
   private Period period(Expectation.Task expected) throws MalformedMessage, InvalidTimeException {

@@ -6,10 +6,13 @@ import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.Rule;
 import io.distric.dsl.ast.Sender;
 import io.distric.dsl.ast.Test;
+import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.compile.MatcherCompiler;
 import io.distric.dsl.match.MalformedMessage;
 import io.distric.dsl.match.Matcher;
 import io.distric.dsl.source.Span;
+import io.distric.dsl.story.StoryPaths;
+import io.distric.dsl.value.Json;
 import io.distric.dsl.value.Value;
 import io.distric.dsl.window.Facts;
 import java.nio.charset.StandardCharsets;
@@ -25,7 +28,8 @@ import java.util.stream.Stream;
 /**
  * Evaluates the expressions of a test. Compiles them as rules, so that they can use the same names
  * and functions: each map becomes the data of an event, and each condition the condition of a rule.
- * Confined to one thread.
+ * Clauses that a variation adds to the test consist of {@link LiteralValues}. Confined to one
+ * thread.
  */
 final class TestExpressions {
 
@@ -38,9 +42,13 @@ final class TestExpressions {
   private final IdentityHashMap<Test.Expectation.Ended, Expr> states = new IdentityHashMap<>();
   private final Map<Map<String, Value>, Matcher> matchersByScores = new HashMap<>();
   private final Map<List<Rule>, Matcher> matchersByRules = new HashMap<>();
+  private final Map<Expr, Matcher> conditions = new HashMap<>();
   private final MatcherCompiler compiler;
   private final Model model;
   private final Matcher matcher;
+
+  /** The last evaluation, because each mock of an instance needs the same one. */
+  private final IdentityHashMap<Observation, Observation> results = new IdentityHashMap<>();
 
   /**
    * Compiles the expressions of a test.
@@ -112,11 +120,16 @@ final class TestExpressions {
   }
 
   Value.Fields message(Test.Given given, long now) throws MalformedMessage {
-    return data(given, withoutMessage(now));
+    return ids.containsKey(given.message())
+        ? data(given.message(), withoutMessage(now))
+        : (Value.Fields) LiteralValues.value(given.message());
   }
 
   /** Evaluates an expected time, or the key of a direct signal. */
   Value value(Expr value, long now) throws MalformedMessage {
+    if (!ids.containsKey(value)) {
+      return LiteralValues.value(value);
+    }
     return data(value, withoutMessage(now)).fields().getOrDefault(ANSWER, Value.Missing.MISSING);
   }
 
@@ -139,12 +152,36 @@ final class TestExpressions {
 
   /** Evaluates the result of a mocked task. It can use the message that started the workflow. */
   Value answer(Test.Mock mock, Observation one) throws MalformedMessage {
+    if (!ids.containsKey(mock)
+        && mock.answer().outcome() instanceof Test.Answer.Value(Expr value)) {
+      return LiteralValues.value(value);
+    }
     return data(mock, result(one)).fields().getOrDefault(ANSWER, Value.Missing.MISSING);
   }
 
   /** Evaluates an option that can use a message, such as an expected key or label. */
   Value value(Expr option, Observation one) throws MalformedMessage {
+    if (!ids.containsKey(option)) {
+      return LiteralValues.value(option);
+    }
     return data(option, result(one)).fields().getOrDefault(ANSWER, Value.Missing.MISSING);
+  }
+
+  /** Whether a condition is true for the results of a story. */
+  boolean holds(Test.Expectation.Always always, Value story, long now) throws MalformedMessage {
+    Matcher own = conditions.computeIfAbsent(always.condition(), this::compileCondition);
+    return !Observation.of(
+            own, Json.write(story), Optional.empty(), Sender.UNKNOWN, now, Facts.NONE)
+        .matched()
+        .isEmpty();
+  }
+
+  private Matcher compileCondition(Expr condition) {
+    Expr read =
+        new StoryPaths(model.workflows().stream().map(Workflow::id).toList()).asFields(condition);
+    Rule rule = rule("always", Optional.empty(), Optional.of(read), List.of());
+
+    return compiler.compile(model.withRules(List.of(rule)), /* catalogVersion= */ 0);
   }
 
   /** Whether a condition is true. */
@@ -154,8 +191,15 @@ final class TestExpressions {
 
   /** Evaluates the message with the changes of all rules. */
   private Observation result(Observation one) throws MalformedMessage {
-    return Observation.of(
-        matcher(one), one.after(), one.type(), one.sender(), one.now(), one.facts());
+    Observation result = results.get(one);
+    if (result == null) {
+      result =
+          Observation.of(
+              matcher(one), one.after(), one.type(), one.sender(), one.now(), one.facts());
+      results.clear();
+      results.put(one, result);
+    }
+    return result;
   }
 
   private Value.Fields data(Object part, Observation result) {
@@ -167,10 +211,8 @@ final class TestExpressions {
   }
 
   private void add(Test.Given given) {
-    add(given, given.message().entries());
-    if (given.direct().orElse(null) instanceof Test.Direct.Signal signal) {
-      signal.key().ifPresent(this::addValue);
-    }
+    add(given.message(), given.message().entries());
+    given.direct().flatMap(Test.Direct::key).ifPresent(this::addValue);
   }
 
   private void addValue(Expr value) {
@@ -186,7 +228,10 @@ final class TestExpressions {
 
   private void add(Test.Expectation expectation, Optional<String> type) {
     switch (expectation) {
-      case Test.Expectation.Match _, Test.Expectation.NoMatch _ -> {}
+      case Test.Expectation.Match _,
+          Test.Expectation.NoMatch _,
+          Test.Expectation.Accept _,
+          Test.Expectation.Always _ -> {}
       case Test.Expectation.Run run -> add(run, run.params());
       case Test.Expectation.Emit emit -> add(emit, emit.data());
       case Test.Expectation.Reply reply -> add(reply, reply.fields());
@@ -232,9 +277,12 @@ final class TestExpressions {
   private void add(Object key, Optional<String> type, Optional<Expr> when, List<Effect> effects) {
     String id = String.valueOf(rules.size());
     ids.put(key, id);
-    rules.add(
-        new Rule(
-            id, "", type, 0, true, false, List.of(), List.of(), when, List.of(), effects,
-            Span.NONE));
+    rules.add(rule(id, type, when, effects));
+  }
+
+  private static Rule rule(
+      String id, Optional<String> type, Optional<Expr> when, List<Effect> effects) {
+    return new Rule(
+        id, "", type, 0, true, false, List.of(), List.of(), when, List.of(), effects, Span.NONE);
   }
 }

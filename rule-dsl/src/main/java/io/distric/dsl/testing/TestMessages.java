@@ -36,6 +36,7 @@ final class TestMessages {
   private final LocalWindows windows = new LocalWindows();
   private final Map<String, Value.Fields> tables = new HashMap<>();
   private LongFunction<LiveRows> liveRows;
+  private boolean wasCounted;
 
   TestMessages(Model model, Matcher matcher, Test test, TestExpressions expressions) {
     this.model = model;
@@ -74,8 +75,14 @@ final class TestMessages {
     Matches matches = matcher.newMatches();
     Observation seen =
         Observation.of(matcher, message, type, sender, now, facts, matches, List.of());
+    wasCounted = windows.wasCounted();
     windows.uncount(matches.uncounts());
     return seen;
+  }
+
+  /** Returns whether a window has counted the last message. */
+  boolean wasCounted() {
+    return wasCounted;
   }
 
   /** The conditions can also read derived values that no rule reads. */

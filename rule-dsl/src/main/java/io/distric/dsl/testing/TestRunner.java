@@ -56,6 +56,10 @@ public final class TestRunner {
    * @param today the time for tests without {@code at}
    */
   public TestOutcome run(Test test, Instant today) {
+    return run(test, today, coverage);
+  }
+
+  private TestOutcome run(Test test, Instant today, Optional<CoverageProbes> coverage) {
     TestExpressions expressions = new TestExpressions(model, test, compiler);
     long begin = test.at().orElse(today).toEpochMilli();
     try {
@@ -80,6 +84,21 @@ public final class TestRunner {
       throw new IllegalStateException(
           "internal error: a message that was already read is malformed", e);
     }
+  }
+
+  /** Returns whether a test passes. It does not count for the coverage. */
+  public boolean passes(Test test, Instant today) {
+    return run(test, today, Optional.empty()).passed();
+  }
+
+  /** Prepares the variations of a test. They do not count for the coverage. */
+  public Variations variations(Test test, Instant today) {
+    TestExpressions expressions = new TestExpressions(model, test, compiler);
+    long begin = test.at().orElse(today).toEpochMilli();
+    return new Variations(
+        it -> script(it, expressions, begin, /* awaitsCancellations= */ false),
+        expressions,
+        trials);
   }
 
   /** A test that also fails without the mocks may have forgotten them. */

@@ -6,6 +6,7 @@ import io.distric.dsl.ast.Options;
 import io.distric.dsl.ast.Schedule;
 import io.distric.dsl.ast.Sender;
 import io.distric.dsl.ast.Test;
+import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.expand.ScheduledRule;
 import io.distric.dsl.match.MalformedMessage;
 import io.distric.dsl.match.Matches;
@@ -22,7 +23,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -31,6 +34,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.LongFunction;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -63,6 +67,14 @@ final class TestScript implements WorkflowTrials.Script {
   private Value roundReply = Value.Missing.MISSING;
   private final Set<String> missingMocks = new LinkedHashSet<>();
 
+  private final Map<Integer, WorkflowTrials.Operation> operations = new HashMap<>();
+  private final MockAnswers.Usage usage =
+      new MockAnswers.Usage(new HashMap<>(), Collections.newSetFromMap(new IdentityHashMap<>()));
+  private final MessageIds ids;
+
+  /** Null unless the story is a variation. */
+  private @Nullable StepLimit limit;
+
   private record Due(Test.Given given, long at) {}
 
   /**
@@ -84,6 +96,7 @@ final class TestScript implements WorkflowTrials.Script {
     this.messages = messages;
     this.tested = new TestedWorkflows(model, test);
     this.begin = begin;
+    this.ids = new MessageIds(model);
     this.awaitsCancellations = awaitsCancellations;
     plan();
   }
@@ -126,8 +139,32 @@ final class TestScript implements WorkflowTrials.Script {
         : Long.MAX_VALUE;
   }
 
+  /** Runs all workflows within a limit, and lets each wait stay without a mock. */
+  void playAsVariation(StepLimit steps) {
+    limit = steps;
+    tested.includeAll();
+  }
+
+  @Override
+  public boolean mayGoOn() {
+    return limit == null || limit.take();
+  }
+
+  @Override
+  public boolean isNextTogether() {
+    return nextTime() != Long.MAX_VALUE && plan.get(givens.size()).given.together();
+  }
+
+  @Override
+  public Optional<WorkflowTrials.Operation> operation(int position) {
+    return Optional.ofNullable(operations.get(position));
+  }
+
   @Override
   public Optional<Arrival> next() {
+    if (limit != null) {
+      limit.noteMessage();
+    }
     Due due = plan.get(givens.size());
     roundReply = Value.Missing.MISSING;
     givens.put(seen.size(), due.given);
@@ -145,9 +182,11 @@ final class TestScript implements WorkflowTrials.Script {
     byte[] data = Json.write(fields);
     Sender sender = messages.sender(given);
     return switch (given.direct().orElse(null)) {
-      case null -> {
-        last = messages.send(data, given.schema(), sender, now);
-        yield ofMessage(last);
+      case null -> message(given, data, sender, now);
+      case Test.Direct.Operation(boolean retries, String workflow, var key) -> {
+        Value value = key.isEmpty() ? Value.Missing.MISSING : keyOrNull(key.get(), now);
+        operations.put(seen.size(), new WorkflowTrials.Operation(retries, workflow, value));
+        yield arrival(messages.direct(List.of(), data, sender, now), null, List.of(), List.of());
       }
       case Test.Direct.Start(String workflow) -> {
         Sent run = new Sent(workflow, fields, "", Options.NONE);
@@ -167,6 +206,21 @@ final class TestScript implements WorkflowTrials.Script {
         yield arrival(one, id, one.runs(), List.of());
       }
     };
+  }
+
+  private Arrival message(Test.Given given, byte[] data, Sender sender, long now)
+      throws MalformedMessage {
+    last = ids.firstCopy(given, sender, now).orElse(null);
+    if (last != null) {
+      return arrival(messages.direct(List.of(), data, sender, now), null, List.of(), List.of());
+    }
+    Observation one = messages.send(data, given.schema(), sender, now);
+    last = one;
+    Arrival arrival = ofMessage(one);
+    if (given.id().isPresent() && (arrival.hasEffect() || messages.wasCounted())) {
+      ids.add(given, one);
+    }
+    return arrival;
   }
 
   /** A key without a value must find no instance, unlike a signal without a key. */
@@ -232,7 +286,7 @@ final class TestScript implements WorkflowTrials.Script {
       return Optional.empty();
     }
     try {
-      MockAnswers mocks = new MockAnswers(test.mocks(), expressions, one);
+      MockAnswers mocks = new MockAnswers(test.mocks(), expressions, one, usage);
       return Optional.of(
           new Start(run.name(), run.rule(), Json.write(run.data()), run.options(), mocks));
     } catch (MockAnswers.InvalidDurationException e) {
@@ -257,6 +311,11 @@ final class TestScript implements WorkflowTrials.Script {
         || (tested.changesRows(run.workflow()) && hasMessageAfter(run));
   }
 
+  /** Returns whether an instance belongs to one of some workflows, or can start one. */
+  boolean canStart(WorkflowTrials.Run run, Predicate<String> workflows) {
+    return tested.family(run.workflow()).stream().map(Workflow::id).anyMatch(workflows);
+  }
+
   private boolean hasMessageAfter(WorkflowTrials.Run run) {
     return seen.size() > run.message() + 1 && seen.getLast().now() >= run.until();
   }
@@ -270,7 +329,9 @@ final class TestScript implements WorkflowTrials.Script {
 
   @Override
   public boolean mayWaitFor(String signal) {
-    return expectsOpen()
+    return limit != null
+        || countsEffects()
+        || expectsOpen()
         || test.givens().stream()
             .anyMatch(
                 it ->
@@ -297,6 +358,22 @@ final class TestScript implements WorkflowTrials.Script {
   /** Returns the value of {@link #replied} for the last {@code given}; missing if there is none. */
   Value roundReply() {
     return roundReply;
+  }
+
+  private boolean countsEffects() {
+    return test.expectations().stream()
+        .anyMatch(
+            it ->
+                it instanceof Test.Expectation.Always
+                    || (it instanceof Test.Expectation.Task task && task.effects().isPresent()));
+  }
+
+  Set<Test.Mock> usedMocks() {
+    return usage.used();
+  }
+
+  Model model() {
+    return model;
   }
 
   boolean expectsOpen() {

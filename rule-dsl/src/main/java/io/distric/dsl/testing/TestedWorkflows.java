@@ -8,6 +8,8 @@ import io.distric.dsl.ast.Test;
 import io.distric.dsl.ast.Test.Expectation;
 import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.check.WorkflowCalls;
+import io.distric.dsl.expand.ReadPaths;
+import io.distric.dsl.story.StoryPaths;
 import io.distric.dsl.task.SchedulingOptions;
 import io.distric.dsl.task.TaskDescriptions;
 import java.util.HashMap;
@@ -45,6 +47,7 @@ final class TestedWorkflows {
       switch (given.direct().orElse(null)) {
         case null -> {}
         case Test.Direct.Start start -> named.add(start.workflow());
+        case Test.Direct.Operation operation -> named.add(operation.workflow());
         case Test.Direct.Signal signal -> named.add(signal.workflow());
         case Test.Direct.Scheduled(String id) ->
             model.schedules().stream()
@@ -59,6 +62,8 @@ final class TestedWorkflows {
       } else if (expectation instanceof Expectation.Task task) {
         named.add(task.workflow());
         task.during().ifPresent(this::nameWorkflowOf);
+      } else if (expectation instanceof Expectation.Always always) {
+        ReadPaths.of(always.condition()).forEach(path -> nameWorkflowOf(StoryPaths.name(path)));
       } else if (expectation instanceof Expectation.Reply) {
         model.workflows().stream().filter(Workflow::replies).forEach(it -> named.add(it.id()));
       }
@@ -78,6 +83,11 @@ final class TestedWorkflows {
   /** The ids of both the workflow and the task can contain dots. */
   private void nameWorkflowOf(String task) {
     workflows.keySet().stream().filter(id -> task.startsWith(id + ".")).forEach(named::add);
+  }
+
+  /** Lets all workflows run. */
+  void includeAll() {
+    all = true;
   }
 
   /** Returns whether the test needs no workflow. */
@@ -114,7 +124,7 @@ final class TestedWorkflows {
   }
 
   /** Returns a workflow and all that it can start. */
-  private List<Workflow> family(String id) {
+  List<Workflow> family(String id) {
     return families.computeIfAbsent(
         id,
         _ ->

@@ -38,6 +38,21 @@ public interface WorkflowTrials {
     /** Evaluates the next message. Empty if it is invalid; it is then the last one. */
     Optional<Arrival> next();
 
+    /** Returns whether the next message arrives before any task of the previous one has ended. */
+    default boolean isNextTogether() {
+      return false;
+    }
+
+    /** Returns the request of an operator that has a position among the messages. */
+    default Optional<Operation> operation(int position) {
+      return Optional.empty();
+    }
+
+    /** Counts a step of the engine. Returns false to give up the open instances. */
+    default boolean mayGoOn() {
+      return true;
+    }
+
     /**
      * Evaluates a message of the task {@code message.send}.
      *
@@ -125,6 +140,13 @@ public interface WorkflowTrials {
   }
 
   /**
+   * An operator cancels or retries an instance.
+   *
+   * @param key missing: the oldest instance that is open, or that has failed
+   */
+  record Operation(boolean retries, String workflow, Value key) {}
+
+  /**
    * A request to start a workflow.
    *
    * @param input a JSON object
@@ -174,17 +196,25 @@ public interface WorkflowTrials {
    * @param requests each attempt that the instance or a child has sent through a connection
    * @param states what the instance shows of itself from each time on; a text says why they could
    *     not be computed
+   * @param key its business key
    */
   record Run(
       int message,
       String workflow,
+      Optional<String> key,
       boolean child,
       long from,
       long until,
       Trial trial,
       List<StepRun> steps,
       List<Request> requests,
-      NavigableMap<Long, Value> states) {}
+      NavigableMap<Long, Value> states) {
+
+    /** Returns the final status; {@code OPEN} also if the instance could not go on. */
+    public Test.Ending ending() {
+      return trial instanceof Trial.Ended ended ? ended.ending() : Test.Ending.OPEN;
+    }
+  }
 
   /**
    * One run of a step, with all its attempts.
@@ -193,6 +223,8 @@ public interface WorkflowTrials {
    * @param params the parameters of a task; missing for other steps
    * @param labels the labels of the task's {@code locality}
    * @param attempts the times in which a worker has run the task
+   * @param place the element or round that contains it, such as {@code each[3].}; or empty
+   * @param failed whether it has failed without a further attempt
    */
   record StepRun(
       String workflow,
@@ -200,7 +232,45 @@ public interface WorkflowTrials {
       long at,
       Value params,
       Map<String, String> labels,
-      List<Attempt> attempts) {}
+      List<Attempt> attempts,
+      String place,
+      List<Call> calls,
+      boolean failed) {
+
+    /** Returns {@code WORKFLOW.STEP}. */
+    public String name() {
+      return workflow + "." + step;
+    }
+  }
+
+  /**
+   * An attempt of a task, as the other system sees it.
+   *
+   * @param task {@code WORKFLOW.TASK}
+   * @param order its position among all calls of the test
+   * @param key its idempotency key
+   * @param acted whether the other system has done the work, whatever it has answered
+   * @param result missing unless the engine has got a result
+   */
+  record Call(
+      String task,
+      long order,
+      long at,
+      String key,
+      Value params,
+      Source source,
+      boolean acted,
+      Value result) {
+
+    /** The origin of the answer. */
+    public enum Source {
+      MOCK,
+      /** The task really runs in tests. */
+      BUILT_IN,
+      /** The task needs a mock, and has none. */
+      NONE
+    }
+  }
 
   /**
    * The time of an attempt.
@@ -235,6 +305,11 @@ public interface WorkflowTrials {
      */
     Optional<Answer> next(String name);
 
+    /** Counts an attempt of {@code WORKFLOW.TASK}, and returns the answer of its own mock. */
+    default Optional<Answer> ofTask(String name) {
+      return next(name);
+    }
+
     /** Returns the response to a request. */
     Optional<Answer> next(Request request);
 
@@ -248,8 +323,11 @@ public interface WorkflowTrials {
    * @param result the result as JSON; ignored if there is an error
    * @param fault error code; empty if the task succeeds
    * @param millis the simulated time until the answer
+   * @param effect whether the task has its effect; empty: it follows from the answer
+   * @param lost whether the worker is lost before it reports the answer
    */
-  record Answer(byte[] result, Optional<String> fault, long millis) {}
+  record Answer(
+      byte[] result, Optional<String> fault, long millis, Optional<Boolean> effect, boolean lost) {}
 
   /** The result of running a workflow. */
   sealed interface Trial {

@@ -27,6 +27,7 @@ final class TestRunnerTest {
                           new WorkflowTrials.Run(
                               0,
                               it.workflow(),
+                              Optional.empty(),
                               false,
                               0,
                               0,

@@ -54,6 +54,8 @@ final class StoryProposals {
           case "given" -> given(rest);
           case "mock" -> mock(rest);
           case "expect" -> expect(rest);
+          case "always" -> always(rest);
+          case "accept" -> accept(rest);
           case "rows" -> rows(rest);
           case "at" -> rest.followsValue();
           case "repeat", "after" -> {
@@ -69,6 +71,36 @@ final class StoryProposals {
           .filter(it -> it != Clause.AT || Phrase.withKeyword(clauses, "at").size() == 0)
           .forEach(it -> proposals.clause(it, 1));
     }
+  }
+
+  private boolean always(Phrase rest) {
+    if (rest.cursor() < 0 || rest.followsValue()) {
+      return true;
+    }
+    int start = rest.cursor();
+    while (start >= 2 && rest.at(start - 1).is(".")) {
+      start -= 2;
+    }
+    Phrase name = rest.from(start);
+    Stream<String> ofSteps =
+        declarations
+            .workflows()
+            .flatMap(it -> qualified(it, step -> step.is("task")))
+            .flatMap(
+                step -> Test.Expectation.Always.STEP_FIELDS.stream().map(it -> step + "." + it));
+    ofSteps.forEach(it -> proposals.dotted(name, it, Kind.VALUE, "", ""));
+    return false;
+  }
+
+  private boolean accept(Phrase rest) {
+    if (rest.cursor() == 0) {
+      Stream.of(Test.Check.values()).forEach(it -> proposals.keywords(0, it.word()));
+    }
+    Phrase subject = rest.from(1);
+    targets.workflow(subject);
+    targets.step(subject, it -> it.is("task"));
+    proposals.declared(subject, Symbol.Kind.RULE, Kind.RULE);
+    return !subject.texts().isEmpty();
   }
 
   private boolean rows(Phrase rest) {
@@ -92,6 +124,10 @@ final class StoryProposals {
         targets.signal(target);
         options(target, Keys.GIVEN_SIGNAL_OPTIONS, Map.of());
       }
+      case "cancel", "retry" -> {
+        targets.workflow(target);
+        options(target, Keys.GIVEN_OPERATION_OPTIONS, Map.of());
+      }
       case "schedule" -> proposals.declared(target, Symbol.Kind.SCHEDULE, Kind.CONSTANT);
       default -> {
         return message(rest);
@@ -103,7 +139,7 @@ final class StoryProposals {
   private boolean message(Phrase rest) {
     proposals.declared(rest, Symbol.Kind.SCHEMA, Kind.SCHEMA);
     if (rest.at(0).isCursor()) {
-      proposals.keywords(1, "workflow", "schedule", "signal", "from");
+      proposals.keywords(1, "workflow", "schedule", "signal", "cancel", "retry", "from");
     } else if (rest.at(0).isName() && rest.at(1).isCursor()) {
       proposals.missing(rest, "from");
     }
@@ -114,7 +150,8 @@ final class StoryProposals {
             .map(Shape::of);
     targets.map(rest, Shape.union(schemas));
     Phrase map = rest.has("{") ? rest.from(rest.indexOf("{")) : Phrase.EMPTY;
-    options(map, without(Keys.GIVEN_OPTIONS, rest.has("from"), "sender", "roles"), Map.of());
+    options(
+        map, without(Keys.GIVEN_MESSAGE_OPTIONS, rest.has("from"), "sender", "roles"), Map.of());
     return map.followsValue();
   }
 
@@ -135,7 +172,13 @@ final class StoryProposals {
       }
       values.in(answer, answerOf(rest.dotted()));
     }
-    options(answer, isSecret ? Set.of() : Keys.MOCK_OPTIONS, Map.of());
+    boolean isTask =
+        declarations
+            .workflows()
+            .flatMap(it -> qualified(it, step -> step.is("task")))
+            .anyMatch(rest.dotted()::equals);
+    Set<String> keys = without(Keys.MOCK_OPTIONS, !isTask, "call", "effect", "lost");
+    options(answer, isSecret ? Set.of() : keys, Map.of());
     return answer.followsValue();
   }
 
@@ -266,7 +309,12 @@ final class StoryProposals {
     boolean isNoTask = named.stream().anyMatch(it -> !it.is("task"));
     options(
         target,
-        without(without(EndingReader.TASK_KEYS, isNegated, "times"), isNoTask, "labels", "during"),
+        without(
+            without(EndingReader.TASK_KEYS, isNegated, "times", "effects"),
+            isNoTask,
+            "labels",
+            "during",
+            "effects"),
         Map.of("labels", Shape.union(labels), "during", literals(tasks)));
   }
 
@@ -324,12 +372,15 @@ final class StoryProposals {
       proposals.missing(clause, "with");
     }
     Phrase map = TargetProposals.options(clause);
-    if (map.value("refused").cursor() == 0) {
+    if (Stream.of("refused", "together", "effect", "lost")
+        .anyMatch(it -> map.value(it).cursor() == 0)) {
       proposals.keywords(0, "true", "false");
     }
     List<Field> fields = new ArrayList<>();
     for (String key : keys) {
-      boolean isLiteral = key.equals("times") || Keys.GIVEN_OPTIONS.contains(key);
+      boolean isLiteral =
+          Set.of("times", "effects", "call", "effect", "lost").contains(key)
+              || Keys.GIVEN_MESSAGE_OPTIONS.contains(key);
       Shape shape = known.getOrDefault(key, isLiteral ? LITERAL : Shape.UNKNOWN);
       fields.add(new Field(key, shape, Vocabulary.testOption(key)));
     }

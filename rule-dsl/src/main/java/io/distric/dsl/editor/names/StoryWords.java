@@ -4,6 +4,8 @@ import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Test;
 import io.distric.dsl.ast.Test.Expectation;
 import io.distric.dsl.editor.names.Name.Kind;
+import io.distric.dsl.expand.ExpressionRewriter;
+import io.distric.dsl.value.Value;
 import java.util.LinkedHashSet;
 import java.util.Optional;
 import java.util.Set;
@@ -55,6 +57,10 @@ record StoryWords(FileWords words, NameGraph graph, PossibleSchemas schemas) {
       case Test.Direct.Start start -> Set.of(workflow(start.workflow()).input());
       case Test.Direct.Scheduled scheduled ->
           Set.of(words.use(Kind.SCHEDULE, scheduled.schedule()));
+      case Test.Direct.Operation operation -> {
+        operation.key().ifPresent(scope::read);
+        yield Set.of(workflow(operation.workflow()));
+      }
       case Test.Direct.Signal signal -> {
         signal.key().ifPresent(scope::read);
         step.map(id -> Name.of(Kind.WORKFLOW, signal.workflow()).part(Kind.STEP, id))
@@ -151,7 +157,40 @@ record StoryWords(FileWords words, NameGraph graph, PossibleSchemas schemas) {
         scope.read(request.values());
       }
       case Expectation.Never never -> expect(never.action(), scope);
+      case Expectation.Always always -> scope.read(withoutSteps(always.condition()));
+      case Expectation.Accept accept -> accepted(accept);
       case Expectation.Holds holds -> scope.read(holds.condition());
+    }
+  }
+
+  /** Notes the workflows and steps in a condition, and returns the rest of it. */
+  private Expr withoutSteps(Expr expr) {
+    if (!(expr instanceof Expr.Path path
+        && path.segments().size() > 1
+        && graph.isDeclared(Name.of(Kind.WORKFLOW, path.head())))) {
+      return ExpressionRewriter.parts(expr, this::withoutSteps);
+    }
+    Name workflow = workflow(path.head());
+    if (path.segments().size() > 2
+        && path.segments().get(1) instanceof Expr.Segment.Name(String step)) {
+      words.use(workflow.part(Kind.STEP, step));
+    }
+    return new Expr.Literal(Value.Null.NULL, expr.span());
+  }
+
+  private void accepted(Expectation.Accept accept) {
+    String subject = accept.subject();
+    Name rule = Name.of(Kind.RULE, subject);
+    boolean isOfRule =
+        accept.check() == Test.Check.INVALID
+            || accept.check() == Test.Check.RACE
+            || !graph.isDeclared(Name.of(Kind.WORKFLOW, subject));
+    if (step(subject).isPresent()) {
+      dotted(subject, step(subject), Set.of());
+    } else if (isOfRule && graph.isDeclared(rule)) {
+      words.use(rule);
+    } else {
+      workflow(subject);
     }
   }
 

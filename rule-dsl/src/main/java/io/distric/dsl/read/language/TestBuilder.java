@@ -87,7 +87,8 @@ record TestBuilder(ClauseParts parts, ClauseComments comments) {
     CheckedMap with = parts.with(tree.with(), "given", options(direct));
     DistricParser.MapContext map =
         direct == null ? tree.map() : direct.getRuleContext(DistricParser.MapContext.class, 0);
-    return new Test.Given(
+    Test.Given given =
+        new Test.Given(
             Optional.ofNullable(tree.id()).map(parts::name),
             Optional.ofNullable(tree.sender()).map(sender -> parts.name(sender.id())),
             map == null
@@ -99,21 +100,23 @@ record TestBuilder(ClauseParts parts, ClauseComments comments) {
             with.get("sender").map(node -> parts.context().name(node, "sender")),
             Optional.ofNullable(direct).map(it -> direct(it, with)),
             with.isTrue("refused"),
-            parts.span(tree))
-        .withStep(with.get("step").map(node -> parts.context().name(node, "step")));
+            parts.span(tree));
+    return endings().withOptions(given, with);
   }
 
   private static Set<String> options(DistricParser.@Nullable DirectContext direct) {
-    if (direct instanceof DistricParser.DirectScheduleContext) {
-      return Set.of();
-    }
-    return direct instanceof DistricParser.DirectSignalContext
-        ? Keys.GIVEN_SIGNAL_OPTIONS
-        : Keys.GIVEN_OPTIONS;
+    return switch (direct) {
+      case null -> Keys.GIVEN_MESSAGE_OPTIONS;
+      case DistricParser.DirectScheduleContext _ -> Set.of();
+      case DistricParser.DirectSignalContext _ -> Keys.GIVEN_SIGNAL_OPTIONS;
+      case DistricParser.DirectOperationContext _ -> Keys.GIVEN_OPERATION_OPTIONS;
+      default -> Keys.GIVEN_OPTIONS;
+    };
   }
 
   private Test.Direct direct(DistricParser.DirectContext tree, CheckedMap with) {
     return switch (tree) {
+      case DistricParser.DirectOperationContext it -> operation(it, with);
       case DistricParser.DirectStartContext it -> new Test.Direct.Start(parts.name(it.plainName()));
       case DistricParser.DirectScheduleContext it ->
           new Test.Direct.Scheduled(parts.name(it.plainId()));
@@ -124,6 +127,18 @@ record TestBuilder(ClauseParts parts, ClauseComments comments) {
       }
       default -> throw ExpressionBuilder.unknown("clause", tree);
     };
+  }
+
+  private Test.Direct operation(DistricParser.DirectOperationContext tree, CheckedMap with) {
+    if (tree.NAME() != null && !tree.NAME().getText().equals("retry")) {
+      parts.report(
+          DiagnosticCode.BAD_VALUE,
+          tree.getStart(),
+          "'given' has no request '" + tree.NAME().getText() + "'",
+          "write workflow, schedule, signal, cancel or retry; or a message in braces");
+    }
+    Optional<Expr> key = new ParameterReader(parts.context()).find(with, "key");
+    return new Test.Direct.Operation(tree.NAME() != null, parts.name(tree.plainName()), key);
   }
 
   private Duration pause(DistricParser.ExprContext tree) {
@@ -217,10 +232,24 @@ record TestBuilder(ClauseParts parts, ClauseComments comments) {
       case DistricParser.ExpectRequestContext it -> request(it);
       case DistricParser.ExpectEndedContext it -> ended(it);
       case DistricParser.ExpectTaskContext it -> task(it);
+      case DistricParser.TestAlwaysContext it ->
+          new Expectation.Always(parts.expr(it.expr()), parts.span(it));
+      case DistricParser.TestAcceptContext it -> accept(it);
       case DistricParser.ExpectHoldsContext it ->
           new Expectation.Holds(parts.expr(it.expr()), parts.span(it));
       default -> throw ExpressionBuilder.unknown("clause", tree);
     };
+  }
+
+  private Expectation accept(DistricParser.TestAcceptContext tree) {
+    Token word = tree.NAME().getSymbol();
+    return new Expectation.Accept(
+        EndingReader.check(
+            word.getText(),
+            (fault, hint) -> parts.report(DiagnosticCode.BAD_VALUE, word, fault, hint)),
+        parts.name(tree.qualified()),
+        parts.name(tree.plainText()),
+        parts.span(tree));
   }
 
   private Expectation signal(DistricParser.ExpectSignalContext tree) {

@@ -5,9 +5,12 @@ import io.distric.dsl.ast.Test;
 import io.distric.dsl.source.DiagnosticCode;
 import io.distric.dsl.source.Span;
 import io.distric.dsl.source.Suggestion;
+import io.distric.dsl.value.Value;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 
 /**
  * Reads what a test expects of instances and their steps, and the options of its mocks. The keys
@@ -52,14 +55,49 @@ public record EndingReader(ReadContext context, ParameterReader parameters) {
   /** Reads the options that select the runs of a step. */
   public List<Expr.Entry> timing(CheckedMap keys) {
     return Test.Expectation.Task.OPTIONS.stream()
-        .flatMap(key -> parameters.find(keys, key).map(it -> new Expr.Entry(key, it)).stream())
+        .flatMap(key -> option(keys, key).map(it -> new Expr.Entry(key, it)).stream())
         .toList();
   }
 
   /** Adds the option {@code takes} of a mock to its answer. */
   public Test.Answer delayed(Test.Answer answer, CheckedMap keys) {
     Optional<Expr> takes = parameters.find(keys, "takes");
-    return takes.isEmpty() ? answer : new Test.Answer.Delayed(answer, takes.get());
+    Test.Answer timed = takes.isEmpty() ? answer : new Test.Answer.Delayed(answer, takes.get());
+    Optional<Integer> call =
+        keys.get("call").map(node -> context.integer(node, "call", 1, Integer.MAX_VALUE));
+    Optional<Boolean> effect = keys.get("effect").map(_ -> keys.isTrue("effect"));
+    boolean lost = keys.isTrue("lost");
+    return call.isPresent() || effect.isPresent() || lost
+        ? new Test.Answer.Detailed(timed, call, effect, lost)
+        : timed;
+  }
+
+  /** Adds the options of a {@code given} for which its record has no component. */
+  public Test.Given withOptions(Test.Given given, CheckedMap keys) {
+    return given
+        .withStep(keys.get("step").map(node -> context.name(node, "step")))
+        .withId(keys.get("id").map(node -> context.name(node, "id")))
+        .withTogether(keys.isTrue("together"));
+  }
+
+  /** Returns the check with a word, or reports a message and a hint. */
+  public static Test.Check check(String word, BiConsumer<String, String> errors) {
+    List<String> words = Stream.of(Test.Check.values()).map(Test.Check::word).toList();
+    if (!words.contains(word)) {
+      errors.accept("there is no check '" + word + "'", Suggestion.hint(word, words));
+    }
+    return Test.Check.values()[Math.max(0, words.indexOf(word))];
+  }
+
+  private Optional<Expr> option(CheckedMap keys, String key) {
+    if (!key.equals("effects")) {
+      return parameters.find(keys, key);
+    }
+    return keys.get(key)
+        .map(
+            node ->
+                new Expr.Literal(
+                    Value.Num.of(context.integer(node, key, 0, Integer.MAX_VALUE)), node.span()));
   }
 
   /** Reads the option {@code times}, which is 0 after {@code expect no}. */

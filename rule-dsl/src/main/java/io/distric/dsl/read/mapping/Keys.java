@@ -32,10 +32,13 @@ public final class Keys {
   public static final Set<String> ANY_OPTIONS = OptionWord.words(Place.RUN, Place.SCHEDULE);
 
   /** Options of a message or a direct start in a test. */
-  public static final Set<String> GIVEN_OPTIONS = of("sender", "roles", "refused");
+  public static final Set<String> GIVEN_OPTIONS = of("sender", "roles", "refused", "together");
+
+  public static final Set<String> GIVEN_MESSAGE_OPTIONS = joined(GIVEN_OPTIONS, of("id"));
+  public static final Set<String> GIVEN_OPERATION_OPTIONS = of("key", "refused", "together");
 
   public static final Set<String> GIVEN_SIGNAL_OPTIONS = joined(GIVEN_OPTIONS, of("key", "step"));
-  public static final Set<String> MOCK_OPTIONS = of("takes");
+  public static final Set<String> MOCK_OPTIONS = of("takes", "call", "effect", "lost");
   public static final Set<String> REQUEST_OPTIONS = of("times");
 
   /** A type that is written as a map has one of these keys. */

@@ -20,10 +20,12 @@ import java.util.function.Function;
 record TestReader(ReadContext context, ParameterReader parameters, ConditionReader conditions) {
 
   static final Set<String> KEYS = Keys.joined(Keys.of("name"), Clause.keys(Clause.Parent.TEST));
-  private static final List<String> GIVEN = List.of("message", "workflow", "schedule", "signal");
+  private static final List<String> GIVEN =
+      List.of("message", "workflow", "schedule", "signal", "cancel", "retry");
   private static final Set<String> ROWS = Keys.of("table", "rows");
   private static final Set<String> MOCK =
-      Keys.of("task", "connection", "request", "secret", "result", "error", "takes");
+      Keys.joined(
+          Keys.of("task", "connection", "request", "secret", "result", "error"), Keys.MOCK_OPTIONS);
   private static final Set<String> TASK =
       Keys.joined(Keys.of("task", "of", "params"), EndingReader.TASK_KEYS);
   private static final List<String> KINDS =
@@ -38,7 +40,9 @@ record TestReader(ReadContext context, ParameterReader parameters, ConditionRead
           "connection",
           "workflow",
           "task",
-          "never");
+          "never",
+          "always",
+          "accept");
 
   Test test(CheckedMap section) {
     return new Test(
@@ -82,10 +86,21 @@ record TestReader(ReadContext context, ParameterReader parameters, ConditionRead
     Set<String> own =
         switch (kind) {
           case "schedule" -> Keys.of("schedule");
-          case "workflow" -> Keys.of("workflow", "input", "roles", "sender", "refused");
+          case "workflow" -> Keys.of("workflow", "input", "roles", "sender", "refused", "together");
           case "signal" ->
-              Keys.of("signal", "to", "key", "step", "payload", "roles", "sender", "refused");
-          default -> Keys.of("schema", "from", "message", "roles", "sender", "refused");
+              Keys.of(
+                  "signal",
+                  "to",
+                  "key",
+                  "step",
+                  "payload",
+                  "roles",
+                  "sender",
+                  "refused",
+                  "together");
+          case "cancel", "retry" -> Keys.joined(Keys.of(kind), Keys.GIVEN_OPERATION_OPTIONS);
+          default ->
+              Keys.of("schema", "from", "message", "roles", "sender", "refused", "together", "id");
         };
     return CheckedMap.of(node, "given", Keys.joined(own, Keys.of("after", "repeat")), context)
         .flatMap(section -> given(section, kind));
@@ -101,6 +116,10 @@ record TestReader(ReadContext context, ParameterReader parameters, ConditionRead
                   section.requiredName("to", "the signal"),
                   section.name(kind),
                   parameters.find(section, "key")));
+      case "cancel", "retry" ->
+          Optional.of(
+              new Test.Direct.Operation(
+                  kind.equals("retry"), section.name(kind), parameters.find(section, "key")));
       default -> Optional.empty();
     };
   }
@@ -117,9 +136,10 @@ record TestReader(ReadContext context, ParameterReader parameters, ConditionRead
     Duration after = section.get("after").map(this::pause).orElse(Duration.ZERO);
     int times =
         section.get("repeat").map(n -> context.integer(n, "repeat", 1, Test.REPEATS_MAX)).orElse(1);
-    return message.map(
-        m ->
-            new Test.Given(
+    return message
+        .map(
+            m ->
+                new Test.Given(
                     schema,
                     endpoint,
                     m,
@@ -129,8 +149,8 @@ record TestReader(ReadContext context, ParameterReader parameters, ConditionRead
                     section.get("sender").map(n -> context.name(n, "sender")),
                     direct,
                     section.isTrue("refused"),
-                    section.node().span())
-                .withStep(section.get("step").map(n -> context.name(n, "step"))));
+                    section.node().span()))
+        .map(given -> new EndingReader(context, parameters).withOptions(given, section));
   }
 
   private Duration pause(Node node) {
@@ -224,9 +244,24 @@ record TestReader(ReadContext context, ParameterReader parameters, ConditionRead
                   "at")
               .map(this::ended);
       case "task" -> CheckedMap.of(node, "an expectation", TASK, context).map(this::task);
+      case "always" ->
+          only(node, "always")
+              .flatMap(s -> s.require("always", "the expectation"))
+              .map(it -> new Expectation.Always(conditions.condition(it), span));
+      case "accept" -> only(node, "accept", "of", "reason").map(this::accept);
       case "never" -> only(node, "never").flatMap(s -> s.get("never")).flatMap(this::never);
       default -> Optional.of(new Expectation.Holds(conditions.condition(node), span));
     };
+  }
+
+  private Expectation accept(CheckedMap section) {
+    return new Expectation.Accept(
+        EndingReader.check(
+            section.name("accept"),
+            (fault, hint) -> context.error(DiagnosticCode.BAD_VALUE, section.node(), fault, hint)),
+        section.requiredName("of", "'accept'"),
+        section.requiredName("reason", "'accept'"),
+        section.node().span());
   }
 
   private Expectation signal(CheckedMap section) {

@@ -23,7 +23,7 @@ final class KeywordProposalsTest {
       workflow z: survey; carry z: 0 then 1; compensate; after a; if true
       undo { task z: x.y }; while { task z: x.y }; case 2 { task z: x.y }; else { task z: x.y }
       at @2030-01-01T00:00:00Z; rows blocked []; repeat 2 given {}; after 1h given {}; given {}
-      mock order.pay => {}; expect match scored
+      mock order.pay => {}; expect match scored; always order.started > 0; accept race order "why"
       """;
 
   @ParameterizedTest

@@ -25,13 +25,13 @@ final class OptionProposalsTest {
       timeout deadline start_timeout retention delay every quiet within cpu takes at after before = 1m
       once = 30d
       cooldown keep = 1m ; 1m, key: "k"
-      retry priority attempts times = 2
+      retry priority attempts times call effects = 2
       parallel max = 2 ; 2, key: "k" ; 2, quiet: 1m
-      affinity idempotency_key fair capacity message sender error step = "a"
+      affinity idempotency_key fair capacity message sender error step id = "a"
       key = "k" ; "k", max: 1
       exclusive at_most_once strict_input strict_values optional separate detached = true
       strict_effects auto_retry auto_undo = true
-      ends_with_steps network processes refused where = true
+      ends_with_steps network processes refused where together effect lost = true
       isolation = "process"
       limits = { memory: 64Mi }
       memory = 64Mi
@@ -154,6 +154,7 @@ final class OptionProposalsTest {
                 EndingReader.TASK_KEYS,
                 Keys.GIVEN_SIGNAL_OPTIONS,
                 Keys.MOCK_OPTIONS,
+                Keys.GIVEN_MESSAGE_OPTIONS,
                 Keys.REQUEST_OPTIONS)),
         samples().keySet());
   }

@@ -1,5 +1,7 @@
 package io.distric.workflow.plan;
 
+import java.util.function.Supplier;
+
 import io.distric.command.Entry;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Workflow;
@@ -32,7 +34,10 @@ public interface WorkflowLanguage {
     return ExpressionCompiler.compile(expressions);
   }
 
-  /** Parses JSON. Returns {@link Value.Missing} if it is invalid. */
+  /** Returns the plan of a definition. The many engines of an exploration share their plans. */
+default WorkflowPlan plan(Entry.Definition definition, int level, Supplier<WorkflowPlan> build) { return build.get(); }
+
+/** Parses JSON. Returns {@link Value.Missing} if it is invalid. */
   default Value parse(byte[] json) {
     try {
       return Json.parse(json);

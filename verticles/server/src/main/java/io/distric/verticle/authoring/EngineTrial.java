@@ -8,7 +8,6 @@ import io.distric.catalog.runs.MatchedSignals;
 import io.distric.command.Command;
 import io.distric.command.Entry;
 import io.distric.command.FieldChanges;
-import io.distric.command.KeyText;
 import io.distric.command.MessageSignals;
 import io.distric.command.MessageSignals.RuleSignal;
 import io.distric.command.PlannedTime;
@@ -16,7 +15,6 @@ import io.distric.command.Room;
 import io.distric.command.SenderRoles;
 import io.distric.command.TaggedFields;
 import io.distric.dsl.ast.Locality;
-import io.distric.dsl.ast.Sender;
 import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.match.Matches;
 import io.distric.dsl.testing.WorkflowTrials;
@@ -24,7 +22,6 @@ import io.distric.dsl.testing.WorkflowTrials.Arrival;
 import io.distric.dsl.testing.WorkflowTrials.Refusal;
 import io.distric.dsl.testing.WorkflowTrials.Script;
 import io.distric.dsl.testing.WorkflowTrials.Start;
-import io.distric.dsl.value.Value;
 import io.distric.dsl.value.ValueBudget;
 import io.distric.protocol.Assignment;
 import io.distric.workflow.PartitionEngine;
@@ -72,8 +69,8 @@ final class EngineTrial {
 
   private final TrialRun.Context context;
   private final TrialStarts starts;
-  private final PartitionEngine engine =
-      new PartitionEngine(0, definition -> read(definition.workflow()));
+  private final TrialRequests requests;
+  private final PartitionEngine engine;
   private final PriorityQueue<Due> reports =
       new PriorityQueue<>(
           Comparator.comparingLong((Due due) -> due.report().at()).thenComparingLong(Due::number));
@@ -95,13 +92,15 @@ final class EngineTrial {
   private final List<Refusal> refusals = new ArrayList<>();
   private final LostSignals lost = new LostSignals();
   private long numbers;
+  private long calls;
   private long now;
   private long index;
 
   /** A report of a run. The number gives the order of reports with the same time. */
   private record Due(TrialRun run, TrialRun.Report report, long number) {}
 
-  EngineTrial(TrialCatalog catalog, Script script) {
+  EngineTrial(TrialCatalog catalog, TrialLanguage language, Script script) {
+this.engine = new PartitionEngine(0, language);
     this.catalog = catalog;
     this.script = script;
     this.replies = new TrialReplies(catalog, script);
@@ -111,18 +110,14 @@ final class EngineTrial {
             catalog,
             script,
             new TrialMessages(script, this::send),
-            new TrialTables(catalog.liveTables(), script));
+            new TrialTables(catalog.liveTables(), script),
+            () -> ++calls);
+    this.requests = new TrialRequests(catalog, engine, runs, replies);
     this.starts = new TrialStarts(context);
     this.now = script.nextTime() == Long.MAX_VALUE ? 0 : script.nextTime();
   }
 
-  private Workflow read(String id) {
-    Workflow workflow = catalog.workflows().get(id);
-    if (workflow == null) {
-      throw new BadDefinitionException("there is no workflow '" + id + "'");
-    }
-    return workflow;
-  }
+  
 
   WorkflowTrials.Story runToEnd() {
     // A new engine behaves like an old release (level 1), which does not support loops.
@@ -132,7 +127,7 @@ final class EngineTrial {
             List.of(new Command.RaiseLevel(PartitionEngine.LEVEL_MAX), ROOM.toCommand()));
     long entriesMax = ENTRIES_MAX + (long) ENTRIES_PER_MESSAGE * script.size();
     boolean going = true;
-    while (going && index <= entriesMax) {
+    while (going && index <= entriesMax && script.mayGoOn()) {
       going =
           (script.nextTime() != Long.MAX_VALUE || runs.values().stream().anyMatch(TrialRun::isOpen))
               && step();
@@ -176,9 +171,31 @@ final class EngineTrial {
     } else if (next == timer) {
       follow(apply(List.of(), List.of(new Command.Advance())));
     } else {
-      script.next().ifPresent(given -> send(replies.given(given), 0));
+      give();
     }
     return true;
+  }
+
+  /** The rules evaluate all messages that arrive together before any of them starts a task. */
+  private void give() {
+    List<Arrival> together = new ArrayList<>();
+    do {
+      script.next().map(replies::given).ifPresent(together::add);
+    } while (script.isNextTogether());
+    for (Arrival given : together) {
+      script
+          .operation(given.position())
+          .ifPresentOrElse(it -> operate(given, it), () -> send(given, 0));
+    }
+  }
+
+  private void operate(Arrival message, WorkflowTrials.Operation operation) {
+    String what =
+        operation.retries() ? "the retry found no failed" : "the cancellation found no open";
+    request(
+        message,
+        requests.operation(operation),
+        what + " instance of workflow '" + operation.workflow() + "'");
   }
 
   private void report(Due due) {
@@ -255,43 +272,22 @@ final class EngineTrial {
   }
 
   private void signalDirectly(Arrival message, Matches.Signal signal) {
-    Optional<UUID> receiver =
-        signal.key() == Value.Missing.MISSING
-            ? runs.values().stream()
-                .flatMap(run -> run.open(signal.workflow()).stream())
-                .findFirst()
-            : Optional.ofNullable(KeyText.of(signal.key()))
-                .map(key -> engine.withKey(signal.workflow(), key));
-    if (receiver.isEmpty()) {
-      String why =
-          "signal '%s.%s' found no open instance".formatted(signal.workflow(), signal.name());
-      refusals.add(new Refusal(message.position(), true, why));
+    request(
+        message,
+        requests.signal(message, signal),
+        "signal '%s.%s' found no open instance".formatted(signal.workflow(), signal.name()));
+  }
+
+  private void request(Arrival message, Optional<Command> command, String unmatched) {
+    if (command.isEmpty()) {
+      refusals.add(new Refusal(message.position(), true, unmatched));
       return;
     }
-    Sender sender = message.sender();
-    // Only a workflow with steps refuses each answer whose key can mean an earlier instance.
-    boolean isOrdered =
-        Objects.requireNonNull(catalog.workflows().get(signal.workflow())).isOrdered();
-    Command.SendSignal direct =
-        new Command.SendSignal(
-            receiver.get(),
-            signal.name(),
-            signal.payload(),
-            sender.name(),
-            replies.keyOf(message),
-            isOrdered ? KeyText.of(signal.key()) : null,
-            sender.roles());
-    Command command = message.step().map(step -> directed(direct, step)).orElse(direct);
-    Applied applied = apply(List.of(), List.of(command));
+    Applied applied = apply(List.of(), List.of(command.get()));
     if (applied.outcomes().getFirst() instanceof Outcome.Rejection(_, String why, _)) {
       refusals.add(new Refusal(message.position(), false, why));
     }
     follow(applied);
-  }
-
-  private Command.SendSignal directed(Command.SendSignal signal, String step) {
-    TrialRun run = runs.get(engine.find(signal.instance()).orElseThrow().messageId());
-    return Objects.requireNonNull(run).steps().directed(signal, step, engine.lists()::isOpen);
   }
 
   /** Returns the instances that the receipt names. */

@@ -25,6 +25,7 @@ import java.util.stream.Collectors;
 public final class EngineTrials implements WorkflowTrials {
 
   private final TrialCatalog catalog;
+private final TrialLanguage language;
 
   public EngineTrials(Model model) {
     WorkflowConstants constants = new WorkflowConstants(model);
@@ -39,7 +40,8 @@ public final class EngineTrials implements WorkflowTrials {
     var execute = NodeConfig.defaults().execute();
     TaskRunner core =
         new TaskRunner(TaskRegistry.load(execute), execute.resultBytesMax(), Tracing.OFF);
-    this.catalog =
+    this.language = new TrialLanguage(workflows);
+this.catalog =
         new TrialCatalog(
             workflows,
             ActiveConnections.of(model),
@@ -51,6 +53,6 @@ public final class EngineTrials implements WorkflowTrials {
 
   @Override
   public Story run(Script script) {
-    return new EngineTrial(catalog, script).runToEnd();
+    return new EngineTrial(catalog, language, script).runToEnd();
   }
 }

@@ -3,6 +3,7 @@ package io.distric.verticle.authoring;
 import io.distric.api.Event;
 import io.distric.api.ShownState;
 import io.distric.command.Command;
+import io.distric.command.TaggedFields;
 import io.distric.dsl.ast.Test;
 import io.distric.dsl.testing.WorkflowTrials;
 import io.distric.dsl.testing.WorkflowTrials.Run;
@@ -15,9 +16,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Confined to one thread. Records how an instance in a test and its children end. */
@@ -33,6 +36,7 @@ final class TrialResults {
   private final Map<String, String> exactCodes = new TreeMap<>();
 
   private boolean refused;
+  private boolean retried;
 
   private static final class Life {
     final String workflow;
@@ -40,6 +44,7 @@ final class TrialResults {
     long until = Long.MAX_VALUE;
     final NavigableMap<Long, Value> states = new TreeMap<>();
     @Nullable Trial end;
+    Optional<String> key = Optional.empty();
 
     Life(String workflow, long from) {
       this.workflow = workflow;
@@ -74,6 +79,25 @@ final class TrialResults {
         .findFirst();
   }
 
+  /** Returns the oldest instance of a workflow with a status, and with a key that passes a test. */
+  Optional<UUID> find(String workflow, Set<Test.Ending> statuses, Predicate<Optional<String>> key) {
+    return lives.entrySet().stream()
+        .filter(it -> it.getValue().workflow.equals(workflow) && key.test(it.getValue().key))
+        .filter(
+            it ->
+                statuses.contains(
+                    it.getValue().end instanceof Trial.Ended ended
+                        ? ended.ending()
+                        : Test.Ending.OPEN))
+        .map(Map.Entry::getKey)
+        .findFirst();
+  }
+
+  /** Lets instances that have ended go on. */
+  void expectRetry() {
+    retried = true;
+  }
+
   /** Gives up the instances that have not ended. */
   void refuse(String why, long now) {
     refused |= isOpen();
@@ -102,6 +126,13 @@ final class TrialResults {
     }
     Life next = lives.isEmpty() ? outermost : new Life(event.workflow(), event.time());
     Life life = lives.computeIfAbsent(event.instance(), _ -> next);
+    life.key =
+        life.key.or(
+            () -> Optional.ofNullable(event.fields().text(TaggedFields.Field.BUSINESS_KEY)));
+    if (retried && !event.status().terminal()) {
+      life.end = null;
+      life.until = Long.MAX_VALUE;
+    }
     Test.Ending.of(event.status().word())
         .ifPresent(
             ending -> {
@@ -146,6 +177,7 @@ final class TrialResults {
         new Run(
             message,
             outermost.workflow,
+            outermost.key,
             false,
             outermost.from,
             outermost.until,
@@ -159,6 +191,7 @@ final class TrialResults {
           new Run(
               message,
               life.workflow,
+              life.key,
               true,
               life.from,
               life.until,

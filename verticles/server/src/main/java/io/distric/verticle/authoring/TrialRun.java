@@ -4,6 +4,7 @@ import io.distric.api.Event;
 import io.distric.api.ShownState;
 import io.distric.command.Command;
 import io.distric.dsl.ast.Step;
+import io.distric.dsl.ast.TaskError;
 import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.compile.DecisionEvaluator;
 import io.distric.dsl.expand.SecretCalls;
@@ -12,6 +13,7 @@ import io.distric.dsl.task.TaskDescriptions;
 import io.distric.dsl.testing.WorkflowTrials;
 import io.distric.dsl.testing.WorkflowTrials.Answer;
 import io.distric.dsl.testing.WorkflowTrials.Answers;
+import io.distric.dsl.testing.WorkflowTrials.Call;
 import io.distric.dsl.testing.WorkflowTrials.Start;
 import io.distric.dsl.value.Json;
 import io.distric.dsl.value.Value;
@@ -36,6 +38,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -87,7 +90,8 @@ final class TrialRun {
       TrialCatalog catalog,
       WorkflowTrials.Script script,
       TrialMessages messages,
-      TrialTables tables) {}
+      TrialTables tables,
+      LongSupplier numbers) {}
 
   /**
    * Creates a run.
@@ -111,6 +115,10 @@ final class TrialRun {
   /** Returns the oldest open instance of a workflow: this one, or a child. */
   Optional<UUID> open(String workflow) {
     return results.open(workflow);
+  }
+
+  TrialResults instances() {
+    return results;
   }
 
   TrialSteps steps() {
@@ -264,6 +272,7 @@ final class TrialRun {
     try {
       return Optional.of(report(assignment, now));
     } catch (UntestableException e) {
+      steps.answered(assignment.task(), Call.Source.NONE, false);
       refuse(String.valueOf(e.getMessage()), now);
       return Optional.empty();
     }
@@ -281,7 +290,9 @@ final class TrialRun {
       return new Report(now, results.noted(core.failure(assignment, code, why)));
     }
     NodeRefusals.ofInput(assignment, attempt).ifPresent(warnings::add);
-    Optional<Answer> own = mocks.next(steps.workflow(assignment.task()) + "." + assignment.step());
+    steps.called(assignment, context.numbers.getAsLong(), now);
+    Optional<Answer> own =
+        mocks.ofTask(steps.workflow(assignment.task()) + "." + assignment.step());
     if (connection != null && attempt instanceof MockedAttempt.Request request) {
       return response(assignment, connection.name(), request, own, now);
     }
@@ -300,7 +311,7 @@ final class TrialRun {
         return delayed(TaskRunner.afterEffect(failed), answer.get(), now);
       }
       answer.get().fault().ifPresent(code -> checkExit(assignment, code));
-      return delayed(command(assignment, answer.get()), answer.get(), now);
+      return delayed(assignment, command(assignment, answer.get()), answer.get(), now);
     }
     if (TaskDescriptions.types(TaskDescription.Origin.RESERVED).contains(assignment.type())
         && core.thread(assignment.type()) == TaskThread.EVENT_LOOP) {
@@ -327,7 +338,14 @@ final class TrialRun {
   }
 
   /** An attempt that is interrupted before its answer must not leave its error code. */
-  private Report delayed(Command report, Answer mock, long now) {
+  private Report delayed(Assignment task, Command report, Answer mock, long now) {
+    boolean acts =
+        !(report instanceof Command.FailTask failure)
+            || TaskError.leavesEffectUnknown(failure.exactCode());
+    steps.answered(task.task(), Call.Source.MOCK, mock.effect().orElse(acts));
+    if (mock.lost()) {
+      return new Report(now + mock.millis(), new Command.LoseWorkers(List.of(task.session()), 0));
+    }
     return mock.millis() == 0
         ? new Report(now, results.noted(report))
         : new Report(now + mock.millis(), () -> results.noted(report));
@@ -413,10 +431,10 @@ final class TrialRun {
                         "the request of task '%s' has no mock; add mock %s => { status: 200 }"
                             .formatted(assignment.step(), name)));
     if (answer.fault().isPresent()) {
-      return delayed(command(assignment, answer), answer, now);
+      return delayed(assignment, command(assignment, answer), answer, now);
     }
     try {
-      return delayed(request.answered(assignment, answer.result(), core), answer, now);
+      return delayed(assignment, request.answered(assignment, answer.result(), core), answer, now);
     } catch (IOException e) {
       throw new UntestableException(
           "the mock for " + name + " is no response; write it as in { status: 200, body: {} }");

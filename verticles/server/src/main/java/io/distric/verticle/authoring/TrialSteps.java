@@ -8,6 +8,7 @@ import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.check.WorkflowCalls;
 import io.distric.dsl.testing.WorkflowTrials.Attempt;
+import io.distric.dsl.testing.WorkflowTrials.Call;
 import io.distric.dsl.testing.WorkflowTrials.StepRun;
 import io.distric.dsl.value.Json;
 import io.distric.dsl.value.Value;
@@ -44,6 +45,8 @@ final class TrialSteps {
     final String path;
     final long at;
     final List<Attempt> attempts = new ArrayList<>();
+    final List<Call> calls = new ArrayList<>();
+    boolean failed;
     Value params = Value.Missing.MISSING;
     Map<String, String> labels = Map.of();
 
@@ -56,7 +59,43 @@ final class TrialSteps {
     }
 
     StepRun run() {
-      return new StepRun(workflow, step, at, params, labels, List.copyOf(attempts));
+      String place = path.substring(0, path.length() - step.length());
+      return new StepRun(
+          workflow,
+          step,
+          at,
+          params,
+          labels,
+          List.copyOf(attempts),
+          place,
+          List.copyOf(calls),
+          failed);
+    }
+
+    void follow(Event.TaskChanged event) {
+      failed = event.status() == Status.FAILED;
+      byte[] result = event.result();
+      if (event.status() == Status.COMPLETED && !calls.isEmpty()) {
+        Call last = calls.getLast();
+        answered(
+            last.source(),
+            last.acted() || last.source() == Call.Source.BUILT_IN,
+            result == null ? Value.Null.NULL : Json.trusted(result));
+      }
+    }
+
+    void answered(Call.Source source, boolean acted, Value result) {
+      Call last = calls.removeLast();
+      calls.add(
+          new Call(
+              last.task(),
+              last.order(),
+              last.at(),
+              last.key(),
+              last.params(),
+              source,
+              acted,
+              result));
     }
   }
 
@@ -81,6 +120,7 @@ final class TrialSteps {
 
   /** Records the change of a step. Returns the step if it begins to wait for a signal. */
   Optional<Waiting> follow(Event.TaskChanged event) {
+    Optional.ofNullable(started.get(event.task())).ifPresent(step -> step.follow(event));
     if (event.status() != Status.RUNNING) {
       stopped(event.task(), event.time());
     }
@@ -145,6 +185,29 @@ final class TrialSteps {
       step.labels = labels;
       step.attempts.add(new Attempt(now, Long.MAX_VALUE));
     }
+  }
+
+  /** Records that an attempt reaches the other system. */
+  void called(Assignment attempt, long order, long now) {
+    Started step = started.get(attempt.task());
+    if (step != null) {
+      step.calls.add(
+          new Call(
+              step.workflow + "." + step.step,
+              order,
+              now,
+              attempt.idempotencyKey(),
+              step.params,
+              Call.Source.BUILT_IN,
+              false,
+              Value.Missing.MISSING));
+    }
+  }
+
+  /** Records that the last call of a task needs a mock. */
+  void answered(UUID task, Call.Source source, boolean acted) {
+    Optional.ofNullable(started.get(task))
+        .ifPresent(step -> step.answered(source, acted, Value.Missing.MISSING));
   }
 
   /** Records the end of the running attempt of a task, if there is one. */

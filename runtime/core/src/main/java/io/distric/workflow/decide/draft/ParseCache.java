@@ -1,5 +1,8 @@
 package io.distric.workflow.decide.draft;
 
+import java.util.function.Supplier;
+import io.distric.workflow.plan.WorkflowPlan;
+
 import io.distric.command.Entry;
 import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.value.Value;
@@ -55,4 +58,6 @@ public final class ParseCache implements WorkflowLanguage {
   public Workflow read(Entry.Definition definition) {
     return language.read(definition);
   }
+
+@Override public WorkflowPlan plan(Entry.Definition definition, int level, Supplier<WorkflowPlan> build) { return language.plan(definition, level, build); }
 }
