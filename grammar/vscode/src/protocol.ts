@@ -6,6 +6,7 @@ import type { Chart } from '../../../console/src/instances/chart.ts';
 export interface Requests {
   'distric/tests': [[], Declaration[]];
   'distric/runTests': [[{ uri: string; names: string[] }], TestResult[]];
+  'distric/exploreTests': Requests['distric/runTests'];
   'distric/workflows': [[{ uri: string }], Declaration[]];
   'distric/graph': [[TextDocumentPositionParams], WorkflowGraph];
 }

@@ -38,6 +38,7 @@ export class TestView implements vscode.Disposable {
       this.controller = vscode.tests.createTestController('distric', 'DistriC');
       this.controller.refreshHandler = () => this.refresh();
       this.profile = this.controller.createRunProfile('Run', vscode.TestRunProfileKind.Run, (it) => this.run(it), true);
+      this.controller.createRunProfile('Explore', vscode.TestRunProfileKind.Run, (it) => this.run(it, true), false);
     }
     return this.controller;
   }
@@ -69,7 +70,8 @@ export class TestView implements vscode.Disposable {
     return file;
   }
 
-  private async run(request: vscode.TestRunRequest): Promise<void> {
+  private async run(request: vscode.TestRunRequest, explores = false): Promise<void> {
+    const method = explores ? 'distric/exploreTests' : 'distric/runTests';
     await this.refresh();
     const run = this.open().createTestRun(request);
     const included = new Set(request.include ?? this.files());
@@ -86,7 +88,7 @@ export class TestView implements vscode.Disposable {
       if (run.token.isCancellationRequested) break;
       tests.forEach((test) => run.started(test));
       try {
-        const results = await this.server.ask('distric/runTests', { uri: file.id, names: tests.map((it) => it.id) });
+        const results = await this.server.ask(method, { uri: file.id, names: tests.map((it) => it.id) });
         tests.forEach((test, index) => results[index] && show(run, test, results[index]));
       } catch (error) {
         tests.forEach((test) => run.errored(test, new vscode.TestMessage(messageOf(error))));

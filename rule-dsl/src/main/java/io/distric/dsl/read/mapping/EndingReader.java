@@ -86,7 +86,10 @@ public record EndingReader(ReadContext context, ParameterReader parameters) {
     if (!words.contains(word)) {
       errors.accept("there is no check '" + word + "'", Suggestion.hint(word, words));
     }
-    return Test.Check.values()[Math.max(0, words.indexOf(word))];
+    return Stream.of(Test.Check.values())
+        .filter(it -> it.word().equals(word))
+        .findFirst()
+        .orElse(Test.Check.REPEATED);
   }
 
   private Optional<Expr> option(CheckedMap keys, String key) {

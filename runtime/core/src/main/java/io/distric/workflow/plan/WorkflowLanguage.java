@@ -1,7 +1,5 @@
 package io.distric.workflow.plan;
 
-import java.util.function.Supplier;
-
 import io.distric.command.Entry;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Workflow;
@@ -11,6 +9,7 @@ import io.distric.dsl.value.Json;
 import io.distric.dsl.value.MalformedJson;
 import io.distric.dsl.value.Value;
 import java.util.List;
+import java.util.function.Supplier;
 
 /**
  * The functions of the rule language that the engine uses. The same input must have the same result
@@ -35,9 +34,11 @@ public interface WorkflowLanguage {
   }
 
   /** Returns the plan of a definition. The many engines of an exploration share their plans. */
-default WorkflowPlan plan(Entry.Definition definition, int level, Supplier<WorkflowPlan> build) { return build.get(); }
+  default WorkflowPlan plan(Entry.Definition definition, int level, Supplier<WorkflowPlan> build) {
+    return build.get();
+  }
 
-/** Parses JSON. Returns {@link Value.Missing} if it is invalid. */
+  /** Parses JSON. Returns {@link Value.Missing} if it is invalid. */
   default Value parse(byte[] json) {
     try {
       return Json.parse(json);

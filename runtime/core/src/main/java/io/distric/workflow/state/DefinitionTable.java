@@ -457,7 +457,11 @@ public final class DefinitionTable implements StatePart<DefinitionTable.Use> {
   /** Creates the plan of a definition. */
   private Use withPlan(Entry.Definition definition, long index, int atLevel) {
     try {
-      WorkflowPlan plan = language.plan(definition, atLevel, () -> DeepStack.get(() -> PlanBuilder.build(definition, language, atLevel)));
+      WorkflowPlan plan =
+          language.plan(
+              definition,
+              atLevel,
+              () -> DeepStack.get(() -> PlanBuilder.build(definition, language, atLevel)));
       return new Use(definition, plan, "", index, atLevel);
     } catch (RuntimeException | StackOverflowError e) {
       return new Use(definition, null, String.valueOf(e.getMessage()), index, atLevel);

@@ -15,7 +15,6 @@ import io.distric.command.Room;
 import io.distric.command.SenderRoles;
 import io.distric.command.TaggedFields;
 import io.distric.dsl.ast.Locality;
-import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.match.Matches;
 import io.distric.dsl.testing.WorkflowTrials;
 import io.distric.dsl.testing.WorkflowTrials.Arrival;
@@ -27,7 +26,6 @@ import io.distric.protocol.Assignment;
 import io.distric.workflow.PartitionEngine;
 import io.distric.workflow.outcome.Applied;
 import io.distric.workflow.outcome.Outcome;
-import io.distric.workflow.plan.BadDefinitionException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -100,7 +98,7 @@ final class EngineTrial {
   private record Due(TrialRun run, TrialRun.Report report, long number) {}
 
   EngineTrial(TrialCatalog catalog, TrialLanguage language, Script script) {
-this.engine = new PartitionEngine(0, language);
+    this.engine = new PartitionEngine(0, language);
     this.catalog = catalog;
     this.script = script;
     this.replies = new TrialReplies(catalog, script);
@@ -116,8 +114,6 @@ this.engine = new PartitionEngine(0, language);
     this.starts = new TrialStarts(context);
     this.now = script.nextTime() == Long.MAX_VALUE ? 0 : script.nextTime();
   }
-
-  
 
   WorkflowTrials.Story runToEnd() {
     // A new engine behaves like an old release (level 1), which does not support loops.

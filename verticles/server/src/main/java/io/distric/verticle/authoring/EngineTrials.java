@@ -25,7 +25,7 @@ import java.util.stream.Collectors;
 public final class EngineTrials implements WorkflowTrials {
 
   private final TrialCatalog catalog;
-private final TrialLanguage language;
+  private final TrialLanguage language;
 
   public EngineTrials(Model model) {
     WorkflowConstants constants = new WorkflowConstants(model);
@@ -41,7 +41,7 @@ private final TrialLanguage language;
     TaskRunner core =
         new TaskRunner(TaskRegistry.load(execute), execute.resultBytesMax(), Tracing.OFF);
     this.language = new TrialLanguage(workflows);
-this.catalog =
+    this.catalog =
         new TrialCatalog(
             workflows,
             ActiveConnections.of(model),

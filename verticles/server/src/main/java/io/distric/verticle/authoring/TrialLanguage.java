@@ -1,26 +1,38 @@
 package io.distric.verticle.authoring;
 
-import java.util.Map;
-import java.util.HashMap;
-import java.util.function.Supplier;
+import io.distric.command.Entry;
 import io.distric.dsl.ast.Workflow;
+import io.distric.workflow.plan.BadDefinitionException;
 import io.distric.workflow.plan.WorkflowLanguage;
 import io.distric.workflow.plan.WorkflowPlan;
-import io.distric.command.Entry;
-import io.distric.workflow.plan.BadDefinitionException;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.Supplier;
 
-/** Confined to one thread. Gives the engines of all tests their workflows, and plans each only once. */
+/**
+ * Confined to one thread. Gives the engines of all tests their workflows, and plans each only once.
+ */
 final class TrialLanguage implements WorkflowLanguage {
 
-private final Map<String, Workflow> workflows;
-private final Map<String, WorkflowPlan> plans = new HashMap<>();
+  private final Map<String, Workflow> workflows;
+  private final Map<String, WorkflowPlan> plans = new HashMap<>();
 
-TrialLanguage(Map<String, Workflow> workflows) { this.workflows = workflows; }
+  TrialLanguage(Map<String, Workflow> workflows) {
+    this.workflows = workflows;
+  }
 
-@Override public Workflow read(Entry.Definition definition) {
-Workflow workflow = workflows.get(definition.workflow());
-if (workflow == null) { throw new BadDefinitionException("there is no workflow '" + definition.workflow() + "'"); }
-return workflow; }
+  @Override
+  public Workflow read(Entry.Definition definition) {
+    Workflow workflow = workflows.get(definition.workflow());
+    if (workflow == null) {
+      throw new BadDefinitionException("there is no workflow '" + definition.workflow() + "'");
+    }
+    return workflow;
+  }
 
-/** All tests have one version of each workflow, and the highest level. */
-@Override public WorkflowPlan plan(Entry.Definition definition, int level, Supplier<WorkflowPlan> build) { return plans.computeIfAbsent(definition.workflow(), _ -> build.get()); } }
+  /** All tests have one version of each workflow, and the highest level. */
+  @Override
+  public WorkflowPlan plan(Entry.Definition definition, int level, Supplier<WorkflowPlan> build) {
+    return plans.computeIfAbsent(definition.workflow(), _ -> build.get());
+  }
+}

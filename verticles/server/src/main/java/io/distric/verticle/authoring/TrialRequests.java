@@ -22,7 +22,11 @@ import java.util.function.Predicate;
  *
  * @param runs the runs of the test so far, by message id
  */
-record TrialRequests(TrialCatalog catalog, PartitionEngine engine, Map<String, TrialRun> runs, TrialReplies replies) {
+record TrialRequests(
+    TrialCatalog catalog,
+    PartitionEngine engine,
+    Map<String, TrialRun> runs,
+    TrialReplies replies) {
 
   /** Returns the command of a signal; empty if it finds no open instance. */
   Optional<Command> signal(Arrival message, Matches.Signal signal) {
@@ -34,8 +38,9 @@ record TrialRequests(TrialCatalog catalog, PartitionEngine engine, Map<String, T
             : Optional.ofNullable(KeyText.of(signal.key()))
                 .map(key -> engine.withKey(signal.workflow(), key));
     Sender sender = message.sender();
-// Only a workflow with steps refuses each answer whose key can mean an earlier instance.
-boolean isOrdered = Objects.requireNonNull(catalog.workflows().get(signal.workflow())).isOrdered();
+    // Only a workflow with steps refuses each answer whose key can mean an earlier instance.
+    boolean isOrdered =
+        Objects.requireNonNull(catalog.workflows().get(signal.workflow())).isOrdered();
     return receiver
         .map(
             id ->
@@ -44,7 +49,8 @@ boolean isOrdered = Objects.requireNonNull(catalog.workflows().get(signal.workfl
                     signal.name(),
                     signal.payload(),
                     sender.name(),
-                    replies.keyOf(message), isOrdered ? KeyText.of(signal.key()) : null,
+                    replies.keyOf(message),
+                    isOrdered ? KeyText.of(signal.key()) : null,
                     sender.roles()))
         .map(direct -> message.step().map(step -> directed(direct, step)).orElse(direct));
   }

@@ -300,6 +300,7 @@ final class TrialRun {
     if (answer.isPresent()) {
       if (failsByStatus(assignment, answer.get())) {
         return delayed(
+            assignment,
             MockedAttempt.failureOnNode(assignment, answer.get().result(), core),
             answer.get(),
             now);
@@ -308,7 +309,7 @@ final class TrialRun {
       if (steps.hasSafeDefaults(assignment.task())
           && command(assignment, answer.get()) instanceof Command.FailTask failed
           && CommandTask.hasRun(failed.code())) {
-        return delayed(TaskRunner.afterEffect(failed), answer.get(), now);
+        return delayed(assignment, TaskRunner.afterEffect(failed), answer.get(), now);
       }
       answer.get().fault().ifPresent(code -> checkExit(assignment, code));
       return delayed(assignment, command(assignment, answer.get()), answer.get(), now);

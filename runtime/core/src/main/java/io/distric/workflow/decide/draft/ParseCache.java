@@ -1,14 +1,13 @@
 package io.distric.workflow.decide.draft;
 
-import java.util.function.Supplier;
-import io.distric.workflow.plan.WorkflowPlan;
-
 import io.distric.command.Entry;
 import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.value.Value;
 import io.distric.workflow.plan.WorkflowLanguage;
+import io.distric.workflow.plan.WorkflowPlan;
 import java.lang.ref.SoftReference;
 import java.util.ArrayDeque;
+import java.util.function.Supplier;
 
 /**
  * Remembers the last large JSON texts that were parsed. The elements of a {@code foreach} often
@@ -59,5 +58,8 @@ public final class ParseCache implements WorkflowLanguage {
     return language.read(definition);
   }
 
-@Override public WorkflowPlan plan(Entry.Definition definition, int level, Supplier<WorkflowPlan> build) { return language.plan(definition, level, build); }
+  @Override
+  public WorkflowPlan plan(Entry.Definition definition, int level, Supplier<WorkflowPlan> build) {
+    return language.plan(definition, level, build);
+  }
 }

@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Stream;
 import javax.xml.stream.XMLOutputFactory;
 import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamWriter;
@@ -18,7 +19,8 @@ final class JUnitReport {
 
   static String of(TestReport report) {
     Map<String, List<TestReport.Case>> suites = new LinkedHashMap<>();
-    for (TestReport.Case one : report.cases()) {
+    for (TestReport.Case one :
+        Stream.concat(report.cases().stream(), report.findings().stream()).toList()) {
       suites.computeIfAbsent(one.file(), _ -> new ArrayList<>()).add(one);
     }
     StringWriter text = new StringWriter();

@@ -15,8 +15,13 @@ import java.util.Optional;
  * @param cases the cases, in the order of their files
  * @param coverage their coverage, if requested
  * @param coverageMin required percentage
+ * @param explored the result of {@code --explore}
  */
-record TestReport(List<Case> cases, Optional<Coverage> coverage, int coverageMin) {
+record TestReport(
+    List<Case> cases,
+    Optional<Coverage> coverage,
+    int coverageMin,
+    Optional<ExplorationReport> explored) {
 
   private static final int GAPS_MAX = 20;
 
@@ -41,9 +46,14 @@ record TestReport(List<Case> cases, Optional<Coverage> coverage, int coverageMin
     }
   }
 
-  /** Returns true if all tests passed and the coverage is sufficient. */
+  /** Returns true if all tests passed, nothing was found, and the coverage is sufficient. */
   boolean passed() {
-    return failed() == 0 && isCoverageSufficient();
+    return failed() == 0 && findings().isEmpty() && isCoverageSufficient();
+  }
+
+  /** Returns a failed case for each finding. */
+  List<Case> findings() {
+    return explored.map(ExplorationReport::cases).orElse(List.of());
   }
 
   long failed() {
@@ -70,6 +80,7 @@ record TestReport(List<Case> cases, Optional<Coverage> coverage, int coverageMin
     }
     text.append("%d tests, %d failed".formatted(cases.size(), failed()));
     coverage.ifPresent(found -> append(text, found));
+    explored.ifPresent(it -> text.append(it.text()));
     return text.toString();
   }
 
@@ -120,6 +131,7 @@ record TestReport(List<Case> cases, Optional<Coverage> coverage, int coverageMin
     json.endList().name("passed").number(cases.size() - failed());
     json.name("failed").number(failed());
     coverage.ifPresent(found -> append(json, found));
+    explored.ifPresent(it -> it.addTo(json));
     return json.endObject().toString();
   }
 

@@ -3,8 +3,11 @@ package io.distric.verticle.cli.lsp;
 import io.distric.dsl.ast.Dialects;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.Test;
+import io.distric.dsl.check.DeclarationFiles;
 import io.distric.dsl.compile.MatcherCompiler;
 import io.distric.dsl.editor.TextLines;
+import io.distric.dsl.explore.Exploration;
+import io.distric.dsl.explore.Explorer;
 import io.distric.dsl.match.DecoderLimits;
 import io.distric.dsl.read.ReadResult;
 import io.distric.dsl.source.Diagnostic;
@@ -52,7 +55,7 @@ record DocumentTests(String uri, Map<String, ReadResult> catalog, Map<String, Te
     if (document != null) {
       document.model().tests().forEach(test -> tests.putIfAbsent(test.name(), test));
     }
-    TestRunner runner = runner();
+    TestRunner runner = runner(model());
     List<TestResult> results = new ArrayList<>();
     for (String name : names) {
       Test test = tests.get(name);
@@ -64,9 +67,52 @@ record DocumentTests(String uri, Map<String, ReadResult> catalog, Map<String, Te
     return results;
   }
 
-  private TestRunner runner() {
-    Model model =
-        Model.join(catalog.values().stream().map(ReadResult::model).toList()).withSchemasByName();
+  /** Runs tests, and adds their findings. The last result says how far the search has looked. */
+  List<TestResult> explore(List<String> names) {
+    List<TestResult> results = run(names);
+    if (results.stream().noneMatch(it -> it.status().equals(PASSED))) {
+      return results;
+    }
+    Model model = model();
+    TestRunner runner = runner(model);
+    Instant today = Instant.now();
+    List<TestOutcome> outcomes = model.tests().stream().map(it -> runner.run(it, today)).toList();
+    Exploration found =
+        new Explorer(model, runner, Explorer.Limits.STANDARD, _ -> {})
+            .search(outcomes, it -> names.contains(it.name()), today);
+    return results.stream()
+        .map(it -> withFindings(it, found, it.name().equals(names.getLast())))
+        .toList();
+  }
+
+  private TestResult withFindings(TestResult plain, Exploration found, boolean isLast) {
+    DeclarationFiles files = new DeclarationFiles();
+    catalog.forEach((file, read) -> files.add(file, read.model()));
+    List<TestFailure> failures = new ArrayList<>(plain.failures());
+    for (Exploration.Finding finding : found.findings()) {
+      if (finding.origin().equals(plain.name())) {
+        Exploration.Place place = finding.place();
+        failures.add(
+            failure(
+                files.file(place.part(), place.id()).orElse(uri),
+                place.span(),
+                finding.story() + "\n" + String.join("\n", finding.details())));
+      }
+    }
+    List<String> warnings = new ArrayList<>(plain.warnings());
+    if (isLast) {
+      warnings.add(String.join("\n", found.summary()));
+    }
+    String status = failures.size() > plain.failures().size() ? FAILED : plain.status();
+    return new TestResult(plain.name(), status, plain.millis(), failures, warnings);
+  }
+
+  private Model model() {
+    return Model.join(catalog.values().stream().map(ReadResult::model).toList())
+        .withSchemasByName();
+  }
+
+  private static TestRunner runner(Model model) {
     MatcherCompiler compiler = new MatcherCompiler(DecoderLimits.STANDARD, Dialects.NONE);
     return new TestRunner(model, compiler, Dialects.NONE, new EngineTrials(model), false);
   }

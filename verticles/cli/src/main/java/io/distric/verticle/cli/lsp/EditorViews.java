@@ -38,6 +38,13 @@ final class EditorViews implements ViewRequests {
   }
 
   @Override
+  public CompletableFuture<List<TestResult>> exploreTests(TestSelection selection) {
+    return documents
+        .ask(() -> DocumentTests.of(documents, selection.uri()))
+        .thenApplyAsync(tests -> tests.explore(selection.names()));
+  }
+
+  @Override
   public CompletableFuture<List<Declaration>> workflows(TextDocumentIdentifier document) {
     return documents.ask(
         () -> declarations(documents.known(document.getUri()), Symbol.Kind.WORKFLOW));

@@ -22,6 +22,10 @@ public interface ViewRequests {
   @JsonRequest("distric/runTests")
   CompletableFuture<List<TestResult>> runTests(TestSelection selection);
 
+  /** Like {@link #runTests}. A finding of {@code --explore} fails the test from which it comes. */
+  @JsonRequest("distric/exploreTests")
+  CompletableFuture<List<TestResult>> exploreTests(TestSelection selection);
+
   /** Lists the workflows of a document. */
   @JsonRequest("distric/workflows")
   CompletableFuture<List<Declaration>> workflows(TextDocumentIdentifier document);

@@ -64,6 +64,26 @@ final class EditorViewsTest {
   }
 
   @Test
+  void shouldShowAFindingAtTheLineToChange() {
+    // given
+    String workflow = open("a.distric", "workflow w {\n  task pay: bank.pay\n}");
+    String uri =
+        open(
+            "b.distric",
+            "test \"paid\" { given workflow w  mock bank.pay => {}  expect task w.pay }");
+
+    // when
+    TestResult result =
+        views.exploreTests(new ViewRequests.TestSelection(uri, List.of("paid"))).join().getFirst();
+
+    // then
+    assertEquals("failed", result.status());
+    assertEquals(workflow, result.failures().getFirst().uri());
+    assertEquals(1, result.failures().getFirst().range().getStart().getLine());
+    assertEquals("passed", run(uri, "paid").getFirst().status());
+  }
+
+  @Test
   void shouldPointAtTheErrorThatKeepsATestFromRunning() {
     // given
     String broken = open("a.distric", "\nrule high { when amount > }");

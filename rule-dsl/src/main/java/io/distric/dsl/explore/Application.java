@@ -1,0 +1,136 @@
+package io.distric.dsl.explore;
+
+import io.distric.dsl.ast.Effect;
+import io.distric.dsl.ast.Endpoint;
+import io.distric.dsl.ast.Model;
+import io.distric.dsl.ast.Options;
+import io.distric.dsl.ast.Rule;
+import io.distric.dsl.ast.Schema;
+import io.distric.dsl.ast.Sender;
+import io.distric.dsl.ast.Step;
+import io.distric.dsl.ast.Test;
+import io.distric.dsl.ast.Workflow;
+import io.distric.dsl.check.WorkflowCalls;
+import io.distric.dsl.expand.EndpointSettings;
+import io.distric.dsl.match.Matches;
+import io.distric.dsl.testing.Playback;
+import io.distric.dsl.testing.TaskFacts;
+import io.distric.dsl.testing.WorkflowTrials.StepRun;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The declarations of a model, by their names. */
+final class Application {
+
+  private final Model model;
+  private final Map<String, TaskFacts> tasks;
+  private final Map<String, Rule> rules = new HashMap<>();
+  private final Map<String, Workflow> workflows = new HashMap<>();
+  private final Map<String, Step.Wait> waits = new HashMap<>();
+
+  Application(Model model) {
+    this.model = model;
+    this.tasks = TaskFacts.of(model);
+    model.rules().forEach(it -> rules.put(it.id(), it));
+    for (Workflow workflow : model.workflows()) {
+      workflows.put(workflow.id(), workflow);
+      for (Step step : workflow.allSteps()) {
+        if (step instanceof Step.Wait wait && wait.signal().isPresent()) {
+          waits.put(workflow.id() + "." + wait.id(), wait);
+        }
+      }
+    }
+  }
+
+  Model model() {
+    return model;
+  }
+
+  Collection<TaskFacts> tasks() {
+    return tasks.values();
+  }
+
+  TaskFacts task(String name) {
+    return Objects.requireNonNull(tasks.get(name));
+  }
+
+  Optional<Workflow> workflow(String id) {
+    return Optional.ofNullable(workflows.get(id));
+  }
+
+  /** Returns the rules that have started, signalled or cancelled a workflow for a message. */
+  List<Rule> rules(Playback.Message message) {
+    return message.rules().stream().flatMap(id -> Stream.ofNullable(rules.get(id))).toList();
+  }
+
+  /** Returns the rule of a message that has led to a workflow, or else its first one. */
+  Optional<Rule> rule(Playback.Message message, String workflow) {
+    List<Rule> all = rules(message);
+    return all.stream()
+        .filter(it -> start(it, workflow).isPresent())
+        .findFirst()
+        .or(() -> all.stream().findFirst());
+  }
+
+  /** Returns the action that starts a workflow, or one that can start it. */
+  Optional<Effect.Run> start(Rule rule, String workflow) {
+    return rule.effects().stream()
+        .filter(Effect.Run.class::isInstance)
+        .map(Effect.Run.class::cast)
+        .filter(
+            run ->
+                run.workflow().equals(workflow)
+                    || workflow(run.workflow())
+                        .filter(it -> WorkflowCalls.started(it, this::workflow).contains(workflow))
+                        .isPresent())
+        .findFirst();
+  }
+
+  Optional<Schema> schema(Rule rule) {
+    return model.schemas().stream()
+        .filter(it -> rule.on().equals(Optional.of(it.name())))
+        .findFirst();
+  }
+
+  /** Returns the step of a run if it waits for a signal. */
+  Optional<Step.Wait> signalWait(StepRun step) {
+    return Optional.ofNullable(waits.get(step.name()));
+  }
+
+  boolean isApproval(Matches.Signal signal) {
+    return waits.values().stream()
+        .anyMatch(it -> it.answer().isApproval() && it.signals().contains(signal.name()));
+  }
+
+  /** Returns whether a node recognizes a repetition of a message. */
+  boolean hasId(Test.Given given, Playback.Message message) {
+    if (given.id().isPresent() || given.endpoint().equals(Optional.of(Sender.WORKFLOWS))) {
+      return true;
+    }
+    if (given.endpoint().isEmpty()) {
+      return message.fields().fields().containsKey("message_id");
+    }
+    return endpoint(given).filter(it -> !it.id().isEmpty()).isPresent();
+  }
+
+  Optional<Endpoint> endpoint(Test.Given given) {
+    return model.endpoints().stream()
+        .filter(it -> given.endpoint().equals(Optional.of(it.name())))
+        .findFirst()
+        .map(EndpointSettings::of);
+  }
+
+  /** Returns an option of {@code defaults} that is on in a workflow with {@code steps}. */
+  static boolean isOn(Workflow workflow, String option) {
+    return workflow
+        .taskDefaults()
+        .find(option)
+        .flatMap(Options::constant)
+        .orElse(workflow.isOrdered());
+  }
+}

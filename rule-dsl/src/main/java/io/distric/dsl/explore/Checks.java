@@ -1,0 +1,130 @@
+package io.distric.dsl.explore;
+
+import io.distric.dsl.ast.Options;
+import io.distric.dsl.ast.Test;
+import io.distric.dsl.ast.Test.Check;
+import io.distric.dsl.ast.Test.Expectation;
+import io.distric.dsl.check.Sources;
+import io.distric.dsl.explore.Experiment.Change;
+import io.distric.dsl.print.ExpressionPrinter;
+import io.distric.dsl.testing.Failure;
+import io.distric.dsl.testing.TaskFacts;
+import io.distric.dsl.testing.WorkflowTrials.Call;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Applies all checks to an experiment. */
+record Checks(Application application, Repetitions repetitions) {
+
+  List<Harm> harms(Experiment experiment) {
+    List<Harm> harms =
+        new ArrayList<>(
+            switch (experiment.change()) {
+              case Change.Repeated change -> repetitions.check(experiment, change);
+              case Change.Stale change -> repetitions.check(experiment, change);
+              case Change.Raced change -> repetitions.check(experiment, change);
+              case Change.Spoiled change -> InvalidValues.check(application, experiment, change);
+              case Change.Unavailable change -> fragile(experiment, change);
+              case Change.Other _ -> List.<Harm>of();
+            });
+    harms.addAll(repetitions.checkAny(experiment));
+    // A refusal of the task shows the same leftovers, and does so also after it has got a retry.
+    if (!(experiment.change() instanceof Change.Unavailable)) {
+      harms.addAll(Leftovers.check(application, experiment));
+    }
+    String cure = harms.isEmpty() ? advice(experiment.change()) : harms.getFirst().cure();
+    experiment
+        .played()
+        .playback()
+        .violations()
+        .forEach((always, failure) -> harms.add(violated(experiment, always, failure, cure)));
+    return harms;
+  }
+
+  /**
+   * The check {@code fragile}. Only a task that is not repeated counts, because a retry shifts
+   * times.
+   */
+  private List<Harm> fragile(Experiment experiment, Change.Unavailable change) {
+    Played played = experiment.played();
+    TaskFacts task = application.task(change.task());
+    String workflow = task.workflow().id();
+    List<Call> calls = played.calls(task.name());
+    if (calls.size() < change.call()
+        || task.options().isSet(Options.OPTIONAL)
+        || task.options().isSet(Options.AT_MOST_ONCE)
+        || task.workflow().taskDefaults().isSet(Options.AT_MOST_ONCE)
+        || played
+            .steps()
+            .noneMatch(
+                it -> it.failed() && it.calls().equals(List.of(calls.get(change.call() - 1))))) {
+      return List.of();
+    }
+    Played expected = experiment.expected();
+    if (!played.knows(workflow) || !expected.knows(workflow)) {
+      return List.of();
+    }
+    List<Expectation> expectations = new ArrayList<>();
+    String harm = "its effect is lost";
+    for (Test.Ending ending :
+        List.of(Test.Ending.COMPLETED, Test.Ending.COMPENSATED, Test.Ending.CANCELLED)) {
+      int usual = expected.instances(workflow, ending);
+      if (played.instances(workflow, ending) < usual) {
+        expectations.add(Expectation.Ended.count(workflow, ending, usual, Optional.empty()));
+        harm = "'%s' does not end as %s".formatted(workflow, ending.word());
+      }
+    }
+    int rank = expectations.isEmpty() ? 1 : 0;
+    List<TaskFacts> differing = repetitions.differing(played, expected);
+    if (expectations.isEmpty() && differing.isEmpty()) {
+      return List.of();
+    }
+    expectations.add(
+        Harm.effectsAsIn(
+            expected,
+            differing.isEmpty() || differing.contains(task) ? task : differing.getFirst()));
+    boolean hasOwn = task.options().retry().isPresent();
+    String cure =
+        hasOwn
+            ? "let the 'retry' of this task repeat this error, or set at_most_once"
+            : "write retry: { attempts: 5 } in the defaults of workflow '%s'".formatted(workflow);
+    return List.of(
+        new Harm(
+            new Harm.Cause(Check.FRAGILE, hasOwn ? task.name() : workflow),
+            new Harm.Subject(Exploration.Place.of(task), List.of(task.name(), workflow), rank),
+            "It is not repeated, so " + harm + ".",
+            cure,
+            expectations));
+  }
+
+  private static Harm violated(
+      Experiment experiment, Expectation.Always always, Failure failure, String cure) {
+    String condition = ExpressionPrinter.print(always.condition());
+    Exploration.Place place =
+        new Exploration.Place(Sources.Part.TEST, experiment.stage().test().name(), always.span());
+    return new Harm(
+        new Harm.Cause(Harm.ALWAYS, condition),
+        new Harm.Subject(place, List.of(condition), 0),
+        "The condition is not true: " + String.join("; ", failure.details()) + ".",
+        cure,
+        List.of(always));
+  }
+
+  private static String advice(Change change) {
+    return switch (change) {
+      case Change.Repeated _ -> "give the workflow a key with { once: 30d }, or the message an id";
+      case Change.Stale _ ->
+          "remove 'keep' from the signal, or give the workflow a key with { once: 30d }";
+      case Change.Raced _ ->
+          "decide in a window, or in one instance for each key, and not by a live row";
+      case Change.Spoiled it ->
+          "declare '%s' in a 'message', so that nodes refuse other values"
+              .formatted(String.join(".", it.field()));
+      case Change.Unavailable it ->
+          "give task '%s' a retry, and let the steps that depend on it wait for it"
+              .formatted(it.task());
+      case Change.Other it -> it.advice();
+    };
+  }
+}

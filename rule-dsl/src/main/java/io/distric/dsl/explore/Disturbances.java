@@ -1,0 +1,504 @@
+package io.distric.dsl.explore;
+
+import io.distric.dsl.ast.Effect;
+import io.distric.dsl.ast.Expr;
+import io.distric.dsl.ast.Locality;
+import io.distric.dsl.ast.Sender;
+import io.distric.dsl.ast.Step;
+import io.distric.dsl.ast.TaskError;
+import io.distric.dsl.ast.Test;
+import io.distric.dsl.ast.Test.Answer;
+import io.distric.dsl.explore.Experiment.Change;
+import io.distric.dsl.explore.Story.Beat;
+import io.distric.dsl.match.Matches;
+import io.distric.dsl.source.Span;
+import io.distric.dsl.task.TaskDescriptions;
+import io.distric.dsl.testing.LiteralValues;
+import io.distric.dsl.testing.Playback;
+import io.distric.dsl.testing.TaskFacts;
+import io.distric.dsl.testing.WorkflowTrials.Call;
+import io.distric.dsl.testing.WorkflowTrials.Run;
+import io.distric.dsl.value.Json;
+import io.distric.dsl.value.Times;
+import io.distric.dsl.value.Value;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.IntPredicate;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Derives the experiments with one more disturbance from a story. Confined to one thread. */
+final class Disturbances {
+
+  private static final long SECOND = 1000;
+  private static final long MINUTE = 60 * SECOND;
+
+  /** Providers repeat a message for up to three days. */
+  private static final long REPEATS_WITHIN = Duration.ofDays(4).toMillis();
+
+  private static final int MESSAGES_MAX = 12;
+  private static final int CALLS_MAX = 3;
+  private static final int TIMES_MAX = 8;
+  private static final int FIELDS_MAX = 40;
+
+  private final Application application;
+  private final Reach reach;
+  private final Experiment parent;
+  private final Stage stage;
+  private final Played played;
+  private final Story story;
+  private final List<Experiment> all = new ArrayList<>();
+
+  private Disturbances(Application application, Reach reach, Experiment parent) {
+    this.application = application;
+    this.reach = reach;
+    this.parent = parent;
+    this.stage = parent.stage();
+    this.played = parent.played();
+    this.story = played.story();
+  }
+
+  /** Returns the experiments. Those that most often show something new in a pair come first. */
+  static List<Experiment> of(Application application, Reach reach, Experiment parent) {
+    Disturbances written = new Disturbances(application, reach, parent);
+    Optional<Experiment> answered =
+        parent.depth() == 0 ? written.withMockedSignals() : Optional.empty();
+    if (answered.isEmpty()) {
+      return written.derive();
+    }
+    List<Experiment> all = new Disturbances(application, reach, answered.get()).derive();
+    written.derive().stream()
+        .filter(
+            it ->
+                !(it.change() instanceof Change.Spoiled
+                        || it.change() instanceof Change.Unavailable)
+                    && it.story().mocks().equals(written.story.mocks()))
+        .forEach(all::add);
+    return all;
+  }
+
+  /**
+   * Replaces the direct signals by mocks, if this changes no effect. A mock answers as a person
+   * does: when it is asked, also by a late or a second instance, and never without an instance.
+   */
+  private Optional<Experiment> withMockedSignals() {
+    List<Beat> beats = new ArrayList<>();
+    List<Test.Mock> mocks = new ArrayList<>(story.mocks());
+    for (Beat beat : story.beats()) {
+      if (!(beat.given().direct().orElse(null) instanceof Test.Direct.Signal signal)) {
+        beats.add(beat);
+      } else if (!beat.given().refused()) {
+        played
+            .message(beat.id())
+            .ifPresent(it -> mocks.add(Story.mock(signal.name(), it.fields())));
+      }
+    }
+    Story mocked = new Story(beats, mocks);
+    Experiment answered =
+        new Experiment(stage, mocked, mocked, parent.change(), parent.sentences());
+    return Optional.of(answered)
+        .filter(
+            it ->
+                !mocked.equals(story)
+                    && tasksWithEffects(it.played()).equals(tasksWithEffects(played))
+                    && it.played().playback().violations().isEmpty()
+                    && it.played().playback().unknown().equals(played.playback().unknown()));
+  }
+
+  private static List<String> tasksWithEffects(Played played) {
+    return played.effects().all().stream().map(Call::task).sorted().toList();
+  }
+
+  private List<Experiment> derive() {
+    List<Beat> beats = reach.limited(distinctBeats(), MESSAGES_MAX, "messages of a story");
+    List<String> tasks =
+        played.effects().calls().stream()
+            .filter(it -> it.source() == Call.Source.MOCK)
+            .map(Call::task)
+            .distinct()
+            .toList()
+            .reversed();
+    // An invalid copy can pass a guard that stops an equal one.
+    Predicate<Beat> isCopy =
+        it -> parent.change() instanceof Change.Repeated repeated && repeated.copy() == it.id();
+    story.beats().stream()
+        .filter(isCopy)
+        .filter(it -> played.message(it.id()).isPresent())
+        .forEach(this::spoil);
+    played.runs().forEach(this::retry);
+    tasks.forEach(this::disturbCalls);
+    beats.forEach(this::repeat);
+    reach.limited(played.runs(), TIMES_MAX, "instances of a story").forEach(this::cancel);
+    tasks.forEach(this::fail);
+    beats.forEach(this::delay);
+    beats.stream().filter(isCopy.negate()).forEach(this::spoil);
+    return all;
+  }
+
+  /** Of a row of equal messages, the first and the last one stand for all. */
+  private List<Beat> distinctBeats() {
+    List<Beat> beats = story.beats();
+    IntPredicate differsFromNext =
+        i ->
+            i < 0
+                || i + 1 == beats.size()
+                || !beats.get(i).given().equals(beats.get(i + 1).given())
+                || !rules(i).equals(rules(i + 1));
+    return IntStream.range(0, played.playback().messages().size())
+        .filter(i -> differsFromNext.test(i - 1) || differsFromNext.test(i))
+        .mapToObj(beats::get)
+        .filter(it -> !it.given().refused())
+        .filter(
+            it -> it.isMessage() || it.given().direct().orElse(null) instanceof Test.Direct.Signal)
+        .toList();
+  }
+
+  private List<String> rules(int index) {
+    List<Playback.Message> messages = played.playback().messages();
+    return index < messages.size() ? messages.get(index).rules() : List.of();
+  }
+
+  private void add(Story disturbed, Change change, String sentence) {
+    add(disturbed, story, change, sentence);
+  }
+
+  private void add(Story disturbed, Story reference, Change change, String sentence) {
+    all.add(
+        new Experiment(
+            stage,
+            disturbed,
+            reference,
+            change,
+            Stream.concat(parent.sentences().stream(), Stream.of(sentence)).toList()));
+  }
+
+  private void disturbCalls(String task) {
+    List<Call> calls = played.calls(task);
+    List<Integer> answered =
+        IntStream.range(0, calls.size())
+            .filter(i -> calls.get(i).result() != Value.Missing.MISSING)
+            .boxed()
+            .toList();
+    String code = application.task(task).isHttp() ? "http_503" : TaskError.CONNECT_FAILED.code();
+    for (int index : reach.limited(answered, CALLS_MAX, "calls of a task in a story")) {
+      Optional<Integer> call = Optional.of(index + 1);
+      Answer result = Story.mock(task, calls.get(index).result()).answer();
+      Optional<Boolean> effect = calls.get(index).acted() ? Optional.empty() : Optional.of(false);
+      if (connects(application.task(task))) {
+        add(
+            with(task, new Answer.Detailed(new Answer.Fault(code), call, Optional.empty(), false)),
+            new Change.Unavailable(task, index + 1),
+            "Task '%s' fails once with %s.".formatted(task, code));
+      }
+      add(
+          with(task, new Answer.Detailed(result, call, effect, true)),
+          new Change.Other("let the workflow handle the error worker_lost of '" + task + "'"),
+          "The worker of task '%s' is lost before it reports.".formatted(task));
+      Duration slow = timeLimit(application.task(task));
+      add(
+          with(
+              task,
+              new Answer.Detailed(
+                  new Answer.Delayed(result, LiteralValues.expression(new Value.Length(slow))),
+                  call,
+                  effect,
+                  false)),
+          new Change.Other("let the steps that depend on '" + task + "' wait for it"),
+          "Task '%s' takes %s.".formatted(task, Times.spell(slow)));
+      if (index > 0) {
+        add(
+            with(
+                task,
+                new Answer.Detailed(
+                    new Answer.Fault(refusal(task)), call, Optional.empty(), false)),
+            failure(task),
+            "Call %d of task '%s' is refused.".formatted(index + 1, task));
+      }
+    }
+  }
+
+  /** A coordinator lists its workers itself, and a task for one host does its work there. */
+  private static boolean connects(TaskFacts task) {
+    boolean isLocal =
+        task
+            .options()
+            .find(Locality.OPTION)
+            .or(() -> task.workflow().taskDefaults().find(Locality.OPTION))
+            .stream()
+            .flatMap(it -> Locality.labelsOf(it).stream())
+            .anyMatch(label -> !(label.value() instanceof Expr.Literal));
+    return task.isHttp()
+        || !(isLocal
+            || task.type().equals(TaskDescriptions.WORKERS_LIST)
+            || task.type().startsWith("core.")
+            || task.type().startsWith("table.")
+            || task.type().equals(TaskDescriptions.MESSAGE_SEND)
+            || task.type().equals(TaskDescriptions.DECISION_EVALUATE));
+  }
+
+  private static Duration timeLimit(TaskFacts task) {
+    return task.options()
+        .timeout()
+        .or(() -> task.workflow().taskDefaults().timeout())
+        .orElse(Duration.ofMinutes(5));
+  }
+
+  private String refusal(String task) {
+    return application.task(task).isHttp() ? "http_422" : TaskError.BAD_INPUT.code();
+  }
+
+  private static Change failure(String task) {
+    return new Change.Other(
+        "let the other effects wait for the success of '"
+            + task
+            + "', or undo them if it fails; keep those that must stay with 'commit'");
+  }
+
+  /** Only the refusal is for one call, because no retry follows it. */
+  private void fail(String task) {
+    Call last = played.calls(task).getLast();
+    if (last.result() == Value.Missing.MISSING) {
+      return;
+    }
+    TaskFacts facts = application.task(task);
+    add(
+        with(
+            task,
+            new Answer.Detailed(
+                new Answer.Fault(refusal(task)), Optional.of(1), Optional.empty(), false)),
+        failure(task),
+        "Task '%s' is refused.".formatted(task));
+    if (!last.acted() || !facts.hasEffect(last.params())) {
+      return;
+    }
+    for (String code :
+        List.of(
+            facts.isHttp() ? "http_504" : TaskError.PLUGIN_ERROR.code(),
+            TaskError.TIMEOUT.code())) {
+      add(
+          with(
+              task,
+              new Answer.Detailed(
+                  new Answer.Fault(code), Optional.empty(), Optional.of(true), false)),
+          new Change.Other(
+              "treat a failure of '"
+                  + task
+                  + "' as a possible effect: set strict_effects: true, and undo it or test its"
+                  + " effect_stands"),
+          "Task '%s' has its effect, but fails with %s.".formatted(task, code));
+    }
+  }
+
+  private Story with(String task, Answer answer) {
+    return story.plus(new Test.Mock(task, answer, Span.NONE));
+  }
+
+  private void retry(Run run) {
+    if (run.ending() == Test.Ending.FAILED || run.ending() == Test.Ending.COMPENSATED) {
+      add(
+          story.plus(operation(true, run), wholeSeconds(stage.offset(run.until())) + MINUTE),
+          new Change.Other("give the tasks that a retry repeats an undo, or an idempotency_key"),
+          "An operator retries '%s'.".formatted(run.workflow()));
+    }
+  }
+
+  private void cancel(Run run) {
+    if (run.child() && !isDetached(run.workflow())) {
+      return;
+    }
+    Change change =
+        new Change.Other("give the earlier tasks an undo, or keep their effects with 'commit'");
+    String sentence = "An operator cancels '%s'.".formatted(run.workflow());
+    List<Long> times =
+        run.steps().stream()
+            .map(it -> wholeSeconds(stage.offset(it.at())) + SECOND)
+            .filter(it -> it < stage.offset(run.until()))
+            .distinct()
+            .toList();
+    for (long time : reach.limited(times, TIMES_MAX, "times for a cancellation")) {
+      add(story.plus(operation(false, run), time), change, sentence);
+    }
+  }
+
+  private boolean isDetached(String workflow) {
+    return application.model().workflows().stream()
+        .flatMap(it -> it.allSteps().stream())
+        .anyMatch(it -> it instanceof Step.Detached start && start.workflow().equals(workflow));
+  }
+
+  private static Test.Given operation(boolean retries, Run run) {
+    return Test.Given.of(
+        new Test.Direct.Operation(
+            retries,
+            run.workflow(),
+            run.key().map(Value.Text::new).map(LiteralValues::expression)));
+  }
+
+  private static long wholeSeconds(long millis) {
+    return millis - millis % SECOND;
+  }
+
+  private void repeat(Beat beat) {
+    Playback.Message message = played.message(beat.id()).orElseThrow();
+    if (application.hasId(beat.given(), message)) {
+      return;
+    }
+    int copy = story.nextId();
+    Set<Long> times = new TreeSet<>(List.of(beat.at() + SECOND));
+    story.beats().forEach(it -> times.add(it.at() + MINUTE));
+    played.runs().stream()
+        .filter(it -> it.until() != Long.MAX_VALUE)
+        .forEach(it -> times.add(wholeSeconds(stage.offset(it.until())) + MINUTE));
+    long end =
+        beat.at() + Math.min(REPEATS_WITHIN, Repetitions.guardedMillis(application, message));
+    times.removeIf(it -> it <= beat.at() || it >= end);
+    for (long time : reach.limited(List.copyOf(times), TIMES_MAX, "times for a repetition")) {
+      add(
+          story.plus(beat.given(), time),
+          new Change.Repeated(beat.id(), copy),
+          "%s comes again after %s.".formatted(name(beat), Harm.time(time - beat.at())));
+    }
+    add(
+        story.behind(beat, beat.given().withTogether(true)),
+        story.behind(beat, beat.given().withTogether(false)),
+        new Change.Raced(beat.id(), copy),
+        name(beat) + " comes twice at the same time.");
+    message.signals().stream()
+        .filter(it -> it.keep().isPositive())
+        .findFirst()
+        .ifPresent(signal -> askAgain(beat, signal));
+  }
+
+  /** Repeats the messages before a kept signal, while a copy of the signal is still kept. */
+  private void askAgain(Beat answer, Matches.Signal signal) {
+    List<Beat> before = story.beats().subList(0, story.indexOf(answer.id()));
+    if (parent.depth() > 0
+        || before.isEmpty()
+        || before.size() > MESSAGES_MAX
+        || before.stream()
+            .anyMatch(
+                it ->
+                    !it.isMessage()
+                        || application.hasId(it.given(), played.message(it.id()).orElseThrow()))) {
+      return;
+    }
+    long pause = Math.min(REPEATS_WITHIN, signal.keep().toMillis() / 2);
+    Story again = story;
+    for (Beat beat : before) {
+      again = again.plus(beat.given(), answer.at() + pause + beat.at() - before.getFirst().at());
+    }
+    add(
+        again.plus(answer.given(), answer.at() + SECOND),
+        again,
+        new Change.Stale(answer.id(), again.nextId()),
+        "%s comes twice, and %s later '%s' starts again with the same key."
+            .formatted(name(answer), Harm.time(pause), signal.workflow()));
+  }
+
+  private void delay(Beat beat) {
+    Story absent = story.without(Set.of(beat.id()));
+    add(
+        absent,
+        new Change.Other(
+            "let the workflow end, or undo its effects, when the wait for this message times out"),
+        name(beat) + " never comes.");
+    Change change =
+        new Change.Other(
+            "handle this order of events, for example with 'keep' at the signal, or with a further"
+                + " wait after the time-out");
+    int index = story.indexOf(beat.id());
+    if (index > 0) {
+      List<Long> times =
+          stage
+              .play(absent)
+              .steps()
+              .map(it -> wholeSeconds(stage.offset(it.at())) + SECOND)
+              .filter(it -> it > beat.at() + SECOND)
+              .distinct()
+              .toList();
+      for (long time : reach.limited(times, CALLS_MAX, "delays of a message")) {
+        add(
+            story.shifted(beat, time - beat.at()),
+            change,
+            "%s comes %s late.".formatted(name(beat), Harm.time(time - beat.at())));
+      }
+    }
+    if (index + 1 < story.beats().size() && canOvertake(story.beats().get(index + 1))) {
+      Beat next = story.beats().get(index + 1);
+      add(
+          absent.plus(beat.given(), next.at() + SECOND),
+          change,
+          name(beat) + " is overtaken by the next one.");
+      add(
+          story
+              .shifted(next, beat.at() - next.at())
+              .replaced(new Beat(next.id(), next.given().withTogether(true), beat.at())),
+          change,
+          name(beat) + " and the next one come at the same time.");
+    }
+  }
+
+  /**
+   * Answers and cancellations follow their cause. Only {@code keep} says that a signal can be
+   * early.
+   */
+  private boolean canOvertake(Beat beat) {
+    Playback.Message message = played.message(beat.id()).orElse(null);
+    return beat.isMessage()
+        && message != null
+        && message.signals().stream()
+            .allMatch(it -> it.keep().isPositive() && !application.isApproval(it))
+        && application.rules(message).stream()
+            .flatMap(it -> it.effects().stream())
+            .noneMatch(Effect.Cancel.class::isInstance);
+  }
+
+  private void spoil(Beat beat) {
+    Playback.Message message = played.message(beat.id()).orElseThrow();
+    if (!beat.isMessage() || beat.given().endpoint().equals(Optional.of(Sender.WORKFLOWS))) {
+      return;
+    }
+    MessageFields fields = new MessageFields(application, beat.given(), message);
+    for (List<String> field : reach.limited(fields.paths(), FIELDS_MAX, "fields of a message")) {
+      for (Value value :
+          fields.invalidValues(field).stream()
+              .limit(parent.depth() == 0 ? Long.MAX_VALUE : 1)
+              .toList()) {
+        Expr.MapOf spoiled = LiteralValues.map(MessageFields.with(message.fields(), field, value));
+        Story invalid =
+            story.replaced(
+                new Beat(beat.id(), beat.given().with(spoiled, Duration.ZERO, 1), beat.at()));
+        String path = String.join(".", field);
+        String sentence =
+            name(beat)
+                + (value == Value.Missing.MISSING
+                    ? " lacks '" + path + "'"
+                    : " has " + path + ": " + Json.text(value));
+        add(invalid, new Change.Spoiled(beat.id(), field, false), sentence + ".");
+        // A provider does not correct its events.
+        if (parent.depth() == 0 && beat.given().endpoint().isEmpty()) {
+          add(
+              invalid.behind(beat, beat.given().withTogether(false)),
+              new Change.Spoiled(beat.id(), field, true),
+              sentence + ", and its sender corrects it.");
+        }
+      }
+    }
+  }
+
+  private String name(Beat beat) {
+    if (beat.given().direct().orElse(null) instanceof Test.Direct.Signal signal) {
+      return "The signal '" + signal.name() + "'";
+    }
+    return played
+        .message(beat.id())
+        .flatMap(it -> it.rules().stream().findFirst())
+        .map(rule -> "The message for rule '" + rule + "'")
+        .orElse("A message");
+  }
+}

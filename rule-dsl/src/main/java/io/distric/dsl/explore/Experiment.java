@@ -1,0 +1,67 @@
+package io.distric.dsl.explore;
+
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * A disturbed story, and the story with which the checks compare it.
+ *
+ * @param reference the story without the last disturbance
+ * @param sentences one for each disturbance
+ */
+record Experiment(
+    Stage stage, Story story, Story reference, Change change, List<String> sentences) {
+
+  /** The last disturbance. Beats are named by their ids. */
+  sealed interface Change {
+
+    /** A message comes again, with the beat {@code copy}. */
+    record Repeated(int original, int copy) implements Change {}
+
+    /** A kept signal comes twice, and then its workflow is asked for again. */
+    record Stale(int original, int copy) implements Change {}
+
+    /** A message and its copy arrive together. In the reference, one follows the other. */
+    record Raced(int original, int copy) implements Change {}
+
+    /** A field has an invalid value. If it is corrected, the valid message follows. */
+    record Spoiled(int beat, List<String> field, boolean isCorrected) implements Change {}
+
+    /** One call of a task gets a temporary error. */
+    record Unavailable(String task, int call) implements Change {}
+
+    /** A disturbance for which no check needs the reference. */
+    record Other(String advice) implements Change {}
+  }
+
+  Played played() {
+    return stage.play(story);
+  }
+
+  Played expected() {
+    return stage.play(reference);
+  }
+
+  int depth() {
+    return sentences.size();
+  }
+
+  /** A printed test lacks the requests that were dropped, so its reference must lack them too. */
+  Experiment asPlayed() {
+    if (!(change instanceof Change.Unavailable
+        || (change instanceof Change.Spoiled it && it.isCorrected()))) {
+      return this;
+    }
+    Story played = played().story();
+    return without(
+        story.beats().stream()
+            .map(Story.Beat::id)
+            .filter(id -> played.indexOf(id) < 0)
+            .collect(Collectors.toSet()));
+  }
+
+  Experiment without(Set<Integer> beats) {
+    return new Experiment(stage, story.without(beats), reference.without(beats), change, sentences);
+  }
+}

@@ -1,0 +1,164 @@
+package io.distric.dsl.explore;
+
+import io.distric.dsl.ast.Model;
+import io.distric.dsl.ast.Test;
+import io.distric.dsl.ast.Test.Expectation;
+import io.distric.dsl.explore.Experiment.Change;
+import io.distric.dsl.testing.TestOutcome;
+import io.distric.dsl.testing.TestRunner;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.IntConsumer;
+import java.util.function.Predicate;
+
+/** Plays tests with each single disturbance, and then with pairs. Confined to one thread. */
+public final class Explorer {
+
+  /**
+   * Tests without {@code at} begin at this time if they pass then, so that each day gives one
+   * result.
+   */
+  private static final Instant FIXED_TIME = Instant.parse("2030-01-15T12:00:00Z");
+
+  /**
+   * Long stories use up the limit of stories sooner: this many steps of the engine count as one.
+   */
+  private static final int STEPS_PER_STORY = 40;
+
+  private final Application application;
+  private final TestRunner runner;
+  private final Limits limits;
+  private final IntConsumer progress;
+  private final Reach reach = new Reach();
+  private int stories;
+
+  /**
+   * The limits of a search.
+   *
+   * @param disturbances maximum number in one story, 1 or 2
+   * @param stories maximum number of stories
+   */
+  public record Limits(int disturbances, int stories) {
+    public static final Limits STANDARD = new Limits(2, 5000);
+  }
+
+  /** Prepares one search. The consumer gets the number of stories after each one. */
+  public Explorer(Model model, TestRunner runner, Limits limits, IntConsumer progress) {
+    this.application = new Application(model);
+    this.runner = runner;
+    this.limits = limits;
+    this.progress = progress;
+  }
+
+  /**
+   * Explores tests. Call it only once.
+   *
+   * @param outcomes the results of all tests at the time {@code today}; failed ones are left out
+   * @param selected the tests to disturb; the others lend their mocks, and show intended
+   *     repetitions
+   */
+  public Exploration search(List<TestOutcome> outcomes, Predicate<Test> selected, Instant today) {
+    List<Stage> stages = stages(outcomes, today);
+    Repetitions repetitions = new Repetitions(application);
+    stages.forEach(repetitions::learn);
+    stages.removeIf(it -> !selected.test(it.test()));
+    Findings findings = new Findings(new Checks(application, repetitions), runner, reach, today);
+    List<Experiment> written =
+        stages.stream()
+            .map(
+                it ->
+                    new Experiment(
+                        it,
+                        it.written(),
+                        it.written(),
+                        new Change.Other("correct the condition"),
+                        List.of()))
+            .toList();
+    written.forEach(findings::judge);
+    // Stories that take the same course after the same kind of disturbance would give similar
+    // pairs.
+    Map<List<Object>, Experiment> distinct = new LinkedHashMap<>();
+    boolean isComplete =
+        disturb(
+            written,
+            it -> {
+              findings.judge(it);
+              if (!(it.change() instanceof Change.Spoiled || it.change() instanceof Change.Stale)) {
+                distinct.putIfAbsent(
+                    List.of(conditions(it.stage().test()), it.sentences(), it.played().course()),
+                    it);
+              }
+            });
+    int singles = stories;
+    if (!isComplete) {
+      noteEnd("single disturbances");
+    } else if (limits.disturbances > 1
+        && !disturb(List.copyOf(distinct.values()), findings::judge)) {
+      noteEnd("pairs");
+    }
+    List<Exploration.Finding> found = findings.all();
+    return new Exploration(
+        found,
+        stages.size(),
+        singles,
+        stories - singles,
+        findings.accepted(),
+        reach.unreached(application.model()),
+        reach.unmocked(),
+        reach.limits());
+  }
+
+  private void noteEnd(String what) {
+    reach.noteLimit(
+        "--stories %d has ended the search among the %s; long stories count several times"
+            .formatted(limits.stories, what));
+  }
+
+  private List<Stage> stages(List<TestOutcome> outcomes, Instant today) {
+    List<Stage> stages = new ArrayList<>();
+    for (TestOutcome outcome : outcomes) {
+      Test test = outcome.test();
+      if (outcome.passed()) {
+        boolean isTimeless = test.at().isEmpty() && runner.passes(test, FIXED_TIME);
+        stages.add(new Stage(runner, test, isTimeless ? FIXED_TIME : today, reach));
+      } else {
+        reach.noteLimit("the test \"" + test.name() + "\" fails, and was not explored");
+      }
+    }
+    stages.removeIf(
+        it -> it.play(it.written()).runs().isEmpty() && conditions(it.test()).isEmpty());
+    return stages;
+  }
+
+  private static List<Expectation> conditions(Test test) {
+    return test.expectations().stream().filter(Expectation.Always.class::isInstance).toList();
+  }
+
+  /** The parents take turns, so that a limit cuts all alike. Returns false if it has. */
+  private boolean disturb(List<Experiment> parents, Consumer<Experiment> judge) {
+    Iterator<Experiment> waiting = parents.iterator();
+    Deque<Iterator<Experiment>> turns = new ArrayDeque<>();
+    while (waiting.hasNext() || !turns.isEmpty()) {
+      Iterator<Experiment> turn =
+          waiting.hasNext()
+              ? Disturbances.of(application, reach, waiting.next()).iterator()
+              : turns.remove();
+      if (turn.hasNext()) {
+        if (Math.max(stories, reach.work() / STEPS_PER_STORY) >= limits.stories) {
+          return false;
+        }
+        judge.accept(turn.next());
+        progress.accept(++stories);
+        turns.add(turn);
+      }
+    }
+    return true;
+  }
+}

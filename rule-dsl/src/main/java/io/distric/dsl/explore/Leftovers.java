@@ -1,0 +1,187 @@
+package io.distric.dsl.explore;
+
+import io.distric.dsl.ast.Control;
+import io.distric.dsl.ast.Options;
+import io.distric.dsl.ast.Step;
+import io.distric.dsl.ast.Test;
+import io.distric.dsl.ast.Test.Check;
+import io.distric.dsl.ast.Workflow;
+import io.distric.dsl.check.WorkflowCalls;
+import io.distric.dsl.expand.ReadPaths;
+import io.distric.dsl.testing.TaskFacts;
+import io.distric.dsl.testing.WorkflowTrials.Run;
+import io.distric.dsl.testing.WorkflowTrials.StepRun;
+import io.distric.dsl.testing.WorkflowTrials.Trial;
+import io.distric.dsl.value.Value;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** The check {@code leftover}: an instance that is taken back leaves no effect. */
+record Leftovers(Application application, Experiment experiment, Run run, Workflow workflow) {
+
+  static List<Harm> check(Application application, Experiment experiment) {
+    return experiment.played().runs().stream()
+        .filter(it -> it.ending() != Test.Ending.OPEN && it.ending() != Test.Ending.COMPLETED)
+        .flatMap(
+            run ->
+                new Leftovers(
+                        application,
+                        experiment,
+                        run,
+                        application.workflow(run.workflow()).orElseThrow())
+                    .harms().stream())
+        .toList();
+  }
+
+  private List<Harm> harms() {
+    Played played = experiment.played();
+    Set<String> children = WorkflowCalls.reachable(workflow, application::workflow);
+    List<Harm> harms = new ArrayList<>();
+    for (StepRun step : run.steps()) {
+      if ((step.workflow().equals(workflow.id()) || children.contains(step.workflow()))
+          && played.knows(step.workflow())
+          && step.calls().stream().anyMatch(played.effects()::stands)) {
+        TaskFacts task = application.task(step.name());
+        if (!task.handlesFailure() && !task.owner().optional()) {
+          (task.owner().undo().isPresent() ? notUndone(task, step) : withoutUndo(task))
+              .ifPresent(harms::add);
+        }
+      }
+    }
+    return harms;
+  }
+
+  private Optional<Harm> notUndone(TaskFacts task, StepRun step) {
+    Step.Undo undo = task.owner().undo().orElseThrow();
+    if (!compensates() && !Application.isOn(workflow, Options.AUTO_UNDO)) {
+      boolean isChosen =
+          run.child()
+              || workflow.taskDefaults().find(Options.AUTO_UNDO).isPresent()
+              || undoesOnSignal()
+              || !step.workflow().equals(workflow.id());
+      return isChosen
+          ? Optional.empty()
+          : Optional.of(
+              harm(
+                  task,
+                  "compensate",
+                  "add on failure { compensate } to workflow '%s'".formatted(workflow.id())));
+    }
+    // The engine knows of such an effect, and shows it to an operator.
+    if (step.calls().getLast().result() != Value.Missing.MISSING
+        || run.steps().stream()
+            .anyMatch(
+                it ->
+                    it.step().equals(undo.id())
+                        && it.place().equals(step.place())
+                        && !it.calls().isEmpty())) {
+      return Optional.empty();
+    }
+    if (run.trial() instanceof Trial.Ended ended
+        && ended.error().filter(it -> it.code().equals("compensation_failed")).isPresent()) {
+      boolean readsResult =
+          undo.params().stream()
+              .flatMap(it -> ReadPaths.of(it.value()).stream())
+              .anyMatch(it -> it.head().equals(task.id()));
+      return readsResult
+          ? Optional.of(
+              harm(
+                  task,
+                  "result for " + undo.id(),
+                  "let the undo '%s' use a value that is known before the task, and not its result"
+                      .formatted(undo.id())))
+          : Optional.empty();
+    }
+    boolean isStrict =
+        task.options()
+            .find(Options.STRICT_EFFECTS)
+            .flatMap(Options::constant)
+            .orElse(Application.isOn(task.workflow(), Options.STRICT_EFFECTS));
+    return isStrict
+        ? Optional.empty()
+        : Optional.of(
+            harm(
+                task,
+                "unknown effects",
+                "add strict_effects: true to the defaults of workflow '%s', so that such an error is undone too"
+                    .formatted(task.workflow().id())));
+  }
+
+  private Optional<Harm> withoutUndo(TaskFacts task) {
+    boolean isCommitted = behind(task).anyMatch(Control.Commit.class::isInstance);
+    if (isCommitted
+        || run.ending() == Test.Ending.FAILED
+        || (run.ending() == Test.Ending.CANCELLED && !isTakenBack(task))) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        harm(
+            task,
+            "undos",
+            "give the task an undo, and mock it"
+                + (compensates() || workflow.isOrdered()
+                    ? ""
+                    : "; add on failure { compensate }")));
+  }
+
+  /** An operator can cancel each workflow, but only some are written to be taken back. */
+  private boolean isTakenBack(TaskFacts left) {
+    if (compensates() || (experiment.depth() == 0 && !run.child())) {
+      return true;
+    }
+    return Application.isOn(workflow, Options.AUTO_UNDO)
+        && !undoesOnSignal()
+        && (workflow.allSteps().stream()
+                .anyMatch(it -> it instanceof Step.Task task && task.undo().isPresent())
+            || behind(left).anyMatch(it -> it instanceof Step.Wait wait && failsAtTimeout(wait)));
+  }
+
+  private static Stream<Step> behind(TaskFacts task) {
+    return task.workflow().allSteps().stream().dropWhile(it -> !it.id().equals(task.id()));
+  }
+
+  private boolean failsAtTimeout(Step.Wait wait) {
+    return wait.timesOut()
+        && !wait.optional()
+        && !wait.answer().isApproval()
+        && workflow.onFailure().isEmpty()
+        && workflow.allSteps().stream()
+            .noneMatch(
+                it -> it instanceof Control.OnTimeout handled && handled.pause().equals(wait));
+  }
+
+  private boolean compensates() {
+    return workflow.onFailure().filter(Workflow.OnFailure::compensate).isPresent();
+  }
+
+  private boolean undoesOnSignal() {
+    return workflow.allSteps().stream()
+        .anyMatch(
+            it ->
+                it instanceof Step.Wait wait
+                    && wait.block().filter(block -> !block.undoOn().isEmpty()).isPresent());
+  }
+
+  private Harm harm(TaskFacts task, String lack, String cure) {
+    Played played = experiment.played();
+    long left =
+        played.runs().stream()
+            .filter(it -> it.workflow().equals(run.workflow()) && it.ending() == run.ending())
+            .flatMap(it -> it.steps().stream())
+            .filter(it -> it.name().equals(task.name()))
+            .flatMap(it -> it.calls().stream())
+            .filter(played.effects()::stands)
+            .distinct()
+            .count();
+    return new Harm(
+        new Harm.Cause(Check.LEFTOVER, lack + " in " + task.workflow().id()),
+        Harm.Subject.of(task),
+        "'%s' ends as %s, but the effect of task '%s' stands."
+            .formatted(workflow.id(), run.ending().word(), task.name()),
+        cure,
+        List.of(Harm.effects(task, List.of(), played.standing(task.name()) - (int) left)));
+  }
+}

@@ -1,0 +1,65 @@
+package io.distric.dsl.explore;
+
+import io.distric.dsl.ast.Test;
+import io.distric.dsl.testing.Playback;
+import io.distric.dsl.testing.StoryEffects;
+import io.distric.dsl.testing.WorkflowTrials.Call;
+import io.distric.dsl.testing.WorkflowTrials.Run;
+import io.distric.dsl.testing.WorkflowTrials.StepRun;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** A story and its events. */
+record Played(Story story, Playback playback) {
+
+  /** Returns the result of a beat; empty if the story lacks it. */
+  Optional<Playback.Message> message(int id) {
+    int index = story.indexOf(id);
+    return index < 0 || index >= playback.messages().size()
+        ? Optional.empty()
+        : Optional.of(playback.messages().get(index));
+  }
+
+  /** Returns whether all instances of a workflow could go on as long as they wanted. */
+  boolean knows(String workflow) {
+    return !playback.unknown().contains(workflow);
+  }
+
+  StoryEffects effects() {
+    return playback.effects();
+  }
+
+  int standing(String task) {
+    return effects().standing(task).size();
+  }
+
+  List<Call> calls(String task) {
+    return effects().calls().stream().filter(it -> it.task().equals(task)).toList();
+  }
+
+  List<Run> runs() {
+    return playback.runs();
+  }
+
+  Stream<StepRun> steps() {
+    return runs().stream().filter(it -> !it.child()).flatMap(it -> it.steps().stream());
+  }
+
+  int instances(String workflow, Test.Ending ending) {
+    return (int)
+        runs().stream()
+            .filter(it -> it.workflow().equals(workflow))
+            .filter(it -> ending == Test.Ending.STARTED || it.ending() == ending)
+            .count();
+  }
+
+  /** Returns a value that is equal for stories with the same endings, steps and calls. */
+  List<String> course() {
+    return Stream.concat(
+            runs().stream().map(it -> it.workflow() + " " + it.ending()),
+            steps()
+                .map(it -> it.name() + it.failed() + it.calls().stream().map(Call::acted).toList()))
+        .toList();
+  }
+}

@@ -1,0 +1,127 @@
+package io.distric.dsl.explore;
+
+import io.distric.dsl.ast.Comments;
+import io.distric.dsl.ast.Test;
+import io.distric.dsl.testing.Playback;
+import io.distric.dsl.testing.TestRunner;
+import io.distric.dsl.testing.Variations;
+import io.distric.dsl.testing.WorkflowTrials.Call;
+import io.distric.dsl.value.Value;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** Confined to one thread. Plays the stories that are derived from one test. */
+final class Stage {
+
+  /** Maximum number of steps of the engine after one message. */
+  static final int STEPS_MAX = 2000;
+
+  /** A derived story may take this many steps more than twice those of its test. */
+  private static final int STEPS_ADDED = 150;
+
+  /** A story is played again for each borrowed mock and each request without a receiver. */
+  private static final int REPLAYS_MAX = 8;
+
+  /** Number of kept playbacks. Consecutive experiments share their references. */
+  private static final int KEPT_MAX = 16;
+
+  private final Test test;
+  private final Instant begin;
+  private final Variations variations;
+  private final Reach reach;
+  private final int stepsMax;
+  private final Story written;
+  private final SequencedMap<Story, Played> kept = new LinkedHashMap<>();
+
+  Stage(TestRunner runner, Test test, Instant today, Reach reach) {
+    this.test = test;
+    this.begin = test.at().orElse(today);
+    this.variations = runner.variations(test, today);
+    this.reach = reach;
+    Playback plain = variations.play(test, STEPS_MAX);
+    reach.noteAnswers(plain);
+    reach.note(plain);
+    this.stepsMax = Math.min(STEPS_MAX, STEPS_ADDED + (plain.isCut() ? 0 : 2 * plain.steps()));
+    this.written = Story.of(test, plain, begin.toEpochMilli());
+  }
+
+  Test test() {
+    return test;
+  }
+
+  Instant begin() {
+    return begin;
+  }
+
+  /** Returns the story of the test itself. */
+  Story written() {
+    return written;
+  }
+
+  /** Returns a time as the milliseconds since the beginning of the test. */
+  long offset(long time) {
+    return time - begin.toEpochMilli();
+  }
+
+  /** Plays a story. The result has the story as it was {@link #mended}. */
+  Played play(Story story) {
+    Played played = kept.get(story);
+    if (played == null) {
+      played = playOnce(story);
+      for (int i = 0; i < REPLAYS_MAX; i++) {
+        Story next = mended(played);
+        if (next.equals(played.story())) {
+          break;
+        }
+        played = playOnce(next);
+      }
+      reach.note(played.playback());
+    }
+    kept.putLast(story, played);
+    if (kept.size() > KEPT_MAX) {
+      kept.pollFirstEntry();
+    }
+    return played;
+  }
+
+  private Played playOnce(Story story) {
+    Test variation =
+        new Test(
+            test.name(),
+            test.at(),
+            test.rows(),
+            story.givens(),
+            story.mocks(),
+            test.expectations(),
+            Comments.NONE,
+            test.span());
+    Playback playback = variations.play(variation, stepsMax);
+    reach.countWork(playback);
+    return new Played(story, playback);
+  }
+
+  /**
+   * Borrows missing mocks from other tests. Then drops the requests that their senders would not
+   * send, such as the answer to a question that nobody has asked.
+   */
+  private Story mended(Played played) {
+    Story story = played.story();
+    for (Call call : played.effects().calls()) {
+      Optional<Value> answer = reach.answer(call.task());
+      if (call.source() == Call.Source.NONE && answer.isPresent()) {
+        return story.plus(Story.mock(call.task(), answer.get()));
+      }
+    }
+    List<Playback.Message> messages = played.playback().messages();
+    return story.without(
+        IntStream.range(0, messages.size())
+            .filter(i -> messages.get(i).isMisjudged())
+            .mapToObj(i -> story.beats().get(i).id())
+            .collect(Collectors.toSet()));
+  }
+}

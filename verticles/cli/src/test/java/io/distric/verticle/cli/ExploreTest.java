@@ -1,0 +1,248 @@
+package io.distric.verticle.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * Removes one safeguard at a time from an application, and expects the finding that restores it.
+ */
+@Tag("slow")
+final class ExploreTest {
+
+  private static final String ORDER =
+      """
+      message Placed match type == "placed" { id: string  amount: decimal }
+      message Shipped match type == "shipped" { id: string }
+      rule placed { on Placed  when amount > 0  run order { id: id, amount: amount } }
+      rule shipped { on Shipped  signal order.shipped with { key: id, keep: 1h } }
+      workflow order {
+        input { id: string  amount: decimal }
+        key input.id with { once: 30d }
+        allow { start: [] }
+        steps {
+          if input.amount > 5000 {
+            wait review: approval("reviewed") with { roles: ["finance"], payload: { ok: "boolean" }, timeout: 1d }
+            if not review.result.ok { finish refused: { outcome: "refused" } }
+          }
+          task charge: bank.charge { order: input.id, amount: input.amount }
+            undo { task refund: bank.refund { order: input.id } }
+          wait shipping: signal("shipped") with { timeout: 3d } on timeout {
+            task remind: shop.remind { order: input.id } with { optional: true }
+            wait late: signal("shipped") with { timeout: 4d }
+          }
+        }
+      }
+      test "a large order" {
+        given { type: "placed", id: "o-1", amount: 9000 }
+        after 1h given signal order.reviewed { ok: true } with { roles: ["finance"], step: "review" }
+        after 1d given { type: "shipped", id: "o-1" }
+        mock bank.charge => {}
+        mock bank.refund => {}
+        mock shop.remind => {}
+        expect workflow order completed
+      }
+      """;
+
+  private static final String CLAIM =
+      """
+      message Claim match type == "claim" { id: string  amount: decimal  note?: string }
+      rule claimed { on Claim  run claim { id: id, amount: amount, note: note } }
+      workflow claim {
+        key input.id with { once: 30d }
+        defaults { retry: { attempts: 5 }, strict_effects: true }
+        wait review: signal("ok") if input.amount > 100 with { timeout: 1d }
+        task pay: bank.pay { amount: input.amount, note: input.note } after review
+          undo { task recall: bank.recall { id: input.id } }
+        task close: crm.close after pay undo { task reopen: crm.reopen }
+        on failure { compensate }
+      }
+      test "a large claim" {
+        given { type: "claim", id: "c", amount: 900, note: "n" }
+        after 1h given signal claim.ok
+        mock bank.pay => {}
+        mock bank.recall => {}
+        mock crm.close => {}
+        mock crm.reopen => {}
+        always claim.recall.runs >= claim.reopen.runs
+      }
+      """;
+
+  private static final String ALARM =
+      """
+      message Hot match type == "hot" { room: string }
+      message Ack match type == "ack" { room: string }
+      rule hot { on Hot  run alarm { room: room } with { on_running: "skip" } }
+      rule ack { on Ack  signal alarm.ack with { key: room } }
+      workflow alarm {
+        key input.room
+        defaults { retry: { attempts: 5 } }
+        wait seen: signal("ack") with { timeout: 15m }
+        task mute: http.put { url: "https://siren.example" } after seen
+      }
+      test "an alarm" {
+        given { type: "hot", room: "a" }
+        after 1m given { type: "ack", room: "a" }
+        mock http.put => {}
+        expect workflow alarm completed
+      }
+      """;
+
+  private static final String COUPON =
+      """
+      table used key code live
+      message Use match type == "use" { code: string }
+      rule use { on Use  run redeem { code: code } with { on_running: "wait" } }
+      workflow redeem {
+        key input.code
+        defaults { retry: { attempts: 5 } }
+        task read: table.get { table: "used", key: input.code }
+        finish known: {} after read if read.result.found
+        task mark: table.put { table: "used", key: input.code, row: {} } after known
+        task grant: shop.grant { code: input.code } after mark
+      }
+      test "a coupon" {
+        given { type: "use", code: "a" }
+        mock shop.grant => {}
+        expect task redeem.grant
+      }
+      """;
+
+  private static final Map<String, String> SAFE =
+      Map.of("order", ORDER, "claim", CLAIM, "alarm", ALARM, "coupon", COUPON);
+  private static final String SINGLES = "--explore --disturbances 1";
+
+  private final Console console = new Console();
+
+  @TempDir Path folder;
+
+  @ParameterizedTest
+  @ValueSource(strings = {"order", "claim", "alarm", "coupon"})
+  void shouldFindNothingInASafeApplication(String name) throws IOException {
+    // when
+    int code = run(SAFE.getOrDefault(name, ""), "--explore");
+
+    // then
+    assertEquals(0, code, this::printed);
+    assertFalse(
+        console.out().contains("suspicion") || console.out().contains("--stories"), this::printed);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          order  | undo { task refund: bank.refund { order: input.id } } | `` | leftover | give the task an undo
+          order  | allow { start: [] } | defaults { auto_retry: false } | fragile | retry
+          order  | allow { start: [] } | defaults { strict_effects: false } | leftover | strict_effects
+          claim  | with { once: 30d } | `` | repeated | once: 30d
+          claim  | once: 30d | on_running: "skip" | repeated | once: 30d
+          claim  | message Claim | schema Claim | invalid | without the wait 'claim.review'
+          claim  | retry: { attempts: 5 }, | `` | fragile | retry
+          claim  | , strict_effects: true | `` | leftover | strict_effects
+          claim  | on failure { compensate } | `` | leftover | add on failure
+          claim  | crm.close after pay | crm.close after review | always | claim.recall.runs is 0
+          alarm  | with { on_running: "skip" } | `` | repeated | Two instances
+          alarm  | { key: room } | { key: room, keep: 1h } | repeated | remove 'keep'
+          coupon | with { on_running: "wait" } | `` | race | on_running
+          """)
+  void shouldPrintATestThatPassesOnlyWithTheSafeguard(
+      String name, String safeguard, String instead, String check, String words)
+      throws IOException {
+    // given
+    String safe = SAFE.getOrDefault(name, "");
+    String unsafe = safe.replace(safeguard, instead);
+
+    // when
+    int code = run(unsafe, SINGLES + " -o json");
+
+    // then
+    assertEquals(1, code, this::printed);
+    assertFalse(console.out().isEmpty(), this::printed);
+    JsonArray findings =
+        new JsonObject(console.out()).getJsonObject("exploration").getJsonArray("findings");
+    assertEquals(1, findings.size(), this::printed);
+    JsonObject finding = findings.getJsonObject(0);
+    assertEquals(check, finding.getString("check"), this::printed);
+    assertTrue(
+        (finding.getString("message") + finding.getString("cure")).contains(words), this::printed);
+    String test = finding.getString("test");
+    assertEquals(1, run(unsafe + test, ""));
+    assertTrue(console.out().contains("2 tests, 1 failed"), this::printed);
+    String mocked =
+        safeguard.startsWith("undo")
+            ? test.replace("  expect", "  mock bank.refund => {}\n  expect")
+            : test;
+    assertEquals(0, run(safe + mocked, SINGLES), () -> test + printed());
+  }
+
+  @Test
+  void shouldHideOnlyTheAcceptedFinding() throws IOException {
+    // given
+    String text =
+        CLAIM
+            .replace("retry: { attempts: 5 },", "")
+            .replace("always", "accept fragile claim.close \"a clerk retries\"  always");
+    Path report = folder.resolve("report.xml");
+
+    // when
+    int code = run(text, SINGLES + " --junit " + report);
+
+    // then
+    assertEquals(1, code, this::printed);
+    assertTrue(
+        console.out().contains("accepted: fragile claim.close: a clerk retries"), this::printed);
+    assertFalse(console.out().contains("same cause"), this::printed);
+    assertTrue(
+        Files.readString(report)
+            .matches("(?s).*name=\"fragile claim.pay\"[^>]*line=\"7\"[^>]*><failure.*"));
+  }
+
+  @Test
+  void shouldSayHowFarItHasLookedInTheSameWordsEachTime() throws IOException {
+    // given
+    String text = ORDER.replace("mock bank.refund => {}", "");
+    assertEquals(0, run(text, "--explore --stories 100"), this::printed);
+    String first = console.out();
+
+    // when
+    var _ = run(text, "--explore --stories 100");
+
+    // then
+    assertEquals(first, console.out());
+    assertTrue(first.contains("not reached: order.refused, the way around order.review"), first);
+    assertTrue(first.contains("without a mock: order.refund"), first);
+    assertTrue(first.contains("--stories 100 has ended the search among the pairs"), first);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"--stories 5", "--explore --stories 0", "--explore --disturbances 3"})
+  void shouldRefuseLimitsWithoutAMeaning(String options) throws IOException {
+    assertEquals(2, run(ORDER, options), this::printed);
+  }
+
+  private int run(String text, String options) throws IOException {
+    return console.run(
+        ("test -f " + Files.writeString(folder.resolve("app.distric"), text) + " " + options)
+            .strip());
+  }
+
+  private String printed() {
+    return console.out() + console.err();
+  }
+}
