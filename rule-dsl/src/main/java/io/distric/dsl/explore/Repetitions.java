@@ -368,7 +368,7 @@ final class Repetitions {
             "Two instances of '%s' wait with one key, and a signal reaches only the older one."
                 .formatted(id),
             "add with { on_running: \"skip\" } to this 'run', or \"replace\" if the newer request"
-                + " counts",
+                + " counts; if a key is never used again, give it with { once: 30d } instead",
             List.of(Expectation.Ended.count(id, Test.Ending.OPEN, keys, Optional.of(at)))));
   }
 
