@@ -8,6 +8,7 @@ import io.distric.dsl.ast.Test.Check;
 import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.check.WorkflowCalls;
 import io.distric.dsl.expand.ReadPaths;
+import io.distric.dsl.expand.WorkflowConstants;
 import io.distric.dsl.testing.TaskFacts;
 import io.distric.dsl.testing.WorkflowTrials.Run;
 import io.distric.dsl.testing.WorkflowTrials.StepRun;
@@ -136,7 +137,18 @@ record Leftovers(Application application, Experiment experiment, Run run, Workfl
         && !undoesOnSignal()
         && (workflow.allSteps().stream()
                 .anyMatch(it -> it instanceof Step.Task task && task.undo().isPresent())
-            || behind(left).anyMatch(it -> it instanceof Step.Wait wait && failsAtTimeout(wait)));
+            || (!decides(left)
+                && behind(left)
+                    .anyMatch(it -> it instanceof Step.Wait wait && failsAtTimeout(wait))));
+  }
+
+  /** A task whose result chooses a branch is probably a query. */
+  private static boolean decides(TaskFacts task) {
+    return behind(task)
+        .filter(it -> it instanceof Control.If || it instanceof Step.Switch)
+        .flatMap(WorkflowConstants::expressions)
+        .flatMap(it -> ReadPaths.of(it).stream())
+        .anyMatch(it -> it.head().equals(task.id()));
   }
 
   private static Stream<Step> behind(TaskFacts task) {
