@@ -38,8 +38,7 @@ public final class Senders {
 
   /** Returns whether a rule keeps all invalid messages away from the rules after it. */
   public static boolean isGuard(Rule rule) {
-    return rule.when().orElse(null) instanceof Expr.Unary(_, var operand, _)
-        && isValidity(operand)
+    return rule.when().filter(Senders::holdsIfInvalid).isPresent()
         && rule.enabled()
         && !rule.shadow()
         && rule.excepts().isEmpty()
@@ -137,6 +136,15 @@ public final class Senders {
               ? binary.operands().stream().allMatch(it -> tells(it, truth, lets))
               : binary.operands().stream().anyMatch(it -> tells(it, truth, lets));
       default -> isValidity(condition);
+    };
+  }
+
+  private static boolean holdsIfInvalid(Expr condition) {
+    return switch (condition) {
+      case Expr.Unary(_, var operand, _) -> isValidity(operand);
+      case Expr.Binary binary ->
+          binary.operator() == BinaryOperator.OR && holdsIfInvalid(binary.operands().getFirst());
+      default -> false;
     };
   }
 

@@ -34,6 +34,7 @@ final class SendersTest {
           rule r { on S %s signal f.paid with { key: n } } | '' | except "invalid" not is_valid()
           rule r { on S %s cancel f with { key: n } } | '' | let fine = is_valid() when fine
           rule g { on S priority %s when not is_valid() stop } rule r { on S priority 2 run f { n: n } } | 1 | 3
+          rule g { on S priority 1 when not is_valid() %s n > 9 stop } rule r { on S run f { n: n } } | and | or
           %s M match type == "m" { type: string n: int } rule r { on M run f { n: n } } | schema | message
           """)
   void shouldDemandCheckedMessages(String rules, String wrong, String right) {
