@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { ROOT, until, type Workbench } from './harness.ts';
 
 /** After these lines, Enter waits for the list of proposals. Otherwise it could arrive first, and prove nothing. */
-export const LINES_WITH_PROPOSALS = ['key id', 'stop'];
+export const LINES_WITH_PROPOSALS = ['on Placed', 'stop'];
 
 /** A new file has an error, whose underline shows that the server knows the file. */
 export const PLACEHOLDER = 'rule';

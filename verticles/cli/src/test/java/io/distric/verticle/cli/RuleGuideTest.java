@@ -171,25 +171,32 @@ final class RuleGuideTest {
   }
 
   @Test
-  void shouldStartOneWorkflowForTheRepeatedOrderOfTheReadme() throws IOException {
+  void shouldChargeTheOrderOfTheReadmeOnceAndRefundADoubtfulCharge() throws IOException {
     // given
-    take("readme.distric", readmeExamples(true));
-    Files.writeString(
-        folder.resolve("orders.jsonl"),
+    String tests =
         """
-        {"type": "placed", "id": "o", "at": "2026-01-01T12:00:00Z"}
-        {"type": "placed", "id": "o", "at": "2026-01-01T12:00:01Z"}
-        {"type": "shipped", "id": "o", "at": "2026-01-02T12:00:00Z"}
-        {"type": "placed", "id": "o", "at": "2026-01-29T12:00:00Z"}
-        """);
+        test "repeated" {
+          repeat 2 given { type: "placed", id: "o" }
+          after 1d given { type: "shipped", id: "o" }
+          after 28d given { type: "placed", id: "o" }
+          mock http.post => {}
+          expect task order.charge with { times: 1 }
+        }
+        test "the gateway times out" {
+          given { type: "placed", id: "o" }
+          mock order.charge => { status: 504 }
+          mock order.refund => { status: 503 }
+          mock order.refund => { status: 200 }
+          expect workflow order compensated with { error: "http_5xx", ran: ["refund"] }
+        }
+        """;
+    take("readme.distric", readmeExamples(true) + tests);
 
     // when
-    String output = run("$ distric eval -f readme.distric -m orders.jsonl --time-field at");
+    String output = run("$ distric test -f readme.distric");
 
     // then
-    List<String> starts = output.lines().filter(line -> line.contains("placed")).toList();
-    assertEquals(1, starts.size(), output);
-    assertTrue(starts.getFirst().startsWith("1 "), output);
+    assertTrue(output.endsWith("2 tests, 0 failed\n"), output);
   }
 
   /** Returns the examples that have a file name, or those without one. */
