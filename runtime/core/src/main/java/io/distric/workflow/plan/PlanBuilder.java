@@ -73,7 +73,7 @@ public final class PlanBuilder {
     this.written = written;
     this.workflow = GraphForm.of(written);
     this.unnamed = written.isOrdered() ? new UnnamedSteps(workflow) : null;
-    this.drafts = PlanDraft.Table.of(workflow);
+    this.drafts = PlanDraft.Table.of(written);
     this.version = version;
     this.language = language;
     this.level = level;
@@ -90,7 +90,7 @@ public final class PlanBuilder {
     this.written = outer.written;
     this.workflow = outer.workflow;
     this.unnamed = outer.unnamed;
-    this.drafts = PlanDraft.Table.ofBody(loop);
+    this.drafts = PlanDraft.Table.ofBody(written, loop);
     this.version = outer.version;
     this.language = outer.language;
     this.level = outer.level;

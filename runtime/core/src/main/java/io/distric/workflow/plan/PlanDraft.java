@@ -1,17 +1,22 @@
 package io.distric.workflow.plan;
 
+import io.distric.dsl.ast.Control;
 import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.compile.CompiledExpression;
 import io.distric.dsl.order.Unnamed;
 import io.distric.workflow.plan.PlanNode.Branch;
 import io.distric.workflow.plan.PlanNode.Part;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -99,34 +104,56 @@ final class PlanDraft {
   static final class Table {
     private final List<PlanDraft> named = new ArrayList<>();
     private final List<PlanDraft> unnamed = new ArrayList<>();
-    private final int firstUnnamed;
 
-    private Table(int firstUnnamed) {
-      this.firstUnnamed = firstUnnamed;
+    /** The unused ordinals of each id. An invalid workflow can have an id twice. */
+    private final Map<String, ArrayDeque<Integer>> ordinals = new TreeMap<>();
+
+    private int firstUnnamed;
+
+    /** Numbers the steps as they are written, because a {@code continue} reorders the graph. */
+    private Table(List<Step> main, List<Step> onFailure) {
+      inPlan(main).forEach(this::reserve);
+      inPlan(main)
+          .flatMap(step -> step instanceof Step.Task task ? task.undo().stream() : Stream.empty())
+          .forEach(undo -> reserve(undo.id()));
+      inPlan(onFailure).forEach(this::reserve);
     }
 
-    static Table of(Workflow workflow) {
-      int onFailure = workflow.onFailure().map(it -> namedNodes(it.steps(), false)).orElse(0);
-      return new Table(namedNodes(workflow.steps(), true) + onFailure);
+    static Table of(Workflow written) {
+      return new Table(
+          written.steps(), written.onFailure().map(Workflow.OnFailure::steps).orElse(List.of()));
     }
 
-    static Table ofBody(Step loop) {
-      return new Table(namedNodes(loop.inside().getFirst(), true));
+    static Table ofBody(Workflow written, Step loop) {
+      List<Step> candidates = written.isOrdered() ? written.allSteps() : List.of(loop);
+      Step own =
+          candidates.stream().filter(it -> it.id().equals(loop.id())).findFirst().orElseThrow();
+      return new Table(own.inside().getFirst(), List.of());
     }
 
-    private static int namedNodes(List<Step> steps, boolean withUndos) {
-      return steps.stream().mapToInt(step -> namedNodes(step, withUndos)).sum();
+    /** Returns the named steps without those in loops and waits, which have plans of their own. */
+    private static Stream<Step> inPlan(List<Step> steps) {
+      List<Step> found = new ArrayList<>();
+      for (Step step : steps) {
+        if (!(step instanceof Control)) {
+          found.add(step);
+        }
+        if (step instanceof Control || step instanceof Step.Switch) {
+          step.inside().forEach(inner -> inPlan(inner).forEach(found::add));
+        }
+      }
+      return found.stream();
     }
 
-    private static int namedNodes(Step step, boolean withUndos) {
-      return switch (step) {
-        case Step.Task task when withUndos && task.undo().isPresent() -> 2;
-        case Step.Wait pause when pause.block().isPresent() -> 2;
-        case Step.Switch choice ->
-            (Unnamed.is(choice) ? 0 : 1)
-                + choice.inside().stream().mapToInt(it -> namedNodes(it, withUndos)).sum();
-        default -> 1;
-      };
+    private void reserve(Step step) {
+      reserve(step.id());
+      if (step instanceof Step.Wait pause && pause.block().isPresent()) {
+        reserve(Step.Block.id(step.id()));
+      }
+    }
+
+    private void reserve(String id) {
+      ordinals.computeIfAbsent(id, _ -> new ArrayDeque<>(1)).add(firstUnnamed++);
     }
 
     PlanDraft add(Step step, Part part, @Nullable Branch within) {
@@ -138,7 +165,8 @@ final class PlanDraft {
     }
 
     PlanDraft add(String id, Part part, List<String> after, @Nullable Branch within) {
-      return addTo(named, new PlanDraft(named.size(), id, part, after, within));
+      int ordinal = Objects.requireNonNull(ordinals.get(id), id).remove();
+      return addTo(named, new PlanDraft(ordinal, id, part, after, within));
     }
 
     private PlanDraft addTo(List<PlanDraft> drafts, PlanDraft draft) {
@@ -160,7 +188,9 @@ final class PlanDraft {
         throw new IllegalStateException(
             "internal error: the plan has " + named.size() + " named steps, not " + firstUnnamed);
       }
-      return Stream.concat(named.stream(), unnamed.stream()).toList();
+      return Stream.concat(named.stream(), unnamed.stream())
+          .sorted(Comparator.comparingInt(it -> it.ordinal))
+          .toList();
     }
 
     /** Returns the ids of all steps whose results expressions can read. */

@@ -37,7 +37,9 @@ final class WrittenOrderTest {
           defaults { strict_values: false }
           steps {
             foreach each: n in [1] with { optional: true } {
-              if %s { task a: x.y with { optional: true } } else { task b: x.y }
+              repeat rounds: until true with { max: 1, every: 1s, optional: true } {
+                if %s { task a: x.y with { optional: true } } else { task b: x.y }
+              }
             }
             task c: x.y
           }
@@ -131,6 +133,30 @@ final class WrittenOrderTest {
     assertEquals(plain.world.keys, nested.world.keys);
     assertEquals(
         plain.world.end().tasks().getLast().id(), nested.world.end().tasks().getLast().id());
+  }
+
+  @Test
+  void shouldNumberStepsAsWrittenDespiteAContinue() {
+    // given
+    String text =
+        ordered(
+            """
+            wait w: signal("go") with { timeout: 1h } on timeout {
+              if true { task a: x.y } else { task b: x.y  continue }
+              task c: x.y
+              continue
+            }
+            """);
+    MoveRig rig = new MoveRig(text, "{}");
+
+    // when
+    rig.world.advance(HOUR);
+
+    // then
+    assertEquals(List.of("a", "c"), rig.world.requests);
+    assertEquals(
+        List.of("w", "a", "b", "c"),
+        rig.world.end().tasks().stream().map(it -> it.step()).toList());
   }
 
   @Test

@@ -197,10 +197,7 @@ final class InsertedSteps {
       boolean getsReachedFollower =
           Arrays.stream(node.after())
               .filter(reached::get)
-              .mapToObj(next -> plan.node(next).id())
-              .anyMatch(
-                  id ->
-                      Arrays.stream(before.after()).noneMatch(it -> old.node(it).id().equals(id)));
+              .anyMatch(next -> !follows(old.counterpart(plan.node(next)), before));
       PlanNode early = getsReachedFollower ? overtaking(node) : null;
       if (early != null) {
         return "step '"
@@ -214,6 +211,10 @@ final class InsertedSteps {
       }
     }
     return null;
+  }
+
+  private static boolean follows(@Nullable PlanNode next, PlanNode first) {
+    return next != null && Arrays.stream(first.after()).anyMatch(it -> it == next.ordinal());
   }
 
   private boolean hasEnded(PlanNode node) {

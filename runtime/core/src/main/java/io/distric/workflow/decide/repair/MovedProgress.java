@@ -59,7 +59,7 @@ final class MovedProgress {
     int opposite = chosen;
     for (PlanNode step : old.nodes) {
       int before = branchAround(old, step, oldChoice);
-      PlanNode same = before < 0 ? null : plan.counterpart(step);
+      PlanNode same = before < 0 || step.unnamed() != null ? null : plan.counterpart(step);
       int after = same == null ? -1 : branchAround(plan, same, choice);
       if (after >= 0 && before == chosen) {
         return after;
