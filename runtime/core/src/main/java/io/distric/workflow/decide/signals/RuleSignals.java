@@ -29,6 +29,7 @@ import io.distric.workflow.state.messages.DedupWindow;
 import io.distric.workflow.state.messages.KeptSignals;
 import io.distric.workflow.state.messages.RestartLinks;
 import io.distric.workflow.state.messages.RoutedSignal;
+import io.distric.workflow.state.messages.UsedKey;
 import io.distric.workflow.state.steps.Signal;
 import io.distric.workflow.state.steps.SignalStart;
 import java.util.ArrayList;
@@ -353,7 +354,13 @@ public final class RuleSignals {
         .first(routed.workflow(), state.keyInUse(routed.workflow(), key), CANDIDATES_MAX)
         .stream()
         .map(header -> Objects.requireNonNull(state.instances.get(header.high, header.low)))
+        .filter(it -> !(waits(routed) && leavesKeyFree(it)))
         .toList();
+  }
+
+  /** With {@code once}, signals with {@code keep} wait for the correction of an invalid input. */
+  private static boolean leavesKeyFree(InstanceState instance) {
+    return DeclaredKey.isOnce(instance.header.plan) && UsedKey.isLeftFreeBy(instance);
   }
 
   /** Plans {@link #handOver} for instances that open: new ones, and failed ones after a retry. */
@@ -373,7 +380,7 @@ public final class RuleSignals {
   public static void handOver(Decision decision, InstanceState receiver, EngineState state) {
     KeptSignals kept = state.keptSignals;
     KeptSignals.Kept first = kept.first(receiver.header, state.findsAnySpelling());
-    if (first == null) {
+    if (first == null || leavesKeyFree(receiver)) {
       return;
     }
     if (first.routed().expiresAt() <= decision.now() && first.routed().signal().start() == null) {

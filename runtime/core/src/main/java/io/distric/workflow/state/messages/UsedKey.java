@@ -1,6 +1,8 @@
 package io.distric.workflow.state.messages;
 
 import io.distric.api.Event;
+import io.distric.command.ViolationText;
+import io.distric.dsl.ast.Options;
 import io.distric.message.JsonHash;
 import io.distric.workflow.plan.DeclaredKey;
 import io.distric.workflow.plan.PlanNode;
@@ -33,7 +35,11 @@ public record UsedKey(String workflow, String key, long until, UUID instance, in
   /** Returns whether an instance has failed for its input before any step, and so uses no key. */
   public static boolean isLeftFreeBy(InstanceState instance) {
     Event.Failure error = instance.error;
-    if (error == null || !error.code().equals("input_invalid")) {
+    // An undo by an operator replaces the error, and a move can remove the violations.
+    boolean isInvalid =
+        instance.header.plan.defaults.isSet(Options.STRICT_INPUT)
+            && ViolationText.isIn(instance.header.fields);
+    if (error == null || !(isInvalid || error.code().equals("input_invalid"))) {
       return false;
     }
     // A step can fail with the same code.

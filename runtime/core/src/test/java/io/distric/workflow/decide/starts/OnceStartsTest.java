@@ -150,6 +150,15 @@ final class OnceStartsTest {
   }
 
   @Test
+  void shouldUseNoKeyForAnInvalidInputThatAnOperatorHasUndone() {
+    UUID invalid = instance(rig.send("{'id':'a','n':'x'}"));
+
+    rig.world.run(new Command.RetryInstance(invalid, new Retry.UndoOnly(false)));
+
+    assertEquals("started", effects(rig.send(ORDER)));
+  }
+
+  @Test
   void shouldNotRunAnInvalidInputBesideItsCorrection() {
     rig.world.start("{'id':'a','n':1.5}");
     UUID valid = instance(rig.send(ORDER));
