@@ -107,7 +107,10 @@ public final class LateSignals {
                 wait.id(),
                 receiver.id(),
                 isApproval(wait, receiver) ? "an answer" : "a kept signal"),
-        "give the workflow's key with { once: 30d }, or send the id of the request and compare it,"
-            + " as in where: %s.result.request == input.request".formatted(wait.id()));
+        (isApproval(wait, receiver) ? "" : "remove keep, or ")
+            + "send the id of the request and compare it, as in where: "
+            + wait.id()
+            + ".result.request == input.request. If a key must never run again, give it with {"
+            + " once: 30d }");
   }
 }

@@ -74,11 +74,7 @@ final class SignalProcessor {
       return;
     }
     Address address = command.businessKey() == null ? Address.ID : Address.KEY;
-    if (command.step() == null) {
-      SignalDelivery.deliver(state, decision, receiver, signal, address);
-    } else {
-      SignalDelivery.deliverTo(state, decision, receiver, signal, address, command.step());
-    }
+    SignalDelivery.deliverDirect(state, decision, receiver, signal, address, command.step());
     if (decision.outcome() == Outcome.Done.DONE) {
       ids.forEach(id -> decision.change(state.dedup, record(decision.context(), command, id)));
       if (ids.size() > 1) {

@@ -53,7 +53,7 @@ final class SecondStartStoriesTest {
           """)
   void shouldTakeAnAnswerByKeyOnlyIfItMeansOneInstance(
       String choice, String where, String option, String expected) throws IOException {
-    assertPasses(
+    String text =
         """
         workflow refund {
           input { id: string  n: int }
@@ -70,7 +70,58 @@ final class SecondStartStoriesTest {
           expect %s
         }
         """
-            .formatted(choice, where, option, expected));
+            .formatted(choice, where, option, expected);
+
+    assertPasses(text);
+    assertPasses(text.replace("approval(", "signal("));
+  }
+
+  @Test
+  void shouldNotBufferAnAnswerThatCanMeanAnEarlierInstance() throws IOException {
+    assertPasses(
+        """
+        workflow refund {
+          key input.id with { on_running: "replace" }
+          steps {
+            wait rest: 1m
+            wait review: signal("ok") with { roles: ["finance"], timeout: 1d }
+            task pay: core.echo { n: input.n }
+          }
+        }
+        test "the answer for the first refund" {
+          given workflow refund { id: "a", n: 20 }
+          after 1h given workflow refund { id: "a", n: 9000 }
+          after 1s given signal refund.ok {} with { key: "a", roles: ["finance"], refused: true }
+          expect no task refund.pay
+        }
+        """);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"SHIPPED INVALID", "INVALID SHIPPED"})
+  void shouldKeepASignalForTheCorrectionOfAnInvalidInput(String order) throws IOException {
+    assertPasses(
+        """
+        message Shipped match type == "shipped" { id: string }
+        rule shipped { on Shipped  signal order.shipped with { key: id, keep: 1h } }
+        workflow order {
+          input { id: string  n: int }
+          key input.id with { once: 30d }
+          steps {
+            wait shipping: signal("shipped") with { timeout: 1d }
+            task bill: core.echo { n: input.n }
+          }
+          on failure { wait calm: 1m }
+        }
+        test "a corrected order" {
+          %s
+          after 5m given workflow order { id: "a", n: 1 }
+          expect task order.bill { n: 1 }
+        }
+        """
+            .formatted(order)
+            .replace("SHIPPED", "given { type: \"shipped\", id: \"a\" }\n")
+            .replace("INVALID", "given workflow order { id: \"a\", n: \"x\" }\n"));
   }
 
   private void assertPasses(String text) throws IOException {

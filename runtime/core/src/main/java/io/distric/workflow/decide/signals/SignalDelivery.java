@@ -15,6 +15,7 @@ import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.state.EngineState;
 import io.distric.workflow.state.instance.InstanceState;
 import io.distric.workflow.state.instance.Lineage;
+import io.distric.workflow.state.instance.WaitIds;
 import io.distric.workflow.state.messages.RestartLinks;
 import io.distric.workflow.state.steps.ApprovalHistory;
 import io.distric.workflow.state.steps.Protection;
@@ -22,6 +23,7 @@ import io.distric.workflow.state.steps.Signal;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Gives signals to the steps that wait for them. A signal to an instance reaches the steps of all
@@ -80,16 +82,27 @@ public final class SignalDelivery {
     }
   }
 
-  /** Gives a signal to the wait that it names, or else rejects the command. */
-  public static void deliverTo(
+  /**
+   * Delivers a signal that a client has sent directly, or else rejects the command.
+   *
+   * @param step the wait that the signal names, or null
+   */
+  public static void deliverDirect(
       EngineState state,
       Decision decision,
       InstanceState receiver,
       Signal signal,
       Address address,
-      String step) {
-    OpenWait waiting = new WaitChoice(state, decision, receiver, signal, address).named(step);
-    if (waiting != null) {
+      @Nullable String step) {
+    WaitChoice choice = new WaitChoice(state, decision, receiver, signal, address);
+    // For the signals of rules, the checker does this.
+    Outcome.Rejection refusal =
+        step != null && WaitIds.isId(step) ? null : choice.refusalByReusedKey();
+    if (refusal != null) {
+      decision.answer(refusal);
+    } else if (step == null) {
+      deliver(state, decision, receiver, signal, address);
+    } else if (choice.named(step) instanceof OpenWait waiting) {
       give(state, decision, waiting, signal);
     }
   }

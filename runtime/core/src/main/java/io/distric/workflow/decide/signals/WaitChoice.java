@@ -97,6 +97,26 @@ record WaitChoice(
         || WaitCount.runs(decision, outermost, receiver.header.plan.workflow) > 1;
   }
 
+  /**
+   * Returns why a client cannot answer a {@code signal(…)} with roles by this key, or null. Such a
+   * wait also takes buffered answers, so it need not be open.
+   */
+  Outcome.@Nullable Rejection refusalByReusedKey() {
+    if (!isByReusedKey() || !WaitCount.remains(decision, receiver, this::takesLateAnswers)) {
+      return null;
+    }
+    Outcome.Rejection refusal =
+        new SignalAdmission(receiver, state).refusal(signal, decision.context().language());
+    return refusal == null ? ambiguous() : refusal;
+  }
+
+  private boolean takesLateAnswers(PlanNode.Wait wait) {
+    return hasName(wait)
+        && wait.rule().isApproval()
+        && !wait.rule().exact()
+        && wait.where() == null;
+  }
+
   /** The graph form takes such an answer, as in earlier releases. */
   private boolean isByReusedKey() {
     return address == Address.KEY
