@@ -184,6 +184,7 @@ public enum DiagnosticCode {
   SECOND_START_UNDECIDED("R490", "a key does not say what a second start does"),
   START_CONFLICT("R491", "a start contradicts the key of its workflow"),
   SIGNAL_BY_REUSED_KEY("R492", "a signal can reach the next instance with its key"),
+  KEYS_UNKNOWN("R493", "after a change, a used key can run again"),
   PAYLOAD_DEFAULT("R437", "a field of a payload has a default"),
   BAD_ERROR_CODE("R438", "invalid error code"),
   WORKFLOW_CONSTANTS_TOO_LARGE("R439", "the constants of a workflow are too large"),

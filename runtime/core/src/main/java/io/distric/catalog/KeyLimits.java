@@ -10,6 +10,7 @@ import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.Options;
 import io.distric.dsl.ast.Rule;
+import io.distric.dsl.ast.Schedule;
 import io.distric.dsl.ast.StartOptions;
 import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.Workflow;
@@ -88,11 +89,11 @@ final class KeyLimits {
                         "send all messages of a key with the same header Message-Key"));
               }
             });
-    plan.model().workflows().forEach(it -> warnings.addAll(ofDetachedStarts(it, plan, partitions)));
     SelectingKeys keys = new SelectingKeys(plan.model(), fields);
     Set<String> limited = withKeyOptions(plan.model());
     Set<String> edited = new HashSet<>(limited);
     edited.removeIf(id -> !plan.edits().containsKey(new ItemKey(ItemKind.WORKFLOW, id)));
+    warnings.addAll(ofOtherStarts(plan, partitions, fields));
     for (Rule rule : plan.model().rules()) {
       ItemKey key = new ItemKey(ItemKind.RULE, rule.id());
       boolean isNew = plan.edits().containsKey(key) || runsAny(rule, edited);
@@ -121,6 +122,53 @@ final class KeyLimits {
       }
     }
     return warnings;
+  }
+
+  /** Returns the warnings for detached steps and schedules. */
+  private static List<Diagnostic> ofOtherStarts(
+      ChangePlan plan, int partitions, PartitionFields fields) {
+    List<Diagnostic> warnings = new ArrayList<>();
+    Set<String> limited = withKeyOptions(plan.model());
+    for (Workflow workflow : plan.model().workflows()) {
+      warnings.addAll(ofDetachedStarts(workflow, plan, partitions));
+      ItemKey key = new ItemKey(ItemKind.WORKFLOW, workflow.id());
+      for (Step step : limited.isEmpty() ? List.<Step>of() : workflow.allSteps()) {
+        if (step instanceof Step.Detached start
+            && start.onRunning().isEmpty()
+            && limited.contains(start.workflow())) {
+          String hint =
+              "start this workflow with the business key of the detached one as header Message-Key;"
+                  + " otherwise the step can fail with wrong_partition";
+          warnings.addAll(ofStart(plan, key, start.workflow(), step.span(), hint));
+        }
+      }
+    }
+    for (Schedule schedule : plan.model().schedules()) {
+      if (fields.isEmpty() && limited.contains(schedule.workflow())) {
+        ItemKey key = new ItemKey(ItemKind.SCHEDULE, schedule.id());
+        String hint =
+            "schedules run in the first partition, so start its keys in no other way; for a run by"
+                + " hand, use 'distric schedule run'";
+        warnings.addAll(ofStart(plan, key, schedule.workflow(), schedule.span(), hint));
+      }
+    }
+    return warnings;
+  }
+
+  /** Returns a warning if a change has the caller or the workflow that it starts. */
+  private static List<Diagnostic> ofStart(
+      ChangePlan plan, ItemKey caller, String workflow, Span span, String hint) {
+    ItemKey started = new ItemKey(ItemKind.WORKFLOW, workflow);
+    if (!plan.edits().containsKey(caller) && !plan.edits().containsKey(started)) {
+      return List.of();
+    }
+    return List.of(
+        CatalogFault.LIMIT_PER_PARTITION.at(
+            plan.files().getOrDefault(caller, "catalog"),
+            span,
+            "%s starts %s, whose key limits its instances, but each partition knows only its own keys"
+                .formatted(caller, started),
+            hint));
   }
 
   private static List<Diagnostic> ofDetachedStarts(

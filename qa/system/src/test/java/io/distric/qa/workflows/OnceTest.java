@@ -8,11 +8,17 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.protobuf.ByteString;
 import io.distric.grpc.v1.MessageReceipt;
 import io.distric.grpc.v1.SendRequest;
+import io.distric.qa.fixtures.FrameClient;
 import io.distric.qa.fixtures.GrpcClient;
 import io.distric.qa.fixtures.LocalNode;
+import io.distric.qa.fixtures.SocketAnswers;
 import io.distric.verticle.cli.Console;
 import io.vertx.core.json.JsonObject;
+import java.net.URI;
+import java.net.http.HttpClient;
 import java.net.http.HttpResponse;
+import java.net.http.WebSocket;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
@@ -68,6 +74,56 @@ final class OnceTest {
       var call =
           grpc.call("distric.v1.Ingest", "Send", "", MessageReceipt.getDefaultInstance(), sent);
       assertHas(call.next().toString(), "status: \"skipped\"", "reason: \"input_differs\"");
+    }
+  }
+
+  @Test
+  void shouldSayOverTcpAndWebSocketThatTheInputDiffers() throws Exception {
+    String first = instance(place(node, "s", 1));
+    String skipped = "\"skipped\",\"input_differs\":true";
+
+    try (FrameClient tcp = FrameClient.open(node.node())) {
+      assertHas(tcp.message("message-key: s", order("s", 2)).body(), skipped, first);
+      assertHas(tcp.message(order("s", 2)).body(), "DC-1070");
+    }
+    SocketAnswers answers = new SocketAnswers();
+    URI uri = URI.create(node.node().url().replace("http", "ws") + "/api/v1/messages");
+    try (HttpClient http = HttpClient.newHttpClient()) {
+      WebSocket socket =
+          http.newWebSocketBuilder().header("Message-Key", "s").buildAsync(uri, answers).join();
+      try {
+        socket.sendText(order("s", 2), true).join();
+        assertHas(answers.next(), skipped, first);
+      } finally {
+        socket.abort();
+        http.shutdownNow();
+      }
+    }
+  }
+
+  @Test
+  void shouldWarnOfStartsThatCanReachAnotherPartition() throws Exception {
+    assertHas(
+        tryOtherStarts(node),
+        "R509: schedule 'weekly' starts workflow 'order'",
+        "R509: workflow 'opening' starts workflow 'order'");
+  }
+
+  @Test
+  @Tag("all")
+  void shouldLetAllKindsOfStartMeetByAPartitionField() throws Exception {
+    try (LocalNode by =
+        LocalNode.start(dir, RULES, PARTITIONS, "3", "coordinate.partitionBy", "id")) {
+      for (String id : List.of("a", "b", "c", "all")) {
+        String first = instance(by.send(order(id, 1)));
+        byte[] input = order(id, 1).getBytes(UTF_8);
+
+        assertEquals(first, instance(by.send(order(id, 1))));
+        assertEquals(
+            first, instance(by.post("/api/v1/workflows/order/run", "application/json", input)));
+      }
+      assertHas(output(by, "schedule run daily -o json"), "\"skipped\"");
+      assertFalse(tryOtherStarts(by).contains("R509: schedule"));
     }
   }
 
@@ -136,6 +192,15 @@ final class OnceTest {
       assertEquals(429, place(small, "next", 1).statusCode());
       assertHas(output(small, "doctor"), warning + "80 %");
     }
+  }
+
+  private String tryOtherStarts(LocalNode at) throws Exception {
+    String text =
+        """
+        schedule weekly "0 3 * * 1" run order { id: day }
+        workflow opening { workflow o: order { id: input.id } with { detached: true } }
+        """;
+    return output(at, "apply --dry-run -f " + Files.writeString(dir.resolve("a.distric"), text));
   }
 
   private static String order(String id, int n) {

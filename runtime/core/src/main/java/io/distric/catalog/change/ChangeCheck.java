@@ -65,6 +65,7 @@ record ChangeCheck(
               }
             });
     RefusedException.ifErrors(diagnostics);
+    diagnostics.addAll(KeyEdits.warnings(baseModel, model, files));
     checkWindows(change, model, diagnostics);
     return model;
   }

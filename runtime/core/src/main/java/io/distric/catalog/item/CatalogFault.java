@@ -24,6 +24,8 @@ public enum CatalogFault {
   WINDOW_EMPTIED(DiagnosticCode.WINDOW_EMPTIED, Severity.WARNING),
   /** A change makes the stored keys of a live table unusable. */
   TABLE_NEEDS_LOAD(DiagnosticCode.TABLE_NEEDS_LOAD, Severity.WARNING),
+  /** A change adds or removes {@code once}, or changes its key. */
+  KEYS_UNKNOWN(DiagnosticCode.KEYS_UNKNOWN, Severity.WARNING),
   /** A change removes a window or live table that a rule reads. */
   STILL_READ(DiagnosticCode.STILL_READ, Severity.ERROR),
   /** A file of a watched folder is empty. */

@@ -36,6 +36,8 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class ScheduledRunsTest {
 
@@ -117,6 +119,22 @@ final class ScheduledRunsTest {
     assertEquals(List.of("wait 1", "wait 1", "skip 1"), limits);
   }
 
+  @ParameterizedTest
+  @CsvSource({"on_running: \"skip\", wait 1", "on_running: \"replace\", wait 1", "once: 1d, ''"})
+  void shouldQueueMissedTimesUnlessTheKeyHasOnce(String option, String limit) {
+    // given
+    String text = "workflow report { key input.day with { " + option + " } task t: core.echo }";
+    Model model = new SourceReader().read(new SourceText("test.distric", text)).model();
+    ActiveCatalog catalog = with(catalog("* * * * *", "{ missed: \"each\" }").schedules(), model);
+
+    // when
+    EvaluatedBatch due = due(catalog, Map.of(), "2026-10-24T13:54:10Z");
+
+    // then
+    Command.Run run = due.messages().getFirst().runs().getFirst();
+    assertEquals(limit, run.fields().textOrEmpty(Field.KEY_LIMIT));
+  }
+
   @Test
   void shouldSpreadThousandsOfMessages() {
     // given
@@ -187,11 +205,15 @@ final class ScheduledRunsTest {
   }
 
   private static ActiveCatalog with(ActiveSchedules schedules) {
+    return with(schedules, Model.EMPTY);
+  }
+
+  private static ActiveCatalog with(ActiveSchedules schedules, Model model) {
     Matcher matcher = Objects.requireNonNull(schedules.matcher());
     return new ActiveCatalog(
         1,
         matcher,
-        Model.EMPTY,
+        model,
         Map.of(),
         Map.of(),
         schedules,
