@@ -38,8 +38,9 @@ final class KeyEditsTest {
 
   private String apply(String option, String key) {
     String text =
-        "workflows: [{id: w, %s, key: {ref: input.%s}, tasks: [{id: t, wait: {signal: go}}]}]";
-    return harness.done(bundle(text.formatted(option, key))).warnings().stream()
+        "workflows: [{id: w, %s, key: {ref: input.%s}, tasks: [{id: t, wait: {signal: go}}]}]"
+            .formatted(option, key);
+    return harness.done(bundle(text)).warnings().stream()
         .map(it -> it.code() + " " + it.message().replaceFirst(", so .*", ""))
         .collect(Collectors.joining("; "));
   }

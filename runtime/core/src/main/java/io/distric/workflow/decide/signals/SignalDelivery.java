@@ -22,6 +22,7 @@ import io.distric.workflow.state.steps.Protection;
 import io.distric.workflow.state.steps.Signal;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -102,8 +103,8 @@ public final class SignalDelivery {
       decision.answer(refusal);
     } else if (step == null) {
       deliver(state, decision, receiver, signal, address);
-    } else if (choice.named(step) instanceof OpenWait waiting) {
-      give(state, decision, waiting, signal);
+    } else {
+      Optional.ofNullable(choice.named(step)).ifPresent(it -> give(state, decision, it, signal));
     }
   }
 
