@@ -2,24 +2,18 @@ package io.distric.dsl.explore;
 
 import io.distric.dsl.ast.Effect;
 import io.distric.dsl.ast.Expr;
-import io.distric.dsl.ast.Locality;
 import io.distric.dsl.ast.Sender;
 import io.distric.dsl.ast.Step;
-import io.distric.dsl.ast.TaskError;
 import io.distric.dsl.ast.Test;
-import io.distric.dsl.ast.Test.Answer;
+import io.distric.dsl.ast.Test.Expectation;
 import io.distric.dsl.explore.Experiment.Change;
 import io.distric.dsl.explore.Story.Beat;
 import io.distric.dsl.match.Matches;
-import io.distric.dsl.source.Span;
-import io.distric.dsl.task.TaskDescriptions;
 import io.distric.dsl.testing.LiteralValues;
 import io.distric.dsl.testing.Playback;
-import io.distric.dsl.testing.TaskFacts;
 import io.distric.dsl.testing.WorkflowTrials.Call;
 import io.distric.dsl.testing.WorkflowTrials.Run;
 import io.distric.dsl.value.Json;
-import io.distric.dsl.value.Times;
 import io.distric.dsl.value.Value;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -42,7 +36,7 @@ final class Disturbances {
   private static final long REPEATS_WITHIN = Duration.ofDays(4).toMillis();
 
   private static final int MESSAGES_MAX = 12;
-  private static final int CALLS_MAX = 3;
+  private static final int DELAYS_MAX = 3;
   private static final int TIMES_MAX = 8;
   private static final int FIELDS_MAX = 40;
 
@@ -131,10 +125,11 @@ final class Disturbances {
         .filter(it -> played.message(it.id()).isPresent())
         .forEach(this::spoil);
     played.runs().forEach(this::retry);
-    tasks.forEach(this::disturbCalls);
+    TaskDisturbances ofTasks = new TaskDisturbances(application, reach, played, this::add);
+    tasks.forEach(ofTasks::disturbCalls);
     beats.forEach(this::repeat);
     reach.limited(played.runs(), TIMES_MAX, "instances of a story").forEach(this::cancel);
-    tasks.forEach(this::fail);
+    tasks.forEach(ofTasks::fail);
     beats.forEach(this::delay);
     beats.stream().filter(isCopy.negate()).forEach(this::spoil);
     return all;
@@ -175,127 +170,6 @@ final class Disturbances {
             reference,
             change,
             Stream.concat(parent.sentences().stream(), Stream.of(sentence)).toList()));
-  }
-
-  private void disturbCalls(String task) {
-    List<Call> calls = played.calls(task);
-    List<Integer> answered =
-        IntStream.range(0, calls.size())
-            .filter(i -> calls.get(i).result() != Value.Missing.MISSING)
-            .boxed()
-            .toList();
-    String code = application.task(task).isHttp() ? "http_503" : TaskError.CONNECT_FAILED.code();
-    for (int index : reach.limited(answered, CALLS_MAX, "calls of a task in a story")) {
-      Optional<Integer> call = Optional.of(index + 1);
-      Answer result = Story.mock(task, calls.get(index).result()).answer();
-      Optional<Boolean> effect = calls.get(index).acted() ? Optional.empty() : Optional.of(false);
-      if (connects(application.task(task))) {
-        add(
-            with(task, new Answer.Detailed(new Answer.Fault(code), call, Optional.empty(), false)),
-            new Change.Unavailable(task, index + 1),
-            "Task '%s' fails once with %s.".formatted(task, code));
-      }
-      add(
-          with(task, new Answer.Detailed(result, call, effect, true)),
-          new Change.Other("let the workflow handle the error worker_lost of '" + task + "'"),
-          "The worker of task '%s' is lost before it reports.".formatted(task));
-      Duration slow = timeLimit(application.task(task));
-      add(
-          with(
-              task,
-              new Answer.Detailed(
-                  new Answer.Delayed(result, LiteralValues.expression(new Value.Length(slow))),
-                  call,
-                  effect,
-                  false)),
-          new Change.Other("let the steps that depend on '" + task + "' wait for it"),
-          "Task '%s' takes %s.".formatted(task, Times.spell(slow)));
-      if (index > 0) {
-        add(
-            with(
-                task,
-                new Answer.Detailed(
-                    new Answer.Fault(refusal(task)), call, Optional.empty(), false)),
-            failure(task),
-            "Call %d of task '%s' is refused.".formatted(index + 1, task));
-      }
-    }
-  }
-
-  /** A coordinator lists its workers itself, and a task for one host does its work there. */
-  private static boolean connects(TaskFacts task) {
-    boolean isLocal =
-        task
-            .options()
-            .find(Locality.OPTION)
-            .or(() -> task.workflow().taskDefaults().find(Locality.OPTION))
-            .stream()
-            .flatMap(it -> Locality.labelsOf(it).stream())
-            .anyMatch(label -> !(label.value() instanceof Expr.Literal));
-    return task.isHttp()
-        || !(isLocal
-            || task.type().equals(TaskDescriptions.WORKERS_LIST)
-            || task.type().startsWith("core.")
-            || task.type().startsWith("table.")
-            || task.type().equals(TaskDescriptions.MESSAGE_SEND)
-            || task.type().equals(TaskDescriptions.DECISION_EVALUATE));
-  }
-
-  private static Duration timeLimit(TaskFacts task) {
-    return task.options()
-        .timeout()
-        .or(() -> task.workflow().taskDefaults().timeout())
-        .orElse(Duration.ofMinutes(5));
-  }
-
-  private String refusal(String task) {
-    return application.task(task).isHttp() ? "http_422" : TaskError.BAD_INPUT.code();
-  }
-
-  private static Change failure(String task) {
-    return new Change.Other(
-        "let the other effects wait for the success of '"
-            + task
-            + "', or undo them if it fails; keep those that must stay with 'commit'");
-  }
-
-  /** Only the refusal is for one call, because no retry follows it. */
-  private void fail(String task) {
-    Call last = played.calls(task).getLast();
-    if (last.result() == Value.Missing.MISSING) {
-      return;
-    }
-    TaskFacts facts = application.task(task);
-    add(
-        with(
-            task,
-            new Answer.Detailed(
-                new Answer.Fault(refusal(task)), Optional.of(1), Optional.empty(), false)),
-        failure(task),
-        "Task '%s' is refused.".formatted(task));
-    if (!last.acted() || !facts.hasEffect(last.params())) {
-      return;
-    }
-    for (String code :
-        List.of(
-            facts.isHttp() ? "http_504" : TaskError.PLUGIN_ERROR.code(),
-            TaskError.TIMEOUT.code())) {
-      add(
-          with(
-              task,
-              new Answer.Detailed(
-                  new Answer.Fault(code), Optional.empty(), Optional.of(true), false)),
-          new Change.Other(
-              "treat a failure of '"
-                  + task
-                  + "' as a possible effect: set strict_effects: true, and undo it or test its"
-                  + " effect_stands"),
-          "Task '%s' has its effect, but fails with %s.".formatted(task, code));
-    }
-  }
-
-  private Story with(String task, Answer answer) {
-    return story.plus(new Test.Mock(task, answer, Span.NONE));
   }
 
   private void retry(Run run) {
@@ -421,7 +295,7 @@ final class Disturbances {
               .filter(it -> it > beat.at() + SECOND)
               .distinct()
               .toList();
-      for (long time : reach.limited(times, CALLS_MAX, "delays of a message")) {
+      for (long time : reach.limited(times, DELAYS_MAX, "delays of a message")) {
         add(
             story.shifted(beat, time - beat.at()),
             change,
@@ -464,15 +338,23 @@ final class Disturbances {
       return;
     }
     MessageFields fields = new MessageFields(application, beat.given(), message);
+    // A message on which no rule acts is like one that never comes, unless it is counted or gets a
+    // reply.
+    boolean onlyActionsCount =
+        application.model().windows().isEmpty()
+            && stage.test().expectations().stream().noneMatch(Expectation.Always.class::isInstance)
+            && stage.rulesOf(beat.given()).equals(message.rules());
     for (List<String> field : reach.limited(fields.paths(), FIELDS_MAX, "fields of a message")) {
       for (Value value :
           fields.invalidValues(field).stream()
               .limit(parent.depth() == 0 ? Long.MAX_VALUE : 1)
               .toList()) {
         Expr.MapOf spoiled = LiteralValues.map(MessageFields.with(message.fields(), field, value));
-        Story invalid =
-            story.replaced(
-                new Beat(beat.id(), beat.given().with(spoiled, Duration.ZERO, 1), beat.at()));
+        Test.Given given = beat.given().with(spoiled, Duration.ZERO, 1);
+        if (onlyActionsCount && stage.rulesOf(given).isEmpty()) {
+          continue;
+        }
+        Story invalid = story.replaced(new Beat(beat.id(), given, beat.at()));
         String path = String.join(".", field);
         String sentence =
             name(beat)

@@ -7,13 +7,13 @@ import io.distric.dsl.explore.Experiment.Change;
 import io.distric.dsl.testing.TestOutcome;
 import io.distric.dsl.testing.TestRunner;
 import java.time.Instant;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
+import java.util.Comparator;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.PriorityQueue;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import java.util.function.Predicate;
@@ -30,7 +30,7 @@ public final class Explorer {
   /**
    * Long stories use up the limit of stories sooner: this many steps of the engine count as one.
    */
-  private static final int STEPS_PER_STORY = 40;
+  private static final int STEPS_PER_STORY = 30;
 
   private final Application application;
   private final TestRunner runner;
@@ -141,22 +141,27 @@ public final class Explorer {
     return test.expectations().stream().filter(Expectation.Always.class::isInstance).toList();
   }
 
-  /** The parents take turns, so that a limit cuts all alike. Returns false if it has. */
+  /**
+   * The parents get equal shares of the work, so that a limit cuts the longest. False if it has.
+   */
   private boolean disturb(List<Experiment> parents, Consumer<Experiment> judge) {
+    record Turn(Iterator<Experiment> rest, long work, int number) {}
     Iterator<Experiment> waiting = parents.iterator();
-    Deque<Iterator<Experiment>> turns = new ArrayDeque<>();
+    PriorityQueue<Turn> turns =
+        new PriorityQueue<>(Comparator.comparingLong(Turn::work).thenComparingInt(Turn::number));
     while (waiting.hasNext() || !turns.isEmpty()) {
-      Iterator<Experiment> turn =
+      Turn turn =
           waiting.hasNext()
-              ? Disturbances.of(application, reach, waiting.next()).iterator()
+              ? new Turn(Disturbances.of(application, reach, waiting.next()).iterator(), 0, stories)
               : turns.remove();
-      if (turn.hasNext()) {
-        if (Math.max(stories, reach.work() / STEPS_PER_STORY) >= limits.stories) {
+      if (turn.rest.hasNext()) {
+        long before = reach.work();
+        if (Math.max(stories, before / STEPS_PER_STORY) >= limits.stories) {
           return false;
         }
-        judge.accept(turn.next());
+        judge.accept(turn.rest.next());
         progress.accept(++stories);
-        turns.add(turn);
+        turns.add(new Turn(turn.rest, turn.work + reach.work() - before, stories));
       }
     }
     return true;

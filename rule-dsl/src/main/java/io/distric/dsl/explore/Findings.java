@@ -148,7 +148,13 @@ final class Findings {
     for (int size = Integer.highestOneBit(whole.experiment.story().beats().size());
         size > 0;
         size /= 2) {
-      List<Integer> ids = best.experiment.story().beats().stream().map(Story.Beat::id).toList();
+      // A message that only the disturbed story has is the disturbance itself.
+      Story reference = best.experiment.reference();
+      List<Integer> ids =
+          best.experiment.story().beats().stream()
+              .map(Story.Beat::id)
+              .filter(id -> reference.indexOf(id) >= 0)
+              .toList();
       for (int end = ids.size(); end > 0 && attempts++ < SHORTENINGS_MAX; end -= size) {
         Experiment shorter =
             best.experiment

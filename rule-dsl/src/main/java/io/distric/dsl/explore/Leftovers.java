@@ -81,8 +81,7 @@ record Leftovers(Application application, Experiment experiment, Run run, Workfl
                         && !it.calls().isEmpty())) {
       return Optional.empty();
     }
-    if (run.trial() instanceof Trial.Ended ended
-        && ended.error().filter(it -> it.code().equals("compensation_failed")).isPresent()) {
+    if (hasError("compensation_failed")) {
       boolean readsResult =
           undo.params().stream()
               .flatMap(it -> ReadPaths.of(it.value()).stream())
@@ -113,6 +112,18 @@ record Leftovers(Application application, Experiment experiment, Run run, Workfl
 
   private Optional<Harm> withoutUndo(TaskFacts task) {
     boolean isCommitted = behind(task).anyMatch(Control.Commit.class::isInstance);
+    // The author has planned a failure behind the task, which would then undo nothing.
+    if (!isCommitted
+        && hasError("point_of_no_return")
+        && hasFailingWaitBehind(task)
+        && hasUndoBefore(task)) {
+      return Optional.of(
+          harm(
+              task,
+              "undos",
+              "give the task an undo, and mock it; if the earlier effects must stay too, write"
+                  + " 'commit' behind it instead"));
+    }
     if (isCommitted
         || run.ending() == Test.Ending.FAILED
         || (run.ending() == Test.Ending.CANCELLED && !isTakenBack(task))) {
@@ -137,9 +148,7 @@ record Leftovers(Application application, Experiment experiment, Run run, Workfl
         && !undoesOnSignal()
         && (workflow.allSteps().stream()
                 .anyMatch(it -> it instanceof Step.Task task && task.undo().isPresent())
-            || (!decides(left)
-                && behind(left)
-                    .anyMatch(it -> it instanceof Step.Wait wait && failsAtTimeout(wait))));
+            || (!decides(left) && hasFailingWaitBehind(left)));
   }
 
   /** A task whose result chooses a branch is probably a query. */
@@ -153,6 +162,21 @@ record Leftovers(Application application, Experiment experiment, Run run, Workfl
 
   private static Stream<Step> behind(TaskFacts task) {
     return task.workflow().allSteps().stream().dropWhile(it -> !it.id().equals(task.id()));
+  }
+
+  private boolean hasError(String code) {
+    return run.trial() instanceof Trial.Ended ended
+        && ended.error().filter(it -> it.code().equals(code)).isPresent();
+  }
+
+  private static boolean hasUndoBefore(TaskFacts task) {
+    return task.workflow().allSteps().stream()
+        .takeWhile(it -> !it.id().equals(task.id()))
+        .anyMatch(it -> it instanceof Step.Task earlier && earlier.undo().isPresent());
+  }
+
+  private boolean hasFailingWaitBehind(TaskFacts task) {
+    return behind(task).anyMatch(it -> it instanceof Step.Wait wait && failsAtTimeout(wait));
   }
 
   private boolean failsAtTimeout(Step.Wait wait) {

@@ -28,7 +28,7 @@ final class Stage {
   private static final int REPLAYS_MAX = 8;
 
   /** Number of kept playbacks. Consecutive experiments share their references. */
-  private static final int KEPT_MAX = 16;
+  private static final int KEPT_MAX = 32;
 
   private final Test test;
   private final Instant begin;
@@ -46,7 +46,8 @@ final class Stage {
     Playback plain = variations.play(test, STEPS_MAX);
     reach.noteAnswers(plain);
     reach.note(plain);
-    this.stepsMax = Math.min(STEPS_MAX, STEPS_ADDED + (plain.isCut() ? 0 : 2 * plain.steps()));
+    this.stepsMax =
+        Math.min(STEPS_MAX, STEPS_ADDED + (plain.isCut() ? 0 : 2 * plain.stepsOfOneMessage()));
     this.written = Story.of(test, plain, begin.toEpochMilli());
   }
 
@@ -72,13 +73,13 @@ final class Stage {
   Played play(Story story) {
     Played played = kept.get(story);
     if (played == null) {
-      played = playOnce(story);
+      played = playOnce(story, stepsMax);
       for (int i = 0; i < REPLAYS_MAX; i++) {
         Story next = mended(played);
         if (next.equals(played.story())) {
           break;
         }
-        played = playOnce(next);
+        played = playOnce(next, stepsMax);
       }
       reach.note(played.playback());
     }
@@ -89,7 +90,13 @@ final class Stage {
     return played;
   }
 
-  private Played playOnce(Story story) {
+  /** Returns the rules that act on a message if it is the only one. Runs no task. */
+  List<String> rulesOf(Test.Given given) {
+    Story alone = new Story(List.of(new Story.Beat(0, given, 0)), List.of());
+    return playOnce(alone, 1).message(0).map(Playback.Message::rules).orElse(List.of());
+  }
+
+  private Played playOnce(Story story, int steps) {
     Test variation =
         new Test(
             test.name(),
@@ -100,7 +107,7 @@ final class Stage {
             test.expectations(),
             Comments.NONE,
             test.span());
-    Playback playback = variations.play(variation, stepsMax);
+    Playback playback = variations.play(variation, steps);
     reach.countWork(playback);
     return new Played(story, playback);
   }

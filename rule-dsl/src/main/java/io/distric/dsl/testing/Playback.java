@@ -19,6 +19,7 @@ import java.util.Set;
  * @param unknown the workflows whose instances lack a mock or were cut, and those that they can
  *     start
  * @param steps the number of steps of the engine
+ * @param stepsOfOneMessage the most that have followed one message
  * @param isCut whether the story has reached its limit of steps
  */
 public record Playback(
@@ -29,6 +30,7 @@ public record Playback(
     Set<Test.Mock> usedMocks,
     Set<String> unknown,
     int steps,
+    int stepsOfOneMessage,
     boolean isCut) {
 
   /**

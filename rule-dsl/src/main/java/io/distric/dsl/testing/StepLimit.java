@@ -6,6 +6,7 @@ final class StepLimit {
   private final int perMessageMax;
   private int sinceMessage;
   private int total;
+  private int longest;
 
   StepLimit(int perMessageMax) {
     this.perMessageMax = perMessageMax;
@@ -15,6 +16,7 @@ final class StepLimit {
   boolean take() {
     total++;
     sinceMessage++;
+    longest = Math.max(longest, sinceMessage);
     return !isReached();
   }
 
@@ -26,6 +28,10 @@ final class StepLimit {
 
   boolean isReached() {
     return sinceMessage > perMessageMax;
+  }
+
+  int longest() {
+    return longest;
   }
 
   int total() {

@@ -146,6 +146,11 @@ final class TestScript implements WorkflowTrials.Script {
   }
 
   @Override
+  public boolean readsStates() {
+    return limit == null;
+  }
+
+  @Override
   public boolean mayGoOn() {
     return limit == null || limit.take();
   }

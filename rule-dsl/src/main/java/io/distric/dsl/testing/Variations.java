@@ -68,6 +68,7 @@ public final class Variations {
         script.usedMocks(),
         unknown,
         limit.total(),
+        limit.longest(),
         limit.isReached());
   }
 

@@ -48,6 +48,11 @@ public interface WorkflowTrials {
       return Optional.empty();
     }
 
+    /** Returns whether an expectation can read the state of an instance. */
+    default boolean readsStates() {
+      return true;
+    }
+
     /** Counts a step of the engine. Returns false to give up the open instances. */
     default boolean mayGoOn() {
       return true;

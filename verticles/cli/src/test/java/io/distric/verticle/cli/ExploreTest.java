@@ -40,6 +40,7 @@ final class ExploreTest {
           }
           task charge: bank.charge { order: input.id, amount: input.amount }
             undo { task refund: bank.refund { order: input.id } }
+          task hold: depot.hold undo { task free: bank.refund }
           wait shipping: signal("shipped") with { timeout: 3d } on timeout {
             task remind: shop.remind { order: input.id } with { optional: true }
             wait late: signal("shipped") with { timeout: 4d }
@@ -51,6 +52,7 @@ final class ExploreTest {
         after 1h given signal order.reviewed { ok: true } with { roles: ["finance"], step: "review" }
         after 1d given { type: "shipped", id: "o-1" }
         mock bank.charge => {}
+        mock depot.hold => {}
         mock bank.refund => {}
         mock shop.remind => {}
         expect workflow order completed
@@ -121,8 +123,21 @@ final class ExploreTest {
       }
       """;
 
+  private static final String RETURN =
+      """
+      message Back match type == "back" { id: string  amount: decimal }
+      window seen { on Back  key id  over 30d }
+      rule back { on Back  when is_valid() and seen.count == 1  run refund { amount: amount } }
+      workflow refund { task pay: bank.pay { amount: input.amount } with { retry: { attempts: 5 } } }
+      test "a return" {
+        given { type: "back", id: "r", amount: 5 }
+        mock bank.pay => {}
+        expect task refund.pay
+      }
+      """;
+
   private static final Map<String, String> SAFE =
-      Map.of("order", ORDER, "claim", CLAIM, "alarm", ALARM, "coupon", COUPON);
+      Map.of("order", ORDER, "claim", CLAIM, "alarm", ALARM, "coupon", COUPON, "return", RETURN);
   private static final String SINGLES = "--explore --disturbances 1";
 
   private final Console console = new Console();
@@ -130,7 +145,7 @@ final class ExploreTest {
   @TempDir Path folder;
 
   @ParameterizedTest
-  @ValueSource(strings = {"order", "claim", "alarm", "coupon"})
+  @ValueSource(strings = {"order", "claim", "alarm", "coupon", "return"})
   void shouldFindNothingInASafeApplication(String name) throws IOException {
     // when
     int code = run(SAFE.getOrDefault(name, ""), "--explore");
@@ -148,6 +163,7 @@ final class ExploreTest {
       textBlock =
           """
           order  | undo { task refund: bank.refund { order: input.id } } | `` | leftover | give the task an undo
+          order  | undo { task free: bank.refund } | `` | leftover | write 'commit' behind it
           order  | allow { start: [] } | defaults { auto_retry: false } | fragile | retry
           order  | allow { start: [] } | defaults { strict_effects: false } | leftover | strict_effects
           claim  | with { once: 30d } | `` | repeated | once: 30d
@@ -160,6 +176,7 @@ final class ExploreTest {
           alarm  | with { on_running: "skip" } | `` | repeated | Two instances
           alarm  | { key: room } | { key: room, keep: 1h } | repeated | remove 'keep'
           coupon | with { on_running: "wait" } | `` | race | on_running
+          return | message Back | schema Back | invalid | The correction does not help
           """)
   void shouldPrintATestThatPassesOnlyWithTheSafeguard(
       String name, String safeguard, String instead, String check, String words)
@@ -217,17 +234,18 @@ final class ExploreTest {
   void shouldSayHowFarItHasLookedInTheSameWordsEachTime() throws IOException {
     // given
     String text = ORDER.replace("mock bank.refund => {}", "");
-    assertEquals(0, run(text, "--explore --stories 100"), this::printed);
+    assertEquals(0, run(text, "--explore --stories 150"), this::printed);
     String first = console.out();
 
     // when
-    var _ = run(text, "--explore --stories 100");
+    var _ = run(text, "--explore --stories 150");
 
     // then
     assertEquals(first, console.out());
-    assertTrue(first.contains("not reached: order.refused, the way around order.review"), first);
-    assertTrue(first.contains("without a mock: order.refund"), first);
-    assertTrue(first.contains("--stories 100 has ended the search among the pairs"), first);
+    assertTrue(
+        first.matches("(?s).*not reached: order.refused.*the way around order.review.*"), first);
+    assertTrue(first.contains("without a mock: order.free"), first);
+    assertTrue(first.contains("--stories 150 has ended the search among the pairs"), first);
   }
 
   @ParameterizedTest

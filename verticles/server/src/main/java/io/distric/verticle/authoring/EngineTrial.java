@@ -102,7 +102,9 @@ final class EngineTrial {
     this.catalog = catalog;
     this.script = script;
     this.replies = new TrialReplies(catalog, script);
-    this.hasStates = catalog.workflows().values().stream().anyMatch(it -> !it.state().isEmpty());
+    this.hasStates =
+        script.readsStates()
+            && catalog.workflows().values().stream().anyMatch(it -> !it.state().isEmpty());
     this.context =
         new TrialRun.Context(
             catalog,

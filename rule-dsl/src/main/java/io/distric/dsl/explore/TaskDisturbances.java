@@ -1,0 +1,151 @@
+package io.distric.dsl.explore;
+
+import io.distric.dsl.ast.Expr;
+import io.distric.dsl.ast.Locality;
+import io.distric.dsl.ast.TaskError;
+import io.distric.dsl.ast.Test;
+import io.distric.dsl.ast.Test.Answer;
+import io.distric.dsl.explore.Experiment.Change;
+import io.distric.dsl.source.Span;
+import io.distric.dsl.task.TaskDescriptions;
+import io.distric.dsl.testing.LiteralValues;
+import io.distric.dsl.testing.TaskFacts;
+import io.distric.dsl.testing.WorkflowTrials.Call;
+import io.distric.dsl.value.Times;
+import io.distric.dsl.value.Value;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/** Lets the mocked tasks of a story fail, lose their workers, or take long. */
+record TaskDisturbances(Application application, Reach reach, Played played, Receiver receiver) {
+
+  private static final int CALLS_MAX = 3;
+
+  /** Takes each disturbed story. */
+  interface Receiver {
+    void add(Story disturbed, Change change, String sentence);
+  }
+
+  void disturbCalls(String task) {
+    List<Call> calls = played.calls(task);
+    List<Integer> answered =
+        IntStream.range(0, calls.size())
+            .filter(i -> calls.get(i).result() != Value.Missing.MISSING)
+            .boxed()
+            .toList();
+    String code = application.task(task).isHttp() ? "http_503" : TaskError.CONNECT_FAILED.code();
+    for (int index : reach.limited(answered, CALLS_MAX, "calls of a task in a story")) {
+      Optional<Integer> call = Optional.of(index + 1);
+      Answer result = Story.mock(task, calls.get(index).result()).answer();
+      Optional<Boolean> effect = calls.get(index).acted() ? Optional.empty() : Optional.of(false);
+      if (connects(application.task(task))) {
+        receiver.add(
+            with(task, new Answer.Detailed(new Answer.Fault(code), call, Optional.empty(), false)),
+            new Change.Unavailable(task, index + 1),
+            "Task '%s' fails once with %s.".formatted(task, code));
+      }
+      receiver.add(
+          with(task, new Answer.Detailed(result, call, effect, true)),
+          new Change.Other("let the workflow handle the error worker_lost of '" + task + "'"),
+          "The worker of task '%s' is lost before it reports.".formatted(task));
+      Duration slow = timeLimit(application.task(task));
+      receiver.add(
+          with(
+              task,
+              new Answer.Detailed(
+                  new Answer.Delayed(result, LiteralValues.expression(new Value.Length(slow))),
+                  call,
+                  effect,
+                  false)),
+          new Change.Other("let the steps that depend on '" + task + "' wait for it"),
+          "Task '%s' takes %s.".formatted(task, Times.spell(slow)));
+      if (index > 0) {
+        receiver.add(
+            with(
+                task,
+                new Answer.Detailed(
+                    new Answer.Fault(refusal(task)), call, Optional.empty(), false)),
+            failure(task),
+            "Call %d of task '%s' is refused.".formatted(index + 1, task));
+      }
+    }
+  }
+
+  /** A coordinator lists its workers itself, and a task for one host does its work there. */
+  private static boolean connects(TaskFacts task) {
+    boolean isLocal =
+        task
+            .options()
+            .find(Locality.OPTION)
+            .or(() -> task.workflow().taskDefaults().find(Locality.OPTION))
+            .stream()
+            .flatMap(it -> Locality.labelsOf(it).stream())
+            .anyMatch(label -> !(label.value() instanceof Expr.Literal));
+    return task.isHttp()
+        || !(isLocal
+            || task.type().equals(TaskDescriptions.WORKERS_LIST)
+            || task.type().startsWith("core.")
+            || task.type().startsWith("table.")
+            || task.type().equals(TaskDescriptions.MESSAGE_SEND)
+            || task.type().equals(TaskDescriptions.DECISION_EVALUATE));
+  }
+
+  private static Duration timeLimit(TaskFacts task) {
+    return task.options()
+        .timeout()
+        .or(() -> task.workflow().taskDefaults().timeout())
+        .orElse(Duration.ofMinutes(5));
+  }
+
+  private String refusal(String task) {
+    return application.task(task).isHttp() ? "http_422" : TaskError.BAD_INPUT.code();
+  }
+
+  private static Change failure(String task) {
+    return new Change.Other(
+        "let the other effects wait for the success of '"
+            + task
+            + "', or undo them if it fails; keep those that must stay with 'commit'");
+  }
+
+  /** Only the refusal is for one call, because no retry follows it. */
+  void fail(String task) {
+    Call last = played.calls(task).getLast();
+    if (last.result() == Value.Missing.MISSING) {
+      return;
+    }
+    TaskFacts facts = application.task(task);
+    receiver.add(
+        with(
+            task,
+            new Answer.Detailed(
+                new Answer.Fault(refusal(task)), Optional.of(1), Optional.empty(), false)),
+        failure(task),
+        "Task '%s' is refused.".formatted(task));
+    if (!last.acted() || !facts.hasEffect(last.params())) {
+      return;
+    }
+    for (String code :
+        List.of(
+            facts.isHttp() ? "http_504" : TaskError.PLUGIN_ERROR.code(),
+            TaskError.TIMEOUT.code())) {
+      receiver.add(
+          with(
+              task,
+              new Answer.Detailed(
+                  new Answer.Fault(code), Optional.empty(), Optional.of(true), false)),
+          new Change.Other(
+              "treat a failure of '"
+                  + task
+                  + "' as a possible effect: set strict_effects: true, and undo it or test its"
+                  + " effect_stands"),
+          "Task '%s' has its effect, but fails with %s.".formatted(task, code));
+    }
+  }
+
+  private Story with(String task, Answer answer) {
+    return played.story().plus(new Test.Mock(task, answer, Span.NONE));
+  }
+}
