@@ -232,6 +232,28 @@ test('lists the effects that stand, and undoes them before a new start', async (
   assert.ok(!effects.listed.some((it) => it.step === 'room'));
 });
 
+test('undoes a dead letter behind its point of no return, and tells of a skipped start', async (t) => {
+  await node.apply(`workflow visit {
+    key input.id with { once: 1d }
+    steps { task room: core.echo undo { task free: core.echo }  commit  fail card: "declined" }
+  }`);
+  const id = await fail('visit', { id: 'v' });
+  const page = await open(t, 'instances?workflow=visit');
+
+  await button(page, 'Start a workflow').click();
+  await dialog(page).getByLabel('Workflow').fill('visit');
+  await dialog(page).getByLabel('Input').fill('{"id": "v", "nights": 2}');
+  await press(page, 'Start');
+  await see(page, /Nothing was started.* Its input differs/);
+
+  await button(page, 'Undo').click();
+  await dialog(page).getByRole('row', { name: /free/ }).first().waitFor();
+  assert.equal((await instance(id)).status, 'failed');
+  await press(page, 'Run the undos');
+  await shows(page, 'cancelled');
+  assert.deepEqual((await instance(id)).standing_effects.listed, []);
+});
+
 test('skips a step, supplies a result, and starts again with a changed input', async (t) => {
   const [skipped, supplied, replaced] = await Promise.all([1, 2, 3].map(() => fail('pay', `{"amount": ${LONG}}`)));
   const page = await open(t, `instances/${skipped}`);

@@ -27,6 +27,7 @@ const DIALOGS = {
   move: MoveDialog,
   moveAndRetry: (props: DialogProps) => <MoveDialog {...props} retry />,
   cancel: CancelDialog,
+  undo: UndoDialog,
   again: StartAgainDialog,
 };
 
@@ -40,6 +41,8 @@ export function Actions(props: ActionProps) {
   const failed = isDeadLetter(instance);
   const paused = instance.paused?.paused_at !== undefined;
   const undone = instance.status === 'compensated' || instance.status === 'cancelled';
+  const effects = instance.standing_effects;
+  const undoable = effects !== undefined && (effects.more > 0 || effects.listed.some((it) => it.undo));
   return (
     <>
       {isOpen(instance) && may('sendSignal') && (
@@ -63,6 +66,7 @@ export function Actions(props: ActionProps) {
           Cancel
         </Button>
       )}
+      {failed && undoable && may('repairInstance') && <Button onClick={() => setDialog('undo')}>Undo</Button>}
       {own && (undone || failed) && may('restartInstance') && (
         <Button onClick={() => setDialog('again')}>Start again</Button>
       )}
@@ -137,6 +141,26 @@ function RetryFromDialog({ instance, from, onChange, onClose }: DialogProps & { 
   return (
     <FormDialog wide title={`Retry from ${from}`} action={action} onSubmit={retry} onClose={onClose}>
       <p>This step and all steps after it run again, also those that have completed.</p>
+      <Loaded from={preview}>{({ effects }) => <DryRunEffects of={effects} />}</Loaded>
+    </FormDialog>
+  );
+}
+
+function UndoDialog({ instance, onChange, onClose }: DialogProps) {
+  const request = (dryRun: boolean) =>
+    api('post', '/api/v1/instances/{id}/repair', { path: pathOf(instance), body: { undo: true, dry_run: dryRun } });
+  const preview = useLoad(() => request(true), []);
+  async function undo(): Promise<boolean> {
+    if (!preview.data && !preview.error) return false;
+    const { warnings } = await request(false);
+    warnings?.forEach(notify);
+    onChange();
+    return true;
+  }
+  const action = (preview.data ?? preview.error) ? 'Run the undos' : 'Preview';
+  return (
+    <FormDialog wide danger title="Undo the instance" action={action} onSubmit={undo} onClose={onClose}>
+      <p>All undo tasks run, also those before a point of no return. The instance ends as cancelled.</p>
       <Loaded from={preview}>{({ effects }) => <DryRunEffects of={effects} />}</Loaded>
     </FormDialog>
   );

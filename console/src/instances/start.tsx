@@ -40,6 +40,11 @@ export function StartDialog({ workflow, onClose }: { workflow: string; onClose: 
       body: asForm ? readPayload(declared, value) : readJson(value('input').trim() || '{}', 'The input'),
     });
     const [started] = receipt.instances;
+    const skipped = receipt.starts?.find((it) => it.status === 'skipped');
+    if (skipped) {
+      const input = skipped.input_differs ? ' Its input differs from yours.' : '';
+      notify(`Nothing was started, because an earlier instance has this key.${input}`);
+    }
     if (started) navigate(['instances', started]);
     else notify('The node has accepted the request, but started no instance.');
   }
