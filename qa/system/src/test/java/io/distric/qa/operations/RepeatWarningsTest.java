@@ -75,6 +75,7 @@ final class RepeatWarningsTest {
           503 | bulk retry --workflow NAME --from quote  | 1 repeat pay
           503 | instance restart ID --body {} --dry-run  | repeat pay start
           504 | instance retry ID --dry-run              | repeat fee (possible after status 504)
+          524 | instance retry ID --dry-run              | repeat fee (possible after status 524)
           502 | instance retry ID                        | again: fee (possible after status 502)
           500 | instance restart ID --body {} --dry-run  | repeat fee (possible after status 500)
           504 | instance restart ID --body {}            | again: fee (possible after status 504)
