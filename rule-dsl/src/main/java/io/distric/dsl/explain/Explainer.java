@@ -190,7 +190,7 @@ public final class Explainer {
       if (requested.isEmpty() || requested.contains(rule.id())) {
         RuleVariables seen = names;
         explained.add(
-            stopped == null
+            stopped == null || !stops(stopped, rule, view)
                 ? ValueBudget.call(bytesMax, () -> explain(rule, seen, view))
                 : stopped(rule, stopped));
       }
@@ -202,6 +202,10 @@ public final class Explainer {
       }
     }
     return explained;
+  }
+
+  private static boolean stops(Rule earlier, Rule later, MessageView view) {
+    return !view.isSecondary(earlier.on().orElse(null)) || earlier.on().equals(later.on());
   }
 
   /** Rules read windows like fields of the message, and live tables like other tables. */

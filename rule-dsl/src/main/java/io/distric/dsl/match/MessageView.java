@@ -105,6 +105,15 @@ public interface MessageView {
   }
 
   /**
+   * Returns whether the message has a schema or declared type only in addition to a declaration
+   * {@code message} whose {@code match} is true. A {@code stop} of a rule on such a schema skips
+   * only the rules on that schema. Call it after {@link Matcher#match}.
+   */
+  default boolean isSecondary(@Nullable String name) {
+    return false;
+  }
+
+  /**
    * Returns whether the message violates a declaration {@code message}. No window counts it then,
    * no rule matches it, and {@link #violations} has the wrong fields. Call it after {@link
    * Matcher#match}.

@@ -85,6 +85,36 @@ final class DeclaredMessagesTest {
     }
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "Early, placed, , first all placed",
+    "Early, placed, Early, first all placed",
+    "Named, placed, Named, first all placed",
+    "Placed, placed, , first",
+    "Placed, placed, Placed, first",
+    "Placed, placed, Named, first",
+    "Placed, other, Placed, first",
+    "Early, other, , first"
+  })
+  void shouldLetNoHeaderAndNoSchemaStopTheRulesOfAMessage(
+      String stopping, String kind, @Nullable String type, String expected)
+      throws MalformedMessage {
+    // given
+    Model model = model(RULES + "rule first { on " + stopping + "  priority 9  stop }");
+    Matcher matcher = COMPILER.compile(model, 1);
+    String json = "{'type':'" + kind + "','amount':1,'name':'a'}";
+
+    // when, then
+    assertEquals(expected, outcome(matcher, read(matcher.newView(), json, type)));
+    assertEquals(
+        List.of(expected.split(" ")),
+        new Explainer(model, matcher, Dialects.NONE)
+            .all(bytes(json), 0, type).stream()
+                .filter(Explanation::matched)
+                .map(Explanation::ruleId)
+                .toList());
+  }
+
   @Test
   void shouldCountARefusedMessageInNoWindow() throws MalformedMessage {
     Matcher matcher = COMPILER.compile(model(RULES), 1);

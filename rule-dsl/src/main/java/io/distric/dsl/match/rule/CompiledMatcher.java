@@ -259,14 +259,19 @@ public final class CompiledMatcher implements Matcher {
     for (int i = 0; i < layers.length; i++) {
       next[i] = view.scratches()[i].candidates.next(0);
     }
+    boolean skipsSecondary = false;
     for (int layer = nextLayer(next); layer >= 0; layer = nextLayer(next)) {
       int number = next[layer];
       CompiledRule rule = layers[layer].segment().rule(number);
       next[layer] = view.scratches()[layer].candidates.next(number + 1);
-      if (noChains && layers[layer].segment().isPlain(number)) {
+      boolean applies = !skipsSecondary || !view.isSecondary(rule.schema());
+      if (applies && noChains && layers[layer].segment().isPlain(number)) {
         found.add(rule);
-      } else if (found.chains().admits(rule.id()) && !applyMatch(rule, view, found)) {
-        return;
+      } else if (applies && found.chains().admits(rule.id()) && !applyMatch(rule, view, found)) {
+        if (!view.isSecondary(rule.schema())) {
+          return;
+        }
+        skipsSecondary = true;
       }
       if (view.stalePriority() != SlotReaders.NONE && reachesStale(view)) {
         findCandidatesAgain(rule, layer, number, view);

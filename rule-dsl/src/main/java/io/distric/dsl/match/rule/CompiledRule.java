@@ -6,6 +6,7 @@ import io.distric.dsl.value.Comparison;
 import io.distric.dsl.value.Value;
 import io.distric.dsl.value.ValueTooLargeException;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A rule with its code. Immutable. Matchers of later catalog versions reuse it until the rule
@@ -14,6 +15,7 @@ import java.util.List;
 public final class CompiledRule implements Comparable<CompiledRule> {
 
   private final String id;
+  private final @Nullable String schema;
   private final int priority;
   private final boolean shadow;
   private final RuleCode code;
@@ -44,6 +46,7 @@ public final class CompiledRule implements Comparable<CompiledRule> {
       List<RuleEffect> effects,
       int[] slots) {
     this.id = rule.id();
+    this.schema = rule.on().orElse(null);
     this.priority = rule.priority();
     this.shadow = rule.shadow();
     this.code = code;
@@ -95,6 +98,10 @@ public final class CompiledRule implements Comparable<CompiledRule> {
 
   boolean startsOrEmits() {
     return startsOrEmits;
+  }
+
+  @Nullable String schema() {
+    return schema;
   }
 
   int priority() {

@@ -4,7 +4,6 @@ import io.distric.dsl.match.message.MessageSlots;
 import io.distric.dsl.match.message.SchemaCheck;
 import io.distric.dsl.match.message.SchemaMark;
 import io.distric.dsl.value.Value;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A compiled declaration {@code message}.
@@ -15,17 +14,17 @@ public record DeclaredMessage(String name, int condition, SchemaMark mark, Schem
 
   public static final int NO_CONDITION = -1;
 
-  /** Returns whether a message belongs to this declaration, and marks the slots accordingly. */
-  boolean select(MessageSlots slots, @Nullable String type, RuleCode code) {
+  /** Adds this declaration to a message that belongs to it, and marks the slots accordingly. */
+  void select(SlotView view, RuleCode code) {
+    MessageSlots slots = view.slots();
     slots.budget().next();
-    if (name.equals(type) || (condition != NO_CONDITION && code.test(condition, slots))) {
+    boolean fitsMatch = condition != NO_CONDITION && code.test(condition, slots);
+    if (fitsMatch || name.equals(view.type())) {
       slots.setNumber(mark.slot(), mark.number(), 0);
-      return true;
-    }
-    if (mark.isIn(slots)) {
+      view.addMessage(name, fitsMatch, check.violations(slots));
+    } else if (mark.isIn(slots)) {
       // The windows have selected it, at another time than that of the rules.
       slots.set(mark.slot(), Value.Missing.MISSING);
     }
-    return false;
   }
 }

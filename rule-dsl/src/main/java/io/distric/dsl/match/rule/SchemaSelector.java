@@ -53,10 +53,7 @@ public record SchemaSelector(
 
   private void enforce(SlotView view) {
     for (int i = 0; i < declared.size(); i++) {
-      DeclaredMessage message = declared.get(i);
-      if (message.select(view.slots(), view.type(), code)) {
-        view.addMessage(message.name(), message.check().violations(view.slots()));
-      }
+      declared.get(i).select(view, code);
     }
   }
 

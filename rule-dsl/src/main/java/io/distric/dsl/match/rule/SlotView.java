@@ -52,6 +52,9 @@ final class SlotView implements MessageView {
   /** The names of the declarations {@code message} to which the message belongs. */
   private final List<String> messages = new ArrayList<>();
 
+  /** The names of the declarations {@code message} whose {@code match} is true. */
+  private final List<String> fitting = new ArrayList<>();
+
   private List<String> excused = List.of();
   private boolean refused;
 
@@ -179,6 +182,11 @@ final class SlotView implements MessageView {
   }
 
   @Override
+  public boolean isSecondary(@Nullable String name) {
+    return !fitting.isEmpty() && name != null && name.equals(schema) && !fitting.contains(name);
+  }
+
+  @Override
   public boolean isRefused() {
     return refused;
   }
@@ -196,12 +204,16 @@ final class SlotView implements MessageView {
   void setSchema(@Nullable String selected) {
     schema = selected;
     messages.clear();
+    fitting.clear();
     refused = false;
   }
 
   /** Adds a declaration {@code message}. The first one that is violated refuses the message. */
-  void addMessage(String name, List<Violation> found) {
+  void addMessage(String name, boolean fitsMatch, List<Violation> found) {
     messages.add(name);
+    if (fitsMatch) {
+      fitting.add(name);
+    }
     if (refused || found.isEmpty()) {
       return;
     }
