@@ -125,7 +125,8 @@ public record ActiveCatalog(
         types.isEmpty()
             ? Set.of()
             : model.schemas().stream().map(Schema::name).collect(Collectors.toSet());
-    return new PayloadDecoder(types, schemas, config);
+    boolean enforces = model.schemas().stream().anyMatch(Schema::isMessage);
+    return new PayloadDecoder(types, schemas, enforces, config);
   }
 
   /** Returns the catalog with another matcher for the same rules. */

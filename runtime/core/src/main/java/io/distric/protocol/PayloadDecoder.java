@@ -41,14 +41,17 @@ public final class PayloadDecoder {
    * @param types types of Protobuf messages
    * @param schemas names of the schemas in the catalog. A Protobuf message belongs to the schema
    *     that has the name of its type without the package
+   * @param enforces whether the catalog has a {@code message}, whose check must see each wrong
+   *     field
    */
-  public PayloadDecoder(ProtobufTypes types, Set<String> schemas, IngestConfig config) {
+  public PayloadDecoder(
+      ProtobufTypes types, Set<String> schemas, boolean enforces, IngestConfig config) {
     this.config = config;
     this.types = types;
     this.schemas = schemas;
+    boolean checked = enforces || !config.validation().equals("off");
     this.protobuf =
-        new ProtobufDecoder(
-            types, config.messageBytesMax(), config.depthMax(), !config.validation().equals("off"));
+        new ProtobufDecoder(types, config.messageBytesMax(), config.depthMax(), checked);
   }
 
   /** Returns the message in JSON. */

@@ -21,6 +21,7 @@ final class PayloadDecoderTest {
       new PayloadDecoder(
           ProtobufTypes.NONE,
           Set.of(),
+          false,
           ConfigLoader.with(Map.of("ingest.messageBytesMax", "160", "ingest.depthMax", "2"))
               .ingest());
 

@@ -185,6 +185,25 @@ final class BinaryMessagesTest {
   }
 
   @Test
+  void shouldDropNoWrongFieldBeforeTheCheckOfAMessage(@TempDir Path own) throws Exception {
+    try (LocalNode lenient = LocalNode.start(own, "rules: []", "ingest.validation", "off")) {
+      // given
+      String push = "schema push " + dir.resolve("distric.binpb");
+      assertEquals(0, new Console().run(push + " --url " + lenient.node().url()));
+      byte[] wrong = {0x12, 0x01, 'a'};
+      assertEquals(202, lenient.post(MESSAGES, PROTOBUF, wrong).statusCode());
+      byte[] declaration = "message MessageReceipt { accepted?: boolean }".getBytes(UTF_8);
+
+      // when
+      lenient.post("/api/v1/catalog", "text/x-distric", declaration);
+      HttpResponse<String> refused = lenient.post(MESSAGES, PROTOBUF, wrong);
+
+      // then
+      assertEquals("/accepted", object(refused).getString("pointer"), refused::body);
+    }
+  }
+
+  @Test
   void shouldRefuseADescriptorSetWithoutItsImports() throws Exception {
     // when
     HttpResponse<String> refused = put(FILE.toBuilder().addDependency("shop/money.proto").build());

@@ -75,6 +75,24 @@ final class ValidationTest {
   }
 
   @Test
+  void shouldRunAScheduleBesideAMessageThatMatchesEverything() throws Exception {
+    String catalog =
+        """
+        schemas: [{name: Any, message: true, match: {expr: "true"}, fields: {kind: string}}]
+        schedules: [{id: daily, cron: "0 3 * * *", workflow: tidy}]
+        workflows: [{id: tidy, steps: [{id: rest, task: core.noop}]}]
+        """;
+    try (LocalNode node = LocalNode.start(dir, catalog)) {
+      // when
+      HttpResponse<String> run = node.request("POST", "/api/v1/schedules/daily/run", new byte[0]);
+
+      // then
+      assertEquals(1, LocalNode.object(run).getJsonArray("instances").size(), run::body);
+      assertEquals(422, node.send("{}").statusCode());
+    }
+  }
+
+  @Test
   void shouldRefuseAViolatedMessageInsteadOfFlaggingIt() throws Exception {
     String catalog = CATALOG.replace("- name: Payment", "- name: Payment\n    message: true");
     try (LocalNode node = LocalNode.start(dir, catalog)) {

@@ -143,6 +143,23 @@ final class MqttSourceTest {
   }
 
   @Test
+  void shouldListARecordThatViolatesADeclaredMessage() throws Exception {
+    // given
+    Map<String, String> config = Map.of("mqtt.url", broker.url(), "mqtt.topics", "meters/#");
+    try (var node = new ReadingNode(dir, RULES + "message Any match true { n: int }", config)) {
+      ReadingNode.await(() -> node.state().equals(READS));
+
+      // when
+      broker.publish("meters/a/heat", "{\"n\": 1.5}", "{\"n\": 1}");
+      ReadingNode.await(() -> !node.instances().isEmpty() && !node.refused().isEmpty());
+
+      // then
+      assertEquals(1, node.instances().size());
+      assertTrue(node.refused().getFirst().endsWith("DC-1021"), node.refused()::toString);
+    }
+  }
+
+  @Test
   void shouldAcceptMessagesAfterARestartOfTheBroker() throws Exception {
     // given
     broker.publishRetained("sensors/old/heat", "{\"n\": 9}");
