@@ -5,8 +5,8 @@ import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
@@ -19,6 +19,8 @@ import java.util.zip.CRC32C;
  * @param committed index of the last entry of the log that is committed and on this disk
  */
 public record LiveSegment(Path file, long firstIndex, long committed) {
+
+  private static final int CHUNK_BYTES = 1 << 16;
 
   /** Returns the segments with committed entries in the folder of a log. */
   public static List<LiveSegment> in(Path group, long committed) throws IOException {
@@ -40,7 +42,8 @@ public record LiveSegment(Path file, long firstIndex, long committed) {
   public boolean isDamaged() {
     try (InputStream in = new BufferedInputStream(Files.newInputStream(file))) {
       return !isIntact(in);
-    } catch (NoSuchFileException renamed) {
+    } catch (FileSystemException notOpened) {
+      // Ratis has renamed or deleted the file, or the process has too many open files.
       return false;
     } catch (IOException unreadable) {
       return !Thread.currentThread().isInterrupted();
@@ -57,7 +60,7 @@ public record LiveSegment(Path file, long firstIndex, long committed) {
       in.reset();
       EntryHead head = EntryHead.at(ByteBuffer.wrap(start), 0);
       if (head == null) {
-        return Arrays.equals(start, new byte[start.length]);
+        return hasOnlyZeros(in);
       }
       if (!hasChecksum(in, head.bytes())) {
         return false;
@@ -66,9 +69,19 @@ public record LiveSegment(Path file, long firstIndex, long committed) {
     return true;
   }
 
+  private static boolean hasOnlyZeros(InputStream in) throws IOException {
+    int next = in.read();
+    while (next == 0) {
+      next = in.read();
+    }
+    return next < 0;
+  }
+
   private static boolean hasChecksum(InputStream in, int entryBytes) throws IOException {
     CRC32C checksum = new CRC32C();
-    checksum.update(in.readNBytes(entryBytes - Integer.BYTES));
+    for (int left = entryBytes - Integer.BYTES; left > 0; left -= CHUNK_BYTES) {
+      checksum.update(in.readNBytes(Math.min(left, CHUNK_BYTES)));
+    }
     ByteBuffer stored = ByteBuffer.wrap(in.readNBytes(Integer.BYTES));
     return stored.limit() == Integer.BYTES && stored.getInt() == (int) checksum.getValue();
   }

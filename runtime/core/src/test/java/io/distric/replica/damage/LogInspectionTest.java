@@ -74,6 +74,17 @@ class LogInspectionTest {
   }
 
   @Test
+  void shouldNotTakeZerosBeforeOtherEntriesForTheEnd() throws IOException {
+    // when
+    byte[] bytes = Files.readAllBytes(files.lastSegment());
+    Arrays.fill(bytes, LogSegment.HEADER_BYTES, ENTRY_BYTES, (byte) 0);
+    Files.write(files.lastSegment(), bytes);
+
+    // then
+    assertTrue(LiveSegment.in(files.group(), ENTRIES).getLast().isDamaged());
+  }
+
+  @Test
   void shouldNotTakeAnUnfinishedWriteForDamage() throws IOException {
     // when
     Harm.HALF.to(files.lastSegment());
