@@ -33,7 +33,13 @@ record Checks(Application application, Repetitions repetitions) {
     if (!(experiment.change() instanceof Change.Unavailable)) {
       harms.addAll(Leftovers.check(application, experiment));
     }
-    String cure = harms.isEmpty() ? advice(experiment.change()) : harms.getFirst().cure();
+    // A leftover can also be in the undisturbed story, so its cure may not fit.
+    String cure =
+        harms.stream()
+            .filter(it -> !it.cause().check().equals(Check.LEFTOVER.word()))
+            .map(Harm::cure)
+            .findFirst()
+            .orElseGet(() -> advice(experiment.change()));
     experiment
         .played()
         .playback()
@@ -93,7 +99,7 @@ record Checks(Application application, Repetitions repetitions) {
         new Harm(
             new Harm.Cause(Check.FRAGILE, hasOwn ? task.name() : workflow),
             new Harm.Subject(Exploration.Place.of(task), List.of(task.name(), workflow), rank),
-            "It is not repeated, so " + harm + ".",
+            "The task has no retry, so " + harm + ".",
             cure,
             expectations));
   }

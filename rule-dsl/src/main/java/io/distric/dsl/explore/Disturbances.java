@@ -4,25 +4,30 @@ import io.distric.dsl.ast.Effect;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Sender;
 import io.distric.dsl.ast.Step;
+import io.distric.dsl.ast.TaskError;
 import io.distric.dsl.ast.Test;
 import io.distric.dsl.ast.Test.Expectation;
 import io.distric.dsl.explore.Experiment.Change;
 import io.distric.dsl.explore.Story.Beat;
 import io.distric.dsl.match.Matches;
+import io.distric.dsl.source.Span;
 import io.distric.dsl.testing.LiteralValues;
 import io.distric.dsl.testing.Playback;
 import io.distric.dsl.testing.WorkflowTrials.Call;
 import io.distric.dsl.testing.WorkflowTrials.Run;
+import io.distric.dsl.testing.WorkflowTrials.StepRun;
 import io.distric.dsl.value.Json;
 import io.distric.dsl.value.Value;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -131,6 +136,7 @@ final class Disturbances {
     reach.limited(played.runs(), TIMES_MAX, "instances of a story").forEach(this::cancel);
     tasks.forEach(ofTasks::fail);
     beats.forEach(this::delay);
+    withholdMockedSignals();
     beats.stream().filter(isCopy.negate()).forEach(this::spoil);
     return all;
   }
@@ -228,8 +234,7 @@ final class Disturbances {
     played.runs().stream()
         .filter(it -> it.until() != Long.MAX_VALUE)
         .forEach(it -> times.add(wholeSeconds(stage.offset(it.until())) + MINUTE));
-    long end =
-        beat.at() + Math.min(REPEATS_WITHIN, Repetitions.guardedMillis(application, message));
+    long end = beat.at() + Math.min(REPEATS_WITHIN, guardedMillis(beat, message));
     times.removeIf(it -> it <= beat.at() || it >= end);
     for (long time : reach.limited(List.copyOf(times), TIMES_MAX, "times for a repetition")) {
       add(
@@ -246,6 +251,53 @@ final class Disturbances {
         .filter(it -> it.keep().isPositive())
         .findFirst()
         .ifPresent(signal -> askAgain(beat, signal));
+  }
+
+  /** A window is a guard only if it stops the first copy. */
+  private long guardedMillis(Beat beat, Playback.Message message) {
+    boolean windowsGuard =
+        !application.model().windows().isEmpty()
+            && stage
+                .play(story.plus(beat.given(), beat.at() + SECOND))
+                .message(story.nextId())
+                .filter(it -> it.rules().equals(message.rules()))
+                .isEmpty();
+    long millis = Repetitions.guardedMillis(application, message, windowsGuard);
+    if (millis < REPEATS_WITHIN) {
+      reach.noteLimit(
+          "messages for rule '%s' were repeated only within %s"
+              .formatted(message.rules().getFirst(), Harm.time(millis)));
+    }
+    return millis;
+  }
+
+  /** Lets each wait time out that a mock has answered. */
+  private void withholdMockedSignals() {
+    Set<String> mocked = story.mocks().stream().map(Test.Mock::task).collect(Collectors.toSet());
+    played
+        .steps()
+        .filter(
+            step ->
+                !step.failed()
+                    && application
+                        .signalWait(step)
+                        .filter(
+                            it ->
+                                it.timesOut()
+                                    && (mocked.contains(step.name())
+                                        || !Collections.disjoint(mocked, it.signals())))
+                        .isPresent())
+        .map(StepRun::name)
+        .distinct()
+        .forEach(
+            wait ->
+                add(
+                    story.plus(
+                        new Test.Mock(
+                            wait, new Test.Answer.Fault(TaskError.TIMEOUT.code()), Span.NONE)),
+                    new Change.Other(
+                        "let the workflow end, or undo its effects, when this wait times out"),
+                    "Nobody answers the wait '%s'.".formatted(wait)));
   }
 
   /** Repeats the messages before a kept signal, while a copy of the signal is still kept. */

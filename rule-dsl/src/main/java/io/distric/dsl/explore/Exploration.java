@@ -18,7 +18,7 @@ import java.util.List;
  * @param pairs number of stories with two
  * @param accepted a sentence for each {@code accept} that has hidden a finding
  * @param unreached the steps and branches that no story has reached
- * @param unmocked the tasks at which stories have stopped, as {@code WORKFLOW.TASK}
+ * @param unmocked the tasks that have lacked a mock, as {@code WORKFLOW.TASK}
  * @param limits a sentence for each limit that has ended a part of the search
  */
 public record Exploration(
@@ -95,7 +95,7 @@ public record Exploration(
       lines.add("  not reached: " + String.join(", ", unreached));
     }
     if (!unmocked.isEmpty()) {
-      lines.add("  stories stopped at tasks without a mock: " + String.join(", ", unmocked));
+      lines.add("  tasks without a mock: " + String.join(", ", unmocked));
     }
     limits.forEach(it -> lines.add("  limit: " + it));
     lines.add("  This is no proof: other stories can still go wrong.");

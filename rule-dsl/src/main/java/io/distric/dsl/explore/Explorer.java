@@ -32,11 +32,16 @@ public final class Explorer {
    */
   private static final int STEPS_PER_STORY = 30;
 
+  /**
+   * Maximum number of stories that get a second disturbance. All their experiments are in memory.
+   */
+  private static final int PARENTS_MAX = 1000;
+
   private final Application application;
   private final TestRunner runner;
   private final Limits limits;
   private final IntConsumer progress;
-  private final Reach reach = new Reach();
+  private final Reach reach;
   private int stories;
 
   /**
@@ -52,6 +57,7 @@ public final class Explorer {
   /** Prepares one search. The consumer gets the number of stories after each one. */
   public Explorer(Model model, TestRunner runner, Limits limits, IntConsumer progress) {
     this.application = new Application(model);
+    this.reach = new Reach(application);
     this.runner = runner;
     this.limits = limits;
     this.progress = progress;
@@ -82,6 +88,11 @@ public final class Explorer {
                         List.of()))
             .toList();
     written.forEach(findings::judge);
+    if (stages.stream()
+        .flatMap(it -> it.test().givens().stream())
+        .anyMatch(it -> it.direct().orElse(null) instanceof Test.Direct.Start)) {
+      reach.noteLimit("direct starts were not repeated, and got no invalid inputs");
+    }
     // Stories that take the same course after the same kind of disturbance would give similar
     // pairs.
     Map<List<Object>, Experiment> distinct = new LinkedHashMap<>();
@@ -100,7 +111,10 @@ public final class Explorer {
     if (!isComplete) {
       noteEnd("single disturbances");
     } else if (limits.disturbances > 1
-        && !disturb(List.copyOf(distinct.values()), findings::judge)) {
+        && !disturb(
+            reach.limited(
+                List.copyOf(distinct.values()), PARENTS_MAX, "first disturbances of pairs"),
+            findings::judge)) {
       noteEnd("pairs");
     }
     List<Exploration.Finding> found = findings.all();
@@ -117,7 +131,7 @@ public final class Explorer {
 
   private void noteEnd(String what) {
     reach.noteLimit(
-        "--stories %d has ended the search among the %s; long stories count several times"
+        "--stories %d was reached before all %s were tried; raise it"
             .formatted(limits.stories, what));
   }
 

@@ -76,6 +76,7 @@ final class Findings {
   /** Plays an experiment, and keeps its harms. */
   void judge(Experiment planned) {
     Experiment experiment = planned.asPlayed();
+    Leftovers.inDeadLetters(checks.application(), experiment.played()).forEach(reach::noteStanding);
     for (Harm harm : checks.harms(experiment)) {
       Optional<Expectation.Accept> accept =
           accepts.stream()
@@ -206,7 +207,8 @@ final class Findings {
                     harm.expectations(),
                     Comments.NONE,
                     Span.NONE))
-        .filter(test -> !runner.passes(test, today))
+        .filter(
+            test -> !runner.passes(test, today) && runner.passes(withoutExpectations(test), today))
         .findFirst()
         .map(
             test ->
@@ -218,6 +220,23 @@ final class Findings {
                     story(candidate),
                     harm.cure(),
                     test));
+  }
+
+  /**
+   * Such a test fails only for another reason, such as a refused request. Its waits need no mocks.
+   */
+  private static Test withoutExpectations(Test test) {
+    Expectation none =
+        new Expectation.Always(new Expr.Literal(Value.Bool.TRUE, Span.NONE), Span.NONE);
+    return new Test(
+        test.name(),
+        test.at(),
+        test.rows(),
+        test.givens(),
+        test.mocks(),
+        List.of(none),
+        Comments.NONE,
+        Span.NONE);
   }
 
   private String unusedName(String wanted) {

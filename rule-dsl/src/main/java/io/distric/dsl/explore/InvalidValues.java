@@ -308,7 +308,10 @@ record InvalidValues(
                   MessageFields.type(MessageFields.at(valid.fields(), change.field())),
                   schema.name()));
     }
-    return String.join(", and ", changes);
+    return changes.isEmpty()
+        ? "give '%s' a stricter type in '%s'"
+            .formatted(String.join(".", change.field()), schema.name())
+        : String.join(", and ", changes);
   }
 
   /**
@@ -338,6 +341,6 @@ record InvalidValues(
                 new Expr.Path(
                     it.stream().<Expr.Segment>map(Expr.Segment.Name::new).toList(), Span.NONE))
         .map(it -> ExpressionPrinter.path(it) + " is present")
-        .orElse("true");
+        .orElse("…");
   }
 }

@@ -15,6 +15,7 @@ import io.distric.dsl.testing.WorkflowTrials.StepRun;
 import io.distric.dsl.testing.WorkflowTrials.Trial;
 import io.distric.dsl.value.Value;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -62,6 +63,8 @@ record Leftovers(Application application, Experiment experiment, Run run, Workfl
           run.child()
               || workflow.taskDefaults().find(Options.AUTO_UNDO).isPresent()
               || undoesOnSignal()
+              || workflow.allSteps().stream()
+                  .anyMatch(it -> it instanceof Step.Repeat loop && !loop.values().isEmpty())
               || !step.workflow().equals(workflow.id());
       return isChosen
           ? Optional.empty()
@@ -111,7 +114,7 @@ record Leftovers(Application application, Experiment experiment, Run run, Workfl
   }
 
   private Optional<Harm> withoutUndo(TaskFacts task) {
-    boolean isCommitted = behind(task).anyMatch(Control.Commit.class::isInstance);
+    boolean isCommitted = hasPassedCommit(task);
     // The author has planned a failure behind the task, which would then undo nothing.
     if (!isCommitted
         && hasError("point_of_no_return")
@@ -121,8 +124,8 @@ record Leftovers(Application application, Experiment experiment, Run run, Workfl
           harm(
               task,
               "undos",
-              "give the task an undo, and mock it; if the earlier effects must stay too, write"
-                  + " 'commit' behind it instead"));
+              "give the task an undo, and add its mock to this test; if the earlier effects must"
+                  + " stay too, write 'commit' behind it instead"));
     }
     if (isCommitted
         || run.ending() == Test.Ending.FAILED
@@ -133,7 +136,7 @@ record Leftovers(Application application, Experiment experiment, Run run, Workfl
         harm(
             task,
             "undos",
-            "give the task an undo, and mock it"
+            "give the task an undo, and add its mock to this test"
                 + (compensates() || workflow.isOrdered()
                     ? ""
                     : "; add on failure { compensate }")));
@@ -162,6 +165,37 @@ record Leftovers(Application application, Experiment experiment, Run run, Workfl
 
   private static Stream<Step> behind(TaskFacts task) {
     return task.workflow().allSteps().stream().dropWhile(it -> !it.id().equals(task.id()));
+  }
+
+  /**
+   * A commit has no event, so a step behind it shows that it was passed. In loops and children,
+   * assume it.
+   */
+  private boolean hasPassedCommit(TaskFacts task) {
+    List<String> ran = run.steps().stream().map(StepRun::name).toList();
+    List<String> rest =
+        Step.all(task.workflow().steps()).stream()
+            .dropWhile(it -> !it.id().equals(task.id()))
+            .dropWhile(it -> !(it instanceof Control.Commit))
+            .map(it -> task.workflow().id() + "." + it.id())
+            .toList();
+    return !rest.isEmpty()
+        && (!Collections.disjoint(ran, rest)
+            || !task.workflow().id().equals(workflow.id())
+            || run.steps().stream()
+                .anyMatch(it -> it.name().equals(task.name()) && !it.place().isEmpty()));
+  }
+
+  /** Returns the tasks without an undo whose effects stand in a dead letter. */
+  static Stream<String> inDeadLetters(Application application, Played played) {
+    return played.runs().stream()
+        .filter(it -> it.ending() == Test.Ending.FAILED)
+        .flatMap(run -> run.steps().stream().filter(it -> it.workflow().equals(run.workflow())))
+        .flatMap(it -> it.calls().stream())
+        .filter(it -> it.result() != Value.Missing.MISSING && played.effects().stands(it))
+        .map(it -> application.task(it.task()))
+        .filter(it -> it.owner().undo().isEmpty() && !it.owner().optional() && !it.handlesFailure())
+        .map(TaskFacts::name);
   }
 
   private boolean hasError(String code) {
@@ -214,7 +248,8 @@ record Leftovers(Application application, Experiment experiment, Run run, Workfl
             .count();
     return new Harm(
         new Harm.Cause(Check.LEFTOVER, lack + " in " + task.workflow().id()),
-        Harm.Subject.of(task),
+        new Harm.Subject(
+            Exploration.Place.of(task), Harm.Subject.of(task).names(), decides(task) ? 1 : 0),
         "'%s' ends as %s, but the effect of task '%s' stands."
             .formatted(workflow.id(), run.ending().word(), task.name()),
         cure,

@@ -18,6 +18,8 @@ import java.util.stream.Stream;
 /** The fields of a valid message, and the invalid values with which a node accepts it. */
 record MessageFields(Application application, Test.Given given, Playback.Message message) {
 
+  private static final int ELEMENT_FIELDS_MAX = 10;
+
   /** Returns the paths of all fields that are no maps. A node itself checks the id. */
   List<List<String>> paths() {
     List<List<String>> paths = leaves(message.fields());
@@ -54,11 +56,24 @@ record MessageFields(Application application, Test.Given given, Playback.Message
     if (!mayLack) {
       values.addAll(List.of(Value.Null.NULL, Value.Missing.MISSING));
     }
+    if (valid instanceof Value.Items(var items) && !items.isEmpty()) {
+      values.addAll(withNullInFirst(items));
+    }
     // A number would be a valid id for many systems.
     if (valid instanceof Value.Text) {
       values.add(new Value.Items(List.of(valid)));
     }
     return values;
+  }
+
+  private static List<Value> withNullInFirst(List<Value> items) {
+    Value first = items.getFirst();
+    return leaves(first).stream()
+        .limit(ELEMENT_FIELDS_MAX)
+        .map(path -> path.isEmpty() ? Value.Null.NULL : with(first, path, Value.Null.NULL))
+        .<Value>map(
+            it -> new Value.Items(Stream.concat(Stream.of(it), items.stream().skip(1)).toList()))
+        .toList();
   }
 
   /** Returns the declaration of a path, or of the map that contains it. */
@@ -119,7 +134,10 @@ record MessageFields(Application application, Test.Given given, Playback.Message
       case Value.Text _, Value.Time _, Value.Length _ -> "string";
       case Value.Num _ -> "decimal";
       case Value.Bool _ -> "boolean";
-      case Value.Items _ -> "list<any>";
+      case Value.Items(var items) ->
+          items.stream().map(MessageFields::type).distinct().count() == 1
+              ? "list<" + type(items.getFirst()) + ">"
+              : "list<any>";
       case Value.Null _, Value.Missing _ -> "any";
       case Value.Fields(var fields) ->
           fields.entrySet().stream()

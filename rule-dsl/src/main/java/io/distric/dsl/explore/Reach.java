@@ -6,6 +6,7 @@ import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.Test;
 import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.testing.Playback;
+import io.distric.dsl.testing.TaskFacts;
 import io.distric.dsl.testing.WorkflowTrials.Call;
 import io.distric.dsl.testing.WorkflowTrials.Run;
 import io.distric.dsl.testing.WorkflowTrials.StepRun;
@@ -14,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -34,14 +36,34 @@ final class Reach {
   /** For each workflow: the sets of steps with which its instances have completed. */
   private final Map<String, Set<Set<String>>> ways = new HashMap<>();
 
+  private final Set<String> undos = new HashSet<>();
+  private final Set<String> assumed = new TreeSet<>();
+  private final Set<String> standing = new TreeSet<>();
   private long work;
   private int cut;
+
+  Reach(Application application) {
+    application.tasks().stream().filter(TaskFacts::isUndo).forEach(it -> undos.add(it.name()));
+  }
 
   /** Keeps the results of the mocks of a test, for the other tests. */
   void noteAnswers(Playback playback) {
     playback.effects().calls().stream()
         .filter(it -> it.source() == Call.Source.MOCK && it.result() != Value.Missing.MISSING)
         .forEach(it -> answers.putIfAbsent(it.task(), it.result()));
+  }
+
+  /** Returns the result of another test. Nothing reads that of an undo, so it can be empty. */
+  Optional<Value> borrow(String task) {
+    if (undos.contains(task) && !answers.containsKey(task)) {
+      assumed.add(task);
+      return Optional.of(new Value.Fields(new LinkedHashMap<>()));
+    }
+    return answer(task);
+  }
+
+  void noteStanding(String task) {
+    standing.add(task);
   }
 
   Optional<Value> answer(String task) {
@@ -86,6 +108,11 @@ final class Reach {
 
   List<String> limits() {
     List<String> all = new ArrayList<>(limits);
+    if (!standing.isEmpty()) {
+      all.add(
+          "these tasks have no undo, and their effects in dead letters were not judged: "
+              + String.join(", ", standing));
+    }
     if (cut > 0) {
       all.add(cut + " stories ran too long and were cut; their open instances were not judged");
     }
@@ -93,7 +120,11 @@ final class Reach {
   }
 
   List<String> unmocked() {
-    return unmocked.stream().filter(it -> !answers.containsKey(it)).toList();
+    return Stream.concat(unmocked.stream(), assumed.stream())
+        .filter(it -> !answers.containsKey(it))
+        .distinct()
+        .sorted()
+        .toList();
   }
 
   /** Returns the steps that have not run, and the conditions that no instance has bypassed. */
@@ -119,7 +150,7 @@ final class Reach {
       if (canBeBypassed(step)
           && !known.isEmpty()
           && known.stream().noneMatch(way -> Collections.disjoint(way, inside))) {
-        all.add("the way around " + inside.getFirst());
+        all.add("the case without " + inside.getFirst());
       }
       if (!(step instanceof Step.Foreach || step instanceof Step.Repeat)) {
         step.inside().forEach(inner -> addBypasses(workflow, inner, all));

@@ -54,13 +54,14 @@ final class Repetitions {
   }
 
   /** Returns the time for which the author has chosen to ignore repetitions of a message. */
-  static long guardedMillis(Application application, Playback.Message message) {
+  static long guardedMillis(
+      Application application, Playback.Message message, boolean windowsGuard) {
     List<Duration> lengths = new ArrayList<>();
     for (Rule rule : application.rules(message)) {
       Set<String> read =
           ReadPaths.of(rule).stream().map(Expr.Path::head).collect(Collectors.toSet());
       application.model().windows().stream()
-          .filter(it -> read.contains(it.name()))
+          .filter(it -> windowsGuard && read.contains(it.name()))
           .forEach(
               it ->
                   it.find(SettingWord.OVER)
@@ -180,11 +181,13 @@ final class Repetitions {
     boolean conflicts =
         Stream.of(StartOptions.ON_RUNNING, StartOptions.COOLDOWN)
             .anyMatch(it -> run.options().find(it).isPresent());
-    return "write 'key %s with { once: 30d }' in workflow '%s'%s"
-        .formatted(
-            workflow.key().map(ExpressionPrinter::print).orElse("input.…"),
-            workflow.id(),
-            conflicts ? ", and remove on_running and cooldown from this 'run'" : "");
+    boolean isReused = conflicts || workflow.keyOptions().onRunning().isPresent();
+    return (isReused ? "if no later request has the same key, " : "")
+        + "write 'key %s with { once: 30d }' in workflow '%s'%s"
+            .formatted(
+                workflow.key().map(ExpressionPrinter::print).orElse("input.…"),
+                workflow.id(),
+                conflicts ? ", and remove on_running and cooldown from this 'run'" : "");
   }
 
   /** Finds a copy of a signal that answers the next instance. */

@@ -119,8 +119,9 @@ final class Stage {
   private Story mended(Played played) {
     Story story = played.story();
     for (Call call : played.effects().calls()) {
-      Optional<Value> answer = reach.answer(call.task());
-      if (call.source() == Call.Source.NONE && answer.isPresent()) {
+      Optional<Value> answer =
+          call.source() == Call.Source.NONE ? reach.borrow(call.task()) : Optional.empty();
+      if (answer.isPresent()) {
         return story.plus(Story.mock(call.task(), answer.get()));
       }
     }

@@ -2,6 +2,7 @@ package io.distric.dsl.explore;
 
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Locality;
+import io.distric.dsl.ast.Options;
 import io.distric.dsl.ast.TaskError;
 import io.distric.dsl.ast.Test;
 import io.distric.dsl.ast.Test.Answer;
@@ -50,7 +51,7 @@ record TaskDisturbances(Application application, Reach reach, Played played, Rec
           with(task, new Answer.Detailed(result, call, effect, true)),
           new Change.Other("let the workflow handle the error worker_lost of '" + task + "'"),
           "The worker of task '%s' is lost before it reports.".formatted(task));
-      Duration slow = timeLimit(application.task(task));
+      Duration slow = Duration.ofMillis(timeLimit(application.task(task)).toMillis() * 9 / 10);
       receiver.add(
           with(
               task,
@@ -137,10 +138,12 @@ record TaskDisturbances(Application application, Reach reach, Played played, Rec
               new Answer.Detailed(
                   new Answer.Fault(code), Optional.empty(), Optional.of(true), false)),
           new Change.Other(
-              "treat a failure of '"
-                  + task
-                  + "' as a possible effect: set strict_effects: true, and undo it or test its"
-                  + " effect_stands"),
+              "treat a failure of '%s' as a possible effect: undo it, or test its effect_stands%s"
+                  .formatted(
+                      task,
+                      Application.isOn(facts.workflow(), Options.STRICT_EFFECTS)
+                          ? ""
+                          : "; set strict_effects: true")),
           "Task '%s' has its effect, but fails with %s.".formatted(task, code));
     }
   }

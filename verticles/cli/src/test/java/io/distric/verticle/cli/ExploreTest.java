@@ -9,6 +9,7 @@ import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -209,6 +210,42 @@ final class ExploreTest {
   }
 
   @Test
+  void shouldLookBehindAnUndoWithoutAMockAndIntoLists() throws IOException {
+    // given
+    String text =
+        """
+        workflow sale {
+          steps {
+            task charge: bank.charge
+            task hold: depot.hold undo { task free: depot.free }
+            wait paid: signal("paid") with { timeout: 1d }
+            commit
+          }
+        }
+        rule cart { when type == "cart"  run cart { items: items } }
+        workflow cart { task pay: bank.pay { items: input.items } }
+        test "a sale" {
+          given workflow sale
+          given { type: "cart", items: [{ price: 3 }] }
+          mock bank.charge => {}  mock bank.pay => {}  mock depot.hold => {}  mock paid => {}
+          expect workflow sale completed
+        }
+        """;
+
+    // when
+    var _ = run(text, SINGLES);
+
+    // then
+    for (String words :
+        List.of(
+            "FOUND leftover sale.charge",
+            "without a mock: sale.free",
+            "items: list<{ price: decimal }>")) {
+      assertTrue(console.out().contains(words), this::printed);
+    }
+  }
+
+  @Test
   void shouldHideOnlyTheAcceptedFinding() throws IOException {
     // given
     String text =
@@ -243,9 +280,9 @@ final class ExploreTest {
     // then
     assertEquals(first, console.out());
     assertTrue(
-        first.matches("(?s).*not reached: order.refused.*the way around order.review.*"), first);
+        first.matches("(?s).*not reached: order.refused.*the case without order.review.*"), first);
     assertTrue(first.contains("without a mock: order.free"), first);
-    assertTrue(first.contains("--stories 150 has ended the search among the pairs"), first);
+    assertTrue(first.contains("--stories 150 was reached before all pairs were tried"), first);
   }
 
   @ParameterizedTest
