@@ -1,6 +1,7 @@
 package io.distric.dsl.explore;
 
 import io.distric.dsl.ast.Options;
+import io.distric.dsl.ast.TaskError;
 import io.distric.dsl.ast.Test;
 import io.distric.dsl.ast.Test.Check;
 import io.distric.dsl.ast.Test.Expectation;
@@ -58,6 +59,7 @@ record Checks(Application application, Repetitions repetitions) {
     String workflow = task.workflow().id();
     List<Call> calls = played.calls(task.name());
     if (calls.size() < change.call()
+        || hasRetry(task)
         || task.options().isSet(Options.OPTIONAL)
         || task.options().isSet(Options.AT_MOST_ONCE)
         || task.workflow().taskDefaults().isSet(Options.AT_MOST_ONCE)
@@ -102,6 +104,20 @@ record Checks(Application application, Repetitions repetitions) {
             "The task has no retry, so " + harm + ".",
             cure,
             expectations));
+  }
+
+  /** Such a task ends after one attempt only because its instance is already stopping. */
+  private static boolean hasRetry(TaskFacts task) {
+    String code = TaskDisturbances.temporaryError(task);
+    return task.options()
+        .retry()
+        .or(() -> task.workflow().taskDefaults().retry())
+        .map(
+            it ->
+                it.attempts() > 1
+                    && (it.on().isEmpty()
+                        || it.on().stream().anyMatch(named -> TaskError.selects(named, code))))
+        .orElse(Application.isOn(task.workflow(), Options.AUTO_RETRY));
   }
 
   private static Harm violated(

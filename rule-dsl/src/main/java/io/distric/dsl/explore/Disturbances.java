@@ -141,7 +141,7 @@ final class Disturbances {
     return all;
   }
 
-  /** Of a row of equal messages, the first and the last one stand for all. */
+  /** Returns only the first and the last of consecutive equal messages. */
   private List<Beat> distinctBeats() {
     List<Beat> beats = story.beats();
     IntPredicate differsFromNext =

@@ -61,6 +61,10 @@ record Harm(
   }
 
   static String time(long millis) {
-    return Times.spell(Duration.ofMillis(millis));
+    Duration all = Duration.ofMillis(millis);
+    Duration hours = Duration.ofHours(all.toHours());
+    return hours.isZero() || hours.equals(all)
+        ? Times.spell(all)
+        : Times.spell(hours) + " " + Times.spell(all.minus(hours));
   }
 }

@@ -151,7 +151,8 @@ record Leftovers(Application application, Experiment experiment, Run run, Workfl
         && !undoesOnSignal()
         && (workflow.allSteps().stream()
                 .anyMatch(it -> it instanceof Step.Task task && task.undo().isPresent())
-            || (!decides(left) && hasFailingWaitBehind(left)));
+            || (!decides(left) && hasFailingWaitBehind(left))
+            || (!isRead(left) && hasPauseBehind(left)));
   }
 
   /** A task whose result chooses a branch is probably a query. */
@@ -161,6 +162,22 @@ record Leftovers(Application application, Experiment experiment, Run run, Workfl
         .flatMap(WorkflowConstants::expressions)
         .flatMap(it -> ReadPaths.of(it).stream())
         .anyMatch(it -> it.head().equals(task.id()));
+  }
+
+  private static boolean isRead(TaskFacts task) {
+    return behind(task)
+        .skip(1)
+        .flatMap(WorkflowConstants::expressions)
+        .flatMap(it -> ReadPaths.of(it).stream())
+        .anyMatch(it -> it.head().equals(task.id()));
+  }
+
+  /** Returns whether the work of a task is to be continued after a time, as with a lease. */
+  private static boolean hasPauseBehind(TaskFacts task) {
+    return task.workflow().body().stream()
+        .dropWhile(it -> !it.id().equals(task.id()))
+        .dropWhile(it -> !(it instanceof Step.Wait wait && wait.signal().isEmpty()))
+        .anyMatch(it -> it instanceof Step.Task && !it.optional());
   }
 
   private static Stream<Step> behind(TaskFacts task) {
@@ -249,7 +266,7 @@ record Leftovers(Application application, Experiment experiment, Run run, Workfl
     return new Harm(
         new Harm.Cause(Check.LEFTOVER, lack + " in " + task.workflow().id()),
         new Harm.Subject(
-            Exploration.Place.of(task), Harm.Subject.of(task).names(), decides(task) ? 1 : 0),
+            Exploration.Place.of(task), Harm.Subject.of(task).names(), isRead(task) ? 1 : 0),
         "'%s' ends as %s, but the effect of task '%s' stands."
             .formatted(workflow.id(), run.ending().word(), task.name()),
         cure,

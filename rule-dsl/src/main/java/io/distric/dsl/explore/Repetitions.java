@@ -125,7 +125,7 @@ final class Repetitions {
     List<Call> known = changes(expected);
     List<Call> changes = changes(played);
     List<Harm> harms = new ArrayList<>();
-    for (TaskFacts task : differing(played, expected)) {
+    for (TaskFacts task : known(played, expected).toList()) {
       Rule rule = application.rule(copy, task.workflow().id()).orElseThrow();
       boolean isTwin =
           experiment.depth() == 1
@@ -133,7 +133,13 @@ final class Repetitions {
               && played.instances(task.workflow().id(), Test.Ending.STARTED)
                   > expected.instances(task.workflow().id(), Test.Ending.STARTED);
       boolean isDoubled = copies(changes, task) > copies(known, task);
-      if (count(changes, task) > count(known, task) && (isDoubled || isTwin)) {
+      boolean isMore =
+          count(changes, task) > count(known, task)
+              && played.standing(task.name()) > expected.standing(task.name());
+      // The copy can also take the place of a later message.
+      List<Call> effects = played.effects().standing(task.name());
+      List<Call> usual = expected.effects().standing(task.name());
+      if ((isDoubled && copies(effects, task) > copies(usual, task)) || (isMore && isTwin)) {
         String sentence =
             isDoubled
                 ? "Task '%s' has a second effect, under another idempotency key."
@@ -144,28 +150,29 @@ final class Repetitions {
                 task,
                 isDoubled && !task.isUndo() ? 0 : 1,
                 sentence.formatted(task.name()),
-                expected));
+                isMore ? Harm.effectsAsIn(expected, task) : doubled(task, effects, usual)));
       }
     }
     return harms;
   }
 
-  private Harm repeated(Rule rule, TaskFacts task, int rank, String sentence, Played expected) {
+  private Harm repeated(
+      Rule rule, TaskFacts task, int rank, String sentence, Expectation expectation) {
     Optional<Effect.Run> start = application.start(rule, task.workflow().id());
     String workflow = start.map(Effect.Run::workflow).orElse(task.workflow().id());
     String cure =
         start
             .map(this::onlyOnce)
             .orElse(
-                "let the rule act only on the first message: count them in a window whose key"
-                    + " identifies the event");
+                "declare window seen { %s  key [FIELDS]  over 30d } with the fields that identify the event, and add seen.count == 1 to the 'when' of this rule"
+                    .formatted(rule.on().map("on "::concat).orElse("where …")));
     return new Harm(
         new Harm.Cause(Check.REPEATED, start.isPresent() ? workflow : "rule " + rule.id()),
         new Harm.Subject(
             Exploration.Place.of(rule), List.of(workflow, rule.id(), task.name()), rank),
         sentence,
         cure + WITH_ID,
-        List.of(Harm.effectsAsIn(expected, task)));
+        List.of(expectation));
   }
 
   private String onlyOnce(Effect.Run run) {
@@ -250,8 +257,7 @@ final class Repetitions {
     for (TaskFacts task : application.tasks()) {
       List<Call> effects = played.effects().standing(task.name());
       List<Call> known = expected.effects().standing(task.name());
-      // A second equal row is harmless, unless it should have been another one, or a sender was
-      // told so.
+      // A second equal row matters only if it replaces another one, or if the reply differs.
       boolean matters =
           effects.stream().anyMatch(it -> !task.isIdempotent(it.params()))
               || effects.size() == known.size()
@@ -283,7 +289,9 @@ final class Repetitions {
             .orElseThrow();
     return Harm.effects(
         task,
-        LiteralValues.map((Value.Fields) params).entries(),
+        LiteralValues.map((Value.Fields) params).entries().stream()
+            .filter(it -> task.params().stream().anyMatch(own -> own.key().equals(it.key())))
+            .toList(),
         Collections.frequency(usual, params));
   }
 
@@ -377,10 +385,14 @@ final class Repetitions {
 
   /** Returns the tasks that have other numbers of standing effects in two stories. */
   List<TaskFacts> differing(Played one, Played other) {
-    return application.tasks().stream()
-        .filter(it -> one.knows(it.workflow().id()) && other.knows(it.workflow().id()))
+    return known(one, other)
         .filter(it -> one.standing(it.name()) != other.standing(it.name()))
         .toList();
+  }
+
+  private Stream<TaskFacts> known(Played one, Played other) {
+    return application.tasks().stream()
+        .filter(it -> one.knows(it.workflow().id()) && other.knows(it.workflow().id()));
   }
 
   /** Returns the standing effects, without those that set a state which they find already set. */

@@ -36,7 +36,7 @@ record TaskDisturbances(Application application, Reach reach, Played played, Rec
             .filter(i -> calls.get(i).result() != Value.Missing.MISSING)
             .boxed()
             .toList();
-    String code = application.task(task).isHttp() ? "http_503" : TaskError.CONNECT_FAILED.code();
+    String code = temporaryError(application.task(task));
     for (int index : reach.limited(answered, CALLS_MAX, "calls of a task in a story")) {
       Optional<Integer> call = Optional.of(index + 1);
       Answer result = Story.mock(task, calls.get(index).result()).answer();
@@ -91,6 +91,10 @@ record TaskDisturbances(Application application, Reach reach, Played played, Rec
             || task.type().startsWith("table.")
             || task.type().equals(TaskDescriptions.MESSAGE_SEND)
             || task.type().equals(TaskDescriptions.DECISION_EVALUATE));
+  }
+
+  static String temporaryError(TaskFacts task) {
+    return task.isHttp() ? "http_503" : TaskError.CONNECT_FAILED.code();
   }
 
   private static Duration timeLimit(TaskFacts task) {

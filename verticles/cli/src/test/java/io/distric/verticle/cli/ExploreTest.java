@@ -137,8 +137,58 @@ final class ExploreTest {
       }
       """;
 
+  private static final String STAGES =
+      """
+      message Stage match type == "stage" { n: int }
+      window seen { on Stage  key n  over 30d }
+      rule stage { on Stage  when seen.count == 1  signal escrow.stage { n: n } with { key: "e" } }
+      workflow escrow {
+        key "e" with { once: 30d }
+        steps {
+          repeat stages: until stages.round == 2 with { max: 2 } {
+            wait done: signal("stage")
+            task pay: bank.pay { n: done.result.n }
+          }
+        }
+      }
+      test "two stages" {
+        given workflow escrow
+        after 1d given { type: "stage", n: 1 }
+        after 1d given { type: "stage", n: 2 }
+        mock bank.pay => {}
+        expect workflow escrow completed
+      }
+      """;
+
+  private static final String HIRE =
+      """
+      workflow hire {
+        steps {
+          parallel {
+            task laptop: it.order undo { task unorder: it.order }
+            task login: it.order undo { task lock: it.order }
+          }
+        }
+      }
+      workflow lease {
+        steps {
+          task grant: it.order undo { task take: bank.refund }
+          wait time: 8h
+          task revoke: it.order with { timeout: 1s }
+        }
+      }
+      test "a first day" {
+        given workflow hire
+        given workflow lease
+        mock it.order => {}
+        expect workflow hire completed
+      }
+      """;
+
   private static final Map<String, String> SAFE =
-      Map.of("order", ORDER, "claim", CLAIM, "alarm", ALARM, "coupon", COUPON, "return", RETURN);
+      Map.of(
+          "order", ORDER, "claim", CLAIM, "alarm", ALARM, "coupon", COUPON, "return", RETURN,
+          "stages", STAGES, "hire", HIRE);
   private static final String SINGLES = "--explore --disturbances 1";
 
   private final Console console = new Console();
@@ -146,7 +196,7 @@ final class ExploreTest {
   @TempDir Path folder;
 
   @ParameterizedTest
-  @ValueSource(strings = {"order", "claim", "alarm", "coupon", "return"})
+  @ValueSource(strings = {"order", "claim", "alarm", "coupon", "return", "hire"})
   void shouldFindNothingInASafeApplication(String name) throws IOException {
     // when
     int code = run(SAFE.getOrDefault(name, ""), "--explore");
@@ -177,6 +227,8 @@ final class ExploreTest {
           alarm  | with { on_running: "skip" } | `` | repeated | Two instances
           alarm  | { key: room } | { key: room, keep: 1h } | repeated | remove 'keep'
           coupon | with { on_running: "wait" } | `` | race | on_running
+          stages | when seen.count == 1 | `` | repeated | window seen { on Stage
+          hire   | undo { task take: bank.refund } | `` | leftover | lease.grant
           return | message Back | schema Back | invalid | The correction does not help
           """)
   void shouldPrintATestThatPassesOnlyWithTheSafeguard(

@@ -33,7 +33,7 @@ record ExplorationReport(Exploration result, Sources files) {
     return files.file(finding.place().part(), finding.place().id()).orElse("");
   }
 
-  /** Returns the lines behind those of the tests, each after a line break. */
+  /** Returns the lines behind those of the tests. */
   String text() {
     StringBuilder text = new StringBuilder();
     for (Finding finding : result.findings()) {
@@ -44,7 +44,7 @@ record ExplorationReport(Exploration result, Sources files) {
       finding.details().forEach(line -> text.append("\n      ").append(line));
     }
     result.summary().forEach(line -> text.append('\n').append(line));
-    return text.toString();
+    return text.toString().strip();
   }
 
   void addTo(JsonText json) {

@@ -90,7 +90,11 @@ public final class TestCommand implements CliCommand {
           ExitCode.NOT_FOUND);
     }
     TestReport report = run(read.get(), limits, terminal);
-    terminal.print(output.json() ? report.json() : report.text());
+    if (output.json()) {
+      terminal.print(report.json());
+    } else {
+      report.explored().map(ExplorationReport::text).ifPresent(terminal::print);
+    }
     if (junit != null) {
       Files.writeString(junit, JUnitReport.of(report));
     }
@@ -133,6 +137,11 @@ public final class TestCommand implements CliCommand {
     }
     Optional<Coverage> coverage = runner.coverage();
     Optional<ExplorationReport> explored = Optional.empty();
+    int required = coverageMin == null ? 0 : coverageMin;
+    // The search can take a minute, so people get the results of the tests first.
+    if (!output.json()) {
+      terminal.print(new TestReport(cases, coverage, required, explored).text());
+    }
     if (explore) {
       Progress progress =
           new Progress(terminal, "explored %d of at most " + limits.stories() + " stories");
@@ -142,6 +151,6 @@ public final class TestCommand implements CliCommand {
           Optional.of(
               new ExplorationReport(explorer.search(outcomes, _ -> true, today), read.files()));
     }
-    return new TestReport(cases, coverage, coverageMin == null ? 0 : coverageMin, explored);
+    return new TestReport(cases, coverage, required, explored);
   }
 }

@@ -80,7 +80,7 @@ record TestReport(
     }
     text.append("%d tests, %d failed".formatted(cases.size(), failed()));
     coverage.ifPresent(found -> append(text, found));
-    explored.ifPresent(it -> text.append(it.text()));
+
     return text.toString();
   }
 
