@@ -13,6 +13,7 @@ from benchmarks.processes import Process, output, wait_until
 from benchmarks.results import NOT_RECORDED
 
 _WRITTEN_BY_RUNS = ("README.md", "docs", "scripts/benchmarks/results")
+_OF_RELEASE = ("distric", "config", "examples")
 
 
 class Product:
@@ -25,18 +26,18 @@ class Product:
 
     @staticmethod
     def of_release(revision: str) -> "Product":
-        """Returns a commit of this repository, with its own launcher and options for the JVM."""
+        """Returns a commit of this repository, with its own launcher, JVM options and examples."""
         git = ["git", "-C", str(ROOT)]
         commit = output([*git, "rev-parse", "--verify", "--short=9", f"{revision}^0"]).strip()
 
         def build(folder: Path) -> None:
-            output([*git, "archive", "-o", folder / "launcher.tar", commit, "distric", "config"])
+            output([*git, "archive", "-o", folder / "launcher.tar", commit, *_OF_RELEASE])
             output(["tar", "-xf", folder / "launcher.tar", "-C", folder])
             (folder / "verticles/target").mkdir(parents=True)
             jar = output([ROOT / "config/tools/find-release", commit]).strip()
             shutil.copy(jar, folder / "verticles/target/distric.jar")
 
-        launcher = cached(f"release-{commit}", [commit], build) / "distric"
+        launcher = cached(f"release-{commit}", [commit, *_OF_RELEASE], build) / "distric"
         return Product(shlex.quote(str(launcher)), commit)
 
     @staticmethod
