@@ -113,6 +113,14 @@ def test_should_give_carried_values_in_each_kind_of_move(client):
     assert sorted(it["status"] for it in moved) == ["done", "unchanged"]
 
 
+def test_should_undo_a_dead_letter(client):
+    instance = failed(client, "undone")
+    instance.preview_undo()
+    assert instance.get()["status"] == "failed"
+
+    assert instance.undo()["status"] == "cancelled"
+
+
 def test_should_find_and_repair_dead_letters(client):
     skipped, completed, discarded = (failed(client, f"share-{n}") for n in range(3))
     letters = client.dead_letters

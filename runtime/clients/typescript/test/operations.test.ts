@@ -138,6 +138,14 @@ test("a move gives carried values", async () => {
   assert.deepEqual(moved.map((it) => it.status).sort(), ["done", "unchanged"]);
 });
 
+test("a dead letter is undone", async () => {
+  const instance = await failed("undone");
+  await instance.previewUndo();
+  assert.equal((await instance.get()).status, "failed");
+
+  assert.equal((await instance.undo()).status, "cancelled");
+});
+
 test("dead letters are found, repaired, started again and discarded", async () => {
   const [skipped, completed] = [await failed("share-1"), await failed("share-2")];
   const [restarted, discarded] = [await failed("share-3"), await failed("share-4")];

@@ -208,6 +208,16 @@ export class InstanceHandle<Output = Json> {
     return this.#repair({ complete: step, result }, options);
   }
 
+  /** Starts all undos of the failed instance, also those before its point of no return. */
+  undo(options: CallOptions = {}): Promise<Instance> {
+    return this.#repair({ undo: true }, options);
+  }
+
+  /** Returns what `undo` would do, or throws its refusal. Changes nothing. */
+  previewUndo(options: CallOptions = {}): Promise<MoveEffect[]> {
+    return this.#previewRepair({ undo: true }, options);
+  }
+
   /** Returns what `skip` would do at once, or throws its refusal. Changes nothing. */
   previewSkip(step: string, options: CallOptions | ConfirmOptions = {}): Promise<MoveEffect[]> {
     return this.#previewRepair({ skip: step }, options);

@@ -82,6 +82,8 @@ class AsyncInstanceHandle:
         self.preview_move = calls.awaitable(handle.preview_move)
         self.skip = calls.awaitable(handle.skip)
         self.complete = calls.awaitable(handle.complete)
+        self.undo = calls.awaitable(handle.undo)
+        self.preview_undo = calls.awaitable(handle.preview_undo)
         self.preview_skip = calls.awaitable(handle.preview_skip)
         self.preview_complete = calls.awaitable(handle.preview_complete)
         self.preview_retry = calls.awaitable(handle.preview_retry)

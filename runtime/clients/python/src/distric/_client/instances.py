@@ -163,6 +163,14 @@ class InstanceHandle:
         """Gives a failed task or child workflow a result, and continues the instance."""
         return self._repair({"complete": step, "result": result})
 
+    def undo(self) -> Instance:
+        """Starts all undos of the failed instance, also those before its point of no return."""
+        return self._repair({"undo": True})
+
+    def preview_undo(self) -> list[MoveEffect]:
+        """Returns what `undo` would do, or raises its refusal. Changes nothing."""
+        return self._preview_repair({"undo": True})
+
     def preview_skip(self, step: str) -> list[MoveEffect]:
         """Returns what `skip` would do at once, or raises its refusal. Changes nothing."""
         return self._preview_repair({"skip": step})
