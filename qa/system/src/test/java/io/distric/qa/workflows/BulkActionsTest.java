@@ -396,4 +396,29 @@ final class BulkActionsTest {
         400,
         post("bulk-actions?workflow=a", "{\"action\": \"resume\", \"all\": true}").statusCode());
   }
+
+  @Test
+  void shouldNotReviveACancelledInstance() {
+    // given
+    String source =
+        "workflow sold { steps { task a: core.echo undo { task b: core.echo } commit wait w:"
+            + " signal(\"go\") %s } }";
+    apply(source.formatted(""));
+    var _ = client.instances().start("sold", Map.of(), RunOptions.NONE);
+    InstanceFilter sold = InstanceFilter.ALL.workflow("sold");
+    LocalCluster.await(
+        "it waits", () -> client.instances().list(sold.waitingFor("go")).iterator().hasNext());
+    var order = client.instance(client.instances().list(sold).iterator().next().id());
+    var _ = order.cancel("too late");
+    apply(source.formatted("task c: core.echo"));
+
+    // when
+    BulkAction action = run(BulkRequest.retry(null).where(sold));
+    var _ = client.deadLetters().retry(List.of(order.id()));
+
+    // then
+    assertTrue(action.refusals().getFirst().message().contains("was cancelled"), action::toString);
+    assertEquals(1, run(BulkRequest.move(Move.to("latest").andRetry()).where(sold)).refused());
+    assertEquals(Status.FAILED, order.get().status());
+  }
 }

@@ -12,6 +12,7 @@ import io.distric.verticle.instances.DeadLetters;
 import io.distric.verticle.instances.Instances;
 import io.distric.verticle.instances.Signals;
 import io.distric.verticle.instances.WorkflowMoves;
+import io.distric.verticle.refusal.RefusedException;
 import io.distric.verticle.repair.Losses;
 import io.distric.workflow.InstanceQueries;
 import io.distric.workflow.outcome.MoveEffect;
@@ -107,6 +108,7 @@ record BulkCommands(
     if (hasEffect(order, operation, instance, target.failedAt())) {
       return List.of();
     }
+    checkRetry(operation, id);
     boolean retries = !(operation instanceof BulkOperation.Move move) || move.options().retry();
     List<MoveEffect> losses =
         operation.isConfirmed() || Losses.arePossible(instance, retries)
@@ -127,6 +129,17 @@ record BulkCommands(
     return losses;
   }
 
+  private void checkRetry(BulkOperation operation, UUID id) {
+    if (operation instanceof BulkOperation.Retry) {
+      deadLetters
+          .obstacleOfRetry(id)
+          .ifPresent(
+              problem -> {
+                throw new RefusedException(problem);
+              });
+    }
+  }
+
   private static Signals.Signal signal(BulkOrder order, BulkOperation.Signal signal) {
     return new Signals.Signal(
         signal.name(),
@@ -145,6 +158,7 @@ record BulkCommands(
    */
   List<MoveEffect> preview(BulkOrder order, BulkOperation operation, UUID id) throws IOException {
     Client client = order.sender().client();
+    checkRetry(operation, id);
     if (operation instanceof BulkOperation.Retry it) {
       return Losses.among(
           Losses.expected(

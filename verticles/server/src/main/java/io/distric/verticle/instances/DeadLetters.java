@@ -19,6 +19,7 @@ import io.distric.workflow.state.views.DeadLetterGroup;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -106,11 +107,34 @@ public final class DeadLetters {
   public Changed<Map<UUID, Optional<Problem>>> retry(
       Set<UUID> ids, NamePatterns allowed, boolean confirmed, Client client) {
     UnrecordedEffects.requireLevel(confirmed, queries);
-    return each(
-        ids,
-        allowed,
-        () -> RetryOrder.groups(ids, queries),
-        id -> new Command.RetryInstance(id, client.requester(), new Retry.Continue(), confirmed));
+    Map<UUID, Optional<Problem>> outcomes = new LinkedHashMap<>();
+    ids.forEach(
+        id ->
+            outcomes.put(
+                id, partition(id, allowed).isPresent() ? obstacleOfRetry(id) : Optional.empty()));
+    Set<UUID> rest = new LinkedHashSet<>(ids);
+    rest.removeIf(id -> Objects.requireNonNull(outcomes.get(id)).isPresent());
+    var retried =
+        each(
+            rest,
+            allowed,
+            () -> RetryOrder.groups(rest, queries),
+            id ->
+                new Command.RetryInstance(id, client.requester(), new Retry.Continue(), confirmed));
+    outcomes.putAll(retried.value());
+    return new Changed<>(outcomes, retried.position());
+  }
+
+  /** Returns why an instance cannot be retried together with others. */
+  public Optional<Problem> obstacleOfRetry(UUID id) {
+    try {
+      return queries
+          .find(id)
+          .map(it -> DeadLetter.whyOnlyAlone(it.error()))
+          .map(why -> ProblemCode.NOT_POSSIBLE.problem("instance " + id + " " + why));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   /** Returns for each dead letter what a {@link #retry} would accept or repeat. */

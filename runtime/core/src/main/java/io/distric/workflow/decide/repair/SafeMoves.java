@@ -32,6 +32,7 @@ import io.distric.workflow.state.instance.Phase;
 import io.distric.workflow.state.steps.ApprovalHistory;
 import io.distric.workflow.state.steps.Protection;
 import io.distric.workflow.state.steps.TaskState;
+import io.distric.workflow.state.views.DeadLetter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -138,7 +139,10 @@ final class SafeMoves {
 
   private void replaceDeadLetter(
       Decision decision, InstanceState moved, Command.MoveInstance move, Doubts doubts) {
-    if (move.options().retry()) {
+    String why = DeadLetter.whyOnlyAlone(moved.error);
+    if (move.options().retry() && why != null) {
+      decision.reject(Outcome.Reason.NOT_POSSIBLE, "instance " + move.instance() + " " + why);
+    } else if (move.options().retry()) {
       new Retries(state)
           .decide(
               decision,

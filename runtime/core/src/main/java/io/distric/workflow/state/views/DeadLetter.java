@@ -160,4 +160,18 @@ public record DeadLetter(
         && task.startedAt() == 0
         && (task.stage() == TaskState.Stage.SKIPPED || task.stage() == TaskState.Stage.COMPLETED);
   }
+
+  /**
+   * Returns why a dead letter must not be retried together with others, or null. A routine retry
+   * after an outage must not ship what a customer has cancelled.
+   */
+  public static @Nullable String whyOnlyAlone(Event.@Nullable Failure error) {
+    // The step 'fail' can have the same code.
+    return error != null
+            && error.code().equals("point_of_no_return")
+            && error.message().contains("distric instance undo")
+        ? "was cancelled behind its point of no return; undo or discard it, or let it go on with"
+              + " 'distric instance retry'"
+        : null;
+  }
 }
