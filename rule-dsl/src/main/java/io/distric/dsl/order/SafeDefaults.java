@@ -6,6 +6,7 @@ import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.source.Span;
 import io.distric.dsl.value.Value;
+import java.util.List;
 import java.util.stream.Stream;
 
 /**
@@ -22,16 +23,24 @@ final class SafeDefaults {
     options = with(options, Options.STRICT_VALUES, new Value.Text(Options.ALL_VALUES));
     options = with(options, Options.STRICT_EFFECTS, Value.Bool.TRUE);
     options = with(options, Options.AUTO_RETRY, Value.Bool.TRUE);
-    // A cancellation counts the last round of a loop only if the workflow does not compensate.
-    if (Step.all(workflow.steps()).stream().anyMatch(SafeDefaults::mayHaveUndo)) {
+    if (mayHaveUndo(Step.all(workflow.steps()))) {
       options = with(options, Options.AUTO_UNDO, Value.Bool.TRUE);
     }
     return workflow.withTaskDefaults(options);
   }
 
-  private static boolean mayHaveUndo(Step step) {
-    return step instanceof Step.Child
-        || (step instanceof Step.Task task && task.undo().isPresent());
+  /**
+   * A cancellation counts the last round of a loop only if the workflow does not compensate. Beside
+   * {@code carry}, the checker demands a choice as soon as a child has an undo.
+   */
+  private static boolean mayHaveUndo(List<Step> steps) {
+    boolean carries =
+        steps.stream().anyMatch(it -> it instanceof Step.Repeat loop && !loop.values().isEmpty());
+    return steps.stream()
+        .anyMatch(
+            it ->
+                (it instanceof Step.Child && !carries)
+                    || (it instanceof Step.Task task && task.undo().isPresent()));
   }
 
   private static Options with(Options options, String name, Value value) {

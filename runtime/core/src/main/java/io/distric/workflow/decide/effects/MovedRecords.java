@@ -131,7 +131,8 @@ public final class MovedRecords {
   private EffectRecord move(Pair pair, EffectRecord record) {
     EffectRecord moved =
         counted(pair, record.mapOwn(effect -> effect(pair, record, effect)))
-            .mapEnded(run -> run(pair, run));
+            .mapEnded(run -> run(pair, run))
+            .mapCommits(id -> commit(pair, id));
     // A child that has compensated starts again with new keys, so a new undo must run before.
     RunPlace place = record.place();
     boolean startsAgain =
@@ -147,6 +148,16 @@ public final class MovedRecords {
               + " go on in its version first");
     }
     return startsAgain && moved.counts().pending() > 0 ? moved.with(Undoing.UNFINISHED) : moved;
+  }
+
+  /** Commits are numbered, so the old id can mean another one in the new version. */
+  private static String commit(Pair pair, String id) {
+    PlanNode old = pair.old.plan().withId(id);
+    if (old == null || old.unnamed() == null) {
+      return id;
+    }
+    PlanNode moved = pair.moved.plan().counterpart(old);
+    return moved == null ? "commit (removed)" : moved.id();
   }
 
   private Effect effect(Pair pair, EffectRecord record, Effect effect) {

@@ -78,6 +78,9 @@ public final class PointsOfNoReturn {
     }
     PointsOfNoReturn points = new PointsOfNoReturn(instance.scope(), isAutomatic(instance));
     String later = Causes.isUndoneByWait(instance) ? null : points.outside(instance);
+    if (later == null && points.automatic) {
+      later = points.beside(instance, !Causes.isCancelled(instance));
+    }
     return later == null
         ? points.limit(instance.plan(), record, hasUndosAround(instance))
         : record.with(new UndoLimit(later, List.of()));
@@ -118,7 +121,30 @@ public final class PointsOfNoReturn {
     return first == null ? outside(outer) : first.why;
   }
 
-  /** Does the same for a workflow that has ended, and compensates by its own setting. */
+  /**
+   * Returns a point in another branch of an outer instance that ends too, or null.
+   *
+   * @param fails whether the nested instance is going to fail its step
+   */
+  private @Nullable String beside(InstanceDraft nested, boolean fails) {
+    InstanceDraft outer = outer(nested);
+    RunPlace place = nested.record().place();
+    PlanNode own = outer == null || place == null ? null : node(outer.plan(), place.step());
+    if (outer == null || own == null || !isAutomatic(outer)) {
+      return null;
+    }
+    boolean failsOuter = fails && !own.optional();
+    if (failsOuter || (outer.error() != null && !Causes.isStopping(outer))) {
+      for (Point point : points(outer.plan(), outer.record())) {
+        if (!point.step.equals(own.id()) && keptBy(outer.plan(), point).test(own.id())) {
+          return point.why;
+        }
+      }
+    }
+    return beside(outer, failsOuter || (outer.error() != null && outer.failedTask() >= 0));
+  }
+
+  /** Limits a workflow that has ended, and compensates by its own setting. */
   public static EffectRecord limited(EffectRecord record, WorkflowPlan plan, ChildPlans children) {
     return new PointsOfNoReturn(children, isAutomatic(plan)).limit(plan, record, false);
   }

@@ -153,13 +153,6 @@ public final class Requests {
     Request.End answer = refused ? Request.End.REFUSED : Request.End.NO_EFFECT;
     boolean unknown = leavesEffect(instance, node, exactCode);
     ended(instance, node, unknown ? Request.End.UNKNOWN : answer);
-    EffectRecord record = instance.effects();
-    if (unknown && record != null && node.part() == Part.MAIN && isStrict(instance, node)) {
-      Effect effect = Objects.requireNonNull(record.last(node.id()));
-      long timeLimit = instance.task(node.ordinal()).mark();
-      instance.keep(
-          record.with(effect.with(effect.request().activeUntil(timeLimit), effect.order())));
-    }
   }
 
   /** Returns whether an attempt that has ended with an error may have had its effect. */
@@ -185,7 +178,12 @@ public final class Requests {
     }
     if (node.part() != Part.UNDO) {
       Effect effect = Objects.requireNonNull(record.last(node.id()));
-      instance.keep(record.with(effect.with(effect.request().ended(end), record.position() + 1)));
+      Request request = effect.request().ended(end);
+      if (end == Request.End.UNKNOWN && node.part() == Part.MAIN && isStrict(instance, node)) {
+        long timeLimit = instance.task(node.ordinal()).mark();
+        request = request.activeUntil(timeLimit);
+      }
+      instance.keep(record.with(effect.with(request, record.position() + 1)));
       return;
     }
     Effect effect = Objects.requireNonNull(record.lastUndone(node.id()));

@@ -273,6 +273,12 @@ public final class EffectRecord {
         : change(copy -> copy.commits = Stream.concat(commits.stream(), Stream.of(step)).toList());
   }
 
+  public EffectRecord mapCommits(UnaryOperator<String> rename) {
+    return commits.isEmpty()
+        ? this
+        : change(copy -> copy.commits = commits.stream().map(rename).distinct().toList());
+  }
+
   public EffectRecord with(SignalTraces traces) {
     return change(copy -> copy.signals = traces);
   }

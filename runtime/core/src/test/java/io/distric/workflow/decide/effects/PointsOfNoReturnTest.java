@@ -7,6 +7,7 @@ import io.distric.command.Command;
 import io.distric.command.Requester;
 import io.distric.command.Retry;
 import io.distric.workflow.TestWorld;
+import io.distric.workflow.outcome.Outcome;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -17,14 +18,16 @@ final class PointsOfNoReturnTest {
 
   /** Writes {@code +a} as a task with the undo {@code una}, and {@code !a} as one without. */
   private static TestWorld failAt(String request, String workflow) {
-    TestWorld world =
-        new TestWorld(
-            ("workflow main { " + workflow + " }")
-                .replaceAll("[+](\\w+)", "task $1: x.make {} undo { task un$1: x.back {} }\n")
-                .replaceAll("!(\\w+)", "task $1: x.make {}"));
+    TestWorld world = new TestWorld(text(workflow));
     world.failing.put(request, "refused");
     world.start("{}");
     return world;
+  }
+
+  private static String text(String workflow) {
+    return ("workflow main { " + workflow + " }")
+        .replaceAll("[+](\\w+)", "task $1: x.make {} undo { task un$1: x.back {} }\n")
+        .replaceAll("!(\\w+)", "task $1: x.make {}");
   }
 
   @ParameterizedTest
@@ -51,6 +54,9 @@ final class PointsOfNoReturnTest {
           steps { +a workflow c: c {} !z } } workflow c { !s | failed | a s
           steps { workflow c: c {} } } workflow c { +a !s after a !z after s | failed | a s
           steps { workflow c: c {} !z } } workflow c { steps { !s +a } | compensated | s a una
+          steps { +a workflow c: c {} with { optional: true } !z } } workflow c { !s | failed | a s
+          steps { parallel { !s workflow c: c {} } } } workflow c { steps { +a !z } | failed | s a
+          steps { parallel { !s workflow c: c {} with { optional: true } } !z } } workflow c { steps { +a !z } | compensated | s a una
           workflow c: c {} } workflow c { steps { +a !z } | compensated | a una
           workflow c: c {} on failure { compensate } } workflow c { steps { +a !s !z } | failed | a s
           """)
@@ -164,5 +170,46 @@ final class PointsOfNoReturnTest {
     // then
     assertEquals(status, world.status());
     assertEquals(before, world.requests);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "steps { +a wait w: 1d }",
+    "workflow c: c {}",
+    "foreach e: i in [1] { workflow c: c {} }"
+  })
+  void shouldKeepAnOpenBranchBesideThePoint(String branch) {
+    // given
+    TestWorld world =
+        failAt(
+            "",
+            "steps { parallel { !s "
+                + branch
+                + " } } on failure { !alert } } workflow c { steps { +a wait w: 1d }");
+
+    // when
+    world.run(new Command.CancelInstance(world.instance(), "too late", false, Requester.UNKNOWN));
+
+    // then
+    assertEquals("failed point_of_no_return", world.status());
+    assertEquals("s a alert", String.join(" ", world.effects));
+    world.retry(null);
+    world.advance(86_400_000);
+    assertEquals("completed", world.status());
+    assertEquals("s a alert", String.join(" ", world.effects));
+  }
+
+  @Test
+  void shouldKeepACommitThatAMoveRenumbers() {
+    // given
+    TestWorld world = failAt("z", "steps { +a +b commit !z }");
+    assertEquals(Outcome.Done.DONE, world.move(text("steps { +a commit +b commit !z }")));
+    world.failing.put("b", "refused");
+
+    // when
+    world.retry("b");
+
+    // then
+    assertEquals("a b", String.join(" ", world.effects));
   }
 }

@@ -3,7 +3,13 @@ package io.distric.workflow.decide.flow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.distric.command.Command;
+import io.distric.command.Entry.AttemptProgress;
+import io.distric.command.Requester;
+import io.distric.protocol.Assignment;
+import io.distric.workflow.EngineRig;
 import io.distric.workflow.TestWorld;
+import io.distric.workflow.outcome.Applied;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -73,6 +79,30 @@ final class SafeAttemptsTest {
     // then
     assertEquals(List.of(), world.requests);
     assertTrue(world.status().startsWith("failed"), world.status());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true", "false"})
+  void shouldAwaitTheTimeLimitOfAnInterruptedAttempt(boolean isLost) {
+    // given
+    EngineRig rig = new TestWorld("workflow main { steps { " + CHARGE + " } }").rig;
+    Applied started = rig.start("main", "{}");
+    Assignment charge = EngineRig.only(started);
+    rig.apply(
+        new Command.CancelInstance(EngineRig.instance(started), "", false, Requester.UNKNOWN));
+
+    // when
+    Applied ended =
+        rig.apply(
+            isLost
+                ? new Command.LoseWorkers(List.of("s1"), 0)
+                : new Command.ReleaseTask(
+                    charge.task(), charge.attempt(), AttemptProgress.UNKNOWN));
+
+    // then
+    assertEquals(List.of(), EngineRig.steps(ended));
+    assertEquals(List.of(), EngineRig.steps(rig.advance(59_999)));
+    assertEquals(List.of("refund"), EngineRig.steps(rig.advance(1)));
   }
 
   private static TestWorld start(String body, String code) {
