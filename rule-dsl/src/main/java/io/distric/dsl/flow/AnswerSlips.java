@@ -1,6 +1,7 @@
 package io.distric.dsl.flow;
 
 import io.distric.dsl.ast.Step;
+import io.distric.dsl.order.Unnamed;
 import io.distric.dsl.source.DiagnosticCode;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -129,7 +130,16 @@ final class AnswerSlips {
         .flatMap(it -> bySignal.getOrDefault(it, List.of()).stream())
         .filter(it -> !onlyApprovals || it.source.answer().isApproval())
         .filter(it -> !it.at.equals(wait.at) && !it.at.isAlternativeOf(wait.at))
+        .filter(it -> onlyApprovals || !isAfterTimeout(it.at, wait.at))
         .findFirst()
         .map(Reached::name);
+  }
+
+  /** The block {@code on timeout} has not begun while its wait is open. */
+  private static boolean isAfterTimeout(FlowStep step, FlowStep wait) {
+    FlowStep around = step.parent;
+    return around != null
+        && ((Unnamed.TIMEOUT.marks(around.source) && around.source.after().contains(wait.id()))
+            || isAfterTimeout(around, wait));
   }
 }

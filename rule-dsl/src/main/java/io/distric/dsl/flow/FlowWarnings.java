@@ -49,6 +49,7 @@ public final class FlowWarnings {
     new OutcomeSlips(flow, reads, surroundings, slips).find(early);
     new DeadSteps(flow, slips).find();
     new EffectSlips(flow, reads, surroundings, slips).find(early);
+    new LastingEffects(flow, surroundings).find(slips);
     new StartSlips(flow, reads, surroundings, slips).find();
     new RoundSlips(flow, slips).find();
     new BalanceSlips(flow, slips).find();

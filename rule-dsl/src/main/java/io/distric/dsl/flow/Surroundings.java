@@ -27,6 +27,7 @@ final class Surroundings {
 
   private final Map<String, List<Step>> steps = new HashMap<>();
   private final Set<String> children = new HashSet<>();
+  private final Set<String> cancelled = new HashSet<>();
   private final Set<String> keyed = new HashSet<>();
   private final Map<String, Decision> decisions = new HashMap<>();
 
@@ -43,6 +44,8 @@ final class Surroundings {
       for (Effect effect : rule.effects()) {
         if (effect instanceof Effect.Signal signal) {
           signals.add(List.of(signal.workflow(), signal.name()));
+        } else if (effect instanceof Effect.Cancel cancel) {
+          cancelled.add(cancel.workflow());
         }
       }
     }
@@ -68,6 +71,10 @@ final class Surroundings {
 
   boolean isSentByRule(Workflow workflow, String signal) {
     return signals.contains(List.of(workflow.id(), signal));
+  }
+
+  boolean isCancelledByRule(Workflow workflow) {
+    return cancelled.contains(workflow.id());
   }
 
   boolean isChild(Workflow workflow) {

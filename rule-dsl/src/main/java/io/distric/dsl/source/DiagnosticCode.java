@@ -266,7 +266,8 @@ public enum DiagnosticCode {
   MISSED_BOOKINGS("R862", "a schedule leaves out the bookings of missed times"),
   SUM_CAN_BE_MISSING("R863", "a sum reads an optional field of its elements"),
   ROW_FROM_ITSELF("R870", "a workflow writes a live row that is computed from the same row"),
-  LATE_ANSWER("R880", "an answer can reach the next instance with its key");
+  LATE_ANSWER("R880", "an answer can reach the next instance with its key"),
+  END_BEHIND_POINT("R881", "a fail or cancellation comes behind a point of no return");
 
   private final String code;
   private final String title;

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The messages of a test, and what its workflows have done. */
@@ -24,6 +25,10 @@ record PlayedStory(TestScript script, TestExpressions expressions, WorkflowTrial
 
   /** Maximum number of details of a failure. */
   static final int SHOWN_MAX = 20;
+
+  /** Finds the workflow and the task in the error of an instance that has kept its effects. */
+  private static final Pattern LASTING =
+      Pattern.compile("the undos of '([^']+)' stop at the point of no return: '([^']+)'");
 
   /** An expected time that is neither a duration nor a timestamp. */
   static final class InvalidTimeException extends Exception {
@@ -114,6 +119,22 @@ record PlayedStory(TestScript script, TestExpressions expressions, WorkflowTrial
                     "a message was refused: %s. To expect this, add with { refused: true }"
                         .formatted(it.sentence()));
     return Stream.concat(refused.distinct().limit(SHOWN_MAX), story.warnings().stream()).toList();
+  }
+
+  /** Returns advice for each task that has kept an instance from running its undos. */
+  List<String> pointsOfNoReturn() {
+    return runs().stream()
+        .flatMap(
+            run ->
+                run.trial() instanceof Trial.Ended ended ? ended.error().stream() : Stream.empty())
+        .flatMap(error -> LASTING.matcher(error.sentence()).results())
+        .map(
+            it ->
+                "'%s' is a point of no return of workflow '%s'; to let the earlier undos run, give it optional: true or an undo"
+                    .formatted(it.group(2), it.group(1)))
+        .distinct()
+        .limit(SHOWN_MAX)
+        .toList();
   }
 
   /** Returns a sentence for each signal that no instance has got, and each fault of a condition. */

@@ -101,7 +101,7 @@ public final class TestRunner {
         trials);
   }
 
-  /** A test that also fails without the mocks may have forgotten them. */
+  /** Adds possible causes to the first failure of a test. */
   private static TestOutcome withHints(TestOutcome outcome, List<String> hints) {
     if (outcome.passed()) {
       return outcome;
@@ -135,7 +135,7 @@ public final class TestRunner {
     }
     List<Failure> failures = new ArrayList<>(story.refusals());
     failures.addAll(new ExpectationChecker(story, reasons).failures(test.expectations()));
-    return new TestOutcome(test, failures, story.warnings());
+    return withHints(new TestOutcome(test, failures, story.warnings()), story.pointsOfNoReturn());
   }
 
   /** The coverage of all tests that have run; empty if it is not measured. */

@@ -9,6 +9,7 @@ import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.expand.WorkflowConstants;
 import io.distric.dsl.flow.Flow;
 import io.distric.dsl.flow.FlowText;
+import io.distric.dsl.flow.LastingEffects;
 import io.distric.dsl.print.ExpressionPrinter;
 import io.distric.dsl.source.Suggestion;
 import io.distric.verticle.cli.session.CliException;
@@ -21,7 +22,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The output of {@code explain --workflow}: each step with the conditions under which it runs. */
-record WorkflowConditions(Workflow workflow, FlowText flow) {
+record WorkflowConditions(Workflow workflow, FlowText flow, LastingEffects points) {
 
   static WorkflowConditions of(Model model, String id) throws CliException {
     List<String> ids = model.workflows().stream().map(Workflow::id).toList();
@@ -33,16 +34,20 @@ record WorkflowConditions(Workflow workflow, FlowText flow) {
           ExitCode.NOT_FOUND);
     }
     Workflow workflow = new WorkflowConstants(model).bind(model.workflows().get(ids.indexOf(id)));
-    return new WorkflowConditions(workflow, new FlowText(new Flow(workflow), Integer.MAX_VALUE));
+    Flow flow = new Flow(workflow);
+    return new WorkflowConditions(
+        workflow, new FlowText(flow, Integer.MAX_VALUE), new LastingEffects(flow, model));
   }
 
   String json() {
     JsonArray steps = new JsonArray();
     for (Step step : workflow.allSteps()) {
       if (!(step instanceof Control)) {
-        steps.add(
+        JsonObject entry =
             JsonObject.of(
-                "id", step.id(), "conditions", new JsonArray(flow.conditionsWithOrder(step.id()))));
+                "id", step.id(), "conditions", new JsonArray(flow.conditionsWithOrder(step.id())));
+        points.describe(step.id()).ifPresent(it -> entry.put("point_of_no_return", it));
+        steps.add(entry);
       }
     }
     return JsonObject.of("workflow", workflow.id(), "steps", steps).encode();
@@ -88,6 +93,7 @@ record WorkflowConditions(Workflow workflow, FlowText flow) {
     List<String> conditions = flow.conditionsWithOrder(step.id());
     lines.add(step.id() + (conditions.isEmpty() ? " always runs" : " runs"));
     conditions.forEach(it -> lines.add("  " + it));
+    points.describe(step.id()).ifPresent(it -> lines.add("  point of no return: " + it));
     String indent = workflow.isOrdered() ? "  " : "";
     step.inside().forEach(inner -> lines(inner).forEach(it -> lines.add(indent + it)));
   }

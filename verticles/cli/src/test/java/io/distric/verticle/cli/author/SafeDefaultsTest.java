@@ -1,6 +1,7 @@
 package io.distric.verticle.cli.author;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.verticle.cli.Console;
 import java.io.IOException;
@@ -13,24 +14,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the retries and the possible effects of a workflow with {@code steps}, in stories. */
 final class SafeDefaultsTest {
-  private static final String STORY =
-      """
-      workflow order {
-        steps {
-          task charge: %s { url: "https://bank.example" } with { %s } undo {
-            task refund: bank.refund
-          }
-        }
-      }
-      test "the charge fails" {
-        given workflow order {}
-        mock order.charge => %s
-        mock bank.refund => error "http_503"
-        mock bank.refund => {}
-        expect workflow order %s
-      }
-      """;
-
   private final Console console = new Console();
   @TempDir private Path dir;
 
@@ -57,7 +40,24 @@ final class SafeDefaultsTest {
           """)
   void shouldEndAsOnANode(String type, String options, String mocks, String status)
       throws IOException {
-    expectPass(STORY.formatted(type, options, mocks, status));
+    expectPass(
+        """
+        workflow order {
+          steps {
+            task charge: %s { url: "https://bank.example" } with { %s } undo {
+              task refund: bank.refund
+            }
+          }
+        }
+        test "the charge fails" {
+          given workflow order {}
+          mock order.charge => %s
+          mock bank.refund => error "http_503"
+          mock bank.refund => {}
+          expect workflow order %s
+        }
+        """
+            .formatted(type, options, mocks, status));
   }
 
   @Test
@@ -73,6 +73,40 @@ final class SafeDefaultsTest {
           expect workflow look completed
         }
         """);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"check, 0", "explain --workflow stay, 0", "test, 1"})
+  void shouldNameThePointOfNoReturnAndItsCure(String command, int exitCode) throws IOException {
+    // given
+    Path file =
+        Files.writeString(
+            dir.resolve("a.distric"),
+            """
+            workflow stay {
+              steps {
+                task charge: bank.charge undo { task refund: bank.refund }
+                task confirm: mail.send
+                fail full: "full"
+              }
+            }
+            test "it refunds" {
+              given workflow stay {}
+              mock bank.charge => {}
+              mock mail.send => {}
+              expect task stay.refund
+            }
+            """);
+
+    // when
+    int found = console.run(command + " -f " + file);
+
+    // then
+    String text = exitCode == 0 ? console.out() + console.err() : console.out();
+    assertEquals(exitCode, found, text);
+    assertTrue(
+        text.matches("(?s).*confirm.*point of no return.*optional: true or an undo.*"), text);
+    assertTrue(exitCode == 0 || text.contains("to let the earlier undos run"), text);
   }
 
   private void expectPass(String story) throws IOException {

@@ -1,0 +1,115 @@
+package io.distric.dsl.flow;
+
+import io.distric.dsl.ast.Model;
+import io.distric.dsl.ast.Step;
+import io.distric.dsl.ast.Workflow;
+import io.distric.dsl.source.DiagnosticCode;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Finds the tasks and detached starts of a workflow at which its {@code auto_undo} stops. It does
+ * not look for them in children.
+ */
+public final class LastingEffects {
+
+  private final Flow flow;
+  private final Surroundings surroundings;
+
+  /** The steps before {@code on failure}; none without {@code auto_undo}. */
+  private final List<FlowStep> main;
+
+  private final List<FlowStep> undoable;
+
+  /** Takes the flow of a workflow of a model. */
+  public LastingEffects(Flow flow, Model model) {
+    this(flow, new Surroundings(model));
+  }
+
+  LastingEffects(Flow flow, Surroundings surroundings) {
+    boolean isAutomatic =
+        Flow.undoesOnFailure(flow.workflow)
+            && flow.workflow.onFailure().filter(Workflow.OnFailure::compensate).isEmpty();
+    this.flow = flow;
+    this.surroundings = surroundings;
+    this.main = flow.steps.stream().filter(it -> isAutomatic && !it.onFailure).toList();
+    this.undoable =
+        main.stream()
+            .filter(
+                it ->
+                    it.isTaskOrStart()
+                        && surroundings.firstIn(it.source, LastingEffects::hasUndo).isPresent())
+            .toList();
+  }
+
+  /** Says what a step keeps from being undone, and how to change this; empty if nothing. */
+  public Optional<String> describe(String id) {
+    FlowStep point = flow.order.named(id);
+    List<String> kept =
+        point == null ? List.of() : keptBy(point).stream().map(FlowStep::id).toList();
+    return kept.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            "a later failure or cancellation does not undo %s; to change this, give %s optional: true or an undo"
+                .formatted(String.join(", ", kept), id));
+  }
+
+  /** Warns of each point behind which the author plans an end, without a {@code commit}. */
+  void find(Slips slips) {
+    List<FlowStep> ends = main.stream().filter(this::isPlannedEnd).toList();
+    if (!slips.isOrdered() || ends.isEmpty()) {
+      return;
+    }
+    for (FlowStep point : main) {
+      List<FlowStep> kept = keptBy(point);
+      ends.stream()
+          .filter(end -> !kept.isEmpty() && end.follows(point) && canBothRun(point, end))
+          .flatMap(
+              end ->
+                  kept.reversed().stream()
+                      .filter(it -> canBothRun(it, end) && !flow.isCommitted(it, end))
+                      .map(it -> message(point, it, end)))
+          .findFirst()
+          .ifPresent(
+              message ->
+                  slips.add(
+                      DiagnosticCode.END_BEHIND_POINT,
+                      point,
+                      message,
+                      "to let the undos run, give '%s' optional: true or an undo; to keep the effects, write 'commit' behind it"
+                          .formatted(point.id())));
+    }
+  }
+
+  private boolean isPlannedEnd(FlowStep step) {
+    return step.failsWorkflow()
+        || (step.source instanceof Step.Wait && surroundings.isCancelledByRule(flow.workflow));
+  }
+
+  private static String message(FlowStep point, FlowStep kept, FlowStep end) {
+    return "'%s' has no undo and is a point of no return, so %s'%s' does not undo '%s'"
+        .formatted(
+            point.id(), end.failsWorkflow() ? "" : "a cancellation during ", end.id(), kept.id());
+  }
+
+  private List<FlowStep> keptBy(FlowStep point) {
+    if (point.onFailure
+        || !point.hasEffect()
+        || point.source instanceof Step.Child
+        || point.source.optional()
+        || hasUndo(point.source)) {
+      return List.of();
+    }
+    return undoable.stream()
+        .filter(it -> !it.follows(point) && canBothRun(it, point) && !flow.isCommitted(it, point))
+        .toList();
+  }
+
+  private boolean canBothRun(FlowStep one, FlowStep other) {
+    return !one.isAlternativeOf(other) && !flow.running(one).and(flow.running(other)).isNever();
+  }
+
+  private static boolean hasUndo(Step step) {
+    return step instanceof Step.Task task && task.undo().isPresent();
+  }
+}
