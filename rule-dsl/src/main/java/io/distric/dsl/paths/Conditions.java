@@ -229,6 +229,7 @@ final class Conditions {
   void forget(String loop) {
     Predicate<Expr> reads =
         it -> ReadPaths.of(it).stream().anyMatch(path -> path.head().equals(loop));
+    facts.forget(reads);
     tests.keySet().removeIf(reads);
     bounds.keySet().removeIf(reads);
   }

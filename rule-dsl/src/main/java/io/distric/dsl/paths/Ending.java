@@ -42,16 +42,21 @@ record Ending(
     };
   }
 
-  /** Returns the values of a field with their runs; empty if it can have any value. */
-  Map<Value, Runs> values(String field) {
+  /**
+   * Returns the values of a field with their runs; empty if it can have any value.
+   *
+   * @param cancelled the runs in which it is cancelled if it has not started
+   */
+  Map<Value, Runs> values(String field, Runs cancelled) {
     Map<Value, Runs> values = new LinkedHashMap<>();
     switch (field) {
       case "signal" -> values.putAll(signals);
       case "status" -> {
         values.put(new Value.Text("completed"), completed);
         values.put(new Value.Text("failed"), failed);
-        values.put(new Value.Text("skipped"), started.others());
-        values.put(new Value.Text("cancelled"), started.without(completed).without(failed));
+        values.put(new Value.Text("skipped"), started.or(cancelled).others());
+        values.put(
+            new Value.Text("cancelled"), started.or(cancelled).without(completed).without(failed));
       }
       case WorkflowConstants.EFFECT_STANDS -> {
         values.put(Value.Bool.TRUE, completed.or(doubtful));

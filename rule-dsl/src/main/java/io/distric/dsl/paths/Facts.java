@@ -5,6 +5,7 @@ import io.distric.dsl.ast.Expr.Segment;
 import io.distric.dsl.ast.Schema;
 import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.Workflow;
+import io.distric.dsl.expand.WorkflowConstants;
 import io.distric.dsl.source.Span;
 import io.distric.dsl.value.Value;
 import java.util.HashMap;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /** Confined to one thread. Knows in which runs a name of a workflow has a value, and which. */
 final class Facts {
@@ -31,6 +33,12 @@ final class Facts {
 
   /** For each {@code repeat} around the current step: the runs that are in its first round. */
   private final Map<String, Runs> firstRounds = new HashMap<>();
+
+  /** For each step of a loop or block that has ended: the runs in which it lacks even a status. */
+  private final Map<String, Runs> hidden = new HashMap<>();
+
+  /** For each step: the runs in which it is cancelled, and not skipped, if it has not started. */
+  private final Map<String, Runs> cancelled = new HashMap<>();
 
   Facts(Workflow workflow) {
     this.workflow = workflow;
@@ -69,6 +77,28 @@ final class Facts {
     firstRounds.put(loop.id(), first);
   }
 
+  /** Ends a loop or block. Only some runs can read its steps from outside. */
+  void leave(List<Step> steps, Runs readable) {
+    Step.all(steps).forEach(it -> hidden.merge(it.id(), readable.others(), Runs::or));
+  }
+
+  /** Notes that some runs can end before they have decided whether to skip some steps. */
+  void interrupt(List<Step> steps, Runs runs) {
+    Step.all(steps).forEach(it -> cancelled.merge(it.id(), runs.some(), Runs::or));
+  }
+
+  /** Lets undos read the steps of their own round or block. */
+  void revealAll() {
+    hidden.clear();
+  }
+
+  /** Returns the runs in which a path reads into a loop or block that has left no values. */
+  Runs hiding(Expr.Path path) {
+    return field(path).equals(WorkflowConstants.EFFECT_STANDS)
+        ? choices.none()
+        : hidden.getOrDefault(path.head(), choices.none());
+  }
+
   Optional<Ending> step(String id) {
     return Optional.ofNullable(endings.get(id));
   }
@@ -79,7 +109,9 @@ final class Facts {
 
   /** Returns the runs in which the outcome of a step leaves a path without a value. */
   Runs lacking(Expr.Path path) {
-    return step(path.head()).map(it -> it.having(field(path)).others()).orElse(choices.none());
+    return step(path.head())
+        .map(it -> it.having(field(path)).others().or(hiding(path)))
+        .orElse(choices.none());
   }
 
   /** Returns the runs in which a value is neither missing nor null. */
@@ -87,17 +119,39 @@ final class Facts {
     if (!(value instanceof Expr.Path path)) {
       return present.computeIfAbsent(value, _ -> choices.all().some());
     }
+    Ending ending = endings.get(path.head());
+    if (ending != null
+        && ending.step() instanceof Step.Wait
+        && path.segments().size() == 2
+        && field(path).equals("result")) {
+      // A wait that ends with its steps has an empty result.
+      return ending.completed().without(hiding(path));
+    }
     Runs runs = lacking(path).others();
     int certain =
         field(path).equals("error") || declared(path).filter(it -> !it.optional()).isPresent()
             ? 3
             : 2;
     int first = endings.containsKey(path.head()) ? certain + 1 : 1;
+    if (isCarried(path)) {
+      // A carried value can be null.
+      first = 2;
+    }
     for (int length = first; length <= path.segments().size(); length++) {
       Expr part = new Expr.Path(path.segments().subList(0, length), Span.NONE);
       runs = runs.and(present.computeIfAbsent(part, _ -> choices.all().some()));
     }
     return runs;
+  }
+
+  private boolean isCarried(Expr.Path path) {
+    return step(path.head()).map(Ending::step).orElse(null) instanceof Step.Repeat loop
+        && loop.values().stream().anyMatch(it -> it.name().equals(field(path)));
+  }
+
+  /** Forgets whether some values are present, because they have changed. */
+  void forget(Predicate<Expr> values) {
+    present.keySet().removeIf(values);
   }
 
   /** Returns the optional input, or optional field of a payload, with which a path begins. */
@@ -114,7 +168,7 @@ final class Facts {
     int length = path.segments().size();
     Ending ending = endings.get(path.head());
     if (ending != null && length == 2) {
-      return ending.values(field(path));
+      return ending.values(field(path), cancelled.getOrDefault(path.head(), choices.none()));
     }
     Schema.Field field = declared(path).filter(it -> !it.optional()).orElse(null);
     return field != null

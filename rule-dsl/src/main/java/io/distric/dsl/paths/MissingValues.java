@@ -190,6 +190,10 @@ record MissingValues(Facts facts, Conditions conditions, List<Fault> faults) {
     }
     String step =
         ExpressionPrinter.print(new Expr.Path(gap.path.segments().subList(0, 1), Span.NONE));
+    if (gap.runs.overlaps(facts.hiding(gap.path))) {
+      return (Facts.field(gap.path).isEmpty() ? step : step + "." + Facts.field(gap.path))
+          + " is present";
+    }
     if (Facts.field(gap.path).equals("error")) {
       return step + ".status == \"failed\"";
     }
@@ -207,6 +211,9 @@ record MissingValues(Facts facts, Conditions conditions, List<Fault> faults) {
     String step = "'" + gap.path.head() + "' ";
     if (facts.firstRound(gap.path.head()).isPresent()) {
       return step + "is in its first round";
+    }
+    if (gap.runs.overlaps(facts.hiding(gap.path))) {
+      return step + "is in a loop or block that has not run to its end";
     }
     if (gap.runs.overlaps(ending.completed())) {
       return step + (Facts.field(gap.path).equals("error") ? "completes" : "ends without a signal");

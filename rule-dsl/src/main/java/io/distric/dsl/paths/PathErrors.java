@@ -48,12 +48,18 @@ public final class PathErrors {
    */
   public static Optional<List<Fault>> ofPaths(Workflow workflow) {
     PathErrors errors = new PathErrors(workflow);
+    boolean isComplete =
+        errors.walk(/* numbersStops= */ true) || errors.walk(/* numbersStops= */ false);
+    return Optional.of(errors.list()).filter(it -> isComplete || !it.isEmpty());
+  }
+
+  private boolean walk(boolean numbersStops) {
     try {
-      new Walk(workflow, errors.faults).check();
+      new Walk(workflow, faults, numbersStops).check();
+      return true;
     } catch (Runs.TooManyException _) {
-      return Optional.of(errors.list()).filter(it -> !it.isEmpty());
+      return false;
     }
-    return Optional.of(errors.list());
   }
 
   /** Finds the errors for which a workflow in the graph form has asked with an option. */

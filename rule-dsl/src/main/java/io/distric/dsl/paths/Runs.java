@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * A set of runs of a workflow, such as those that reach a step. It is a reduced binary decision
@@ -54,11 +55,15 @@ record Runs(Choices choices, int node) {
     /** Limits the stack. */
     private static final int DEPTH_MAX = 1500;
 
+    /** Number of the choices that spell the number of a {@link #stop}. */
+    private static final int STOP_BITS = 10;
+
     private final List<Node> nodes =
         new ArrayList<>(List.of(new Node(0, NONE, NONE), new Node(0, ALL, ALL)));
     private final Map<Node, Integer> numbers = new HashMap<>();
     private final Map<Selection, Integer> results = new HashMap<>();
     private int count;
+    private int stops;
     private int depth;
 
     /** Later choices are nearer to the root, so a further step adds few nodes. */
@@ -72,6 +77,26 @@ record Runs(Choices choices, int node) {
 
     Runs none() {
       return new Runs(this, NONE);
+    }
+
+    /**
+     * Returns new runs that overlap with no earlier result of this method; empty after about 1000
+     * calls. Their choices are at the root, so a diagram has one small part for each stop.
+     */
+    Optional<Runs> stop() {
+      if (++stops >= 1 << STOP_BITS) {
+        return Optional.empty();
+      }
+      int node = ALL;
+      for (int bit = 0; bit < STOP_BITS; bit++) {
+        int choice = Integer.MAX_VALUE - STOP_BITS + bit;
+        node =
+            numberOf(
+                ((stops >> bit) & 1) == 1
+                    ? new Node(choice, node, NONE)
+                    : new Node(choice, NONE, node));
+      }
+      return Optional.of(new Runs(this, node));
     }
 
     private Runs next() {

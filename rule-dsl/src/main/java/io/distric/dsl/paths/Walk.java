@@ -11,8 +11,10 @@ import io.distric.dsl.tree.DeclarationTree;
 import io.distric.dsl.value.Value;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Confined to one thread, and used once. Visits the steps in their written order. Each method takes
@@ -30,8 +32,20 @@ final class Walk {
   /** The runs that have left the innermost {@code on timeout} with {@code continue}. */
   private Runs continued;
 
-  /** Takes a workflow that has its {@link Workflow#constants}. */
-  Walk(Workflow workflow, List<Fault> faults) {
+  /** The ids of the steps that run one at a time, and have nothing optional around them. */
+  private final Set<String> inLine = new HashSet<>();
+
+  /**
+   * Takes a workflow that has its {@link Workflow#constants}.
+   *
+   * @param numbersStops whether one number tells at which task a run stops, instead of a choice for
+   *     each task. This costs more for each task, but does not double the cost for each condition
+   *     that is tested again later
+   */
+  Walk(Workflow workflow, List<Fault> faults, boolean numbersStops) {
+    if (numbersStops) {
+      addInLine(workflow.body());
+    }
     this.workflow = workflow;
     this.faults = faults;
     this.facts = new Facts(workflow);
@@ -41,12 +55,38 @@ final class Walk {
     this.continued = facts.choices.none();
   }
 
+  private void addInLine(List<Step> steps) {
+    for (Step step : steps) {
+      inLine.add(step.id());
+      if (!(step instanceof Control.Parallel || step instanceof Step.Wait || step.optional())) {
+        step.inside().forEach(this::addInLine);
+      }
+    }
+  }
+
   void check() {
     Runs all = facts.choices.all();
     Runs completing = steps(workflow.body(), all);
-    workflow.onFailure().ifPresent(it -> steps(it.steps(), all.some().without(completing)));
-    values.checkClause(DeclarationTree.expressions(workflow.output()), completing, "the output");
+    // The output can fail an instance whose steps have all completed.
+    Runs failing = all.some();
+    workflow.onFailure().ifPresent(it -> onFailure(it.steps(), failing));
+    values.checkClause(
+        DeclarationTree.expressions(workflow.output()), completing.without(failing), "the output");
+    facts.revealAll();
     checkUndos(workflow.body(), Flow.undoesOnFailure(workflow) ? all : facts.choices.none());
+  }
+
+  /** A loop or block that the failure has ended leaves no values. */
+  private void onFailure(List<Step> steps, Runs failing) {
+    for (Step step : Step.all(workflow.body())) {
+      Ending ending = facts.step(step.id()).orElse(null);
+      if (ending != null && (step instanceof Step.Wait || step instanceof Step.Repeat)) {
+        Runs readable = step instanceof Step.Wait ? ending.completed() : ending.result();
+        step.inside().forEach(it -> facts.leave(it, readable.or(failing.others())));
+      }
+    }
+    facts.interrupt(workflow.body(), failing);
+    steps(steps, failing);
   }
 
   /** An undo that only a signal starts can read this signal. */
@@ -96,9 +136,27 @@ final class Walk {
       case Step.Foreach loop -> foreach(loop, reaching);
       case Step.Repeat loop -> repeat(loop, reaching);
       case Step.Wait wait -> end(pause(wait, reaching));
-      case Step.Task _, Step.Child _, Step.Detached _ -> simple(step, reaching, reaching.some());
+      case Step.Task _, Step.Child _, Step.Detached _ -> work(step, reaching);
       case Step.Fail _, Step.Finish _ -> simple(step, reaching, facts.choices.none());
     };
+  }
+
+  private Runs work(Step step, Runs reaching) {
+    Runs stop = inLine.contains(step.id()) ? facts.choices.stop().orElse(null) : null;
+    if (stop == null) {
+      return simple(step, reaching, reaching.some());
+    }
+    Runs leaving = reaching.without(stop);
+    if (!step.optional()) {
+      return simple(step, reaching, leaving);
+    }
+    read(step, reaching);
+    Runs completed = leaving.some();
+    Runs doubtful = reaching.without(completed).some();
+    facts.add(
+        new Ending(
+            step, reaching, completed, leaving.without(completed), completed, doubtful, Map.of()));
+    return leaving;
   }
 
   private Runs simple(Step step, Runs reaching, Runs completed) {
@@ -178,6 +236,7 @@ final class Walk {
     failures.check(loop.until(), ended.without(done));
     values.checkClause(DeclarationTree.expressions(loop.reply()), ended, reader);
     values.checkClause(loop.computedEvery().stream().toList(), ended.without(done), reader);
+    facts.leave(loop.steps(), ended.or(reaching.others()));
     return end(Ending.of(loop, reaching, done).withResult(ended, Map.of()));
   }
 
@@ -188,7 +247,11 @@ final class Walk {
     Runs completed = answered;
     Step.Block block = wait.block().orElse(null);
     if (block != null) {
-      Runs ended = steps(block.steps(), reaching);
+      // The wait has no outcome while its block runs. An early signal skips the block.
+      Runs none = facts.choices.none();
+      facts.add(new Ending(wait, reaching, reaching.some(), none, none, none, Map.of()));
+      Runs ended = steps(block.steps(), reaching.some());
+      facts.interrupt(block.steps(), reaching.without(ended));
       completed = block.endsWait() ? answered.or(ended) : answered;
     }
     Ending ending = Ending.of(wait, reaching, completed).withResult(answered, signals);

@@ -8,6 +8,8 @@ import io.distric.dsl.ast.Model;
 import io.distric.dsl.check.Checker;
 import io.distric.dsl.check.Sources;
 import io.distric.dsl.lint.Linter;
+import io.distric.dsl.print.ModelPrinter;
+import io.distric.dsl.print.YamlText;
 import io.distric.dsl.read.ReadResult;
 import io.distric.dsl.read.SourceReader;
 import io.distric.dsl.source.Diagnostic;
@@ -50,6 +52,14 @@ final class Checked {
       found.addAll(Linter.changes(model, model.rules(), FILE));
     }
     return found;
+  }
+
+  /** Converts a text to YAML, and checks this. */
+  static List<Diagnostic> asYaml(String text) {
+    String yaml = YamlText.of(ModelPrinter.model(model(text)));
+    ReadResult read = new SourceReader().read(new SourceText("a.yaml", yaml));
+    assertEquals(List.of(), read.diagnostics());
+    return Checker.check(read.model(), Sources.of("a.yaml"));
   }
 
   /** Closes the last block, so the steps can end with a further clause such as the output. */

@@ -3,8 +3,11 @@ package io.distric.dsl.paths;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.distric.dsl.ast.Options;
+import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.flow.Flow;
 import io.distric.dsl.flow.FlowText;
+import io.distric.dsl.order.GraphForm;
 import io.distric.dsl.read.SourceReader;
 import io.distric.dsl.source.Diagnostic;
 import io.distric.dsl.source.Severity;
@@ -48,13 +51,18 @@ final class PathErrorsTest {
           R480 | repeat l: until %s with { max: 3, every: 1s } { GET } USE | l.round == 2 | a.status == "completed"
           R480 | repeat l: until a.result.done with { max: 3, every: 1s } { task a: x.y { v: l.round > %s ? l.result.a.v : 0 } } | 0 | 1
           R480 | if clock() > now() { task a: x.y } wait p: 1h if %s { USE } | clock() > now() | a.result is present
+          R480 | MAYBE task b: x.y } on failure { if %s.status == "completed" { USE } | b | a
+          R480 | MAYBE repeat l: until b.result.done with { max: 3, every: 1s } { carry c: null then b.result.next ~ if l.c is null %s { USE } task b: x.y } | '' | and input.n > 5
           R530 | if input.n > 5 { ASK } if %s not r.result.ok { STOP } task t: x.y | '' | input.n > 5 and
           R530 | WAIT on timeout { continue } if %s { task t: x.y } | w.signal != "paid" | w.status == "failed"
           R530 | GET if a.result.status == 200 %s { task t: x.y } | '' | and a.result is present
           R530 | GET if %s a.error.status == 404 { STOP } | '' | a.status == "failed" and
           R530 | if %s input.o > 1 { STOP } | '' | input.o is missing or
+          R530 | repeat l: until l.round == 2 with { max: 3, every: 1s } { GET } } on failure { if %s { USE } | a.status == "completed" | a.result is present
+          R480 | wait w: signal("x") with { ends_with_steps: true } while { task a: x.y } if w.%s is present { task u: x.y { v: w.result.v } } | result | signal
           R412 | task a: x.y task b: x.y undo { task c: x.y { v: %s.result.id } } | b | a
           R412 | task b: x.y undo { task c: x.y { v: %s } } task a: x.y | a.result.id | b.result.id ?? input.n
+          R480 | task a: x.y task b: x.y } on failure { if b.status == "%s" { USE } | cancelled | completed
           R405 | %s | USE task a: x.y | task a: x.y USE
           R405 | %s { task a: x.y USE } | parallel | steps
           """)
@@ -102,6 +110,13 @@ final class PathErrorsTest {
   }
 
   private static void assertMended(String code, String steps, String wrong, String right) {
+    List<Diagnostic> ofYaml = Checked.asYaml(Checked.workflow(steps.formatted(wrong)));
+    assertEquals(
+        List.of(code),
+        ofYaml.stream().map(it -> String.valueOf(it.code())).toList(),
+        ofYaml::toString);
+    assertTrue(ofYaml.getFirst().span().line() > 2, ofYaml::toString);
+    assertEquals(List.of(), Checked.asYaml(Checked.workflow(steps.formatted(right))));
     Checked.only(code, Severity.ERROR, Checked.workflow(steps.formatted(wrong)));
     assertEquals(List.of(), Checked.diagnostics(Checked.workflow(steps.formatted(right))), steps);
   }
@@ -124,6 +139,11 @@ final class PathErrorsTest {
           R531 | %s if a.status == "failed" { STOP } | task a: x.y | GET
           R803 | UNDOABLE %s WAIT on timeout { finish done: {} } | '' | commit
           R803 | UNDOABLE %s WAIT on timeout { finish done: {} } | TRY | task ship: x.y
+          R881 | UNDOABLE task m: x.y %s WAIT on timeout { STOP } | '' | with { optional: true }
+          R881 | UNDOABLE task m: x.y %s if input.n > 1 { STOP } | '' | commit
+          R881 | UNDOABLE task m: x.y STOP %s | '' | } on failure { compensate
+          R881 | if input.n > 1 { UNDOABLE } %s { task m: x.y } STOP | steps | else
+          R881 | %s { task m: x.y UNDOABLE } STOP | parallel | steps
           R804 | foreach l: x in input.xs { if x > 1 { %s } task t: x.y } | finish done: {} | STOP
           R408 | if input.n > 1 { %s } task t: x.y | '' | STOP
           """)
@@ -200,5 +220,59 @@ final class PathErrorsTest {
             "only if no does not end the workflow",
             "only if r.result.ok is true, or if r is skipped"),
         text.conditions("v"));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          if message.c# { task s#: x.y } | ''
+          if message.c# { task s#: x.y } | if message.c# { task t#: x.y { v: s#.result } }
+          if message.c# { task s#: x.y undo { task r#: x.z } } | if message.c# { task t#: x.y with { optional: true } }
+          task s#: x.y with { optional: true } | if s#.status == "completed" { task t#: x.y { v: s#.result } }
+          """)
+  void shouldFollowThirtyIndependentConditions(String first, String second) {
+    String steps =
+        IntStream.range(0, 60)
+            .mapToObj(i -> (i < 30 ? first : second).replace("#", String.valueOf(i % 30)))
+            .collect(Collectors.joining("~"));
+
+    Checked.only("R480", Severity.ERROR, Checked.workflow("MAYBE " + steps + " USE"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"'', true", "carry n: 0 then l.n + 1, false"})
+  void shouldNotChooseUndosForAnAccountWithAChild(String carry, boolean undoes) {
+    String steps =
+        "repeat l: until false with { max: 9, every: 1s } { " + carry + " ~ workflow c: c {} }";
+
+    Workflow graph = GraphForm.of(Checked.model(Checked.workflow(steps)).workflows().getFirst());
+
+    assertEquals(undoes, graph.taskDefaults().isSet(Options.AUTO_UNDO));
+  }
+
+  @Test
+  void shouldWarnOfAPointBeforeAWaitOnlyIfARuleCancelsIt() {
+    String workflow = Checked.workflow("UNDOABLE task m: x.y WAIT } key input.n with { once: 1d");
+    String rule =
+        " message Off match type == \"off\" { n: int } rule off { on Off cancel f with { key: n }"
+            + " }";
+
+    assertEquals(List.of(), Checked.diagnostics(workflow));
+    Checked.only("R881", Severity.WARNING, workflow + rule);
+  }
+
+  @Test
+  void shouldLetARuleAnswerTheApprovalBeforeItsTimeout() {
+    String ask = "approval(\"ok\") with { roles: [\"a\"], timeout: 1d }";
+    String text =
+        Checked.workflow(
+                "wait r: %1$s on timeout { wait late: %1$s } task t: x.y } key input.n with { once: 1d"
+                    .formatted(ask))
+            + " message Ok match type == \"ok\" { n: int } rule ok { on Ok signal f.ok with { key:"
+            + " n } }";
+
+    assertTrue(Checked.only("R842", Severity.WARNING, text).message().startsWith("'late'"));
   }
 }

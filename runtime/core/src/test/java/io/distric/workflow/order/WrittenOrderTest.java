@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.distric.command.Command;
+import io.distric.workflow.TestWorld;
 import io.distric.workflow.decide.MoveRig;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -171,5 +173,27 @@ final class WrittenOrderTest {
 
     // then
     assertEquals(List.of("b"), rig.world.requests);
+  }
+
+  @Test
+  void shouldSkipTheStepsOfABlockWhoseSignalCameEarly() {
+    // given
+    TestWorld world =
+        new TestWorld(
+            """
+            workflow main { steps {
+              wait pause: 1s
+              wait w: signal("go") while { task a: x.y }
+              if a.status == "skipped" { task b: x.y }
+            } }
+            """);
+    world.start("{}");
+    world.run(new Command.SendSignal(world.instance(), "go", TestWorld.json("{}"), "ann"));
+
+    // when
+    world.advance(1000);
+
+    // then
+    assertEquals(List.of("b"), world.requests);
   }
 }

@@ -18,6 +18,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SequencedMap;
 import org.jspecify.annotations.Nullable;
 
@@ -261,6 +262,12 @@ public final class InstanceScope implements Scope, ChildPlans {
     if (!node.id().equals(name)) {
       // The node is the repeat or block that contains the step.
       Value inside = LastRound.step(task.runs(), name, draft.language());
+      boolean isPassed =
+          task.stage() == TaskState.Stage.SKIPPED || task.stage() == TaskState.Stage.COMPLETED;
+      if (inside == Value.Missing.MISSING && isPassed && draft.plan().isOrdered) {
+        // A signal that comes before its wait must not fail the conditions behind the block.
+        inside = new Value.Fields(new LinkedHashMap<>(Map.of("status", new Value.Text("skipped"))));
+      }
       return task.stage().ended() ? keep(name, inside) : inside;
     }
     LinkedHashMap<String, Value> fields = new LinkedHashMap<>();
