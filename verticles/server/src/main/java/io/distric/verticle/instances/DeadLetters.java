@@ -127,14 +127,10 @@ public final class DeadLetters {
 
   /** Returns why an instance cannot be retried together with others. */
   public Optional<Problem> obstacleOfRetry(UUID id) {
-    try {
-      return queries
-          .find(id)
-          .map(it -> DeadLetter.whyOnlyAlone(it.error()))
-          .map(why -> ProblemCode.NOT_POSSIBLE.problem("instance " + id + " " + why));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return queries
+        .deadLetter(id)
+        .map(it -> DeadLetter.whyOnlyAlone(it.error(), !it.step().isEmpty()))
+        .map(why -> ProblemCode.NOT_POSSIBLE.problem("instance " + id + " " + why));
   }
 
   /** Returns for each dead letter what a {@link #retry} would accept or repeat. */

@@ -18,7 +18,6 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.SequencedMap;
 import org.jspecify.annotations.Nullable;
 
@@ -266,7 +265,9 @@ public final class InstanceScope implements Scope, ChildPlans {
           task.stage() == TaskState.Stage.SKIPPED || task.stage() == TaskState.Stage.COMPLETED;
       if (inside == Value.Missing.MISSING && isPassed && draft.plan().isOrdered) {
         // A signal that comes before its wait must not fail the conditions behind the block.
-        inside = new Value.Fields(new LinkedHashMap<>(Map.of("status", new Value.Text("skipped"))));
+        LinkedHashMap<String, Value> skipped = new LinkedHashMap<>();
+        skipped.put("status", new Value.Text("skipped"));
+        inside = new Value.Fields(skipped);
       }
       return task.stage().ended() ? keep(name, inside) : inside;
     }

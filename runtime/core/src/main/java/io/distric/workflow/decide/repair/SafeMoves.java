@@ -139,7 +139,7 @@ final class SafeMoves {
 
   private void replaceDeadLetter(
       Decision decision, InstanceState moved, Command.MoveInstance move, Doubts doubts) {
-    String why = DeadLetter.whyOnlyAlone(moved.error);
+    String why = DeadLetter.whyOnlyAlone(moved.error, moved.failedTask >= 0);
     if (move.options().retry() && why != null) {
       decision.reject(Outcome.Reason.NOT_POSSIBLE, "instance " + move.instance() + " " + why);
     } else if (move.options().retry()) {

@@ -165,13 +165,12 @@ public record DeadLetter(
    * Returns why a dead letter must not be retried together with others, or null. A routine retry
    * after an outage must not ship what a customer has cancelled.
    */
-  public static @Nullable String whyOnlyAlone(Event.@Nullable Failure error) {
+  public static @Nullable String whyOnlyAlone(
+      Event.@Nullable Failure error, boolean hasFailedStep) {
     // The step 'fail' can have the same code.
-    return error != null
-            && error.code().equals("point_of_no_return")
-            && error.message().contains("distric instance undo")
+    return error != null && error.code().equals("point_of_no_return") && !hasFailedStep
         ? "was cancelled behind its point of no return; undo or discard it, or let it go on with"
-              + " 'distric instance retry'"
+            + " 'distric instance retry'"
         : null;
   }
 }
