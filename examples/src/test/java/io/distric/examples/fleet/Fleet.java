@@ -140,7 +140,7 @@ final class Fleet implements AutoCloseable {
   }
 
   /** Returns the first text with a key in JSON. */
-  private static String field(String json, String key) {
+  static String field(String json, String key) {
     Matcher found = Pattern.compile("\"" + key + "\":\"([^\"]*)\"").matcher(json);
     assertTrue(found.find(), json);
     return found.group(1);

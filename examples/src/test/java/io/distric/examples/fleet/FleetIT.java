@@ -142,7 +142,8 @@ final class FleetIT {
 
   private static void approveTheReboot(Fleet fleet, Alertmanager alerts, String oncall)
       throws Exception {
-    String path = "/workflows/reboot/signals?business_key=web2";
+    String asking = fleet.get("/instances?workflow=reboot&business_key=web2");
+    String path = "/instances/" + Fleet.field(asking, "workflow_instance_id") + "/signals";
     String approval = "{\"name\": \"approved\"}";
     String other = fleet.createKey("tom", "\"client\"");
     assertEquals(403, fleet.send("POST", path, other, approval).statusCode());

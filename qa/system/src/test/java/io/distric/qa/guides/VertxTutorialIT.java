@@ -101,7 +101,10 @@ final class VertxTutorialIT {
     awaitPage("running");
     start(warehouse.script(), CONNECTED);
     follow(parts[3]);
-    run("distric message send '{\"type\": \"order\", \"item\": \"<b>x</b>\", \"amount\": 1}'");
+    run(
+        """
+        distric message send '{"type": "order", "id": "o-5", "item": "<b>x</b>", "amount": 1}'
+        """);
 
     // then
     awaitPage("has no '<b>x</b>' … chair … 'sofa' … piano … lamp");
