@@ -37,12 +37,13 @@ final class CommandTraining implements CliCommand {
   private static final List<String> WITH_NODE =
       List.of(
           "check -f @/yaml -f @/training.distric",
-          "explain -f @/rules -m {\"order_id\":\"o1\",\"amount\":1500}",
+          "explain -f @/rules -m {\"order_id\":\"o1\",\"amount\":1500,\"customer\":"
+              + "{\"id\":\"c1\",\"country\":\"US\",\"since\":\"2020-01-01T00:00:00Z\"}}",
           "apply -f @/rules",
           "get rules",
           "message batch -f @/rules/messages.ndjson",
           "message send {\"kind\":\"training\"}",
-          "workflow run review --wait -d {\"order\":\"o1\",\"amount\":1,\"reason\":\"training\"}",
+          "workflow run review --wait -d {\"order\":\"o3\",\"amount\":1,\"reason\":\"training\"}",
           "instance list",
           "task list -o json",
           "worker list",
