@@ -42,6 +42,15 @@ final class RestartAfterUndoTest {
       workflow sold {
         steps { task charge: core.echo undo { task refund: core.echo }  commit  task mail: core.fail }
       }
+      workflow sent {
+        steps {
+          task hold: core.echo undo { task free: core.echo }
+          foreach seats: n in [1] { task book: core.echo undo { task leave: core.echo } }
+          task charge: core.sleep { duration: 5ms } undo { task refund: core.echo }
+          task transfer: message.send { message: { type: "note" } }
+          task mail: core.fail
+        }
+      }
       workflow stuck { task book: core.echo undo { task free: core.fail }  fail no: "no" after book }
       workflow slow { task hold: core.echo undo { task drop: core.noop }  fail no: "no" after hold }
       """;
@@ -60,6 +69,27 @@ final class RestartAfterUndoTest {
   @AfterAll
   static void stop() {
     node.close();
+  }
+
+  @Test
+  void shouldPreviewTheUndosInTheirOrderAndWhatRemains() throws Exception {
+    // given
+    InstanceHandle failed = client.run("sent", Map.of());
+    assertEquals(Status.FAILED, failed.await(LONG).status());
+
+    // when
+    Console preview = run(0, "instance undo " + failed.id() + " --dry-run");
+
+    // then
+    assertEquals(
+        List.of(
+            "compensate charge (refund)",
+            "compensate seats[0].book (leave)",
+            "compensate hold (free)",
+            "remain transfer (no undo)",
+            "start refund (core.echo)"),
+        preview.out().lines().toList());
+    assertTrue(preview.err().contains("undone only in part"), preview::err);
   }
 
   @Test

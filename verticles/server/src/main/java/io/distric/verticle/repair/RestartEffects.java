@@ -151,15 +151,31 @@ public final class RestartEffects {
         : Repeats.of(effect.step(), effect.certain());
   }
 
-  /** Returns the undos of the effects that stand in an instance, for a dry run. */
+  /** Lists the undos of an instance, the last step first, and then the effects that remain. */
   public static List<MoveEffect> undos(InstanceRecord visible) {
     StandingEffects all = StandingEffects.of(visible);
     List<MoveEffect> undos = new ArrayList<>();
-    listed(all).filter(it -> !it.undo().isEmpty()).forEach(it -> undos.add(effect(it, true)));
+    listed(all)
+        .filter(it -> !it.undo().isEmpty())
+        .sorted(Comparator.comparingLong(it -> endOfStep(visible, it.step())))
+        .forEachOrdered(it -> undos.addFirst(effect(it, true)));
+    listed(all)
+        .filter(it -> it.undo().isEmpty())
+        .forEach(it -> undos.add(new MoveEffect(Kind.REMAIN, it.step(), "no undo")));
     if (all != null && all.more() > 0) {
       undos.add(more(all.more() + " more effects stand"));
     }
     return undos;
+  }
+
+  /** Returns when the step ended that is or contains a place; 0 if this is not known. */
+  private static long endOfStep(InstanceRecord instance, String place) {
+    String ids = stepIds(place) + ".";
+    return instance.tasks().stream()
+        .filter(it -> ids.startsWith(it.step() + "."))
+        .mapToLong(it -> it.completedAt())
+        .max()
+        .orElse(0);
   }
 
   private static MoveEffect more(String text) {

@@ -47,7 +47,7 @@ final class MoveEffectText {
               "withheld",
               "the new instance gets no repetition of a signal that has caused this effect, unless"
                   + " you restart with --resend-signals"),
-          Map.entry("compensate", "the undo task of this effect runs first"),
+          Map.entry("compensate", "the task in parentheses undoes the effect of this step"),
           Map.entry("keep", "this detached instance stays as it is"),
           Map.entry(
               "outdated",
@@ -70,6 +70,12 @@ final class MoveEffectText {
                     + "; no step would start or end, and no timer would change"
                 : "the instance can be " + done + "; nothing was changed");
     explain(terminal, effects.stream().map(MoveEffect::kind));
+  }
+
+  /** Prints the answer to the dry run of an undo. */
+  static void printUndo(Terminal terminal, OutputOption output, List<MoveEffect> effects) {
+    boolean remains = effects.stream().anyMatch(it -> it.kind().equals("remain"));
+    print(terminal, output, effects, remains ? "undone only in part" : "undone");
   }
 
   /** Explains the kinds of effects that were printed. */

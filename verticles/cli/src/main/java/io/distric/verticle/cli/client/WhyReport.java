@@ -97,7 +97,7 @@ record WhyReport(Terminal terminal, OutputOption output, Client client) {
     }
     printWaiting(terminal, new JsonArray(tasks));
     late.ifPresent(terminal::print);
-    tasks.forEach(task -> printUnclear(task, past));
+    tasks.forEach(task -> printUnclear(instance, task, past));
     for (JsonObject fault : faults) {
       terminal.print(
           "in the condition of '%s', %s"
@@ -108,7 +108,7 @@ record WhyReport(Terminal terminal, OutputOption output, Client client) {
         .print(terminal, output, attempts);
   }
 
-  private void printUnclear(JsonObject task, List<JsonObject> past) {
+  private void printUnclear(JsonObject instance, JsonObject task, List<JsonObject> past) {
     if (task.getValue("assigned_worker") == null || task.getValue("result") != null) {
       return;
     }
@@ -122,8 +122,21 @@ record WhyReport(Terminal terminal, OutputOption output, Client client) {
         .ifPresent(
             status ->
                 terminal.print(
-                    "task '%s' got status %s, so it may have had its effect; check this unless its undo has run"
-                        .formatted(step, status)));
+                    "task '%s' got status %s, so it may have had its effect; %s"
+                        .formatted(step, status, advice(instance, step))));
+  }
+
+  private static String advice(JsonObject instance, String step) {
+    return Stream.ofNullable(instance.getJsonObject("standing_effects"))
+        .flatMap(it -> objects(it, "listed").stream())
+        .filter(it -> step.equals(it.getString("step")))
+        .findFirst()
+        .map(
+            it ->
+                it.getValue("undo") == null
+                    ? "it has no undo, so check this"
+                    : "its undo has not completed")
+        .orElse("check this, unless it only reads or was undone");
   }
 
   /** The report also works without a leader, and with a node of an older release. */

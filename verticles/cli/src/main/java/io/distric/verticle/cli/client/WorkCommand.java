@@ -167,7 +167,7 @@ public final class WorkCommand implements CliCommand {
       return ExitCode.OK;
     }
     if (dryRun && verb == OfInstance.undo) {
-      MoveEffectText.print(terminal, output, instance(node.client()).previewUndo(), "undone");
+      MoveEffectText.printUndo(terminal, output, instance(node.client()).previewUndo());
       return ExitCode.OK;
     }
     if (all || (dryRun && id == null)) {
