@@ -40,6 +40,7 @@ import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** The messages of one test on one engine, in simulated time. Confined to one thread. */
@@ -188,12 +189,7 @@ final class EngineTrial {
   }
 
   private void operate(Arrival message, WorkflowTrials.Operation operation) {
-    String what =
-        operation.retries() ? "the retry found no failed" : "the cancellation found no open";
-    request(
-        message,
-        requests.operation(operation),
-        what + " instance of workflow '" + operation.workflow() + "'");
+    request(message, requests.operation(operation), () -> requests.unmatched(message, operation));
   }
 
   private void report(Due due) {
@@ -270,15 +266,12 @@ final class EngineTrial {
   }
 
   private void signalDirectly(Arrival message, Matches.Signal signal) {
-    request(
-        message,
-        requests.signal(message, signal),
-        "signal '%s.%s' found no open instance".formatted(signal.workflow(), signal.name()));
+    request(message, requests.signal(message, signal), () -> requests.unmatched(message, signal));
   }
 
-  private void request(Arrival message, Optional<Command> command, String unmatched) {
+  private void request(Arrival message, Optional<Command> command, Supplier<Refusal> unmatched) {
     if (command.isEmpty()) {
-      refusals.add(new Refusal(message.position(), true, unmatched));
+      refusals.add(unmatched.get());
       return;
     }
     Applied applied = apply(List.of(), List.of(command.get()));

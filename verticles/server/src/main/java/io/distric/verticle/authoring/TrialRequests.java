@@ -8,14 +8,17 @@ import io.distric.dsl.ast.Test;
 import io.distric.dsl.match.Matches;
 import io.distric.dsl.testing.WorkflowTrials;
 import io.distric.dsl.testing.WorkflowTrials.Arrival;
+import io.distric.dsl.testing.WorkflowTrials.Refusal;
 import io.distric.dsl.value.Value;
 import io.distric.workflow.PartitionEngine;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Finds the instances for the signals and operations of a test that pass no rule.
@@ -39,8 +42,7 @@ record TrialRequests(
                 .map(key -> engine.withKey(signal.workflow(), key));
     Sender sender = message.sender();
     // Only a workflow with steps refuses each answer whose key can mean an earlier instance.
-    boolean isOrdered =
-        Objects.requireNonNull(catalog.workflows().get(signal.workflow())).isOrdered();
+    String key = isOrdered(signal) ? KeyText.of(signal.key()) : null;
     return receiver
         .map(
             id ->
@@ -50,7 +52,7 @@ record TrialRequests(
                     signal.payload(),
                     sender.name(),
                     replies.keyOf(message),
-                    isOrdered ? KeyText.of(signal.key()) : null,
+                    key,
                     sender.roles()))
         .map(direct -> message.step().map(step -> directed(direct, step)).orElse(direct));
   }
@@ -62,16 +64,10 @@ record TrialRequests(
 
   /** Returns the command of an operator; empty if no instance has a fitting status. */
   Optional<Command> operation(WorkflowTrials.Operation operation) {
-    Set<Test.Ending> statuses =
-        operation.retries()
-            ? Set.of(Test.Ending.FAILED, Test.Ending.COMPENSATED)
-            : Set.of(Test.Ending.OPEN);
-    Predicate<Optional<String>> fits =
-        key ->
-            operation.key() == Value.Missing.MISSING
-                || key.filter(it -> it.equals(KeyText.of(operation.key()))).isPresent();
+    Set<Test.Ending> statuses = Set.of(operation.retries() ? Test.Ending.FAILED : Test.Ending.OPEN);
     for (TrialRun run : runs.values()) {
-      UUID id = run.instances().find(operation.workflow(), statuses, fits).orElse(null);
+      UUID id =
+          run.instances().find(operation.workflow(), statuses, fits(operation.key())).orElse(null);
       if (id != null && operation.retries()) {
         run.instances().expectRetry();
         return Optional.of(new Command.RetryInstance(id, new Retry.Continue()));
@@ -81,5 +77,49 @@ record TrialRequests(
       }
     }
     return Optional.empty();
+  }
+
+  /** Says why an operation has no command. */
+  Refusal unmatched(Arrival message, WorkflowTrials.Operation operation) {
+    String what =
+        operation.retries() ? "the retry found no failed" : "the cancellation found no open";
+    String why = what + " instance of workflow '" + operation.workflow() + "'";
+    return new Refusal(
+        message.position(), true, why + ended(operation.workflow(), operation.key()).orElse(""));
+  }
+
+  /** Says why a signal has no command. With {@code steps}, a late one counts as refused. */
+  Refusal unmatched(Arrival message, Matches.Signal signal) {
+    Optional<String> ended = ended(signal.workflow(), signal.key()).filter(_ -> isOrdered(signal));
+    String why =
+        "signal '%s.%s' found no open instance".formatted(signal.workflow(), signal.name());
+    return new Refusal(message.position(), ended.isEmpty(), why + ended.orElse(""));
+  }
+
+  /** Returns a remark with the status of a fitting instance that has ended. */
+  private Optional<String> ended(String workflow, Value key) {
+    return Stream.of(
+            Test.Ending.COMPENSATED,
+            Test.Ending.CANCELLED,
+            Test.Ending.FAILED,
+            Test.Ending.COMPLETED)
+        .filter(
+            status ->
+                runs.values().stream()
+                    .anyMatch(
+                        run ->
+                            run.instances().find(workflow, Set.of(status), fits(key)).isPresent()))
+        .findFirst()
+        .map(status -> "; one has ended as " + status.name().toLowerCase(Locale.ROOT));
+  }
+
+  private boolean isOrdered(Matches.Signal signal) {
+    return Objects.requireNonNull(catalog.workflows().get(signal.workflow())).isOrdered();
+  }
+
+  private static Predicate<Optional<String>> fits(Value wanted) {
+    return key ->
+        wanted == Value.Missing.MISSING
+            || key.filter(it -> it.equals(KeyText.of(wanted))).isPresent();
   }
 }
