@@ -200,7 +200,7 @@ public final class Checker {
       ItemDiagnostics own = diagnosticsOf(Sources.Part.WORKFLOW, workflow.id());
       if (own.showsWarnings()) {
         flows.of(workflow).stream()
-            .filter(it -> !it.isOfLinter())
+            .filter(it -> !it.isOfLinter(workflow))
             .forEach(it -> own.warning(it.code(), it.span(), it.message(), it.hint()));
       }
     }

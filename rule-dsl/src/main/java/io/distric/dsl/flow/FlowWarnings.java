@@ -14,12 +14,9 @@ import java.util.Set;
 /** Finds the slips in the flow of the workflows of a model without errors. Not thread-safe. */
 public final class FlowWarnings {
 
-  /** The linter reports these codes, and the checker the others. */
+  /** The linter reports these codes in both forms of workflows. */
   private static final Set<DiagnosticCode> OF_LINTER =
-      Set.of(
-          DiagnosticCode.APPROVAL_OPTIONAL,
-          DiagnosticCode.APPROVAL_IDLE,
-          DiagnosticCode.ANSWER_UNREAD);
+      Set.of(DiagnosticCode.APPROVAL_OPTIONAL, DiagnosticCode.APPROVAL_IDLE);
 
   private static final Set<String> PLANNED_TIME = Set.of("day", "planned_at");
 
@@ -30,8 +27,9 @@ public final class FlowWarnings {
   public record Warning(DiagnosticCode code, Span span, String message, String hint) {
 
     /** Returns whether the linter reports it, and not the checker. */
-    public boolean isOfLinter() {
-      return OF_LINTER.contains(code);
+    public boolean isOfLinter(Workflow workflow) {
+      return OF_LINTER.contains(code)
+          || (code == DiagnosticCode.ANSWER_UNREAD && !workflow.isOrdered());
     }
   }
 

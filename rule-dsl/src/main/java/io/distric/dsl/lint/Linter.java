@@ -109,7 +109,7 @@ public final class Linter {
       String id = workflow.id();
       if (findings.shows(part, id)) {
         flows.of(workflow).stream()
-            .filter(FlowWarnings.Warning::isOfLinter)
+            .filter(it -> it.isOfLinter(workflow))
             .forEach(
                 it ->
                     findings.add(
