@@ -83,6 +83,10 @@ public enum OptionWord {
       "`true`: status 500, 502 or 504, or an unexpected exception, leaves a possible effect.",
       Place.WORKFLOW,
       Place.TASK),
+  READ_ONLY(
+      Form.BOOLEAN,
+      "`true`: the task changes nothing, so it is safe to repeat and needs no undo.",
+      Place.TASK),
   AUTO_RETRY(
       Form.BOOLEAN,
       "In `defaults`. `true`: tasks and undos without a `retry` are repeated for about five"

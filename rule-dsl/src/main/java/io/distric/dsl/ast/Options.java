@@ -59,6 +59,9 @@ public record Options(
   /** Name of the option with which a status such as 504 leaves a possible effect. */
   public static final String STRICT_EFFECTS = "strict_effects";
 
+  /** Name of the option which says that a task has no effect. */
+  public static final String READ_ONLY = "read_only";
+
   /** Name of the option that repeats tasks without a {@link #retry}, if this is safe. */
   public static final String AUTO_RETRY = "auto_retry";
 

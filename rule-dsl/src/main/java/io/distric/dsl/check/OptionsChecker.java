@@ -83,6 +83,16 @@ record OptionsChecker(ExpressionChecker expressions, ItemDiagnostics diagnostics
     options.retry().ifPresent(retry -> retry.on().forEach(code -> checkErrorCode(code, type, at)));
   }
 
+  /** Refuses {@code read_only} at a task that has an undo. */
+  void checkUndoable(Step.Task task) {
+    if (task.options().isSet(Options.READ_ONLY)) {
+      error(
+          task.options().find(Options.READ_ONLY).orElseThrow(),
+          "task '%s' has an undo, so it cannot be read_only".formatted(task.id()),
+          "remove read_only if the task changes something; otherwise remove the undo");
+    }
+  }
+
   private void checkOfType(Expr.Entry option, String type) {
     if (!TaskSettings.reads(type, option.key())) {
       diagnostics.error(
@@ -129,6 +139,7 @@ record OptionsChecker(ExpressionChecker expressions, ItemDiagnostics diagnostics
           Options.STRICT_VALUES,
           Options.RETENTION,
           Options.STRICT_EFFECTS,
+          Options.READ_ONLY,
           Options.AUTO_RETRY,
           Options.AUTO_UNDO -> {
         // The reader has checked its value.

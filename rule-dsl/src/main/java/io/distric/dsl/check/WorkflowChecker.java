@@ -279,6 +279,7 @@ final class WorkflowChecker {
       if (workflow.taskDefaults().find(Options.AUTO_UNDO).isEmpty()) {
         checkUndoRuns(task);
       }
+      options.checkUndoable(task);
       options.checkUndo(task, workflow.taskDefaults());
       checkDeadline(undo.id(), undo.options(), task.span());
       if (!workflow.isOrdered()) {

@@ -1,6 +1,7 @@
 package io.distric.dsl.flow;
 
 import io.distric.dsl.ast.Expr;
+import io.distric.dsl.ast.Options;
 import io.distric.dsl.ast.Step;
 import io.distric.dsl.expand.ReadPaths;
 import io.distric.dsl.expand.WorkflowConstants;
@@ -114,7 +115,7 @@ final class FlowStep {
   }
 
   static boolean hasEffect(Step.Task task) {
-    return !WITHOUT_EFFECT.contains(task.type());
+    return !WITHOUT_EFFECT.contains(task.type()) && !task.options().isSet(Options.READ_ONLY);
   }
 
   boolean contains(FlowStep other) {

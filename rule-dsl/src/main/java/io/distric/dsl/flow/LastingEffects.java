@@ -50,7 +50,7 @@ public final class LastingEffects {
     return kept.isEmpty()
         ? Optional.empty()
         : Optional.of(
-            "a later failure or cancellation does not undo %s; to change this, give %s optional: true or an undo"
+            "a later failure or cancellation does not undo %s; to change this, give %s optional: true or an undo, or read_only: true if it only reads"
                 .formatted(String.join(", ", kept), id));
   }
 
@@ -76,7 +76,7 @@ public final class LastingEffects {
                       DiagnosticCode.END_BEHIND_POINT,
                       point,
                       message,
-                      "to let the undos run, give '%s' optional: true or an undo; to keep the effects, write 'commit' behind it"
+                      "to let the undos run, give '%s' optional: true or an undo, or read_only: true if it only reads; to keep the effects, write 'commit' behind it"
                           .formatted(point.id())));
     }
   }

@@ -71,8 +71,8 @@ final class FailureBranches {
         fault(
             path,
             ("first stop if that is possible: if %1$s.status == \"failed\" and %1$s.effect_stands {"
-                    + " fail unsure: \"unclear\" }. If the effect does not matter, give the task"
-                    + " strict_effects: false")
+                    + " fail unsure: \"unclear\" }. If the task only reads, give it"
+                    + " read_only: true; if its effect does not matter, strict_effects: false")
                 .formatted(task.id())));
   }
 

@@ -130,7 +130,7 @@ record PlayedStory(TestScript script, TestExpressions expressions, WorkflowTrial
         .flatMap(error -> LASTING.matcher(error.sentence()).results())
         .map(
             it ->
-                "'%s' is a point of no return of workflow '%s'; to let the earlier undos run, give it optional: true or an undo"
+                "'%s' is a point of no return of workflow '%s'; to let the earlier undos run, give it optional: true or an undo, or read_only: true if it only reads"
                     .formatted(it.group(2), it.group(1)))
         .distinct()
         .limit(SHOWN_MAX)

@@ -80,6 +80,7 @@ public record TaskFacts(
   public boolean hasEffect(Value sent) {
     return owner.undo().isPresent()
         || !(type.startsWith("core.")
+            || options.isSet(Options.READ_ONLY)
             || READING_TYPES.contains(type)
             || READING_METHODS.contains(method(sent)));
   }

@@ -139,6 +139,7 @@ final class PathErrorsTest {
           R531 | %s if a.status == "failed" { STOP } | task a: x.y | GET
           R803 | UNDOABLE %s WAIT on timeout { finish done: {} } | '' | commit
           R803 | UNDOABLE %s WAIT on timeout { finish done: {} } | TRY | task ship: x.y
+          R881 | UNDOABLE task m: x.y %s STOP | '' | with { read_only: true }
           R881 | UNDOABLE task m: x.y %s WAIT on timeout { STOP } | '' | with { optional: true }
           R881 | UNDOABLE task m: x.y %s if input.n > 1 { STOP } | '' | commit
           R881 | UNDOABLE task m: x.y STOP %s | '' | } on failure { compensate

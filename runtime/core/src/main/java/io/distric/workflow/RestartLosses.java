@@ -7,6 +7,7 @@ import io.distric.api.Status;
 import io.distric.command.Entry;
 import io.distric.command.TaggedFields;
 import io.distric.command.TaggedFields.Field;
+import io.distric.dsl.ast.Options;
 import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.value.Value;
@@ -119,7 +120,7 @@ public final class RestartLosses {
   public List<MoveEffect> unclear() {
     return ended.tasks().stream()
         .filter(it -> it.status() == Status.FAILED || it.status() == Status.CANCELLED)
-        .filter(it -> !stands(it.step()) && !isSettledByUndo(it.step()))
+        .filter(it -> !stands(it.step()) && !isSettledByUndo(it.step()) && !isReadOnly(it.step()))
         .flatMap(it -> Repeats.ofStatuses(it.step(), it.type(), statuses(it)).stream())
         .toList();
   }
@@ -141,6 +142,16 @@ public final class RestartLosses {
       }
     }
     return false;
+  }
+
+  private boolean isReadOnly(String id) {
+    return Stream.ofNullable(workflows.get(ended.workflow()))
+        .flatMap(root -> root.allSteps().stream())
+        .anyMatch(
+            it ->
+                it instanceof Step.Task task
+                    && task.id().equals(id)
+                    && task.options().isSet(Options.READ_ONLY));
   }
 
   private boolean hasCompleted(String step) {

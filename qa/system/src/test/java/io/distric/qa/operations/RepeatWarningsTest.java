@@ -1,6 +1,7 @@
 package io.distric.qa.operations;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpServer;
@@ -84,22 +85,37 @@ final class RepeatWarningsTest {
           504 | instance why ID                          | task 'fee' got status 504
           """)
   void shouldNameTheEffect(int status, String command, String expected) throws Exception {
-    // given
+    String printed = afterFailure(EXCHANGE, status, command);
+    assertTrue(printed.contains(expected), printed);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"instance retry ID --dry-run", "instance restart ID --body {} --dry-run"})
+  void shouldNotNameATaskThatOnlyReads(String command) throws Exception {
+    String printed =
+        afterFailure(EXCHANGE.replace("retry:", "read_only: true, retry:"), 504, command);
+    assertFalse(printed.contains("repeat fee"), printed);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"'', it has no undo", "undo { task back: core.echo }, its undo has not completed"})
+  void shouldSayWhetherAPossibleEffectHasAnUndo(String undo, String expected) throws Exception {
+    String workflow = EXCHANGE.replace("(10ms) } }", "(10ms) }, strict_effects: true } " + undo);
+    String printed = afterFailure(workflow, 504, "instance why ID");
+    assertTrue(printed.contains(expected), printed);
+  }
+
+  private static String afterFailure(String workflow, int status, String command) throws Exception {
     String name = "fx" + WORKFLOWS.incrementAndGet();
     FIRST_STATUS.put("/" + name + "/fee", status);
     String url = "http://127.0.0.1:" + bank.getAddress().getPort() + "/" + name;
     run(
         "apply -f "
             + Files.writeString(
-                dir.resolve("fx.distric"), EXCHANGE.replace("NAME", name).replace("URL", url)));
+                dir.resolve("fx.distric"), workflow.replace("NAME", name).replace("URL", url)));
     InstanceHandle failed = Client.builder().url(node.node().url()).build().run(name, Map.of());
     assertEquals(Status.FAILED, failed.await(Duration.ofMinutes(2)).status());
-
-    // when
-    String printed = run(command.replace("ID", failed.id()).replace("NAME", name));
-
-    // then
-    assertTrue(printed.contains(expected), printed);
+    return run(command.replace("ID", failed.id()).replace("NAME", name));
   }
 
   private static String run(String command) {

@@ -280,7 +280,10 @@ final class WorkflowProposals {
 
   private static List<OptionWord> options(StepOutline step) {
     return switch (step.kind()) {
-      case "task" -> OptionProposals.ofTask(step.target(), step.isUndo() ? Place.UNDO : Place.TASK);
+      case "task" ->
+          OptionProposals.ofTask(step.target(), step.isUndo() ? Place.UNDO : Place.TASK).stream()
+              .filter(it -> it != OptionWord.READ_ONLY || step.bodyIndex() < 0)
+              .toList();
       case "workflow" -> OptionProposals.at(Place.CHILD);
       case "foreach" -> OptionProposals.at(Place.FOREACH, Place.LOOP);
       case "repeat" -> OptionProposals.at(Place.REPEAT, Place.LOOP);

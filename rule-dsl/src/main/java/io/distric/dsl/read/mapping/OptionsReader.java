@@ -38,6 +38,7 @@ public record OptionsReader(ReadContext context, ParameterReader parameters) {
           Options.OPTIONAL,
           Options.STRICT_INPUT,
           Options.STRICT_EFFECTS,
+          Options.READ_ONLY,
           Options.AUTO_RETRY,
           Options.AUTO_UNDO);
 

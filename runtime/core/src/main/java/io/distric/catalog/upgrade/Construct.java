@@ -263,6 +263,10 @@ public record Construct(
           safeDefault(Options.STRICT_EFFECTS),
           task(
               EngineFeature.SAFE_DEFAULTS,
+              "the option 'read_only'",
+              (_, options) -> options.find(Options.READ_ONLY).isPresent()),
+          task(
+              EngineFeature.SAFE_DEFAULTS,
               "'strict_effects' at a task",
               (_, options) -> options.find(Options.STRICT_EFFECTS).isPresent()),
           item(

@@ -8,6 +8,7 @@ import io.distric.api.ProblemCode;
 import io.distric.catalog.CatalogHarness;
 import io.distric.catalog.change.CatalogChange;
 import io.distric.catalog.item.DslLanguage;
+import io.distric.command.EngineFeature;
 import io.distric.config.NodeConfig;
 import io.distric.dsl.ast.Dialects;
 import io.distric.dsl.source.SourceText;
@@ -41,5 +42,20 @@ final class StepsGateTest {
     // then
     assertEquals(ProblemCode.UPGRADE_UNFINISHED.code(), problem.code(), problem.detail());
     assertTrue(problem.detail().contains("'steps'"), problem.detail());
+  }
+
+  @Test
+  void shouldRefuseReadOnlyUntilTheUpgradeIsFinished() {
+    // given
+    String reading = "workflows: [{id: w, tasks: [{id: t, task: core.noop, read_only: true}]}]";
+    harness.level = EngineFeature.SAFE_DEFAULTS.level() - 1;
+
+    // when
+    Problem problem = harness.refused(CatalogHarness.bundle(reading));
+    harness.level = EngineFeature.SAFE_DEFAULTS.level();
+    harness.done(CatalogHarness.bundle(reading));
+
+    // then
+    assertTrue(problem.detail().contains("the option 'read_only'"), problem.detail());
   }
 }

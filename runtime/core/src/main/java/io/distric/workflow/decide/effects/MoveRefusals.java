@@ -1,5 +1,6 @@
 package io.distric.workflow.decide.effects;
 
+import io.distric.dsl.ast.Options;
 import io.distric.workflow.decide.draft.InstanceDraft;
 import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.plan.PlanNode.Part;
@@ -22,6 +23,11 @@ public final class MoveRefusals {
           + " steps";
 
   private MoveRefusals() {}
+
+  /** Returns whether a move may change the request of a task while its outcome is unknown. */
+  public static boolean onlyReads(PlanNode.RunTask task) {
+    return task.type().equals(READ) || task.options().isSet(Options.READ_ONLY);
+  }
 
   public static String unknownEffectMessage(InstanceDraft instance, PlanNode node) {
     return step(instance, node.id())

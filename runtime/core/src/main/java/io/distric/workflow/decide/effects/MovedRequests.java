@@ -56,7 +56,7 @@ final class MovedRequests {
     // A running attempt can be sent again with its old key, also if an earlier run has a result.
     boolean running = task != null && task.stage() == Stage.RUNNING;
     boolean inDoubt = sent.isInDoubt() && !effect.is(Effect.SUPERSEDED);
-    if (!runsAgain || !(running || inDoubt) || node.task().type().equals(MoveRefusals.READ)) {
+    if (!runsAgain || !(running || inDoubt) || MoveRefusals.onlyReads(node.task())) {
       return null;
     }
     Change change = Change.of(pair, sent, old, pair.old().scope(), node, pair.moved().scope());

@@ -117,7 +117,7 @@ public final class Requests {
 
   /** Returns whether a task has no effect at any engine level. */
   public static boolean isHarmless(PlanNode.RunTask task) {
-    return HARMLESS.contains(task.type());
+    return HARMLESS.contains(task.type()) || task.options().isSet(Options.READ_ONLY);
   }
 
   private static @Nullable Undo undo(WorkflowPlan plan, PlanNode node) {
@@ -139,6 +139,10 @@ public final class Requests {
             .with(before.started(body), instance.record().position() + 1)
             .with(values)
             .withUndo(undo(instance.plan(), node));
+    if (instance.has(EngineFeature.SAFE_DEFAULTS) && !isHarmless(instance.context(), node.task())) {
+      // A move can have removed read_only.
+      again = again.notHarmless();
+    }
     return before.isCertain() && before.body() != body ? again : again.ofCurrentRun();
   }
 

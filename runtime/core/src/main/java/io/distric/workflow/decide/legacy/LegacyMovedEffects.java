@@ -100,7 +100,7 @@ final class LegacyMovedEffects {
       return null;
     }
     if (!task.isFinished(node)
-        && !node.task().type().equals(MoveRefusals.READ)
+        && !MoveRefusals.onlyReads(node.task())
         && isUnknown(task, node.id(), old.attempts().past())) {
       return MoveRefusals.unknownEffectMessage(old, node);
     }

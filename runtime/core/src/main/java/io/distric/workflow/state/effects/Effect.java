@@ -124,4 +124,9 @@ public record Effect(
         + values.bytes()
         + (undo == null ? 0 : OVERHEAD + undo.failure().length());
   }
+
+  /** Returns a copy without {@link #HARMLESS}. */
+  public Effect notHarmless() {
+    return new Effect(step, request, since, order, flags & ~HARMLESS, values, undo);
+  }
 }

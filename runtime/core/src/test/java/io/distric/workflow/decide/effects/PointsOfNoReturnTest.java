@@ -7,6 +7,7 @@ import io.distric.command.Command;
 import io.distric.command.Requester;
 import io.distric.command.Retry;
 import io.distric.workflow.TestWorld;
+import io.distric.workflow.decide.MoveRig;
 import io.distric.workflow.outcome.Outcome;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -39,6 +40,9 @@ final class PointsOfNoReturnTest {
           steps { !s +a !z } | compensated | s a una
           steps { +a !s !z } | failed | a s
           steps { +a !s with { optional: true } !z } | compensated | a s una
+          steps { +a !s with { read_only: true } !z } | compensated | a s una
+          steps { +a !s with { read_only: false } !z } | failed | a s
+          defaults { auto_undo: true } +a !s after a with { read_only: true } !z after s | compensated | a s una
           steps { +a task s: http.get {} !z } | compensated | a s una
           steps { +a !s +b !z } | failed | a s b unb
           steps { +a commit +b !z } | failed | a b unb
@@ -88,6 +92,26 @@ final class PointsOfNoReturnTest {
     assertEquals("completed", world.status());
     assertEquals("a s b z unb b z", String.join(" ", world.requests));
     assertEquals("a s b unb b z", String.join(" ", world.effects));
+  }
+
+  @Test
+  void shouldCountARepeatedRequestAfterAMoveHasRemovedReadOnly() {
+    // given
+    String workflow =
+        """
+        workflow main {
+          task s: x.make {} with { read_only: %s }
+          fail stop: "stands" after s if s.effect_stands
+        }
+        """;
+    MoveRig rig = MoveRig.failing(workflow.formatted(true), "{}", "s");
+    rig.world.failing.clear();
+
+    // when
+    String effects = rig.moveAndRetry(workflow.formatted(false));
+
+    // then
+    assertEquals("failed stands", rig.world.status(), effects);
   }
 
   @Test
