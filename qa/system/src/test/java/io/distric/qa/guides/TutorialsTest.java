@@ -153,8 +153,10 @@ final class TutorialsTest {
     System.setErr(System.out);
     try {
       int code = Main.run(arguments.toArray(String[]::new));
-      // A replay ends with 1 if a decision changes.
-      assertEquals(words.getFirst().equals("replay") ? 1 : 0, code, () -> words + ": " + printed);
+      // A replay ends with 1 if a decision changes, and an exploration if it has a finding.
+      boolean reports =
+          words.getFirst().equals("replay") || printed.toString(UTF_8).contains("\nFOUND ");
+      assertEquals(reports ? 1 : 0, code, () -> words + ": " + printed);
     } finally {
       System.setOut(out);
       System.setErr(err);
@@ -173,6 +175,7 @@ final class TutorialsTest {
   private String compare(String kind, String shown, String output) {
     String context = lastCommand + "\n" + output;
     if (kind.equals("json")) {
+      assertTrue(output.startsWith("{"), context);
       CurlExample.assertPart(new JsonObject(shown), new JsonObject(output), context);
     } else {
       String pattern = "(?s)" + Pattern.quote(shown).replace("…", "\\E.*\\Q");
