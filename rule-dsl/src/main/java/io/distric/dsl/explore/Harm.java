@@ -22,6 +22,9 @@ record Harm(
 
   static final String ALWAYS = "always";
 
+/** The end of a cure for a task that may have no effect at all. */
+static final String READ_ONLY = "; if it only reads, give it read_only: true";
+
   /** Is equal for all harms with one cure. */
   record Cause(String check, String id) {
     Cause(Check check, String id) {

@@ -253,6 +253,7 @@ record Leftovers(Application application, Experiment experiment, Run run, Workfl
   }
 
   private Harm harm(TaskFacts task, String lack, String cure) {
+String reading = task.owner().undo().isEmpty() ? Harm.READ_ONLY : "";
     Played played = experiment.played();
     long left =
         played.runs().stream()
@@ -269,7 +270,6 @@ record Leftovers(Application application, Experiment experiment, Run run, Workfl
             Exploration.Place.of(task), Harm.Subject.of(task).names(), isRead(task) ? 1 : 0),
         "'%s' ends as %s, but the effect of task '%s' stands."
             .formatted(workflow.id(), run.ending().word(), task.name()),
-        cure,
-        List.of(Harm.effects(task, List.of(), played.standing(task.name()) - (int) left)));
+        cure + reading, List.of(Harm.effects(task, List.of(), played.standing(task.name()) - (int) left)));
   }
 }
