@@ -104,6 +104,7 @@ ADD: 'add';
 UNCOUNT: 'uncount';
 ALWAYS: 'always';
 ACCEPT: 'accept';
+RETRY: 'retry';
 REQUEST: 'request';
 ALLOW: 'allow';
 LABELS: 'labels';

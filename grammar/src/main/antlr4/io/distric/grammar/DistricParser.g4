@@ -56,7 +56,7 @@ schemaSubject: NAME path;
 decisionClause
   : (WHEN | NAME) LEFT_BRACE fieldDeclaration* RIGHT_BRACE                  # decisionColumns
   | NAME cells ANSWER cells                                                 # decisionRow
-  | NAME (NAME | CARRY | ALWAYS | ACCEPT | plainText)                                         # decisionSetting
+  | NAME (NAME | CARRY | ALWAYS | ACCEPT | RETRY | plainText)                                         # decisionSetting
   | INPUTS map                                                              # decisionInputs
   ;
 
@@ -187,12 +187,12 @@ testClause
   | ACCEPT NAME qualified plainText                                         # testAccept
   ;
 
-/** A request in a test that passes no rule. The name is "retry", which is no keyword. */
+/** A request in a test that passes no rule. */
 direct
   : WORKFLOW plainName map?                                                 # directStart
   | SCHEDULE plainId                                                        # directSchedule
   | SIGNAL (plainName (DOT plainText)? | plainText DOT name) map?           # directSignal
-  | (CANCEL | NAME) plainName                                               # directOperation
+  | (CANCEL | RETRY) plainName                                              # directOperation
   ;
 
 sender: FROM id;
@@ -301,7 +301,7 @@ name: reference | AND | OR | NOT | IN | IS | NULL | TRUE | FALSE;
 
 word
   : NAME | ENDPOINT | CONNECTION | DECISION | WINDOW | LIVE | SIGNAL | REPLY | ADD | REQUEST | ALLOW | LABELS
-  | ALWAYS | ACCEPT
+  | ALWAYS | ACCEPT | RETRY
   | STATE | MODEL | UNCOUNT | INPUTS | CANCEL | WHILE | CARRY | FINISH | FAIL
   | MESSAGE | STEPS | PARALLEL | CONTINUE | COMMIT
   ;

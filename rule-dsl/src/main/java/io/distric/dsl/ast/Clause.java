@@ -272,7 +272,7 @@ public enum Clause {
   public static final Set<String> INNER_KEYWORDS =
       Set.of(
           ("version from key rows failure compensate case else until zone no match error live"
-                  + " request inputs")
+                  + " request inputs retry")
               .split(" "));
 
   /** Keywords that are also valid wherever a name is. */
@@ -290,6 +290,7 @@ public enum Clause {
                   "uncount",
                   "always",
                   "accept",
+                  "retry",
                   "request",
                   "allow",
                   "labels",

@@ -130,15 +130,9 @@ record TestBuilder(ClauseParts parts, ClauseComments comments) {
   }
 
   private Test.Direct operation(DistricParser.DirectOperationContext tree, CheckedMap with) {
-    if (tree.NAME() != null && !tree.NAME().getText().equals("retry")) {
-      parts.report(
-          DiagnosticCode.BAD_VALUE,
-          tree.getStart(),
-          "'given' has no request '" + tree.NAME().getText() + "'",
-          "write workflow, schedule, signal, cancel or retry; or a message in braces");
-    }
+
     Optional<Expr> key = new ParameterReader(parts.context()).find(with, "key");
-    return new Test.Direct.Operation(tree.NAME() != null, parts.name(tree.plainName()), key);
+    return new Test.Direct.Operation(tree.RETRY() != null, parts.name(tree.plainName()), key);
   }
 
   private Duration pause(DistricParser.ExprContext tree) {

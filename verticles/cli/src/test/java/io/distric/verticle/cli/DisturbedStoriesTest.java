@@ -96,7 +96,7 @@ final class DisturbedStoriesTest {
           accept race order " " | 'accept' has no reason
           mock shipped => {} with { call: 1 } | need the mock of one task
           after 1s PLACED with { together: true } | cannot have a pause
-          given restart order | 'given' has no request 'restart'
+          given restart order | expected '{'
           expect task order.shipping with { effects: 0 } | step 'shipping' is no task
           """)
   void shouldSayWhatIsWrong(String clauses, String sentence) throws IOException {
