@@ -46,7 +46,7 @@ record MissingValues(Facts facts, Conditions conditions, List<Fault> faults) {
     }
   }
 
-  /** Checks values that cannot stand in a branch, such as the output. */
+  /** Checks a clause that the author cannot move into a branch, such as the output. */
   void checkClause(List<Expr> values, Runs reaching, String clause) {
     for (Gap gap : first(gaps(values, reaching, false))) {
       String hint =

@@ -17,11 +17,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The folder of one namespace, with what is known about it from outside.
+ * The folder of one namespace, with the ids and the setup that the check expects.
  *
  * @param data the data folder of the node
  * @param dir the folder of the namespace; the same for {@code default}
- * @param nodeId empty if it is not known, as the next one
+ * @param nodeId empty if it is unknown
+ * @param clusterId empty if it is unknown
  */
 public record CheckedFolder(Path data, Path dir, String nodeId, String clusterId, Setup setup) {
 

@@ -7,14 +7,14 @@ import java.nio.file.Path;
  * Damage in the files of a replicated log.
  *
  * @param file the damaged file, or the folder that lacks one
- * @param loss says what is wrong, in lower case and without a period
+ * @param loss describes the damage, in lower case and without a period
  * @param lastIndex the last entry that can be used; -1: none
  * @param requiredIndex the last entry that the log is known to have had
  */
 public record LogDamage(
     String log, Path file, Outcome outcome, String loss, long lastIndex, long requiredIndex) {
 
-  /** What a start does about the damage. */
+  /** How a starting node handles the damage. */
   public enum Outcome {
     /** It repairs the files from others in the same folder. */
     REPAIRS,

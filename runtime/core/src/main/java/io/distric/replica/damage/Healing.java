@@ -7,14 +7,16 @@ import org.apache.ratis.server.protocol.TermIndex;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a member knows about the promises that it has lost with a part of its log.
+ * The state of a member that has lost a part of its log. It gives bounds for the votes and
+ * confirmed entries that may be lost.
  *
  * @param term the member has neither voted nor confirmed entries in a later term
  * @param requiredIndex the log had at least the entries up to this one
- * @param enough a log that reaches this entry has all that was committed with the member's help
+ * @param enough a log that reaches this entry has all entries that were committed with the member's
+ *     help
  * @param leader the leader of the term; empty if it is unknown
  * @param file the damaged file, relative to the folder of the log
- * @param loss says what is lost, for the operator
+ * @param loss describes the loss for the operator
  */
 public record Healing(
     long term, long requiredIndex, TermIndex enough, String leader, String file, String loss) {

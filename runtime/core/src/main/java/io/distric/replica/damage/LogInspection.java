@@ -36,7 +36,7 @@ public final class LogInspection {
   /** Whether the log has never run here. A crash can have interrupted its creation. */
   final boolean isNew;
 
-  /** What the log has lost, at this start or an earlier one; null: nothing. */
+  /** The loss that this start or an earlier one has found; null if there is none. */
   final @Nullable Healing loss;
 
   private final boolean hasMark;

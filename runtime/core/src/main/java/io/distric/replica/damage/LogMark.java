@@ -8,8 +8,8 @@ import org.apache.ratis.server.protocol.TermIndex;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a log had on the disk of this node at some moment. The log can be ahead of its mark, but
- * only damage puts it behind.
+ * A record of the state that a log has reached on the disk of this node. The log can be ahead of
+ * its mark, but only damage puts it behind.
  *
  * @param committed a committed entry, which no leader removes
  * @param closedAt no entry that this node has confirmed is later; null while the log is open

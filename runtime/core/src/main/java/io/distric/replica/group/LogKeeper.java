@@ -313,7 +313,7 @@ public final class LogKeeper {
     return loss == null || loss.trusts(candidate, last);
   }
 
-  /** What the log has lost; null if it is complete. */
+  /** The loss that is not healed yet; null if the log is complete. */
   public @Nullable Healing healing() {
     return healing;
   }

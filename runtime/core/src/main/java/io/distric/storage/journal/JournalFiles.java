@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.temporal.ChronoUnit;
 
-/** The files of a journal, which give way one by one on a full disk. The methods block. */
+/** The files of a journal, which are deleted one by one on a full disk. The methods block. */
 public sealed interface JournalFiles {
 
   /** Returns the size on disk, when all earlier deletions are done. */

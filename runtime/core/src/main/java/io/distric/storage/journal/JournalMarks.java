@@ -45,7 +45,7 @@ final class JournalMarks {
   private volatile @Nullable Inventory inventory;
 
   /**
-   * What the journal has.
+   * The partition of the journal, its start and its expected gaps.
    *
    * @param first base of the oldest segment
    * @param expected the gaps that are no damage, oldest first

@@ -95,7 +95,7 @@ public final class JournalRepair {
     segments.beginCopy();
     try {
       journal.closeActive(segment);
-      // After a fault, the journal cuts off what is not marked as being on disk.
+      // After a fault, the journal cuts off all data that is not marked as synced.
       journal.sync();
       segments.salvage(segment);
     } catch (IOException failed) {

@@ -48,7 +48,7 @@ final class LaggingMembersTest {
       for (int i = 0; i < 8; i++) {
         advance(log);
       }
-      // Each regular check adds an empty entry during the change, and deletes what it may.
+      // Each regular check adds an empty entry during the change, and purges unneeded entries.
       long checked = log.lastEntry() + 4;
       Waiting.until("further checks", () -> log.lastEntry() >= checked);
       arrival.complete(true);

@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Confined to one thread at a time. Frees a full disk, in one order for all namespaces: decisions
- * go before events, and the largest journal gives way first.
+ * are deleted before events, and the largest journal shrinks first.
  */
 final class EarlyDeletion {
 
@@ -79,7 +79,7 @@ final class EarlyDeletion {
       if (free() < freeSpaceMin) {
         shrink(decisions, Cause.DELETED_DECISIONS);
       }
-      // No event goes for the reserve alone.
+      // Events are not deleted if only the reserve is missing.
       if (free() < freeSpaceMin) {
         shrink(events, Cause.DELETED_EVENTS);
       }

@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What the operator has confirmed. A loss in the catalog can include the revocation of an access
- * key, so only confirmed keys stay valid.
+ * The operator's consent to a loss of data. A loss in the catalog can include the revocation of an
+ * access key, so only confirmed keys stay valid.
  *
  * @param kept ids of keys, {@code all} or {@code none}; empty if the operator has not chosen
  */
