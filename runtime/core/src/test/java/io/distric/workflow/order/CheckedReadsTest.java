@@ -47,11 +47,13 @@ final class CheckedReadsTest {
     int workflows = Cases.of(40, 300);
     for (int i = 0; i < workflows; i++) {
       // given
-      readable.clear();
       String text =
           withReads(
-              "workflow main { input { n: int } steps { %s %s %s } on failure { @ @ } }"
-                  .formatted(task(""), steps(2), steps(2)));
+              Stream.generate(this::outline)
+                  .limit(100)
+                  .filter(CheckedReadsTest::isAccepted)
+                  .findFirst()
+                  .orElseThrow());
 
       // when
       for (int run = 0; run < 12; run++) {
@@ -65,6 +67,19 @@ final class CheckedReadsTest {
     assertTrue(reads > workflows * 3, reads + " reads have run");
   }
 
+  /** Returns a workflow with gaps. Its conditions read steps too, so the checker can refuse it. */
+  private String outline() {
+    readable.clear();
+    return "workflow main { input { n: int } steps { %s %s %s } on failure { @ @ } }"
+        .formatted(task(""), steps(2), steps(2));
+  }
+
+  private static boolean isAccepted(String text) {
+    Workflow workflow = TestWorld.read(text.replace(GAP, "")).getFirst();
+    return PathErrors.ofStructure(workflow, false).isEmpty()
+        && PathErrors.ofPaths(workflow).orElseThrow().isEmpty();
+  }
+
   /** Fills each gap with the first random read that the checker accepts. */
   private String withReads(String outline) {
     String text = outline;
@@ -72,9 +87,7 @@ final class CheckedReadsTest {
       String filled = text.replaceFirst(GAP, "");
       for (int attempt = 0; attempt < 6; attempt++) {
         String candidate = text.replaceFirst(GAP, read());
-        Workflow workflow = TestWorld.read(candidate.replace(GAP, "")).getFirst();
-        if (PathErrors.ofStructure(workflow, false).isEmpty()
-            && PathErrors.ofPaths(workflow).orElseThrow().isEmpty()) {
+        if (isAccepted(candidate)) {
           filled = candidate;
           break;
         }
