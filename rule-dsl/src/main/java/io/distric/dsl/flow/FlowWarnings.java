@@ -7,7 +7,9 @@ import io.distric.dsl.expand.ReadPaths;
 import io.distric.dsl.expand.WorkflowConstants;
 import io.distric.dsl.source.DiagnosticCode;
 import io.distric.dsl.source.Span;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -22,6 +24,8 @@ public final class FlowWarnings {
 
   private final WorkflowConstants constants;
   private final Surroundings surroundings;
+  private final List<Workflow> workflows;
+  private final Map<String, Optional<String>> keptByChild = new HashMap<>();
 
   /** A probable mistake. The hint says how to correct it, and how to mark it as intended. */
   public record Warning(DiagnosticCode code, Span span, String message, String hint) {
@@ -36,6 +40,7 @@ public final class FlowWarnings {
   public FlowWarnings(Model model) {
     this.constants = new WorkflowConstants(model);
     this.surroundings = new Surroundings(model);
+    this.workflows = model.workflows();
   }
 
   /** Returns the warnings about a workflow of the model, in the order of its lines. */
@@ -47,12 +52,22 @@ public final class FlowWarnings {
     new OutcomeSlips(flow, reads, surroundings, slips).find(early);
     new DeadSteps(flow, slips).find();
     new EffectSlips(flow, reads, surroundings, slips).find(early);
-    new LastingEffects(flow, surroundings).find(slips);
+    LastingEffects lasting = new LastingEffects(flow, surroundings);
+    lasting.find(slips);
+    lasting.findInChildren(slips, id -> keptByChild.computeIfAbsent(id, this::keptIn));
     new StartSlips(flow, reads, surroundings, slips).find();
     new RoundSlips(flow, slips).find();
     new BalanceSlips(flow, slips).find();
     new AnswerSlips(flow, surroundings, slips).find();
     return slips.list();
+  }
+
+  private Optional<String> keptIn(String child) {
+    return workflows.stream()
+        .filter(it -> it.isOrdered() && it.id().equals(child))
+        .findFirst()
+        .flatMap(
+            it -> new LastingEffects(new Flow(constants.bind(it)), surroundings).keptUnreported());
   }
 
   /**

@@ -3,13 +3,16 @@ package io.distric.dsl.flow;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.Workflow;
+import io.distric.dsl.order.Unnamed;
 import io.distric.dsl.source.DiagnosticCode;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
- * Finds the tasks and detached starts of a workflow at which its {@code auto_undo} stops. It does
- * not look for them in children.
+ * Finds the tasks and detached starts of a workflow at which its {@code auto_undo} stops. Those of
+ * its children are not among them.
  */
 public final class LastingEffects {
 
@@ -79,6 +82,48 @@ public final class LastingEffects {
                       "to let the undos run, give '%s' optional: true or an undo, or read_only: true if it only reads; to keep the effects, write 'commit' behind it"
                           .formatted(point.id())));
     }
+  }
+
+  /**
+   * Warns of each optional child that can fail behind its own point, because its failure gives no
+   * dead letter.
+   *
+   * @param keptIn gives {@link #keptUnreported} for the id of a workflow
+   */
+  void findInChildren(Slips slips, Function<String, Optional<String>> keptIn) {
+    for (FlowStep step : flow.steps) {
+      if (step.source instanceof Step.Child child && child.optional()) {
+        keptIn
+            .apply(child.workflow())
+            .ifPresent(
+                kept ->
+                    slips.add(
+                        DiagnosticCode.END_BEHIND_POINT,
+                        step,
+                        "'%s' is optional, so a failure behind its point of no return keeps the effect of '%s' without a dead letter"
+                            .formatted(step.id(), kept),
+                        "remove 'optional', write detached: true instead, or report the failure in an 'on failure' of workflow '%s'"
+                            .formatted(child.workflow())));
+      }
+    }
+  }
+
+  /** Names a step whose undo a point can prevent; empty if {@code on failure} can report this. */
+  Optional<String> keptUnreported() {
+    if (flow.steps.stream().anyMatch(it -> it.onFailure && it.hasEffect())) {
+      return Optional.empty();
+    }
+    Stream<FlowStep> committed =
+        flow.steps.stream().filter(flow::isUndone).filter(this::isCommittedBeforeTheEnd);
+    return Stream.concat(main.stream().flatMap(it -> keptBy(it).stream()), committed)
+        .map(FlowStep::id)
+        .findFirst();
+  }
+
+  private boolean isCommittedBeforeTheEnd(FlowStep task) {
+    return flow.steps.stream()
+        .filter(it -> Unnamed.COMMIT.marks(it.source) && it.follows(task))
+        .anyMatch(commit -> flow.steps.stream().anyMatch(it -> it.follows(commit)));
   }
 
   private boolean isPlannedEnd(FlowStep step) {

@@ -264,6 +264,31 @@ final class PathErrorsTest {
     Checked.only("R881", Severity.WARNING, workflow + rule);
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          optional | steps { UNDOABLE task m: x.y } | true
+          optional | steps { UNDOABLE commit WAIT } on failure { compensate } | true
+          optional | steps { UNDOABLE commit } | false
+          optional | steps { task m: x.y UNDOABLE } | false
+          optional | steps { UNDOABLE task m: x.y } on failure { compensate } | false
+          optional | steps { UNDOABLE task m: x.y } on failure { task alert: x.y } | false
+          optional | UNDOABLE task m: x.y after d on failure { compensate } | false
+          detached | steps { UNDOABLE task m: x.y } | false
+          """)
+  void shouldWarnOfAChildThatKeepsEffectsUnseen(String option, String child, boolean warns) {
+    String text =
+        Checked.workflow("workflow c: part {} with { " + option + ": true }")
+            + " workflow part { %s }".formatted(child);
+
+    List<String> codes =
+        Checked.diagnostics(text).stream().map(it -> String.valueOf(it.code())).toList();
+
+    assertEquals(warns ? List.of("R881") : List.of(), codes);
+  }
+
   @Test
   void shouldLetARuleAnswerTheApprovalBeforeItsTimeout() {
     String ask = "approval(\"ok\") with { roles: [\"a\"], timeout: 1d }";
