@@ -60,6 +60,7 @@ final class LaterClausesTest {
 
       test "ships" {
         given { customer: "c", amount: 200 }
+        given { customer: "d", amount: 200 } with { id: "m-1", together: true }
         given signal ask.ok with { step: "ok" }
         expect workflow ship completed with { output: { done: true }, state: { box: 1 } }
       }
