@@ -2,13 +2,16 @@ package io.distric.dsl.explore;
 
 import io.distric.dsl.ast.Effect;
 import io.distric.dsl.ast.Endpoint;
+import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.Options;
 import io.distric.dsl.ast.Rule;
 import io.distric.dsl.ast.Schema;
 import io.distric.dsl.ast.Sender;
+import io.distric.dsl.ast.StartOptions;
 import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.Test;
+import io.distric.dsl.ast.Test.Expectation.Accept;
 import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.check.WorkflowCalls;
 import io.distric.dsl.expand.EndpointSettings;
@@ -16,6 +19,7 @@ import io.distric.dsl.match.Matches;
 import io.distric.dsl.testing.Playback;
 import io.distric.dsl.testing.TaskFacts;
 import io.distric.dsl.testing.WorkflowTrials.StepRun;
+import io.distric.dsl.value.Value;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -77,6 +81,10 @@ final class Application {
         .or(() -> all.stream().findFirst());
   }
 
+  Rule rule(Matches.Signal signal) {
+    return Objects.requireNonNull(rules.get(signal.ruleId()));
+  }
+
   /** Returns the action that starts a workflow, or one that can start it. */
   Optional<Effect.Run> start(Rule rule, String workflow) {
     return rule.effects().stream()
@@ -115,7 +123,32 @@ final class Application {
     if (given.endpoint().isEmpty()) {
       return message.fields().fields().containsKey("message_id");
     }
+    // An endpoint requires its id, or the provider always sends it.
     return endpoint(given).filter(it -> !it.id().isEmpty()).isPresent();
+  }
+
+  /** Returns whether a later request with the same key is meant to count, which once prevents. */
+  boolean replaces(Effect.Run run) {
+    return run.options()
+        .find(StartOptions.ON_RUNNING)
+        .map(it -> it instanceof Expr.Literal(Value.Text(String word), _) ? word : "replace")
+        .or(() -> workflow(run.workflow()).flatMap(it -> it.keyOptions().onRunning()))
+        .filter(it -> it.equals("replace") || it.equals(StartOptions.POSTPONE))
+        .isPresent();
+  }
+
+  Stream<Accept> accepts() {
+    return model.tests().stream()
+        .flatMap(it -> it.expectations().stream())
+        .filter(Accept.class::isInstance)
+        .map(Accept.class::cast);
+  }
+
+  List<Accept> accepts(Harm harm) {
+    return accepts()
+        .filter(it -> it.check().word().equals(harm.cause().check()))
+        .filter(it -> harm.subject().names().contains(it.subject()))
+        .toList();
   }
 
   Optional<Endpoint> endpoint(Test.Given given) {

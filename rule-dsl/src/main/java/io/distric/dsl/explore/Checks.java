@@ -30,6 +30,7 @@ record Checks(Application application, Repetitions repetitions) {
               case Change.Other _ -> List.<Harm>of();
             });
     harms.addAll(repetitions.checkAny(experiment));
+    harms.addAll(new Bookings(application, experiment).harms());
     // A refusal of the task shows the same leftovers, and does so also after it has got a retry.
     if (!(experiment.change() instanceof Change.Unavailable)) {
       harms.addAll(Leftovers.check(application, experiment));
@@ -38,6 +39,7 @@ record Checks(Application application, Repetitions repetitions) {
     String cure =
         harms.stream()
             .filter(it -> !it.cause().check().equals(Check.LEFTOVER.word()))
+            .filter(it -> application.accepts(it).isEmpty())
             .map(Harm::cure)
             .findFirst()
             .orElseGet(() -> advice(experiment.change()));
@@ -135,9 +137,9 @@ record Checks(Application application, Repetitions repetitions) {
 
   private static String advice(Change change) {
     return switch (change) {
-      case Change.Repeated _ -> "give the workflow a key with { once: 30d }, or the message an id";
-      case Change.Stale _ ->
-          "remove 'keep' from the signal, or give the workflow a key with { once: 30d }";
+      case Change.Repeated _ ->
+          "give the message an id, or let its rule ignore the copies that a window counts";
+      case Change.Stale _ -> Repetitions.WITHOUT_KEEP;
       case Change.Raced _ ->
           "decide in a window, or in one instance for each key, and not by a live row";
       case Change.Spoiled it ->

@@ -34,8 +34,8 @@ import java.util.stream.Stream;
 /** Derives the experiments with one more disturbance from a story. Confined to one thread. */
 final class Disturbances {
 
-  private static final long SECOND = 1000;
-  private static final long MINUTE = 60 * SECOND;
+  static final long SECOND = 1000;
+  static final long MINUTE = 60 * SECOND;
 
   /** Providers repeat a message for up to three days. */
   private static final long REPEATS_WITHIN = Duration.ofDays(4).toMillis();
@@ -182,7 +182,7 @@ final class Disturbances {
     if (run.ending() == Test.Ending.FAILED || run.ending() == Test.Ending.COMPENSATED) {
       add(
           story.plus(operation(true, run), wholeSeconds(stage.offset(run.until())) + MINUTE),
-          new Change.Other("give the tasks that a retry repeats an undo, or an idempotency_key"),
+          new Change.Other("give the tasks that a retry repeats an undo, and no idempotency_key"),
           "An operator retries '%s'.".formatted(run.workflow()));
     }
   }

@@ -16,7 +16,7 @@ import java.util.List;
  * @param tests number of tests from which stories were derived
  * @param singles number of stories with one disturbance
  * @param pairs number of stories with two
- * @param accepted a sentence for each {@code accept} that has hidden a finding
+ * @param accepted a sentence for each {@code accept}, which says if it has hidden nothing
  * @param unreached the steps and branches that no story has reached
  * @param unmocked the tasks that have lacked a mock, as {@code WORKFLOW.TASK}
  * @param limits a sentence for each limit that has ended a part of the search

@@ -45,8 +45,7 @@ final class Findings {
   private final TestRunner runner;
   private final Reach reach;
   private final Instant today;
-  private final List<Expectation.Accept> accepts;
-  private final Set<String> accepted = new TreeSet<>();
+  private final Set<Expectation.Accept> used = new HashSet<>();
   private final Set<String> names = new HashSet<>();
   private final Map<Harm.Cause, List<Candidate>> candidates = new LinkedHashMap<>();
   private final Map<Harm.Cause, Set<String>> subjects = new HashMap<>();
@@ -63,14 +62,7 @@ final class Findings {
     this.runner = runner;
     this.reach = reach;
     this.today = today;
-    List<Test> tests = checks.application().model().tests();
-    tests.forEach(it -> names.add(it.name()));
-    this.accepts =
-        tests.stream()
-            .flatMap(it -> it.expectations().stream())
-            .filter(Expectation.Accept.class::isInstance)
-            .map(Expectation.Accept.class::cast)
-            .toList();
+    checks.application().model().tests().forEach(it -> names.add(it.name()));
   }
 
   /** Plays an experiment, and keeps its harms. */
@@ -78,16 +70,11 @@ final class Findings {
     Experiment experiment = planned.asPlayed();
     Leftovers.inDeadLetters(checks.application(), experiment.played()).forEach(reach::noteStanding);
     for (Harm harm : checks.harms(experiment)) {
-      Optional<Expectation.Accept> accept =
-          accepts.stream()
-              .filter(
-                  it ->
-                      it.check().word().equals(harm.cause().check())
-                          && harm.subject().names().contains(it.subject()))
-              .findFirst();
-      accept.ifPresentOrElse(
-          it -> accepted.add("%s %s: %s".formatted(it.check().word(), it.subject(), it.reason())),
-          () -> add(new Candidate(experiment, harm)));
+      List<Expectation.Accept> accepts = checks.application().accepts(harm);
+      used.addAll(accepts);
+      if (accepts.isEmpty()) {
+        add(new Candidate(experiment, harm));
+      }
     }
   }
 
@@ -105,7 +92,20 @@ final class Findings {
   }
 
   List<String> accepted() {
-    return List.copyOf(accepted);
+    return checks
+        .application()
+        .accepts()
+        .map(
+            it ->
+                "%s %s: %s%s"
+                    .formatted(
+                        it.check().word(),
+                        it.subject(),
+                        it.reason(),
+                        used.contains(it) ? "" : " (unused in this search)"))
+        .distinct()
+        .sorted()
+        .toList();
   }
 
   List<Finding> all() {

@@ -5,6 +5,7 @@ import io.distric.dsl.ast.Rule;
 import io.distric.dsl.ast.Test.Check;
 import io.distric.dsl.ast.Test.Expectation;
 import io.distric.dsl.source.Span;
+import io.distric.dsl.task.TaskDescriptions;
 import io.distric.dsl.testing.TaskFacts;
 import io.distric.dsl.value.Times;
 import io.distric.dsl.value.Value;
@@ -21,9 +22,6 @@ record Harm(
     Cause cause, Subject subject, String sentence, String cure, List<Expectation> expectations) {
 
   static final String ALWAYS = "always";
-
-/** The end of a cure for a task that may have no effect at all. */
-static final String READ_ONLY = "; if it only reads, give it read_only: true";
 
   /** Is equal for all harms with one cure. */
   record Cause(String check, String id) {
@@ -61,6 +59,15 @@ static final String READ_ONLY = "; if it only reads, give it read_only: true";
   /** Expects as many standing effects as another story has. */
   static Expectation effectsAsIn(Played other, TaskFacts task) {
     return effects(task, List.of(), other.standing(task.name()));
+  }
+
+  /** Returns the end of a cure, for a task that may have no effect at all. */
+  static String readOnly(TaskFacts task) {
+    boolean writes =
+        task.owner().undo().isPresent()
+            || task.isIdempotent(Value.Missing.MISSING)
+            || task.type().equals(TaskDescriptions.MESSAGE_SEND);
+    return writes ? "" : "; if '%s' only reads, give it read_only: true".formatted(task.id());
   }
 
   static String time(long millis) {

@@ -28,6 +28,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -39,6 +40,8 @@ import java.util.stream.Stream;
  */
 record InvalidValues(
     Application application, Experiment experiment, Change.Spoiled change, Playback.Message valid) {
+
+  private static final Pattern NULL = Pattern.compile("(?<![a-z])null(?![a-z])");
 
   static List<Harm> check(Application application, Experiment experiment, Change.Spoiled change) {
     return experiment
@@ -228,10 +231,10 @@ record InvalidValues(
         task, value instanceof Value.Items ? 4 : 1, sentence, Harm.effects(task, params, 0));
   }
 
-  private static boolean isSpoiled(Value value, Value usual) {
+  private boolean isSpoiled(Value value, Value usual) {
     return switch (value) {
       case Value.Text(String text) when usual instanceof Value.Text(String other) ->
-          text.contains("null") && !other.contains("null");
+          showsInvalid(text) && !showsInvalid(other);
       case Value.Items(var items) when usual instanceof Value.Items(var others) ->
           IntStream.range(0, Math.min(items.size(), others.size()))
               .anyMatch(i -> isSpoiled(items.get(i), others.get(i)));
@@ -242,6 +245,16 @@ record InvalidValues(
     };
   }
 
+  private boolean showsInvalid(String text) {
+    Value sent = MessageFields.at(invalid().fields(), change.field());
+    return NULL.matcher(text).find()
+        || (sent instanceof Value.Items && text.contains(Json.text(sent)));
+  }
+
+  private Playback.Message invalid() {
+    return experiment.played().message(change.beat()).orElseThrow();
+  }
+
   private static boolean isAbsent(Value value) {
     return value == Value.Missing.MISSING || value == Value.Null.NULL;
   }
@@ -250,7 +263,7 @@ record InvalidValues(
    * Returns whether the author reads the field with {@code ??} or {@code is}, and so expects a gap.
    */
   private boolean isHandled(TaskFacts task) {
-    Expr.Segment field = new Expr.Segment.Name(change.field().getLast());
+
     return Stream.concat(
             WorkflowConstants.expressions(task.workflow()).stream(),
             application.rules(valid).stream()
@@ -266,7 +279,22 @@ record InvalidValues(
                   default -> Stream.empty();
                 })
         .flatMap(it -> ReadPaths.of(it).stream())
-        .anyMatch(it -> it.segments().getLast().equals(field));
+        .anyMatch(it -> readsField(MessageFields.names(it), task.workflow()));
+  }
+
+  /** Inputs are compared by their values, because a rule can rename a field. */
+  private boolean readsField(List<String> path, Workflow workflow) {
+    Value before = valid.inputs().get(workflow.id());
+    Value after = invalid().inputs().get(workflow.id());
+    if (path.getFirst().equals("input") && before != null && after != null) {
+      List<String> input = path.subList(1, path.size());
+      Value usual = MessageFields.at(before, input);
+      return !(usual instanceof Value.Fields) && !usual.equals(MessageFields.at(after, input));
+    }
+    return valid.fields().fields().containsKey(path.getFirst())
+            && workflow.allSteps().stream().noneMatch(it -> it.id().equals(path.getFirst()))
+        ? path.equals(change.field())
+        : path.getLast().equals(change.field().getLast());
   }
 
   private Harm harm(TaskFacts task, int rank, String sentence, Expectation expectation) {
@@ -288,7 +316,7 @@ record InvalidValues(
               .filter(it -> !it.isEmpty())
               .map(it -> it.substring(0, 1).toUpperCase(Locale.ROOT) + it.substring(1))
               .collect(Collectors.joining());
-      return "let nodes refuse it: message %s match %s %s"
+      return "let nodes refuse it: write 'on %1$s' in the rule, and declare message %1$s match %2$s %3$s"
           .formatted(
               name.isEmpty() ? "Checked" : name,
               match(rule).orElseGet(this::presence),

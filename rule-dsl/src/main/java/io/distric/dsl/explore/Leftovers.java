@@ -156,7 +156,7 @@ record Leftovers(Application application, Experiment experiment, Run run, Workfl
   }
 
   /** A task whose result chooses a branch is probably a query. */
-  private static boolean decides(TaskFacts task) {
+  static boolean decides(TaskFacts task) {
     return behind(task)
         .filter(it -> it instanceof Control.If || it instanceof Step.Switch)
         .flatMap(WorkflowConstants::expressions)
@@ -253,7 +253,7 @@ record Leftovers(Application application, Experiment experiment, Run run, Workfl
   }
 
   private Harm harm(TaskFacts task, String lack, String cure) {
-String reading = task.owner().undo().isEmpty() ? Harm.READ_ONLY : "";
+
     Played played = experiment.played();
     long left =
         played.runs().stream()
@@ -270,6 +270,7 @@ String reading = task.owner().undo().isEmpty() ? Harm.READ_ONLY : "";
             Exploration.Place.of(task), Harm.Subject.of(task).names(), isRead(task) ? 1 : 0),
         "'%s' ends as %s, but the effect of task '%s' stands."
             .formatted(workflow.id(), run.ending().word(), task.name()),
-        cure + reading, List.of(Harm.effects(task, List.of(), played.standing(task.name()) - (int) left)));
+        cure + Harm.readOnly(task),
+        List.of(Harm.effects(task, List.of(), played.standing(task.name()) - (int) left)));
   }
 }

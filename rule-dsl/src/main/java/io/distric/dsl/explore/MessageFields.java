@@ -4,7 +4,6 @@ import io.distric.dsl.ast.Endpoint;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Schema;
 import io.distric.dsl.ast.Test;
-import io.distric.dsl.story.StoryPaths;
 import io.distric.dsl.testing.Playback;
 import io.distric.dsl.value.Json;
 import io.distric.dsl.value.Value;
@@ -29,7 +28,7 @@ record MessageFields(Application application, Test.Given given, Playback.Message
         .forEach(
             place -> {
               if (place instanceof Endpoint.Place.Field(Expr.Path path)) {
-                paths.removeIf(it -> String.join(".", it).equals(StoryPaths.name(path)));
+                paths.remove(names(path));
               }
             });
     return paths;
@@ -100,6 +99,14 @@ record MessageFields(Application application, Test.Given given, Playback.Message
       paths.add(List.of());
     }
     return paths;
+  }
+
+  /** Returns the names of a path before its first index. */
+  static List<String> names(Expr.Path path) {
+    return path.segments().stream()
+        .takeWhile(Expr.Segment.Name.class::isInstance)
+        .map(it -> ((Expr.Segment.Name) it).name())
+        .toList();
   }
 
   static Value at(Value root, List<String> path) {

@@ -30,6 +30,7 @@ final class Reach {
 
   private final Map<String, Value> answers = new HashMap<>();
   private final Set<String> steps = new HashSet<>();
+  private final Set<String> failed = new HashSet<>();
   private final Set<String> unmocked = new TreeSet<>();
   private final Set<String> limits = new LinkedHashSet<>();
 
@@ -84,6 +85,7 @@ final class Reach {
     for (Run run : playback.runs()) {
       Set<String> way = run.steps().stream().map(StepRun::name).collect(Collectors.toSet());
       steps.addAll(way);
+      run.steps().stream().filter(StepRun::failed).forEach(it -> failed.add(it.name()));
       if (run.ending() == Test.Ending.COMPLETED) {
         ways.computeIfAbsent(run.workflow(), _ -> new HashSet<>()).add(way);
       }
@@ -110,7 +112,8 @@ final class Reach {
     List<String> all = new ArrayList<>(limits);
     if (!standing.isEmpty()) {
       all.add(
-          "these tasks have no undo, and their effects in dead letters were not judged: "
+          "these tasks have neither an undo nor read_only: true, and their effects in dead letters"
+              + " were not judged: "
               + String.join(", ", standing));
     }
     if (cut > 0) {
@@ -147,7 +150,11 @@ final class Reach {
     for (Step step : block) {
       List<String> inside = names(workflow, Step.all(List.of(step)));
       Set<Set<String>> known = ways.getOrDefault(workflow.id(), Set.of());
+      if (step instanceof Control.OnTimeout && inside.size() == 1 && !failed.containsAll(inside)) {
+        all.add("the time-out of " + inside.getFirst());
+      }
       if (canBeBypassed(step)
+          && !inside.isEmpty()
           && !known.isEmpty()
           && known.stream().noneMatch(way -> Collections.disjoint(way, inside))) {
         all.add("the case without " + inside.getFirst());

@@ -11,6 +11,7 @@ import io.distric.dsl.ast.Test.Expectation;
 import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.expand.EndpointSettings;
 import io.distric.dsl.expand.ReadPaths;
+import io.distric.dsl.expand.WorkflowConstants;
 import io.distric.dsl.explore.Experiment.Change;
 import io.distric.dsl.match.Matches;
 import io.distric.dsl.print.ExpressionPrinter;
@@ -38,8 +39,11 @@ import java.util.stream.Stream;
 final class Repetitions {
 
   private static final List<String> RESOURCE = List.of("connection", "url", "path", "table", "key");
-  private static final String WITH_ID =
-      "; if the sender gives each message an id, add with { id: \"…\" } in the tests";
+  static final String WITH_ID =
+      "; if the sender gives each message an id (known for a day by default), add with { id: \"…\""
+          + " } in the tests";
+  static final String WITHOUT_KEEP =
+      "remove 'keep' from the signal, or let the wait choose its own signal with 'where'";
 
   private final Application application;
 
@@ -129,6 +133,7 @@ final class Repetitions {
       Rule rule = application.rule(copy, task.workflow().id()).orElseThrow();
       boolean isTwin =
           experiment.depth() == 1
+              && (task.owner().undo().isPresent() || !Leftovers.decides(task))
               && original.rules().contains(rule.id())
               && played.instances(task.workflow().id(), Test.Ending.STARTED)
                   > expected.instances(task.workflow().id(), Test.Ending.STARTED);
@@ -161,18 +166,26 @@ final class Repetitions {
     Optional<Effect.Run> start = application.start(rule, task.workflow().id());
     String workflow = start.map(Effect.Run::workflow).orElse(task.workflow().id());
     String cure =
-        start
-            .map(this::onlyOnce)
-            .orElse(
-                "declare window seen { %s  key [FIELDS]  over 30d } with the fields that identify the event, and add seen.count == 1 to the 'when' of this rule"
-                    .formatted(rule.on().map("on "::concat).orElse("where …")));
+        start.filter(it -> !application.replaces(it)).map(this::onlyOnce).orElse(window(rule));
+    boolean isQuery =
+        task.owner().undo().isEmpty()
+            && WorkflowConstants.expressions(task.workflow()).stream()
+                .flatMap(it -> ReadPaths.of(it).stream())
+                .anyMatch(it -> it.head().equals(task.id()));
     return new Harm(
         new Harm.Cause(Check.REPEATED, start.isPresent() ? workflow : "rule " + rule.id()),
         new Harm.Subject(
-            Exploration.Place.of(rule), List.of(workflow, rule.id(), task.name()), rank),
+            Exploration.Place.of(rule),
+            List.of(task.name(), workflow, rule.id()),
+            isQuery ? 1 : rank),
         sentence,
-        cure + WITH_ID,
+        cure + WITH_ID + (isQuery ? Harm.readOnly(task) : ""),
         List.of(expectation));
+  }
+
+  static String window(Rule rule) {
+    return "declare window seen { %s  key [FIELDS]  over 30d } with the fields that identify the event, and add seen.count == 1 to the 'when' of this rule"
+        .formatted(rule.on().map("on "::concat).orElse("where …"));
   }
 
   private String onlyOnce(Effect.Run run) {
@@ -214,11 +227,7 @@ final class Repetitions {
     if (runs.size() < 2 || runs.getFirst().message() > original.position()) {
       return List.of();
     }
-    Rule rule =
-        application.rules(copy).stream()
-            .filter(it -> it.id().equals(signal.ruleId()))
-            .findFirst()
-            .orElseThrow();
+    Rule rule = application.rule(signal);
     return differing(played, experiment.expected()).stream()
         .map(
             task ->
@@ -227,8 +236,7 @@ final class Repetitions {
                     Harm.Subject.of(rule, task, 0),
                     "The kept copy answers the second instance, which changes the effects of task '%s'."
                         .formatted(task.name()),
-                    "remove 'keep' from this signal, or let the wait choose its own signal with"
-                        + " 'where'",
+                    WITHOUT_KEEP,
                     List.of(Harm.effectsAsIn(experiment.expected(), task))))
         .toList();
   }
@@ -316,7 +324,7 @@ final class Repetitions {
                 Harm.Subject.of(task),
                 "Task '%s' has a second effect, under another idempotency key."
                     .formatted(task.name()),
-                "give it an idempotency_key of its own, or an undo",
+                "give it an idempotency_key of its own, or else an undo" + Harm.readOnly(task),
                 List.of(Harm.effects(task, List.of(), played.standing(task.name()) - surplus))));
       }
     }
@@ -353,6 +361,7 @@ final class Repetitions {
     Effect.Run run = rule == null ? null : application.start(rule, id).orElse(null);
     if (rule == null
         || run == null
+        || application.replaces(run)
         || !played.knows(id)
         || Stream.of(StartOptions.ON_RUNNING, StartOptions.PARALLEL)
             .anyMatch(it -> run.options().find(it).isPresent())) {

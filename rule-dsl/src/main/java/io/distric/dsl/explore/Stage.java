@@ -30,6 +30,7 @@ final class Stage {
   /** Number of kept playbacks. Consecutive experiments share their references. */
   private static final int KEPT_MAX = 32;
 
+  private final TestRunner runner;
   private final Test test;
   private final Instant begin;
   private final Variations variations;
@@ -39,6 +40,7 @@ final class Stage {
   private final SequencedMap<Story, Played> kept = new LinkedHashMap<>();
 
   Stage(TestRunner runner, Test test, Instant today, Reach reach) {
+    this.runner = runner;
     this.test = test;
     this.begin = test.at().orElse(today);
     this.variations = runner.variations(test, today);
@@ -74,9 +76,11 @@ final class Stage {
     Played played = kept.get(story);
     if (played == null) {
       played = playOnce(story, stepsMax);
-      for (int i = 0; i < REPLAYS_MAX; i++) {
-        Story next = mended(played);
-        if (next.equals(played.story())) {
+      int replays = 0;
+      for (Story next = mended(played); !next.equals(played.story()); next = mended(played)) {
+        if (replays++ == REPLAYS_MAX) {
+          reach.noteLimit(
+              "a story has needed more than %d mocks of other tests".formatted(REPLAYS_MAX));
           break;
         }
         played = playOnce(next, stepsMax);
@@ -96,18 +100,25 @@ final class Stage {
     return playOnce(alone, 1).message(0).map(Playback.Message::rules).orElse(List.of());
   }
 
+  /** Runs a story as an ordinary test, which also computes the states of instances. */
+  boolean meets(Story story, List<Test.Expectation> expectations) {
+    return runner.passes(asTest(story, expectations), begin);
+  }
+
+  private Test asTest(Story story, List<Test.Expectation> expectations) {
+    return new Test(
+        test.name(),
+        test.at(),
+        test.rows(),
+        story.givens(),
+        story.mocks(),
+        expectations,
+        Comments.NONE,
+        test.span());
+  }
+
   private Played playOnce(Story story, int steps) {
-    Test variation =
-        new Test(
-            test.name(),
-            test.at(),
-            test.rows(),
-            story.givens(),
-            story.mocks(),
-            test.expectations(),
-            Comments.NONE,
-            test.span());
-    Playback playback = variations.play(variation, steps);
+    Playback playback = variations.play(asTest(story, test.expectations()), steps);
     reach.countWork(playback);
     return new Played(story, playback);
   }

@@ -185,10 +185,53 @@ final class ExploreTest {
       }
       """;
 
+  private static final String WALLET =
+      """
+      message Paid match type == "paid" { ref: string  amount: decimal }
+      rule paid { on Paid  signal wallet.paid { ref: ref, amount: amount } with { key: "w" } }
+      workflow wallet {
+        key "w" with { once: 30d }
+        steps {
+          repeat life: until false with { max: 9 } {
+            carry total: 0 then life.total + (event.result.ref in life.refs ? 0 : event.result.amount)
+            carry refs: [] then append(life.refs, event.result.ref)
+            wait event: signal("paid")
+          }
+        }
+        state { total: life.total }
+      }
+      test "a payment" {
+        given workflow wallet
+        after 1d given { type: "paid", ref: "a", amount: 5 }
+        expect workflow wallet open with { state: { total: 5 }, at: 2d }
+      }
+      """;
+
+  private static final String VISIT =
+      """
+      message Booked match type == "booked" { id: string  day: int }
+      window seen { on Booked  key [id, day]  over 30d }
+      rule booked { on Booked  when seen.count == 1  run visit { id: id } }
+      workflow visit {
+        input { id: string }
+        key input.id with { on_running: "replace" }
+        steps {
+          task room: desk.find with { read_only: true }
+          task tell: desk.tell { room: room.result.name }
+        }
+      }
+      test "a visit" {
+        given { type: "booked", id: "v", day: 3 }
+        mock desk.find => { name: "a" }
+        mock desk.tell => {}
+        expect workflow visit completed
+      }
+      """;
+
   private static final Map<String, String> SAFE =
       Map.of(
           "order", ORDER, "claim", CLAIM, "alarm", ALARM, "coupon", COUPON, "return", RETURN,
-          "stages", STAGES, "hire", HIRE);
+          "stages", STAGES, "hire", HIRE, "wallet", WALLET, "visit", VISIT);
   private static final String SINGLES = "--explore --disturbances 1";
 
   private final Console console = new Console();
@@ -229,6 +272,8 @@ final class ExploreTest {
           coupon | with { on_running: "wait" } | `` | race | on_running
           stages | when seen.count == 1 | `` | repeated | window seen { on Stage
           hire   | undo { task take: bank.refund } | `` | leftover | lease.grant
+          wallet | event.result.ref in life.refs ? 0 : | `` | repeated | takes both signals
+          visit  | when seen.count == 1 | `` | repeated | window seen { on Booked
           return | message Back | schema Back | invalid | The correction does not help
           """)
   void shouldPrintATestThatPassesOnlyWithTheSafeguard(
@@ -295,6 +340,101 @@ final class ExploreTest {
             "items: list<{ price: decimal }>")) {
       assertTrue(console.out().contains(words), this::printed);
     }
+  }
+
+  @Test
+  void shouldFindACallWithTheKeyOfAnUndoneEffect() throws IOException {
+    // given
+    String safe =
+        CLAIM
+            .replace("once: 30d", "on_running: \"skip\"")
+            .replace("always", "accept repeated claimed \"a claim can come again\"  always");
+    String unsafe = safe.replace("after review", "after review with { idempotency_key: input.id }");
+
+    // when
+    var _ = run(unsafe, "--explore -o json");
+
+    // then
+    JsonObject finding =
+        new JsonObject(console.out())
+            .getJsonObject("exploration")
+            .getJsonArray("findings")
+            .getJsonObject(0);
+    assertTrue(finding.getString("cure").startsWith("remove idempotency_key"), this::printed);
+    assertEquals(1, run(unsafe + finding.getString("test"), ""), this::printed);
+    assertEquals(0, run(safe + finding.getString("test"), ""), this::printed);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          n: 2 | if 'rate' only reads, give it read_only: true | true
+          n: 2 | accept repeated quote.rate | true
+          n: 2 | race asked: old (unused in this search) | true
+          n: 2 | not reached: quote.bad | true
+          n: 2 | the time-out of | false
+          n: 2, message_id: "e" | FOUND repeated | false
+          """)
+  void shouldFitItsReportToTheApplication(String fields, String words, boolean isReported)
+      throws IOException {
+    // given
+    String text =
+        """
+        message Asked match type == "asked" { n: int }
+        rule asked { on Asked  run quote }
+        workflow quote {
+          steps {
+            task rate: tax.rate
+            if rate.result.high { fail bad: "too_high" }
+            wait seen: signal("seen") with { timeout: 1h } on timeout { continue }
+          }
+        }
+        test "a quote" {
+          given { type: "asked", FIELDS }
+          mock tax.rate => { high: false }  mock seen => {}
+          expect workflow quote completed
+          accept race asked "old"
+        }
+        """;
+
+    // when
+    var _ = run(text.replace("FIELDS", fields), SINGLES);
+
+    // then
+    assertTrue(console.out().contains("1 tests, 0 failed"), this::printed);
+    assertEquals(isReported, console.out().contains(words), this::printed);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          "/users/${input.who ?? 0}" | true
+          (input.who ?? "") == "ann" ? "/ann" : null | false
+          """)
+  void shouldFollowARenamedFieldIntoAText(String path, boolean isReported) throws IOException {
+    // given
+    String text =
+        """
+        rule left { when type == "left"  run lock { who: user } }
+        workflow lock { task close: crm.close { path: PATH } }
+        test "a user leaves" {
+          given { type: "left", user: "ann" }
+          mock crm.close => {}
+          expect workflow lock completed
+        }
+        """;
+
+    // when
+    var _ = run(text.replace("PATH", path), SINGLES);
+
+    // then
+    assertTrue(console.out().contains("1 tests, 0 failed"), this::printed);
+    assertEquals(isReported, console.out().contains("FOUND invalid"), this::printed);
   }
 
   @Test
