@@ -10,6 +10,9 @@ import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.expand.WorkflowConstants;
 import io.distric.dsl.flow.Flow;
 import io.distric.dsl.flow.FlowText;
+import io.distric.dsl.order.GraphForm;
+import io.distric.dsl.order.Unnamed;
+import io.distric.dsl.print.ExpressionPrinter;
 import io.distric.dsl.read.SourceReader;
 import io.distric.dsl.source.SourceText;
 import io.distric.qa.random.Cases;
@@ -121,13 +124,13 @@ final class FlowStatementsTest {
     Statements(Workflow workflow, String description) {
       this.description = description;
       FlowText text = new FlowText(new Flow(workflow), Integer.MAX_VALUE);
-      // The record of an instance does not list its switches.
-      List<Step> switches =
-          workflow.allSteps().stream().filter(Step.Switch.class::isInstance).toList();
-      for (Step step : workflow.allSteps()) {
+      // The record of an instance does not list its switches, and each 'if' is one.
+      List<Step> steps = GraphForm.of(workflow).allSteps();
+      List<Step> switches = steps.stream().filter(Step.Switch.class::isInstance).toList();
+      for (Step step : steps) {
         List<String> own = new ArrayList<>(text.conditions(step.id()));
         own.addAll(text.conditionsWithOrder(step.id()));
-        switches.forEach(it -> own.removeIf(line -> line.contains(" if " + it.id() + " ")));
+        switches.forEach(it -> own.removeIf(line -> isAbout(line, (Step.Switch) it)));
         lines.put(step.id(), own);
       }
       switches.forEach(it -> lines.remove(it.id()));
@@ -138,6 +141,17 @@ final class FlowStatementsTest {
                   .filter(it -> it.startsWith("also "))
                   .flatMap(Statements::outcomes)
                   .forEach(it -> unseen.add(step + ": " + it)));
+    }
+
+    private static boolean isAbout(String line, Step.Switch choice) {
+      return Unnamed.IF.marks(choice)
+          ? condition(line).equals(condition(ExpressionPrinter.print(choice.on())))
+          : line.contains(" if " + choice.id() + " ");
+    }
+
+    /** Gives a condition and its negation the same text. */
+    private static String condition(String text) {
+      return text.replaceAll("^only if |not |[()]", "").replace("!=", "==");
     }
 
     void check(ObservedRuns.Run run) {
