@@ -106,7 +106,7 @@ final class PartitionedExamplesTest {
   /** Each webhook comes twice, half of the parcels come first, and large orders get a review. */
   private static void order(LocalNode node, String key) throws Exception {
     for (int i = 0; i < CASES; i++) {
-      String shipped = "{'type':'shipped','order_id':%d,'tracking':'T%d'}".formatted(i, i);
+      String shipped = "{'type':'shipped','order_id':'%d','tracking':'T%d'}".formatted(i, i);
       if (i % 2 == 0) {
         post(node, key, "messages", shipped);
       }
