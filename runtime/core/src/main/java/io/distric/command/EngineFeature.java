@@ -691,6 +691,9 @@ public enum EngineFeature {
   /** After a move, no task gets the key of an earlier attempt of a changed undo. */
   REPLACED_UNDO_KEYS(11),
 
+  /** Later rounds get new keys after an {@code undo_on}, also if a compensation follows it. */
+  LATER_ROUND_KEYS(11),
+
   /** Workflows can have the block {@code steps}. */
   WRITTEN_ORDER(11);
 

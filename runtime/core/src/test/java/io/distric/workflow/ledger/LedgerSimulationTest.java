@@ -45,6 +45,11 @@ final class LedgerSimulationTest {
   }
 
   @Test
+  void shouldGiveLaterRoundsNewKeysIfARoundFailsAfterItsUndoOn() {
+    Stories.ofSteps(EngineFeature.LEVEL_MAX).expectNoFault(1_006_895, 1);
+  }
+
+  @Test
   void shouldKeepTheRulesOfAccounts() {
     Stories.ofAccounts(EngineFeature.LEVEL_MAX).expectNoFault(first, Cases.of(100, 3000));
   }

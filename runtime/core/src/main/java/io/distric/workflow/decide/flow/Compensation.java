@@ -75,6 +75,10 @@ public final class Compensation {
       end(instance);
       return;
     }
+    if (instance.has(EngineFeature.LATER_ROUND_KEYS)) {
+      // Afterwards, Successors finds only the rounds that this compensation has undone.
+      Successors.supersede(instance);
+    }
     instance.keep(PointsOfNoReturn.limited(instance).with(Undoing.UNFINISHED));
     UndoLimit limit = instance.record().limit();
     if (counts.pending() > 0 && (limit == null || !limit.steps().isEmpty())) {

@@ -12,6 +12,7 @@ import io.distric.dsl.ast.Options;
 import io.distric.workflow.TestWorld;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -271,6 +272,57 @@ final class IdempotencyKeysTest {
     assertEquals("nightly@1970-01-01T00:01:00Z:write", key);
     assertEquals(key, scheduledKey(5, 60_000));
     assertNotEquals(key, scheduledKey(0, 120_000));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"10, false", "11, true"})
+  void shouldGiveLaterRoundsNewKeysIfACompensationFollowsAnUndoOn(int level, boolean renewed) {
+    // given
+    TestWorld world =
+        new TestWorld(
+            """
+            workflow main {
+              task open: shop.call
+              workflow stay: nights after open
+              task close: shop.call after stay
+            }
+            workflow nights {
+              wait go: signal("go") with { timeout: 500ms }
+              repeat r: until r.round == 2 with { every: 1s, max: 2 } {
+                wait w: signal("off") with { timeout: 1s, optional: true, undo_on: ["off"] } while {
+                  task book: shop.call if r.round == 1 undo { task cancel: shop.call }
+                }
+                task mail: shop.call { round: r.round } after w
+              }
+              on failure { compensate }
+            }
+            """,
+            level);
+    world.failing.put("close", "refused");
+    world.start("{}");
+    passRounds(world);
+    String first = world.keys.get("mail 2");
+    world.retry("stay");
+    world.run(new Command.SendSignal(world.instance(), "off", TestWorld.json("{}"), "ann"));
+    // The wait for "go" fails between the rounds.
+    world.advance(600);
+
+    // when
+    world.repairAndRetry(null);
+    passRounds(world);
+
+    // then
+    assertEquals("completed", world.status());
+    assertEquals(2, world.requests.stream().filter("mail 2"::equals).count());
+    assertEquals(1, world.effects.stream().filter("cancel"::equals).count());
+    assertEquals(renewed, !Objects.equals(first, world.keys.get("mail 2")));
+  }
+
+  private static void passRounds(TestWorld world) {
+    world.run(new Command.SendSignal(world.instance(), "go", TestWorld.json("{}"), "ann"));
+    for (int second = 0; second < 4; second++) {
+      world.advance(1000);
+    }
   }
 
   private static String scheduledKey(long delay, long planned) {
