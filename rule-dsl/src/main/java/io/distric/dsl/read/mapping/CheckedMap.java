@@ -74,7 +74,7 @@ public final class CheckedMap {
 
     if (key.equals("on_timeout") && keys.contains("until")) {
       return "in 'steps', write on timeout { … } behind the wait; in the graph form, write"
-                 + " optional: true";
+          + " optional: true";
     }
     return InvisibleCharacters.hint(key, keys);
   }
