@@ -40,8 +40,8 @@ final class MajoritiesTest {
 
   @Test
   void shouldReportACoordinatorThatHasStoppedInOrder() throws Exception {
-    // given
-    fraud.create(0);
+    // given: the log of the windows is founded only after the rules have arrived
+    fraud.create(0).run(0, "first");
     awaitSurvival(1);
     assertEquals(3, fraud.status(0).getJsonObject("nodes").getInteger("active"));
 
@@ -49,8 +49,10 @@ final class MajoritiesTest {
     cluster.stop(2);
 
     // then
+    LocalCluster.await(
+        "only n2 does not vote",
+        () -> JsonArray.of("n2").equals(fraud.entry(0).getJsonArray("not_voting")));
     awaitSurvival(0);
-    assertEquals(JsonArray.of("n2"), fraud.entry(0).getJsonArray("not_voting"));
     LocalCluster.await(
         "the count in the namespace",
         () -> fraud.status(0).getJsonObject("nodes").getInteger("failed") == 1);
