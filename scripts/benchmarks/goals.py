@@ -138,6 +138,20 @@ GOALS = (
         "at least 25 %",
         lambda it: it["java_after_share"].median >= 25,
     ),
+    Goal(
+        "real-work",
+        "rate for an order of 5 KB with three HTTP calls, compared with Restate",
+        "{restate_ratio}",
+        "at least 5 times",
+        lambda it: it["restate_ratio"].median >= 5,
+    ),
+    Goal(
+        "real-work",
+        "CPU time for ten times the tasks; for ten times the elements",
+        "{steps_growth}; {elements_growth}",
+        "each at most 12 times",
+        lambda it: max(it["steps_growth"].median, it["elements_growth"].median) <= 12,
+    ),
     *(_no_regression(name, title) for name, title in regression.ROWS.items()),
     Goal(
         "workers",

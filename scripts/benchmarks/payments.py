@@ -2,13 +2,10 @@
 
 import itertools
 import random
-import threading
-from collections.abc import Iterator, Sequence
-from concurrent.futures import ThreadPoolExecutor
-from contextlib import contextmanager
+from collections.abc import Sequence
 from dataclasses import replace
 
-from benchmarks import BenchmarkError, loads, web
+from benchmarks import BenchmarkError, callers, loads, web
 from benchmarks.nodes import Cluster, Layout
 from benchmarks.run import Run
 
@@ -70,29 +67,18 @@ def decide(connection: web.Connection, batch: bytes) -> bytes:
 _batch_numbers = itertools.count()
 
 
-@contextmanager
-def flood(cluster: Cluster, bodies: Sequence[bytes]) -> Iterator[list[int]]:
-    """Sends batches during a with block. The list has the decisions of each connection so far."""
-    counts = [0] * CONNECTIONS
-    ending = threading.Event()
+def flood(cluster: Cluster, bodies: Sequence[bytes]) -> callers.Flood:
+    """Sends batches during a with block, and counts the decisions."""
 
-    def send(sender: int) -> None:
+    def send(sender: int) -> callers.Caller:
         node = cluster.coordinators[sender % len(cluster.coordinators)]
         with web.Connection(node.port) as connection:
-            while not ending.is_set():
-                number = next(_batch_numbers)
+            for number in _batch_numbers:
                 body = bodies[number % len(bodies)].replace(b"@", b"%d" % number)
                 decide(connection, body)
-                counts[sender] += body.count(b"\n")
+                yield body.count(b"\n")
 
-    with ThreadPoolExecutor(CONNECTIONS) as pool:
-        senders = [pool.submit(send, sender) for sender in range(CONNECTIONS)]
-        try:
-            yield counts
-        finally:
-            ending.set()
-            for sender in senders:
-                sender.result()
+    return callers.flood(CONNECTIONS, send)
 
 
 def measure_single(run: Run, cluster: Cluster, messages: Sequence[str], warmup: int) -> None:

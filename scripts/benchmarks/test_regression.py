@@ -36,7 +36,7 @@ def test_only_a_cost_beyond_the_noise_misses_its_goal(
 ) -> None:
     run = Run(OPTIONS, tmp_path, Result("regression", "2026-01-15", "2 cores", 0, ""))
     baseline = totals([100] * 4, 100, count=1000)
-    for job in regression.JOBS:
+    for job in regression.TITLES:
         ours = totals(costs, size, count=700) if job == "reply" else baseline
         regression.record(run, job, ours, baseline)
     goals = [it for it in GOALS if it.part == "regression"]

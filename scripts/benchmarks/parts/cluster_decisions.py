@@ -9,9 +9,9 @@ from benchmarks.run import Part, Run
 def measure(run: Run) -> None:
     messages = payments.sample(run)
     with run.start(payments.CLUSTER) as cluster:
-        with payments.flood(cluster, payments.batches(messages)) as counts:
+        with payments.flood(cluster, payments.batches(messages)) as done:
             time.sleep(run.seconds(50))
-            turns = [loads.turn(run.seconds(2), lambda: sum(counts), {}) for _ in run.turns(3)]
+            turns = [loads.turn(run.seconds(2), done, {}) for _ in run.turns(3)]
         run.record("batch_rate", (turn.rate for turn in turns), "/s")
         # The code of the log runs once for each entry, so the JVMs compile it late.
         payments.measure_single(run, cluster, messages, warmup=120)

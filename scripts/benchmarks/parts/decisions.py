@@ -37,8 +37,8 @@ def measure_batches(run: Run, cluster: Cluster, messages: list[str]) -> None:
         time.sleep(run.seconds(WARMUP_SECONDS))
     node = {"node": cluster.first.process}
     for name, bodies in kinds.items():
-        with payments.flood(cluster, bodies) as counts:
-            turns = [loads.turn(run.seconds(3), lambda: sum(counts), node) for _ in run.turns(3)]
+        with payments.flood(cluster, bodies) as done:
+            turns = [loads.turn(run.seconds(3), done, node) for _ in run.turns(3)]
         run.record(f"{name}_rate", (turn.rate for turn in turns), "/s")
         run.record(f"{name}_cpu", (turn.micros("node") for turn in turns), "µs")
 

@@ -5,62 +5,32 @@ import random
 import time
 from collections.abc import Callable, Iterable
 from concurrent.futures import ThreadPoolExecutor
-from contextlib import suppress
-from datetime import datetime, timezone
 from typing import Any
 
-from benchmarks import ROOT, BenchmarkError, payments, web
-from benchmarks.nodes import Layout, Node
+from benchmarks import BenchmarkError, fraud, payments, web
+from benchmarks.nodes import Node
 from benchmarks.run import Part, Run
 
 DECISIONS = 10_000_000
 PAYMENTS_OF_A_CARD = 100
 REPLAYED_SHARE = 0.2
-SENDERS = 4
 REPORTED_EVERY = 1_000_000
-REPETITIONS_MAX = 30
-FRAUD = ROOT / "examples/fraud/catalog"
-LAYOUT = Layout("", settings={"facts.windowBytesMax": "30%"})
 CHANGED_RULE = """rule velocity {
   on Payment  priority 10  when card_hour.count > 5 and amount > 5  add risk 60
 }"""
-PAYMENT = (
-    '{"message_id":"p-%d","type":"payment","user":"u-%d","card":"%s","amount":%.2f,"at":"%s",'
-    '"device":"d-%d"}\n'
-)
-
-
-def now() -> str:
-    return datetime.now(timezone.utc).strftime("%Y-%m-%dT%H:%M:%S.%f")[:-3] + "Z"
-
-
-def card(user: int) -> str:
-    return f"4{user * 7_919_348_134_961 % 10**15:015d}"
-
-
-def decide(connection: web.Connection, batch: bytes) -> bytes:
-    """Repeats a batch while the node is busy, or still creates its log. Each id counts once."""
-    for _ in range(REPETITIONS_MAX):
-        with suppress(BenchmarkError, OSError):
-            return payments.decide(connection, batch)
-        time.sleep(1)
-    return payments.decide(connection, batch)
 
 
 def send(node: Node, numbers: range, users: int) -> None:
     def send_share(sender: int) -> None:
         draw = random.Random(numbers.start + sender).random
         with web.Connection(node.port) as connection:
-            for first in numbers[:: payments.BATCH][sender::SENDERS]:
-                at = now()
-                chosen = ((n, int(draw() * users)) for n in range(first, first + payments.BATCH))
-                lines = (PAYMENT % (n, it, card(it), draw() * 200, at, it) for n, it in chosen)
-                decide(connection, "".join(lines).encode())
+            for first in numbers[:: payments.BATCH][sender :: fraud.SENDERS]:
+                fraud.decide(connection, fraud.batch(first, users, draw))
                 if first % REPORTED_EVERY == 0:
-                    print(f"  {now()} sent {first} payments", flush=True)
+                    print(f"  {fraud.now()} sent {first} payments", flush=True)
 
-    with ThreadPoolExecutor(SENDERS) as pool:
-        list(pool.map(send_share, range(SENDERS)))
+    with ThreadPoolExecutor(fraud.SENDERS) as pool:
+        list(pool.map(send_share, range(fraud.SENDERS)))
 
 
 def timed(node: Node, paths: Iterable[str], is_right: Callable[[Any], object]) -> list[float]:
@@ -85,7 +55,7 @@ def measure_explanations(run: Run, node: Node, name: str) -> None:
 
 
 def measure_lists(run: Run, node: Node) -> None:
-    paths = (f"decisions?window=card_hour&key={card(user)}&limit=50" for user in range(10))
+    paths = (f"decisions?window=card_hour&key={fraud.card(user)}&limit=50" for user in range(10))
     run.record("key", timed(node, paths, lambda it: len(it["items"]) == 50), "ms")
     charts = ["counts?of=matches&minutes=10080&bar_minutes=180"] * 10
     run.record("chart", timed(node, charts, lambda it: it["series"]), "ms")
@@ -137,12 +107,12 @@ def measure(run: Run) -> None:
     count = run.size(DECISIONS)
     users = count // PAYMENTS_OF_A_CARD
     replayed = int(count * REPLAYED_SHARE)
-    with run.start(LAYOUT) as cluster:
+    with run.start(fraud.LAYOUT) as cluster:
         node = cluster.first
-        run.product.output("apply", "-f", FRAUD, f"--url={node.url}")
+        fraud.apply(run.product, node)
         began = time.monotonic()
         send(node, range(count - replayed), users)
-        since = now()
+        since = fraud.now()
         send(node, range(count - replayed, count), users)
         run.record("stored", [count])
         run.record("rate", [count / (time.monotonic() - began)], "/s")

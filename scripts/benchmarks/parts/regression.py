@@ -6,12 +6,24 @@ import socket
 import statistics
 import time
 import zipfile
-from collections.abc import Sequence
-from contextlib import ExitStack
+from collections.abc import Callable, Iterator, Sequence
+from contextlib import ExitStack, contextmanager
 from dataclasses import dataclass, replace
+from functools import partial
 from pathlib import Path
 
-from benchmarks import ROOT, BenchmarkError, catalogs, java, loads, nodes, payments
+from benchmarks import (
+    ROOT,
+    BenchmarkError,
+    callers,
+    catalogs,
+    fraud,
+    java,
+    loads,
+    nodes,
+    orders,
+    payments,
+)
 from benchmarks.cache import cached
 from benchmarks.parts.messages import SINGLE
 from benchmarks.processes import Process, output, wait_until
@@ -23,6 +35,9 @@ AGENT = ROOT / "runtime/core/src/test/java/io/distric/workflow/AllocationAgent.j
 CATALOG = catalogs.many_rules() + catalogs.THREE_TASKS + payments.CATALOG
 LAYOUT = replace(payments.NODE, catalog=CATALOG, coordinators=1, workers=1)
 TURN_SECONDS = 5
+WARMUP_SECONDS = 10
+LONG_WARMUPS = {"echo": 80, "post": 40, "fraud": 50}
+"""These cases of real work are the first that run a large part of the code."""
 # The load generator prepares a batch for each message, and limits their memory.
 PAYMENTS_MAX = 20_000
 
@@ -75,6 +90,7 @@ def agent() -> Path:
 def prepare(options: Options) -> None:
     baseline(options).prepare()
     agent()
+    orders.nginx()
 
 
 def allocated_bytes(process: Process) -> int:
@@ -85,10 +101,9 @@ def allocated_bytes(process: Process) -> int:
         return int.from_bytes(file.read(), "big")
 
 
-def totals(cluster: nodes.Cluster, job: Job) -> Totals:
-    process = cluster.first.process
+def totals(process: Process, count: callers.Counter) -> Totals:
     return {
-        "count": job.count(cluster),
+        "count": count(),
         "cpu": 1e6 * (process.cpu_seconds() - process.compiler_seconds()),
         "bytes": allocated_bytes(process) / 1000,
     }
@@ -115,52 +130,81 @@ def record(run: Run, job: str, ours: Sequence[Totals], theirs: Sequence[Totals])
 
 
 def compare(
-    run: Run, name: str, messages: Path, ours: nodes.Cluster, theirs: nodes.Cluster
+    run: Run, name: str, sides: Sequence[tuple[Process, callers.Counter]], warmup: float, turns: int
 ) -> None:
-    """Runs both at once. In turns, the machine's speed would vary more than releases differ."""
-    job = JOBS[name]
+    """Watches both at once. In turns, the machine's speed would vary more than releases differ."""
 
-    def add_totals(cluster: nodes.Cluster, side: list[Totals]) -> None:
-        found = totals(cluster, job)
-        if side and found["count"] == side[-1]["count"]:
-            wait_until("some work is done", lambda: job.count(cluster) > side[-1]["count"])
-            found = totals(cluster, job)
-        side.append(found)
+    def add_totals(process: Process, count: callers.Counter, side: list[Totals]) -> None:
+        wait_until("some work is done", lambda: not side or count() > side[-1]["count"])
+        side.append(totals(process, count))
 
-    one: list[Totals] = []
-    other: list[Totals] = []
+    found: tuple[list[Totals], list[Totals]] = [], []
+    for seconds in warmup, *(TURN_SECONDS for _ in run.turns(turns)):
+        time.sleep(run.seconds(seconds))
+        for (process, count), side in zip(sides, found, strict=True):
+            add_totals(process, count, side)
+    record(run, name, *found)
+
+
+@contextmanager
+def start_both(run: Run, layout: nodes.Layout) -> Iterator[list[nodes.Cluster]]:
+    # The time of a compiler's thread that has ended could not be subtracted.
+    options = f"-javaagent:{agent()}", "-XX:-UseDynamicNumberOfCompilerThreads"
     with ExitStack() as stack:
-        first = stack.enter_context(loads.flood(run, ours, messages, job.options, job.count))
-        # Otherwise this node would warm up while the other generator starts.
-        first.pause()
-        stack.enter_context(loads.flood(run, theirs, messages, job.options, job.count))
-        first.resume()
-        for seconds in job.warmup, *(TURN_SECONDS for _ in run.turns(job.turns)):
-            time.sleep(run.seconds(seconds))
-            add_totals(ours, one)
-            add_totals(theirs, other)
-    record(run, name, one, other)
+        yield [
+            stack.enter_context(nodes.start(it.with_java_options(*options), layout, run.folder))
+            for it in (run.product, baseline(run.options))
+        ]
 
 
-def measure(run: Run) -> None:
+def measure_jobs(run: Run) -> None:
     messages = {
         "message": catalogs.mixed_messages(run),
         "workflow": catalogs.three_task_messages(run),
         "reply": run.file("payments.ndjson", payments.sample(run)[:PAYMENTS_MAX]),
     }
-    # The time of a compiler's thread that has ended could not be subtracted.
-    options = f"-javaagent:{agent()}", "-XX:-UseDynamicNumberOfCompilerThreads"
-    with (
-        nodes.start(run.product.with_java_options(*options), LAYOUT, run.folder) as ours,
-        nodes.start(
-            baseline(run.options).with_java_options(*options), LAYOUT, run.folder
-        ) as theirs,
-    ):
-        for name in JOBS:
-            compare(run, name, messages[name], ours, theirs)
+    with start_both(run, LAYOUT) as (ours, theirs):
+        for name, job in JOBS.items():
+            sides = [(it.first.process, partial(job.count, it)) for it in (ours, theirs)]
+            with loads.flood(run, ours, messages[name], job.options, job.count) as first:
+                # Otherwise this node would warm up while the other generator starts.
+                first.pause()
+                with loads.flood(run, theirs, messages[name], job.options, job.count):
+                    first.resume()
+                    compare(run, name, sides, job.warmup, job.turns)
 
 
-ROWS = {f"{job}_{name}": f"{it.title} for a {job}" for job in JOBS for name, it in COSTS.items()}
+def measure_real_work(run: Run) -> None:
+    with orders.partner(run.folder) as url, start_both(run, orders.layout(url)) as clusters:
+        ours, theirs = (it.first for it in clusters)
+
+        def compare_floods(name: str, flood: Callable[[nodes.Node], callers.Flood]) -> None:
+            with flood(ours) as one, flood(theirs) as other:
+                sides = (ours.process, one), (theirs.process, other)
+                compare(run, name, sides, LONG_WARMUPS.get(name, WARMUP_SECONDS), turns=3)
+
+        for name, case in orders.THREE_TASKS.items():
+            compare_floods(name, case.flood)
+        fraud.apply(run.product, ours)
+        fraud.apply(baseline(run.options), theirs)
+        compare_floods("fraud", fraud.flood)
+
+
+def measure(run: Run) -> None:
+    measure_real_work(run)
+    measure_jobs(run)
+
+
+TITLES = {
+    **{name: f"a {name}" for name in JOBS},
+    **{name: it.title for name, it in orders.THREE_TASKS.items()},
+    "fraud": fraud.TITLE,
+}
+ROWS = {
+    f"{job}_{name}": f"{it.title} for {title}"
+    for job, title in TITLES.items()
+    for name, it in COSTS.items()
+}
 TABLE = """
 | coordinator | this commit | baseline | ratio | noise |
 |---|---|---|---|---|

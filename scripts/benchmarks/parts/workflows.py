@@ -96,8 +96,8 @@ def measure_application(run: Run, name: str, command: list[str]) -> None:
 
 def measure_restate_load(run: Run, name: str, command: list[str]) -> None:
     with restate.start(run.folder, command, "steps") as peer:
-        with peer.flood(loads.WORKFLOW_CONNECTIONS) as counts:
-            record_flood(run, name, lambda: sum(counts), peer.processes)
+        with peer.flood(loads.WORKFLOW_CONNECTIONS) as done:
+            record_flood(run, name, done, peer.processes)
         record_requests(run, name, peer.port, peer.run_workflow)
 
 

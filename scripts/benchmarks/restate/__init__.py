@@ -2,15 +2,13 @@
 
 import itertools
 import shutil
-import threading
 from collections.abc import Iterator
-from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack, contextmanager
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Literal
 
-from benchmarks import BenchmarkError, applications, web
+from benchmarks import BenchmarkError, applications, callers, orders, web
 from benchmarks.cache import cached
 from benchmarks.processes import Process, output
 from benchmarks.product import Product
@@ -22,7 +20,8 @@ _workflow_ids = itertools.count()
 
 
 def install() -> Path:
-    files = [HERE / name for name in ("package.json", "package-lock.json", "application.js")]
+    names = "package.json", "package-lock.json", "application.js", "order.js"
+    files = [HERE / name for name in names]
     files.append(applications.typescript_package() / "target/js/benchmark/callers.js")
 
     def build(folder: Path) -> None:
@@ -49,26 +48,27 @@ class Restate:
         if result != {"value": "order"}:
             raise BenchmarkError(f"a workflow of Restate has the result {result!r}")
 
-    @contextmanager
-    def flood(self, connections: int) -> Iterator[list[int]]:
-        """Runs workflows during a with block. The list counts those of each connection."""
-        counts = [0] * connections
-        ending = threading.Event()
+    def flood(self, connections: int) -> callers.Flood:
+        """Runs workflows of three empty steps during a with block."""
 
-        def send(sender: int) -> None:
+        def send(_: int) -> callers.Caller:
             with web.Connection(self.port) as connection:
-                while not ending.is_set():
+                while True:
                     self.run_workflow(connection)
-                    counts[sender] += 1
+                    yield 1
 
-        with ThreadPoolExecutor(connections) as pool:
-            senders = [pool.submit(send, sender) for sender in range(connections)]
-            try:
-                yield counts
-            finally:
-                ending.set()
-                for sender in senders:
-                    sender.result()
+        return callers.flood(connections, send)
+
+    def flood_orders(self, path: str, case: orders.Case) -> callers.Flood:
+        """Each request has a new id in the braces of its path."""
+
+        def new_path() -> str:
+            return path.format(next(_workflow_ids))
+
+        body = case.message()
+        return callers.flood(
+            case.connections, lambda _: callers.posting(self.port, new_path, body, orders.RESULT)
+        )
 
 
 @contextmanager

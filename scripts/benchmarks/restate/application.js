@@ -5,6 +5,7 @@
 import { createServer } from "node:http2";
 import { connect } from "@restatedev/restate-sdk-clients";
 import { runCallers } from "./callers.js";
+import { postOrder } from "./order.js";
 
 // The SDK needs this function, which Node.js 20 lacks.
 function withResolvers() {
@@ -37,7 +38,9 @@ async function calls(context, input) {
 const three = workflow({ name: "three", handlers: { run: process.env.WORKFLOW === "calls" ? calls : steps } });
 
 if (process.argv[2] === "worker") {
-  const handler = createEndpointHandler({ services: [tasks, three] });
+  const order = workflow({ name: "order", handlers: { run: postOrder } });
+  const orders = service({ name: "orders", handlers: { run: postOrder }, options: { journalRetention: 0 } });
+  const handler = createEndpointHandler({ services: [tasks, three, order, orders] });
   createServer(handler).listen(Number(process.env.WORKER_PORT), "127.0.0.1");
 } else {
   const ingress = connect({ url: `http://127.0.0.1:${Number(process.env.INGRESS_PORT)}` });

@@ -1,0 +1,65 @@
+"""Payments for the fraud example as it is shipped."""
+
+import itertools
+import random
+import time
+from collections.abc import Callable
+from contextlib import suppress
+from datetime import datetime, timezone
+
+from benchmarks import ROOT, BenchmarkError, callers, payments, web
+from benchmarks.nodes import Layout, Node
+from benchmarks.product import Product
+
+TITLE = "a reply of the fraud example"
+LAYOUT = Layout("", settings={"facts.windowBytesMax": "30%"})
+USERS = 100_000
+SENDERS = 4
+REPETITIONS_MAX = 30
+PAYMENT = (
+    '{"message_id":"p-%d","type":"payment","user":"u-%d","card":"%s","amount":%.2f,"at":"%s",'
+    '"device":"d-%d"}\n'
+)
+
+
+def now() -> str:
+    return datetime.now(timezone.utc).strftime("%Y-%m-%dT%H:%M:%S.%f")[:-3] + "Z"
+
+
+def card(user: int) -> str:
+    return f"4{user * 7_919_348_134_961 % 10**15:015d}"
+
+
+def decide(connection: web.Connection, batch: bytes) -> bytes:
+    """Repeats a batch while the node is busy, or still creates its log. Each id counts once."""
+    for _ in range(REPETITIONS_MAX):
+        with suppress(BenchmarkError, OSError):
+            return payments.decide(connection, batch)
+        time.sleep(1)
+    return payments.decide(connection, batch)
+
+
+def apply(product: Product, node: Node) -> None:
+    """Each release gets its own example, because it may not read a newer one."""
+    checkouts = (*product.jar.resolve().parents, ROOT)
+    catalogs = (it / "examples/fraud/catalog" for it in checkouts)
+    product.output("apply", "-f", next(it for it in catalogs if it.is_dir()), f"--url={node.url}")
+
+
+def batch(first_id: int, users: int, draw: Callable[[], float]) -> bytes:
+    at = now()
+    chosen = ((n, int(draw() * users)) for n in range(first_id, first_id + payments.BATCH))
+    return "".join(PAYMENT % (n, it, card(it), draw() * 200, at, it) for n, it in chosen).encode()
+
+
+def flood(node: Node) -> callers.Flood:
+    ids = itertools.count(step=payments.BATCH)
+
+    def send(sender: int) -> callers.Caller:
+        draw = random.Random(sender).random
+        with web.Connection(node.port) as connection:
+            while True:
+                decide(connection, batch(next(ids), USERS, draw))
+                yield payments.BATCH
+
+    return callers.flood(SENDERS, send)
