@@ -37,6 +37,16 @@ public final class Json {
   /** Position after the last token. */
   private int position;
 
+  /** An immutable map or list that still has its JSON text. Applications must not implement it. */
+  public interface Encoded {
+
+    /** Writes the same bytes as {@link JsonWriter#value} does for a copy of the value. */
+    void writeTo(JsonWriter out);
+
+    /** Returns {@link ValueBudget#sizeOf(Value, long)} for the value. */
+    long budgetBytes(long max);
+  }
+
   private Json(int depthMax) {
     this.depthMax = depthMax;
   }
@@ -108,7 +118,15 @@ public final class Json {
   /** Writes a value. Missing fields are omitted; other missing values become null. */
   public static byte[] write(Value value) {
     JsonWriter writer = new JsonWriter();
-    writer.value(value);
+    try {
+      writer.value(value);
+      ValueBudget.require(writer.size());
+    } catch (ValueTooLargeException _) {
+      // A writer checks the budget only when its buffer grows, and copying changes these moments.
+      // Replicas of all releases must agree on a text that is slightly above the budget.
+      writer = new JsonWriter(false);
+      writer.value(value);
+    }
     return writer.toByteArray();
   }
 

@@ -14,6 +14,18 @@ import java.nio.charset.StandardCharsets;
  */
 public final class JsonScanner {
 
+  /** Marks a string with an escape. */
+  public static final int ESCAPE = 1;
+
+  /** Marks an escape other than the short ones for quotes, backslashes, tabs and line breaks. */
+  public static final int RARE_ESCAPE = 2;
+
+  /** Marks a string with a character of several bytes. */
+  public static final int NOT_ASCII = 4;
+
+  /** Marks a string with a character of four bytes. */
+  public static final int SUPPLEMENTARY = 8;
+
   private static final int FAST_DIGITS_MAX = 18;
 
   private byte[] bytes = {};
@@ -23,7 +35,7 @@ public final class JsonScanner {
 
   private int textFrom;
   private int textTo;
-  private boolean escaped;
+  private int marks;
 
   /** The last string with its escapes replaced. Used only for strings that have escapes. */
   private byte[] scratch = new byte[64];
@@ -77,7 +89,7 @@ public final class JsonScanner {
   public int text(int quote) throws MalformedJson {
     int p = quote + 1;
     textFrom = p;
-    escaped = false;
+    marks = 0;
     while (true) {
       p = plain(p);
       if (p >= end) {
@@ -117,7 +129,7 @@ public final class JsonScanner {
         }
         textFrom = from;
         textTo = p;
-        escaped = false;
+        marks = 0;
         long rest = JsonWords.first(word, count);
         keyFirst = only ? rest : first;
         keyRest = only ? 0 : rest;
@@ -157,17 +169,17 @@ public final class JsonScanner {
 
   /** Returns an array that contains the last string, with its escapes replaced. */
   public byte[] contentBytes() {
-    return escaped ? resolve() : bytes;
+    return isEscaped() ? resolve() : bytes;
   }
 
   /** Returns the start of the string in {@link #contentBytes}. */
   public int contentFrom() {
-    return escaped ? 0 : textFrom;
+    return isEscaped() ? 0 : textFrom;
   }
 
   /** Returns the end of the string in {@link #contentBytes}, which must be called first. */
   public int contentTo() {
-    return escaped ? resolvedLength : textTo;
+    return isEscaped() ? resolvedLength : textTo;
   }
 
   private byte[] resolve() {
@@ -204,7 +216,12 @@ public final class JsonScanner {
 
   /** Whether the last string has escapes. */
   public boolean isEscaped() {
-    return escaped;
+    return (marks & ESCAPE) != 0;
+  }
+
+  /** Returns the sum of the marks of the last string, such as {@link #ESCAPE}. */
+  public int marks() {
+    return marks;
   }
 
   /** Reads {@code true}, {@code false} or {@code null}, and returns the position after it. */
@@ -354,11 +371,15 @@ public final class JsonScanner {
   }
 
   private int escape(int at) throws MalformedJson {
-    escaped = true;
     int next = JsonEscapes.check(bytes, at, end);
     if (next < 0) {
       throw JsonEscapes.fault(bytes, at, end, at - start);
     }
+    marks |=
+        switch (bytes[at + 1]) {
+          case 'u', '/', 'b', 'f' -> ESCAPE | RARE_ESCAPE;
+          default -> ESCAPE;
+        };
     return next;
   }
 
@@ -370,6 +391,7 @@ public final class JsonScanner {
     if (length == 0) {
       throw fault(MalformedJson.Kind.ENCODING, "invalid UTF-8", at);
     }
+    marks |= length == 4 ? NOT_ASCII | SUPPLEMENTARY : NOT_ASCII;
     return at + length;
   }
 

@@ -34,6 +34,25 @@ public final class JsonWriter {
   private byte[] buffer = new byte[BYTES];
   private int length;
 
+  /** Whether a value that is {@link Json.Encoded} is written from its text. */
+  private final boolean copies;
+
+  /** Creates an empty writer. */
+  public JsonWriter() {
+    this(true);
+  }
+
+  JsonWriter(boolean copies) {
+    this.copies = copies;
+  }
+
+  /** Makes room for a value of this number of bytes, and for a few short ones after it. */
+  public void reserve(int bytes) {
+    if (buffer.length - length <= bytes) {
+      ensure(bytes + BYTES);
+    }
+  }
+
   /** Clears the buffer. */
   public void reset() {
     if (buffer.length > KEPT_BYTES_MAX) {
@@ -104,14 +123,21 @@ public final class JsonWriter {
   }
 
   private void escaped(byte[] utf8, int from, int to) {
-    for (int i = from; i < to; i++) {
-      byte b = utf8[i];
-      if ((b >= ' ' || b < 0) && b != '"' && b != '\\') {
-        buffer[length++] = b;
+    int copied = from;
+    int at = from;
+    while (at < to) {
+      byte b = utf8[at];
+      if (b >= 0 && at + Long.BYTES <= to && JsonWords.notPlain(JsonWords.at(utf8, at)) == 0) {
+        at += Long.BYTES;
+      } else if ((b >= ' ' || b < 0) && b != '"' && b != '\\') {
+        at++;
       } else {
+        append(utf8, copied, at);
         escape(b);
+        copied = ++at;
       }
     }
+    append(utf8, copied, to);
   }
 
   /** Writes bytes as a text in Base64. */
@@ -179,6 +205,10 @@ public final class JsonWriter {
   /** Writes a range of bytes without changes. */
   public void raw(byte[] bytes, int from, int to) {
     ensure(to - from);
+    append(bytes, from, to);
+  }
+
+  private void append(byte[] bytes, int from, int to) {
     System.arraycopy(bytes, from, buffer, length, to - from);
     length += to - from;
   }
@@ -190,6 +220,10 @@ public final class JsonWriter {
   }
 
   private void items(Items items) {
+    if (copies && items.elements() instanceof Json.Encoded encoded) {
+      encoded.writeTo(this);
+      return;
+    }
     raw('[');
     for (Value element : items.elements()) {
       value(element);
@@ -199,6 +233,10 @@ public final class JsonWriter {
   }
 
   private void fields(Fields fields) {
+    if (copies && fields.fields() instanceof Json.Encoded encoded) {
+      encoded.writeTo(this);
+      return;
+    }
     raw('{');
     for (Map.Entry<String, Value> field : fields.fields().entrySet()) {
       if (!(field.getValue() instanceof Missing)) {

@@ -65,7 +65,7 @@ public sealed interface Value {
   /** A list. Its elements can be {@link Null}, but not {@link Missing}. */
   record Items(List<Value> elements) implements Value {
     public Items {
-      elements = List.copyOf(elements);
+      elements = elements instanceof Json.Encoded ? elements : List.copyOf(elements);
     }
   }
 
@@ -77,7 +77,10 @@ public sealed interface Value {
   record Fields(SequencedMap<String, Value> fields) implements Value {
     /** Wraps a map that the caller must not change any more. */
     public Fields {
-      fields = java.util.Collections.unmodifiableSequencedMap(fields);
+      fields =
+          fields instanceof Json.Encoded
+              ? fields
+              : java.util.Collections.unmodifiableSequencedMap(fields);
     }
   }
 }

@@ -27,13 +27,17 @@ final class ValueSize {
       case Value.Num(var number) ->
           Math.max(PART_BYTES, number.precision() + Math.min(TIME_BYTES, Math.abs(number.scale())));
       case Value.Items(var elements) -> {
+        if (elements instanceof Json.Encoded encoded) {
+          yield encoded.budgetBytes(max);
+        }
         long size = PART_BYTES;
         for (int i = 0; i < elements.size() && size <= max; i++) {
           size += of(elements.get(i), max - size);
         }
         yield size;
       }
-      case Value.Fields(var fields) -> of(fields, max);
+      case Value.Fields(var fields) ->
+          fields instanceof Json.Encoded encoded ? encoded.budgetBytes(max) : of(fields, max);
       case Value.Time _, Value.Length _ -> TIME_BYTES;
       case Value.Bool _, Value.Null _, Value.Missing _ -> PART_BYTES;
     };

@@ -1,9 +1,11 @@
 package io.distric.message;
 
+import io.distric.dsl.json.JsonIndex;
 import io.distric.dsl.value.JsonScanner;
 import io.distric.dsl.value.MalformedJson;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,6 +39,16 @@ public final class JsonHash {
     omissions = 0;
     try {
       return omitted == null ? value(offset) : without(omitted, offset, 0);
+    } catch (MalformedJson e) {
+      throw new IllegalStateException("internal error: the JSON to hash is invalid", e);
+    }
+  }
+
+  /** Returns the hash that an object would have without some of its own fields. */
+  public long ofObject(JsonIndex index, List<String> removed) {
+    scanner.reset(index.bytes(), 0, index.bytes().length, Integer.MAX_VALUE);
+    try {
+      return indexedObject(index, JsonIndex.ROOT, removed);
     } catch (MalformedJson e) {
       throw new IllegalStateException("internal error: the JSON to hash is invalid", e);
     }
@@ -118,6 +130,44 @@ public final class JsonHash {
     }
     position = at + 1;
     return hash;
+  }
+
+  private long indexed(JsonIndex index, int token) throws MalformedJson {
+    return switch (index.kind(token)) {
+      case '{' -> indexedObject(index, token, List.of());
+      case '[' -> indexedList(index, token);
+      case '"' -> indexedText(index, token);
+      case 't', 'f', 'n' -> value(index.from(token));
+      default -> number(index.from(token));
+    };
+  }
+
+  private long indexedObject(JsonIndex index, int object, List<String> removed)
+      throws MalformedJson {
+    long sum = 0;
+    int end = index.next(object);
+    for (int key = index.first(object); key < end; key = index.next(key + 1)) {
+      if (removed.isEmpty() || !removed.contains(index.text(key))) {
+        sum += mix(indexedText(index, key), indexed(index, key + 1));
+      }
+    }
+    return mix(OBJECT, sum);
+  }
+
+  private long indexedList(JsonIndex index, int list) throws MalformedJson {
+    long hash = LIST;
+    int end = index.next(list);
+    for (int element = index.first(list); element < end; element = index.next(element)) {
+      hash = mix(hash, indexed(index, element));
+    }
+    return hash;
+  }
+
+  private long indexedText(JsonIndex index, int token) throws MalformedJson {
+    int quote = index.from(token);
+    return index.isEscaped(token)
+        ? text(quote)
+        : mix(TEXT, Xxh64.hash(index.bytes(), quote + 1, index.to(token) - quote - 2));
   }
 
   private int afterComma() {

@@ -3,8 +3,8 @@ package io.distric.message;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.Schema;
+import io.distric.dsl.json.LazyJson;
 import io.distric.dsl.value.Functions;
-import io.distric.dsl.value.Json;
 import io.distric.dsl.value.Paths;
 import io.distric.dsl.value.Value;
 import java.util.Collections;
@@ -54,7 +54,7 @@ public record SubjectFields(SortedMap<String, List<String>> bySchema) {
   public @Nullable String in(List<String> schemas, byte[] stored) {
     for (String schema : schemas) {
       List<String> path = bySchema.get(schema);
-      String subject = path == null ? null : at(path, Json.trusted(stored));
+      String subject = path == null ? null : at(path, LazyJson.trusted(stored));
       if (subject != null) {
         return subject;
       }

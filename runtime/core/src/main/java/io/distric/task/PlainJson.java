@@ -7,9 +7,15 @@ import com.fasterxml.jackson.core.JsonStreamContext;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.StreamWriteConstraints;
+import io.distric.dsl.json.JsonIndex;
+import io.distric.dsl.json.JsonStyle;
+import io.distric.dsl.json.JsonView;
+import io.distric.dsl.json.ListView;
+import io.distric.dsl.json.ObjectView;
 import io.distric.dsl.value.Json;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -19,7 +25,10 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Converts JSON to maps, lists, strings, decimals, booleans and nulls, which task plugins use. */
+/**
+ * Converts JSON to maps, lists, strings, decimals, booleans and nulls, which task plugins use. The
+ * maps and lists of a longer text are views of its bytes, so these must not change afterwards.
+ */
 public final class PlainJson {
 
   private static final JsonFactory FACTORY =
@@ -43,6 +52,10 @@ public final class PlainJson {
     if (json.length <= EMPTY_OBJECT.length) {
       return Map.of();
     }
+    JsonIndex index = index(json);
+    if (index != null && index.kind(JsonIndex.ROOT) == '{') {
+      return view(index, JsonIndex.ROOT);
+    }
     try (JsonParser parser = FACTORY.createParser(json)) {
       if (parser.nextToken() != JsonToken.START_OBJECT) {
         throw new IOException("expected a JSON object, such as {\"total\": 5}");
@@ -53,6 +66,11 @@ public final class PlainJson {
 
   /** Parses a JSON value. */
   public static @Nullable Object readValue(byte[] json) throws IOException {
+    JsonIndex index = index(json);
+    return index == null ? readTree(json) : decode(index, JsonIndex.ROOT);
+  }
+
+  static @Nullable Object readTree(byte[] json) throws IOException {
     try (JsonParser parser = FACTORY.createParser(json)) {
       parser.nextToken();
       Object value = value(parser);
@@ -71,6 +89,9 @@ public final class PlainJson {
   public static byte[] write(@Nullable Object value) {
     if (value instanceof Map<?, ?> map && map.isEmpty()) {
       return EMPTY_OBJECT.clone();
+    }
+    if (value instanceof JsonView view) {
+      return JsonStyle.TASKS.bytes(view.index(), view.token());
     }
     ByteArrayOutputStream out = new ByteArrayOutputStream(128);
     try (JsonGenerator generator = FACTORY.createGenerator(out)) {
@@ -96,6 +117,31 @@ public final class PlainJson {
       throw new IllegalArgumentException(
           e.getMessage() + (names.isEmpty() ? "" : " (in the field " + field + ")"), e);
     }
+  }
+
+  /** Returns null for a text that is left to Jackson, which also accepts duplicate keys. */
+  private static @Nullable JsonIndex index(byte[] json) {
+    return json.length < JsonIndex.USEFUL_BYTES_MIN
+            || json.length > FACTORY.streamReadConstraints().getMaxStringLength()
+        ? null
+        : JsonIndex.of(json);
+  }
+
+  @SuppressWarnings("NullAway") // a null in JSON is a null in the map
+  private static Map<String, Object> view(JsonIndex index, int object) {
+    return new ObjectView<>(index, object, PlainJson::decode);
+  }
+
+  private static @Nullable Object decode(JsonIndex index, int token) {
+    return switch (index.kind(token)) {
+      case '{' -> view(index, token);
+      case '[' -> new ListView<@Nullable Object>(index, token, PlainJson::decode);
+      case '"' -> index.text(token);
+      case 't' -> true;
+      case 'f' -> false;
+      case 'n' -> null;
+      default -> index.number(token);
+    };
   }
 
   private static Map<String, Object> object(JsonParser parser) throws IOException {
@@ -147,6 +193,7 @@ public final class PlainJson {
       case byte[] bytes -> generator.writeBinary(bytes);
       case Boolean bool -> generator.writeBoolean(bool);
       case Number number -> writeNumber(generator, number);
+      case JsonView view when hasDepthForView(generator) -> writeView(generator, view);
       case Map<?, ?> map -> writeMap(generator, map.entrySet());
       case Iterable<?> fields when isJsonObject(fields.getClass()) -> writeMap(generator, fields);
       case Iterable<?> elements -> writeList(generator, elements);
@@ -155,6 +202,18 @@ public final class PlainJson {
               "expected a map, list, text, number, boolean or bytes, but found "
                   + value.getClass().getName());
     }
+  }
+
+  private static boolean hasDepthForView(JsonGenerator generator) {
+    return generator.getOutputContext().getNestingDepth() + Json.DEPTH_MAX
+        <= Json.TRUSTED_DEPTH_MAX;
+  }
+
+  private static void writeView(JsonGenerator generator, JsonView view) throws IOException {
+    // The generator takes no raw bytes, so it writes only the comma or colon before them.
+    generator.writeRawValue("");
+    generator.flush();
+    ((OutputStream) generator.getOutputTarget()).write(write(view));
   }
 
   private static void writeNumber(JsonGenerator generator, Number number) throws IOException {

@@ -1,9 +1,9 @@
 package io.distric.dsl.match.message;
 
 import io.distric.dsl.ast.Sender;
+import io.distric.dsl.json.LazyJson;
 import io.distric.dsl.match.text.TextKey;
 import io.distric.dsl.value.Builtin;
-import io.distric.dsl.value.Json;
 import io.distric.dsl.value.JsonScanner;
 import io.distric.dsl.value.JsonWriter;
 import io.distric.dsl.value.Utf8;
@@ -411,7 +411,7 @@ public final class MessageSlots {
       case TRUE -> Value.Bool.TRUE;
       case NUMBER -> new Value.Num(BigDecimal.valueOf(digits(slot), scale(slot)));
       case TEXT, OWN_TEXT -> new Value.Text(string(slot));
-      case RAW -> Json.trusted(bytes, from(slot), to(slot) - from(slot));
+      case RAW -> LazyJson.copyOf(bytes, from(slot), to(slot) - from(slot));
       default ->
           throw new IllegalStateException(
               "internal error: field number " + slot + " lost its value");

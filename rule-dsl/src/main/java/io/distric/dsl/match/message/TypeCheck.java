@@ -1,6 +1,9 @@
 package io.distric.dsl.match.message;
 
 import io.distric.dsl.ast.Schema;
+import io.distric.dsl.json.JsonIndex;
+import io.distric.dsl.json.JsonView;
+import io.distric.dsl.json.LazyJson;
 import io.distric.dsl.match.Violation;
 import io.distric.dsl.value.Json;
 import io.distric.dsl.value.JsonWriter;
@@ -49,6 +52,10 @@ final class TypeCheck {
   }
 
   private void value(Value value, Schema.Type type, Supplier<String> pointer) {
+    JsonView view = LazyJson.view(value);
+    if (view != null && tokenFits(view.index(), view.token(), type)) {
+      return;
+    }
     switch (type) {
       case Schema.Type.Scalar scalar when isScalar(value, scalar) -> {}
       case Schema.Type.Enumeration(var texts)
@@ -65,7 +72,7 @@ final class TypeCheck {
       case Schema.Type.ObjectType(var declared) when value instanceof Value.Fields(var fields) -> {
         for (Schema.Field field : declared) {
           Value found = fields.getOrDefault(field.name(), Value.Missing.MISSING);
-          boolean optional = field.optional() || field.fallback().isPresent();
+          boolean optional = isOptional(field);
           field(found, field.type(), optional, () -> pointer.get() + Json.pointerTo(field.name()));
         }
       }
@@ -76,6 +83,52 @@ final class TypeCheck {
           Schema.Type.ObjectType _ ->
           add(pointer, "must be " + words(type) + ", not " + words(value));
     }
+  }
+
+  /** Checks indexed JSON without building its objects and lists. */
+  private static boolean tokenFits(JsonIndex index, int token, Schema.Type type) {
+    char kind = index.kind(token);
+    return switch (type) {
+      case Schema.Type.Scalar scalar ->
+          switch (scalar) {
+            case ANY -> true;
+            case STRING -> kind == '"';
+            case DECIMAL -> kind == '-' || Character.isDigit(kind);
+            case INT, BOOLEAN, TIMESTAMP, DURATION ->
+                isScalar(LazyJson.value(index, token), scalar);
+          };
+      case Schema.Type.Enumeration(var texts) -> kind == '"' && texts.contains(index.text(token));
+      case Schema.Type.ListType(var element) -> kind == '[' && membersFit(index, token, element);
+      case Schema.Type.MapType(var inner) -> kind == '{' && membersFit(index, token, inner);
+      case Schema.Type.ObjectType(var declared) -> kind == '{' && fieldsFit(index, token, declared);
+    };
+  }
+
+  private static boolean membersFit(JsonIndex index, int container, Schema.Type type) {
+    int keyTokens = index.kind(container) == '{' ? 1 : 0;
+    int end = index.next(container);
+    for (int at = index.first(container); at < end; at = index.next(at + keyTokens)) {
+      if (!tokenFits(index, at + keyTokens, type)) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private static boolean fieldsFit(JsonIndex index, int object, List<Schema.Field> declared) {
+    for (Schema.Field field : declared) {
+      int found = index.field(object, field.name());
+      boolean missing = found == JsonIndex.NONE;
+      boolean excused = (missing || index.kind(found) == 'n') && isOptional(field);
+      if (!excused && (missing || !tokenFits(index, found, field.type()))) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private static boolean isOptional(Schema.Field field) {
+    return field.optional() || field.fallback().isPresent();
   }
 
   private static boolean isScalar(Value value, Schema.Type.Scalar type) {

@@ -1,5 +1,6 @@
 package io.distric.dsl.match.rule;
 
+import io.distric.dsl.json.LazyJson;
 import io.distric.dsl.match.Matches;
 import io.distric.dsl.value.Functions;
 import io.distric.dsl.value.Json;
@@ -63,7 +64,7 @@ public final class MessageEdits {
 
   /** Returns the message with all changes. */
   Fields tree() {
-    Fields root = tree == null ? (Fields) Json.trusted(bytes, offset, length) : tree;
+    Fields root = tree == null ? (Fields) LazyJson.copyOf(bytes, offset, length) : tree;
     for (; appliedCount < all.size(); appliedCount++) {
       Matches.Edit edit = all.get(appliedCount);
       root = with(root, edit.path(), edit.value());
@@ -79,6 +80,9 @@ public final class MessageEdits {
 
   /** Converts a value to JSON. Timestamps and durations become texts. */
   static Value asJson(Value value) {
+    if (LazyJson.view(value) != null) {
+      return value;
+    }
     return switch (value) {
       case Value.Time _, Value.Length _ -> Functions.text(value);
       case Items(var elements) -> new Items(elements.stream().map(MessageEdits::asJson).toList());

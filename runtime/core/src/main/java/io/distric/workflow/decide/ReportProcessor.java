@@ -4,6 +4,7 @@ import io.distric.api.Event;
 import io.distric.command.Command;
 import io.distric.command.EngineFeature;
 import io.distric.dsl.ast.TaskError;
+import io.distric.dsl.json.LazyJson;
 import io.distric.dsl.value.Json;
 import io.distric.dsl.value.MalformedJson;
 import io.distric.workflow.decide.draft.Decision;
@@ -61,7 +62,7 @@ final class ReportProcessor {
       return null;
     }
     try {
-      var _ = Json.parse(result, 0, result.length, Json.TRUSTED_DEPTH_MAX);
+      var _ = LazyJson.parse(result, Json.TRUSTED_DEPTH_MAX);
       return null;
     } catch (MalformedJson e) {
       return e.getMessage();

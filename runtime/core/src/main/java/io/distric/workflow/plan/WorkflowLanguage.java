@@ -5,6 +5,7 @@ import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.compile.CompiledExpression;
 import io.distric.dsl.compile.ExpressionCompiler;
+import io.distric.dsl.json.LazyJson;
 import io.distric.dsl.value.Json;
 import io.distric.dsl.value.MalformedJson;
 import io.distric.dsl.value.Value;
@@ -38,10 +39,10 @@ public interface WorkflowLanguage {
     return build.get();
   }
 
-  /** Parses JSON. Returns {@link Value.Missing} if it is invalid. */
+  /** Parses JSON that never changes. Returns {@link Value.Missing} if it is invalid. */
   default Value parse(byte[] json) {
     try {
-      return Json.parse(json);
+      return LazyJson.parse(json, Json.DEPTH_MAX);
     } catch (MalformedJson _) {
       return Value.Missing.MISSING;
     }

@@ -3,6 +3,7 @@ package io.distric.verticle.evaluate;
 import io.distric.command.Command.Run;
 import io.distric.command.SourceOffset;
 import io.distric.command.TaggedFields.Field;
+import io.distric.dsl.json.LazyJson;
 import io.distric.dsl.value.Json;
 import io.distric.dsl.value.Value;
 import io.distric.message.StartKeys;
@@ -47,8 +48,8 @@ final class KeyedRuns {
     if (changed == null) {
       return new StartKeys(origin, body.bytes(), body.offset(), body.length());
     }
-    Value sent = Json.trusted(body.bytes(), body.offset(), body.length());
-    byte[] content = Json.write(withoutAdded(Json.trusted(changed), sent));
+    Value sent = LazyJson.copyOf(body.bytes(), body.offset(), body.length());
+    byte[] content = Json.write(withoutAdded(LazyJson.trusted(changed), sent));
     return new StartKeys(origin, content, 0, content.length);
   }
 

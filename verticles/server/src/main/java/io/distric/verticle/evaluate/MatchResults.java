@@ -3,6 +3,7 @@ package io.distric.verticle.evaluate;
 import io.distric.cause.ReleasedTexts;
 import io.distric.command.Command;
 import io.distric.command.FieldChanges;
+import io.distric.dsl.json.LazyJson;
 import io.distric.dsl.match.Matches;
 import io.distric.dsl.match.Violation;
 import io.distric.dsl.value.Json;
@@ -48,7 +49,7 @@ final class MatchResults {
     if (!matches.rewritten()) {
       return FieldChanges.NONE;
     }
-    Value sent = Json.trusted(message.bytes(), message.offset(), message.length());
+    Value sent = LazyJson.copyOf(message.bytes(), message.offset(), message.length());
     return FieldChanges.of((Value.Fields) sent, matches.edits());
   }
 

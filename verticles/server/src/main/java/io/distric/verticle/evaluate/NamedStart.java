@@ -12,10 +12,10 @@ import io.distric.command.SenderRoles;
 import io.distric.command.TaggedFields;
 import io.distric.dsl.ast.Options;
 import io.distric.dsl.ast.Schema;
+import io.distric.dsl.json.LazyJson;
 import io.distric.dsl.match.Violation;
 import io.distric.dsl.match.message.Violations;
 import io.distric.dsl.source.Suggestion;
-import io.distric.dsl.value.Json;
 import io.distric.dsl.value.Value;
 import io.distric.protocol.InboundMessage;
 import java.nio.charset.StandardCharsets;
@@ -46,7 +46,7 @@ final class NamedStart {
     List<Schema.Field> inputs = inputs(catalog, workflow);
     // Workflows without declared inputs accept all.
     return inputs.isEmpty()
-            || !(Json.trusted(message.bytes(), message.offset(), message.length())
+            || !(LazyJson.copyOf(message.bytes(), message.offset(), message.length())
                 instanceof Value.Fields(var given))
         ? null
         : fault(workflow, inputs, given.keySet());
@@ -61,7 +61,7 @@ final class NamedStart {
 
   /** Inputs with another type than the declared one start the workflow too, as messages do. */
   private static List<Violation> violations(List<Schema.Field> inputs, byte[] input) {
-    return inputs.isEmpty() ? List.of() : Violations.of(inputs, Json.trusted(input));
+    return inputs.isEmpty() ? List.of() : Violations.of(inputs, LazyJson.trusted(input));
   }
 
   private static @Nullable Problem fault(

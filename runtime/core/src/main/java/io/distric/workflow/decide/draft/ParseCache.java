@@ -6,49 +6,63 @@ import io.distric.dsl.value.Value;
 import io.distric.workflow.plan.WorkflowLanguage;
 import io.distric.workflow.plan.WorkflowPlan;
 import java.lang.ref.SoftReference;
-import java.util.ArrayDeque;
+import java.util.LinkedHashMap;
 import java.util.function.Supplier;
 
 /**
- * Remembers the last large JSON texts that were parsed. The elements of a {@code foreach} often
- * read the same large input, one after the other. Confined to the apply thread.
+ * Confined to the apply thread. Remembers the large JSON texts that were read last, because each
+ * step of an instance and each element of a loop can read the same input.
  */
 public final class ParseCache implements WorkflowLanguage {
 
-  private static final int BYTES_MIN = 4096;
-  private static final int ENTRIES_MAX = 8;
+  private static final int BYTES_MIN = 1024;
+  private static final int ENTRIES_MAX = 128;
+
+  /** Maximum size of all texts, unless there are only {@link #ENTRIES_MIN}. */
+  private static final int BYTES_MAX = 4 << 20;
+
+  private static final int ENTRIES_MIN = 8;
 
   private final WorkflowLanguage language;
-  private final ArrayDeque<Parsed> recent = new ArrayDeque<>();
 
-  /**
-   * A parsed text.
-   *
-   * @param json the text, which never changes
-   * @param value its value; released when memory is short
-   */
-  private record Parsed(byte[] json, SoftReference<Value> value) {}
+  /** Released when memory is short. */
+  private SoftReference<Recent> recent = new SoftReference<>(new Recent());
+
+  private static final class Recent {
+
+    /** In the order of their last use. */
+    @SuppressWarnings("ArrayAsKeyOfSetOrMap") // by identity, because hashing would read the text
+    final LinkedHashMap<byte[], Value> values = new LinkedHashMap<>(16, 0.75f, true);
+
+    long bytes;
+
+    void add(byte[] json, Value value) {
+      values.put(json, value);
+      bytes += json.length;
+      while (values.size() > (bytes > BYTES_MAX ? ENTRIES_MIN : ENTRIES_MAX)) {
+        bytes -= values.pollFirstEntry().getKey().length;
+      }
+    }
+  }
 
   public ParseCache(WorkflowLanguage language) {
     this.language = language;
   }
 
   @Override
-  @SuppressWarnings("ReferenceEquality") // comparing the content would take as long as parsing it
   public Value parse(byte[] json) {
     if (json.length < BYTES_MIN) {
       return language.parse(json);
     }
-    for (Parsed parsed : recent) {
-      Value value = parsed.json == json ? parsed.value.get() : null;
-      if (value != null) {
-        return value;
-      }
+    Recent known = recent.get();
+    if (known == null) {
+      known = new Recent();
+      recent = new SoftReference<>(known);
     }
-    Value value = language.parse(json);
-    recent.addFirst(new Parsed(json, new SoftReference<>(value)));
-    if (recent.size() > ENTRIES_MAX) {
-      recent.removeLast();
+    Value value = known.values.get(json);
+    if (value == null) {
+      value = language.parse(json);
+      known.add(json, value);
     }
     return value;
   }

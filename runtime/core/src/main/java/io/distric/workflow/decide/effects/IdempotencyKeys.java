@@ -5,6 +5,7 @@ import io.distric.command.KeyText;
 import io.distric.command.TaggedFields;
 import io.distric.dsl.compile.CompiledExpression;
 import io.distric.dsl.expand.TaskSettings;
+import io.distric.dsl.json.JsonIndex;
 import io.distric.dsl.value.Scope;
 import io.distric.dsl.value.Value;
 import io.distric.message.JsonHash;
@@ -49,7 +50,7 @@ import org.jspecify.annotations.Nullable;
 public final class IdempotencyKeys {
 
   /** Headers of HTTP tasks are not compared, because a new access token is no new effect. */
-  private static final String HEADERS = "headers";
+  private static final List<String> NOT_COMPARED = List.of("headers", TaskSettings.KEY);
 
   private IdempotencyKeys() {}
 
@@ -67,11 +68,13 @@ public final class IdempotencyKeys {
 
   /** Returns the hash of the parts of an input that decide about its effect. */
   public static long body(InstanceDraft instance, PlanNode node, byte[] input) {
+    boolean http = UrlTemplate.isHttp(node.task().type());
+    JsonIndex index = http ? JsonIndex.of(input) : null;
+    if (index != null && index.kind(JsonIndex.ROOT) == '{') {
+      return new JsonHash().ofObject(index, NOT_COMPARED);
+    }
     WorkflowLanguage language = instance.language();
-    byte[] json =
-        UrlTemplate.isHttp(node.task().type())
-            ? language.print(withoutHeaders(language.parse(input)))
-            : input;
+    byte[] json = http ? language.print(withoutHeaders(language.parse(input))) : input;
     return new JsonHash().of(json, 0, json.length);
   }
 
@@ -228,8 +231,7 @@ public final class IdempotencyKeys {
       return input;
     }
     LinkedHashMap<String, Value> request = new LinkedHashMap<>(fields);
-    request.remove(HEADERS);
-    request.remove(TaskSettings.KEY);
+    NOT_COMPARED.forEach(request::remove);
     return new Value.Fields(request);
   }
 
