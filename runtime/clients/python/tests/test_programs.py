@@ -46,6 +46,13 @@ def test_should_import_neither_grpc_nor_protobuf(user, installed):
     assert (installed / "distric/py.typed").exists()
 
 
+def test_should_install_the_licence_of_the_project(installed):
+    (info,) = installed.glob("*.dist-info")
+
+    assert (info / "licenses/LICENSE").read_text() == (ROOT / "LICENSE").read_text()
+    assert "License-Expression: Apache-2.0" in (info / "METADATA").read_text()
+
+
 def test_should_run_the_programs_of_the_manual(user, tmp_path):
     page = (ROOT / "docs/connect/python.md").read_text()
     for name, text in re.findall(r"^```\w+ (\S+)\n(.*?)^```", page, re.MULTILINE | re.DOTALL):
