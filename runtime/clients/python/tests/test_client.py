@@ -51,7 +51,7 @@ def test_should_answer_signals_with_the_state(node):
 
 def test_should_wait_for_a_signal(node):
     approval = node.client.run("approval", {"id": "a/1 ü"})
-    with pytest.raises(distric.WaitTimeoutError):
+    with pytest.raises(distric.WaitTimeoutError, match="waits for the signal 'answered'"):
         approval.result(timeout=0.05)
 
     node.client.instances.signal("approval", "a/1 ü", "answered", {"ok": True}, id="s1")

@@ -81,7 +81,11 @@ export class WaitTimeoutError extends DistricError {
 
   constructor(instance: Schemas["Instance"], millis: number) {
     const id = instance.workflow_instance_id;
-    super(`instance ${id} is still ${instance.status} after ${millis} ms; see: distric instance why ${id}`, "DC-7006");
+    const reason = instance.reason ? `: ${instance.reason.message}` : "";
+    super(
+      `instance ${id} is still ${instance.status} after ${millis} ms${reason}; see: distric instance why ${id}`,
+      "DC-7006",
+    );
     this.instance = instance;
   }
 }

@@ -65,7 +65,7 @@ test("a repeated id has no second effect", async () => {
 test("an instance waits for its signal, or is cancelled", async () => {
   const signalled = await client.run("waiting", {}, { businessKey: "a/1 ü" });
   const cancelled = await client.run("waiting");
-  await assert.rejects(signalled.result({ timeout: 20 }), { name: "WaitTimeoutError" });
+  await assert.rejects(signalled.result({ timeout: 20 }), { name: "WaitTimeoutError", message: /signal 'go'/ });
 
   await assert.rejects(client.instances.signal("waiting", "a/1 ü", "go", {}, { step: "other" }), /no open wait/);
   await client.instances.signal("waiting", "a/1 ü", "go", { by: "ann" }, { id: "s1" });

@@ -79,7 +79,9 @@ class WaitTimeoutError(DistricError):
 
     def __str__(self) -> str:
         why = f"distric instance why {self.instance['workflow_instance_id']}"
-        return f"{_state(self.instance)} after the time-out; wait again, or ask '{why}'"
+        reason = self.instance.get("reason")
+        cause = f": {reason['message']}" if reason else ""
+        return f"{_state(self.instance)} after the time-out{cause}; wait again, or ask '{why}'"
 
 
 class WorkerError(DistricError):

@@ -11,8 +11,12 @@ public final class WaitTimeoutException extends DistricException {
 
   WaitTimeoutException(Instance instance, Duration waited) {
     super(
-        "instance %s is still %s after %d ms; wait again, or cancel it"
-            .formatted(instance.id(), instance.status().word(), waited.toMillis()),
+        "instance %s is still %s after %d ms%s; wait again, or cancel it"
+            .formatted(
+                instance.id(),
+                instance.status().word(),
+                waited.toMillis(),
+                instance.reason().map(it -> ": " + it.message()).orElse("")),
         null);
   }
 

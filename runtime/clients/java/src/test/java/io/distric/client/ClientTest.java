@@ -150,7 +150,7 @@ final class ClientTest {
     // given
     node.answers(
         200, ENDED.formatted("'status':'failed','error':{'code':'timeout','message':'m'}"));
-    node.answers(200, OPEN);
+    node.answers(200, OPEN.replace("}", ",'reason':{'message':'no worker'}}"));
     InstanceHandle instance = client.instance("i1");
 
     // when
@@ -163,7 +163,9 @@ final class ClientTest {
     assertEquals(Optional.of("timeout"), failed.code());
     assertEquals(Status.FAILED, failed.instance().status());
     assertEquals(Optional.of("DC-7006"), late.code());
-    assertTrue(late.getMessage().contains("i1 is still running"), late.getMessage());
+    assertTrue(
+        late.getMessage().contains("i1 is still running after 0 ms: no worker;"),
+        late.getMessage());
   }
 
   @Test
