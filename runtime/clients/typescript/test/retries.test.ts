@@ -269,6 +269,43 @@ for (const [name, failure] of Object.entries({ "hangs up": hangUp, "answers 503"
   });
 }
 
+for (const { status, keys, lengths, warnings } of [
+  { status: 401, keys: "aa", lengths: [5, 8], warnings: 0 },
+  { status: 422, keys: "aa", lengths: [5, 8], warnings: 0 },
+  { status: 403, keys: "aabb", lengths: [5, 8], warnings: 1 },
+  { status: 413, keys: "aaa", lengths: [5, 2, 2, 2, 2], warnings: 1 },
+]) {
+  test(`after the status ${status}, bursts with the keys ${keys} have lists of ${lengths.join()}`, async (t) => {
+    const answer: Answer = (response) =>
+      (response.req.url === "/api/v1/starts" ? problem(status) : json(202, RECEIPT))(response);
+    const node = await scripted(t, ...Array<Answer>(40).fill(answer));
+    let key = "";
+    const client = new Client({ url: node.url, key: () => key });
+    t.mock.method(performance, "now", () => 1);
+    const warn = t.mock.method(process, "emitWarning", (text: string) => assert.match(text, /DC-1234: not now/));
+
+    for (key of keys) await Promise.all(Array.from({ length: 8 }, () => client.run("w")));
+
+    const lists = node.requests.filter(({ request }) => request.url === "/api/v1/starts");
+    assert.deepEqual(
+      lists.map(({ body }) => (JSON.parse(body) as unknown[]).length),
+      lengths,
+    );
+    assert.equal(warn.mock.callCount(), warnings);
+  });
+}
+
+test("a list has the numeric options of a JavaScript program as text", async (t) => {
+  const answer: Answer = (response) => json(202, response.req.url === "/api/v1/starts" ? [] : RECEIPT)(response);
+  const node = await scripted(t, ...Array<Answer>(6).fill(answer));
+  const client = new Client({ url: node.url });
+  const options: object = { businessKey: 7, key: 8 };
+
+  await Promise.all(Array.from({ length: 5 }, () => client.run("w", {}, options)));
+
+  assert.match(node.requests.map(({ body }) => body).join(), /"business_key":"7".*"Message-Key":"8"/);
+});
+
 test("starts with different keys share no request", async (t) => {
   const node = await scripted(t, ...Array<Answer>(6).fill(json(202, RECEIPT)));
   let keys = 0;

@@ -10,12 +10,14 @@ export const ITEM_SIZE_MAX = 4096;
 /** Time after the start in which outputs are shared. */
 export const OUTPUT_MILLIS = 1000;
 const ITEMS_MAX = 64;
+/** Maximum number of nodes and keys whose lists have a lower limit. */
+const TARGETS_MAX = 1024;
 /** With fewer simultaneous starts, none waits for others. */
 const BUSY_STARTS = 4;
 /** Starts come in bursts, and the first ones of the next burst should share a request too. */
 const BUSY_MILLIS = 100;
 const GATHER_MILLIS = 2;
-const SUSPENDED_MILLIS = 60_000;
+const REFUSED_MILLIS = 60_000;
 /** A proxy without the route can look like a node that is down, whose successor needs lists soon. */
 const UNAVAILABLE_MILLIS = 3000;
 /** The node looks up all open instances for each request. */
@@ -23,6 +25,10 @@ const OUTPUT_REQUESTS_MAX = 16;
 /** The status 0 means that there was no answer. */
 const UNAVAILABLE = [0, 502, 503, 504];
 const TEMPORARY = [429, ...UNAVAILABLE];
+/** An invalid key or start, or a caller's rate, says nothing about the next list. */
+const CALLER_ERRORS = [401, 422, 429];
+const TOO_LARGE = 413;
+const NOT_A_LIST = { status: 200, message: "the answer is not a list", outcomeUnknown: true };
 
 type Outputs = operations["awaitOutputs"]["responses"][200]["content"]["application/json"];
 export type Completed = Outputs["outputs"][number];
@@ -54,15 +60,16 @@ type Outcomes = (index: number) => Outcome;
 /** Collects the simultaneous starts of a client in lists. */
 export class SharedStarts {
   readonly #gathering = new Map<string, { items: string[]; outcomes: Promise<Outcomes> }>();
+  readonly #limits = new Map<string, { items: number; until: number }>();
+  readonly #logged = new Set<string>();
   #running = 0;
   #busyUntil = 0;
-  #suspendedUntil = 0;
 
   /** Counts a start until `leave`, and returns whether it should join others. */
   enter(): boolean {
     const now = performance.now();
     if (++this.#running >= BUSY_STARTS) this.#busyUntil = now + BUSY_MILLIS;
-    return now < this.#busyUntil && now >= this.#suspendedUntil;
+    return now < this.#busyUntil;
   }
 
   leave(): void {
@@ -72,8 +79,10 @@ export class SharedStarts {
   /** Adds a start to the next list, and waits for its outcome. */
   async join(target: Target, item: string): Promise<Outcome> {
     const name = `${target.url} ${target.key ?? ""}`;
+    const itemsMax = this.#itemsMax(name);
+    if (itemsMax === 1) return { mayBeAccepted: false };
     let batch = this.#gathering.get(name);
-    if (!batch || batch.items.length === ITEMS_MAX) {
+    if (!batch || batch.items.length >= itemsMax) {
       const items: string[] = [];
       batch = { items, outcomes: this.#send(name, target, items) };
       this.#gathering.set(name, batch);
@@ -88,13 +97,34 @@ export class SharedStarts {
     if (items.length === 1) return () => ({ mayBeAccepted: false });
     const result = await target.start(`[${items.join(",")}]`);
     if ("answer" in result && Array.isArray(result.answer)) return outcomes(target, result.answer as BatchItem[]);
-    if ("failure" in result && TEMPORARY.includes(result.failure.status)) {
-      if (UNAVAILABLE.includes(result.failure.status)) this.#suspendedUntil = performance.now() + UNAVAILABLE_MILLIS;
-      return () => result;
-    }
+    const failure = "failure" in result ? result.failure : NOT_A_LIST;
     // A node of an older release does not know the route, and a proxy may refuse it.
-    this.#suspendedUntil = performance.now() + SUSPENDED_MILLIS;
-    return () => ({ mayBeAccepted: "answer" in result || result.failure.outcomeUnknown });
+    if (!CALLER_ERRORS.includes(failure.status)) this.#lowerLimit(name, target, items.length, failure);
+    if ("failure" in result && TEMPORARY.includes(failure.status)) return () => result;
+    return () => ({ mayBeAccepted: failure.outcomeUnknown });
+  }
+
+  #itemsMax(name: string): number {
+    const limit = this.#limits.get(name);
+    return limit && performance.now() < limit.until ? limit.items : ITEMS_MAX;
+  }
+
+  /** Logs a suspension once for each node and status. */
+  #lowerLimit(name: string, { url }: Target, refused: number, { status, message }: typeof NOT_A_LIST): void {
+    const items = status === TOO_LARGE ? Math.floor(refused / 2) : 1;
+    const millis = UNAVAILABLE.includes(status) ? UNAVAILABLE_MILLIS : REFUSED_MILLIS;
+    const limit = { items: Math.min(items, this.#itemsMax(name)), until: performance.now() + millis };
+    this.#limits.delete(name);
+    this.#limits.set(name, limit);
+    const [oldest] = this.#limits.keys();
+    if (oldest && this.#limits.size > TARGETS_MAX) this.#limits.delete(oldest);
+    if (items > 1 || this.#logged.has(`${url} ${status}`)) return;
+    this.#logged.add(`${url} ${status}`);
+    process.emitWarning(
+      `POST /api/v1/starts at ${url} has failed (${message}). Starts with this key use slower single requests for ` +
+        `${millis / 1000} s. Check the node and its proxy; this warning is not repeated`,
+      "DistricWarning",
+    );
   }
 }
 

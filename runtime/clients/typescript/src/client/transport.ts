@@ -144,7 +144,8 @@ export class Transport {
   async #share(workflow: string, { query, headers, body, signal }: Request, url: string): Promise<Outcome> {
     const unconfirmed = needsEcho(this.#namespace) && !this.#confirmed.has(url);
     if (signal || unconfirmed || this.retryFor === 0 || !body?.startsWith("{")) return ALONE;
-    const item = `{"input":${body},${JSON.stringify({ workflow_id: workflow, ...query, headers }).slice(1)}`;
+    const fields = { ...asTexts({ workflow_id: workflow, ...query }), headers: asTexts(headers ?? {}) };
+    const item = `{"input":${body},${JSON.stringify(fields).slice(1)}`;
     return item.length > ITEM_SIZE_MAX ? ALONE : this.#starts.join(this.#target(url, await this.#currentKey()), item);
   }
 
@@ -352,6 +353,11 @@ class Exchange {
 
 function defined<T>(values: Record<string, T | undefined>): [string, T][] {
   return Object.entries(values).filter((entry): entry is [string, T] => entry[1] !== undefined);
+}
+
+/** A URL or a header turns a number from JavaScript into text, so a list must do the same. */
+function asTexts(values: Query): Record<string, string> {
+  return Object.fromEntries(defined(values).map(([name, value]) => [name, String(value)]));
 }
 
 async function textOf(response: http.IncomingMessage): Promise<string> {

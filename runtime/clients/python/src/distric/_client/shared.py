@@ -1,11 +1,13 @@
 """Lets simultaneous starts, and the waits for their outputs, share requests."""
 
 import json
+import logging
 import os
 import threading
 import time
 import weakref
 from dataclasses import dataclass, field
+from http import HTTPStatus
 from typing import Any
 
 from .. import _settings
@@ -16,12 +18,14 @@ from .transport import Attempt, Transport, attempt, problem_error
 #: Longer starts gain little from a list.
 _ITEM_BYTES_MAX = 4096
 _ITEMS_MAX = 64
+#: Maximum number of nodes and keys whose lists have a lower limit.
+_TARGETS_MAX = 1024
 #: With fewer simultaneous starts, none waits for others.
 _BUSY_STARTS = 4
 #: Starts come in bursts, and the first ones of the next burst should share a request too.
 _BUSY_SECONDS = 0.1
 _GATHER_SECONDS = 0.002
-_SUSPENDED_SECONDS = 60
+_REFUSED_SECONDS = 60
 #: A proxy without the route can look like a node that is down, whose successor needs lists soon.
 _UNAVAILABLE_SECONDS = 3
 #: Time after the start in which outputs are shared.
@@ -31,6 +35,9 @@ _OUTPUT_REQUESTS_MAX = 16
 #: The status 0 means that there was no answer.
 _UNAVAILABLE = (0, 502, 503, 504)
 _TEMPORARY = (429, *_UNAVAILABLE)
+#: An invalid key or start, or a caller's rate, says nothing about the next list.
+_CALLER_ERRORS = (401, 422, 429)
+_TOO_LARGE = 413
 
 
 class SharedOutputs:
@@ -106,7 +113,9 @@ class SharedStarts:
 
     def __init__(self, transport: Transport) -> None:
         self._transport = transport
-        self._suspended_until = 0.0
+        #: The number of starts that a list can have, and the time at which this limit ends.
+        self._limits: dict[tuple[Server, str], tuple[int, float]] = {}
+        self._logged: set[tuple[Server, int]] = set()
         self._reset()
 
     def _reset(self) -> None:
@@ -141,18 +150,21 @@ class SharedStarts:
 
     def _shares(self, server: Server) -> bool:
         return (
-            self._suspended_until <= time.monotonic() < self._busy_until
+            time.monotonic() < self._busy_until
             and self._transport.retry_for > 0
             and (server.confirmed or not _settings.needs_echo(server.namespace))
         )
 
     def _join(self, server: Server, item: bytes) -> tuple[_Batch, int]:
         key = server.key()
+        items_max = self._items_max(server, key)
+        if items_max == 1:
+            return _Batch(server, key, Attempt(server)), 0
         own = None
         try:
             with self._lock:
                 batch = self._gathering.get((server, key))
-                if batch is None or len(batch.items) == _ITEMS_MAX:
+                if batch is None or len(batch.items) >= items_max:
                     batch = own = _Batch(server, key, Attempt(server, unknown=True))
                     self._gathering[server, key] = batch
                 index = len(batch.items)
@@ -183,15 +195,40 @@ class SharedStarts:
             instances = [id for each in result.answer for id in each.get("instances", ())]
             batch.outputs = SharedOutputs(batch.server, batch.key, instances)
             batch.answers = {each["index"]: each for each in result.answer}
-        elif result.error and result.error.status in _TEMPORARY:
-            batch.failed = result
-            if result.error.status in _UNAVAILABLE:
-                self._suspended_until = time.monotonic() + _UNAVAILABLE_SECONDS
-        else:
+            return
+        error = result.error
+        status = error.status if error else HTTPStatus.OK
+        alone = Attempt(batch.server, unknown=not error or error.outcome_unknown)
+        batch.failed = result if status in _TEMPORARY else alone
+        if status not in _CALLER_ERRORS:
             # A node of an older release does not know the route, and a proxy may refuse it.
-            self._suspended_until = time.monotonic() + _SUSPENDED_SECONDS
-            unknown = not result.error or result.error.outcome_unknown
-            batch.failed = Attempt(batch.server, unknown=unknown)
+            self._lower_limit(batch, status, str(error or "the answer is not a list"))
+
+    def _items_max(self, server: Server, key: str) -> int:
+        items, until = self._limits.get((server, key), (0, 0.0))
+        return items if time.monotonic() < until else _ITEMS_MAX
+
+    def _lower_limit(self, batch: _Batch, status: int, reason: str) -> None:
+        """Logs a suspension once for each node and status."""
+        target = batch.server, batch.key
+        items = len(batch.items) // 2 if status == _TOO_LARGE else 1
+        seconds = _UNAVAILABLE_SECONDS if status in _UNAVAILABLE else _REFUSED_SECONDS
+        with self._lock:
+            limit = min(items, self._items_max(*target)), time.monotonic() + seconds
+            self._limits.pop(target, None)
+            self._limits[target] = limit
+            if len(self._limits) > _TARGETS_MAX:
+                del self._limits[next(iter(self._limits))]
+            if items > 1 or (batch.server, status) in self._logged:
+                return
+            self._logged.add((batch.server, status))
+        logging.getLogger("distric").warning(
+            "POST /api/v1/starts at %s has failed (%s). Starts with this key use slower single"
+            " requests for %d s. Check the node and its proxy; this warning is not repeated",
+            batch.server.url,
+            reason,
+            seconds,
+        )
 
 
 def _item(workflow: str, request: Request) -> bytes:

@@ -12,11 +12,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Phaser;
 import java.util.function.Function;
+import java.util.logging.Logger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Simultaneous calls. The id of a start is also its instance and its output. */
 @Timeout(120)
@@ -26,6 +30,7 @@ final class SharedCallsTest {
   private final Client client = Client.builder().url(node.url()).keyFrom(key::get).build();
   private final Map<String, Object> results = new ConcurrentHashMap<>();
   private final Map<String, Thread> callers = new ConcurrentHashMap<>();
+  private List<String> keys = List.of("0", "1");
 
   @AfterEach
   void stop() {
@@ -50,6 +55,67 @@ final class SharedCallsTest {
   @Test
   void shouldStartAloneAtAnOlderNode() throws Exception {
     expectRepetitions((exchange, _) -> ScriptedNode.send(exchange, 404, "{}"));
+  }
+
+  @Test
+  @Timeout(50) // shorter than a suspension
+  void shouldSuspendOnlyTheRefusedKeyAndWarnOnce() throws Exception {
+    // given
+    List<String> warnings = new CopyOnWriteArrayList<>();
+    Logger log = Logger.getLogger("io.distric.client");
+    log.setFilter(line -> warnings.add(line.getMessage()));
+    try {
+      keys = List.of("0");
+      expectRepetitions((exchange, _) -> ScriptedNode.send(exchange, 403, "{\"detail\":\"no\"}"));
+      node.seen.clear();
+
+      // when
+      keys = List.of("0", "1");
+      callUntil("/starts", (exchange, _) -> ScriptedNode.send(exchange, 403, "{}"));
+    } finally {
+      log.setFilter(null);
+    }
+
+    // then
+    assertEquals(List.of(), listsOf("0"));
+    assertEquals(1, warnings.stream().filter(it -> it.contains("(status 403")).count());
+    assertTrue(warnings.toString().contains("(status 403: no)"), warnings::toString);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {401, 422})
+  @Timeout(50) // shorter than a suspension
+  void shouldKeepSharingAfterAnErrorOfACaller(int status) throws Exception {
+    // given
+    keys = List.of("0");
+    expectRepetitions((exchange, _) -> ScriptedNode.send(exchange, status, "{}"));
+
+    // when
+    callUntil("/outputs", items(id -> "'instances':['" + id + "']"));
+
+    // then
+    results.forEach((id, result) -> assertEquals(id, result));
+  }
+
+  @Test
+  @Timeout(50) // shorter than a suspension
+  void shouldHalveAListThatIsTooLarge() throws Exception {
+    // given
+    keys = List.of("0");
+    ScriptedNode.Answer proxy =
+        (exchange, list) -> ScriptedNode.send(exchange, ids(list).size() < 4 ? 202 : 413, "[]");
+    int refused;
+    do {
+      callUntil("/starts", proxy);
+      refused = longestList();
+      node.seen.clear();
+    } while (refused < 4);
+
+    // when
+    callUntil("/starts", proxy);
+
+    // then
+    assertTrue(longestList() <= refused / 2);
   }
 
   @Test
@@ -100,10 +166,11 @@ final class SharedCallsTest {
   private void expectSingleStarts(ScriptedNode.Answer toList) throws Exception {
     long began = System.nanoTime();
     expectRepetitions(toList);
-    int lists = seen("/starts").size();
+    String refused = seen("/starts").getFirst().header("X-API-Key");
+    int lists = listsOf(refused).size();
     callTogether();
     boolean mayShareAgain = Duration.ofNanos(System.nanoTime() - began).toSeconds() >= 3;
-    assertTrue(mayShareAgain || seen("/starts").size() == lists);
+    assertTrue(mayShareAgain || listsOf(refused).size() == lists);
   }
 
   private void expectRepetitions(ScriptedNode.Answer toList) throws Exception {
@@ -132,7 +199,7 @@ final class SharedCallsTest {
   private void callTogether() throws InterruptedException {
     Phaser together = new Phaser(16);
     for (int i = 0; i < 16; i++) {
-      String id = i % 2 + "-" + callers.size();
+      String id = keys.get(i % keys.size()) + "-" + callers.size();
       callers.put(id, new Thread(() -> call(id, together)));
       callers.get(id).start();
     }
@@ -179,6 +246,14 @@ final class SharedCallsTest {
   private static List<String> ids(Seen list) {
     return Json.parseObject("{\"all\":" + list.body() + "}")
         .objects("all", it -> it.object("headers").text("Idempotency-Key"));
+  }
+
+  private int longestList() {
+    return seen("/starts").stream().mapToInt(list -> ids(list).size()).max().orElseThrow();
+  }
+
+  private List<Seen> listsOf(String access) {
+    return seen("/starts").stream().filter(it -> access.equals(it.header("X-API-Key"))).toList();
   }
 
   private boolean sentAlone(String id) {

@@ -3,8 +3,10 @@ package io.distric.client.internal;
 import io.distric.client.json.Json;
 import io.distric.client.json.JsonMap;
 import java.io.IOException;
+import java.net.HttpURLConnection;
 import java.net.URI;
 import java.net.http.HttpResponse;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -26,8 +28,6 @@ public final class SharedStarts {
   /** Longer starts gain little from a list. */
   public static final int ITEM_SIZE_MAX = 4096;
 
-  private static final int ITEMS_MAX = 64;
-
   /** With fewer simultaneous starts, none waits for others. */
   private static final int BUSY_STARTS = 4;
 
@@ -35,19 +35,23 @@ public final class SharedStarts {
   private static final long BUSY_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
   private static final long GATHER_MILLIS = 2;
-  private static final long SUSPENDED_NANOS = TimeUnit.MINUTES.toNanos(1);
+  private static final Duration REFUSED_TIME = Duration.ofMinutes(1);
+  private static final int TOO_LARGE = 413;
   private static final int TOO_MANY_REQUESTS = 429;
   private static final Set<Integer> UNAVAILABLE = Set.of(502, 503, 504);
 
   /**
    * A proxy without the route can look like a node that is down, whose successor needs lists soon.
    */
-  private static final long UNAVAILABLE_NANOS = TimeUnit.SECONDS.toNanos(3);
+  private static final Duration UNAVAILABLE_TIME = Duration.ofSeconds(3);
+
+  /** An invalid key or start says nothing about the next list. */
+  private static final Set<Integer> CALLER_ERRORS = Set.of(401, 422);
 
   private final AtomicInteger running = new AtomicInteger();
   private final Map<Target, Batch> gathering = new HashMap<>();
+  private final ListLimits limits = new ListLimits();
   private volatile long busyUntil = System.nanoTime();
-  private volatile long suspendedUntil = System.nanoTime();
 
   /** Only starts with equal targets share a request. */
   public record Target(URI node, @Nullable String key, @Nullable String namespace) {
@@ -91,7 +95,7 @@ public final class SharedStarts {
     if (running.incrementAndGet() >= BUSY_STARTS) {
       busyUntil = now + BUSY_NANOS;
     }
-    return now - busyUntil < 0 && now - suspendedUntil >= 0;
+    return now - busyUntil < 0;
   }
 
   /** Ends the count of {@link #enter}. */
@@ -101,13 +105,17 @@ public final class SharedStarts {
 
   /** Adds a start to the next list, and waits for its outcome. */
   public Outcome join(Target target, String item, Sender sender) throws InterruptedException {
+    int itemsMax = limits.of(target);
+    if (itemsMax == 1) {
+      return new Alone(false);
+    }
     Batch batch;
     int index;
     synchronized (gathering) {
       batch = gathering.computeIfAbsent(target, unused -> new Batch());
       index = batch.items.size();
       batch.items.add(item);
-      if (batch.items.size() == ITEMS_MAX) {
+      if (batch.items.size() >= itemsMax) {
         gathering.remove(target);
         batch.full.countDown();
       }
@@ -145,30 +153,45 @@ public final class SharedStarts {
     }
     try {
       HttpResponse<String> answer = sender.send("[" + String.join(",", items) + "]");
-      int status = answer.statusCode();
-      if (UNAVAILABLE.contains(status)) {
-        return suspendBriefly(new Refused(answer));
+      if (answer.statusCode() < 300) {
+        return outcomes(target, answer);
       }
-      if (status == TOO_MANY_REQUESTS) {
-        return any -> new Refused(answer);
-      }
-      return status < 300 ? outcomes(target, answer) : suspend(status >= 500);
+      Outcome outcome = refused(target, items.size(), answer);
+      return any -> outcome;
     } catch (IOException e) {
-      return suspendBriefly(new Lost(e));
+      limits.lower(target, 1, UNAVAILABLE_TIME, 0, e.toString());
+      return any -> new Lost(e);
     } catch (IllegalArgumentException notFromNode) {
-      return suspend(true);
+      limits.lower(target, 1, REFUSED_TIME, HttpURLConnection.HTTP_OK, "the answer is not a list");
+      return any -> new Alone(true);
     }
   }
 
-  /** A node of an older release does not know the route, and a proxy may refuse it. */
-  private IntFunction<Outcome> suspend(boolean mayBeAccepted) {
-    suspendedUntil = System.nanoTime() + SUSPENDED_NANOS;
-    return any -> new Alone(mayBeAccepted);
+  private Outcome refused(Target target, int items, HttpResponse<String> answer) {
+    int status = answer.statusCode();
+    if (status == TOO_MANY_REQUESTS) {
+      return new Refused(answer);
+    }
+    if (UNAVAILABLE.contains(status)) {
+      limits.lower(target, 1, UNAVAILABLE_TIME, status, reason(answer));
+      return new Refused(answer);
+    }
+    if (!CALLER_ERRORS.contains(status)) {
+      // A node of an older release does not know the route, and a proxy may refuse it.
+      limits.lower(
+          target, status == TOO_LARGE ? items / 2 : 1, REFUSED_TIME, status, reason(answer));
+    }
+    return new Alone(status >= 500);
   }
 
-  private IntFunction<Outcome> suspendBriefly(Outcome outcome) {
-    suspendedUntil = System.nanoTime() + UNAVAILABLE_NANOS;
-    return any -> outcome;
+  private static String reason(HttpResponse<String> answer) {
+    String status = "status " + answer.statusCode();
+    try {
+      return status
+          + Json.parseObject(answer.body()).findText("detail").map(it -> ": " + it).orElse("");
+    } catch (IllegalArgumentException notFromNode) {
+      return status;
+    }
   }
 
   private static IntFunction<Outcome> outcomes(Target target, HttpResponse<String> answer) {
