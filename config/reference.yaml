@@ -394,6 +394,9 @@ kafka:
   contentType: ""
   # Treat the field `message_id` of a record as ordinary data, not as the id of the message.
   ignoreMessageId: false
+  # Where the id in the header `idempotency-key` or `ce_id` is unique: `global` in all topics, or
+  # `per-topic` in its own. With `ignored`, these headers give no id.
+  headerIds: global
   # Name of the client that events show as the sender of the messages. Positions are stored under
   # this name: after a change, the topics are read again, as if for the first time.
   name: kafka

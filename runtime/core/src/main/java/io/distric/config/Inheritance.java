@@ -84,7 +84,7 @@ enum Inheritance {
       coordinate: placement builtInTasks
       execute: pluginsDir commandsDir
       kafka: servers topics sendTopics propertiesFile startTime contentType ignoreMessageId name
-      kafka: roles
+      kafka: headerIds roles
       mqtt: url topics sendTopics user password authoritiesFile contentType ignoreMessageId name
       mqtt: roles
       catalog: mvel

@@ -23,6 +23,9 @@ import java.util.List;
  *     application/x-protobuf}; empty: JSON
  * @param ignoreMessageId treat the field {@code message_id} of a record as ordinary data, not as
  *     the id of the message
+ * @param headerIds where the id in the header {@code idempotency-key} or {@code ce_id} is unique:
+ *     {@code global} in all topics, or {@code per-topic} in its own. With {@code ignored}, these
+ *     headers give no id
  * @param name name of the client that events show as the sender of the messages. Positions are
  *     stored under this name: after a change, the topics are read again, as if for the first time
  * @param roles roles of your own that the source has as the sender of its messages, separated by
@@ -37,6 +40,7 @@ public record KafkaConfig(
     @Default("") String startTime,
     @Default("") String contentType,
     @Default("false") boolean ignoreMessageId,
+    @Default("global") String headerIds,
     @Default("kafka") String name,
     @Default("") String roles) {
 
@@ -60,6 +64,7 @@ public record KafkaConfig(
             startTime.isEmpty() || isTime(startTime),
             "startTime",
             "must be a time since 1970, such as 2026-01-31T08:00:00Z")
+        .oneOf("headerIds", headerIds, "global", "per-topic", "ignored")
         .clientName("name", name)
         .namedRoles("roles", roles)
         .verify();

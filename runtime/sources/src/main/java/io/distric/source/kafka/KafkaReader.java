@@ -62,6 +62,9 @@ final class KafkaReader implements AutoCloseable {
   /** Why the node cannot read at the moment; empty if it can. */
   private String waitsFor = "";
 
+  /** Number of this node's partitions that wait for {@code kafka.startTime}. */
+  private int early;
+
   private long storedAt = System.nanoTime();
 
   /** Gets figures for operators. Thread-safe. */
@@ -118,7 +121,11 @@ final class KafkaReader implements AutoCloseable {
       parts.add(waitsFor);
     }
 
-    parts.add("reads %d of %d partitions".formatted(reading.size(), topics.names().size()));
+    parts.add("reads %d of %d partitions".formatted(reading.size() + early, topics.names().size()));
+    if (early > 0) {
+      parts.add(
+          "%d of them only from %s on (kafka.startTime)".formatted(early, config.startTime()));
+    }
     parts.addAll(topics.faults());
     parts.addAll(losses);
     return String.join("; ", parts);
@@ -193,6 +200,13 @@ final class KafkaReader implements AutoCloseable {
                 assigned.put(partition, name);
               }
             });
+    int readable = assigned.size();
+    // Kafka cannot name the first record after a time that has not come yet.
+    if (!config.startTime().isEmpty()
+        && Instant.now().isBefore(Instant.parse(config.startTime()))) {
+      assigned.values().removeIf(name -> node.position(name) < 0);
+    }
+    early = readable - assigned.size();
     return assigned;
   }
 
@@ -200,8 +214,10 @@ final class KafkaReader implements AutoCloseable {
   private long firstOffset(TopicPartition partition) {
     if (!config.startTime().isEmpty()) {
       long time = Instant.parse(config.startTime()).toEpochMilli();
+      // In the other order, a record that arrives between the two requests would be skipped.
+      long end = singleValue(consumer.endOffsets(List.of(partition)));
       OffsetAndTimestamp found = consumer.offsetsForTimes(Map.of(partition, time)).get(partition);
-      return found == null ? singleValue(consumer.endOffsets(List.of(partition))) : found.offset();
+      return found == null ? end : found.offset();
     }
     return singleValue(consumer.beginningOffsets(List.of(partition)));
   }

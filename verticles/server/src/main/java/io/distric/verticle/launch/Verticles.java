@@ -26,6 +26,7 @@ import io.distric.verticle.execute.CoordinatorTaskVerticle;
 import io.distric.verticle.execute.ExecuteVerticle;
 import io.distric.verticle.facts.FactsSubject;
 import io.distric.verticle.ingest.source.MessageSendTask;
+import io.distric.verticle.ingest.source.RecordIds;
 import io.distric.verticle.ingest.source.SourceIngest;
 import io.distric.verticle.ingest.source.WaitingSends;
 import io.distric.verticle.refusal.StorageLimits;
@@ -145,7 +146,11 @@ final class Verticles {
     InstantSource clock = InstantSource.system();
     SourceIngest ingest =
         new SourceIngest(
-            config, "workflows", Client.named(MessageSendTask.CLIENT, List.of()), true, registry);
+            config,
+            "workflows",
+            Client.named(MessageSendTask.CLIENT, List.of()),
+            RecordIds.global(true),
+            registry);
     deploy("ingest of workflows", ingest);
     List<HideableTask> tasks = new ArrayList<>(facts.tasks());
     WaitingSends waiting = new WaitingSends(() -> config.coordinate().openBytesMax().each(1) / 4);

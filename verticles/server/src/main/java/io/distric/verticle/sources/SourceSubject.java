@@ -12,6 +12,7 @@ import io.distric.telemetry.Health;
 import io.distric.telemetry.Metrics;
 import io.distric.verticle.data.AfterRelease;
 import io.distric.verticle.data.Partitions;
+import io.distric.verticle.ingest.source.RecordIds;
 import io.distric.verticle.ingest.source.SourceIngest;
 import io.distric.verticle.process.OpenResources;
 import io.distric.verticle.route.Routes;
@@ -77,7 +78,7 @@ public final class SourceSubject implements Subject {
     for (Section section : sections(config)) {
       String name = section.name();
       SourceIngest ingest =
-          new SourceIngest(config, name, section.client(), section.ignoreMessageId(), registry);
+          new SourceIngest(config, name, section.client(), section.ids(), registry);
       resources.add("ingest of " + name, namespace.loops.deploy(ingest));
       int percentMax = new ClientPriorities(config.ingest()).percent(section.client().name());
       SourceHome home =
@@ -112,7 +113,7 @@ public final class SourceSubject implements Subject {
               "kafka",
               Client.named(kafka.name(), kafka.roleNames()),
               kafka.packageDir(),
-              kafka.ignoreMessageId()));
+              RecordIds.of(kafka)));
     }
     MqttConfig mqtt = config.mqtt();
     if (mqtt.enabled()) {
@@ -121,7 +122,7 @@ public final class SourceSubject implements Subject {
               "mqtt",
               Client.named(mqtt.name(), mqtt.roleNames()),
               mqtt.packageDir(),
-              mqtt.ignoreMessageId()));
+              RecordIds.global(mqtt.ignoreMessageId())));
     }
     return sections;
   }
@@ -132,7 +133,7 @@ public final class SourceSubject implements Subject {
    * @param name name of the section
    * @param client sender of the messages
    * @param packageDir folder with the package of the source
-   * @param ignoreMessageId whether the field {@code message_id} is ordinary data
+   * @param ids which parts of a record identify its message
    */
-  private record Section(String name, Client client, String packageDir, boolean ignoreMessageId) {}
+  private record Section(String name, Client client, String packageDir, RecordIds ids) {}
 }

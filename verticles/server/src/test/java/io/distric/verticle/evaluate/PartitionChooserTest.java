@@ -11,6 +11,7 @@ import io.distric.protocol.Addresses;
 import io.distric.protocol.InboundMessage;
 import io.distric.protocol.MessageBatch;
 import io.distric.source.SourceRecord;
+import io.distric.verticle.ingest.source.RecordIds;
 import io.distric.verticle.ingest.source.SourceIngest;
 import java.util.List;
 import java.util.Map;
@@ -58,7 +59,11 @@ final class PartitionChooserTest {
     }
     SourceIngest source =
         new SourceIngest(
-            stages.config, "broker", Client.named("broker", List.of()), false, stages.registry);
+            stages.config,
+            "broker",
+            Client.named("broker", List.of()),
+            RecordIds.global(false),
+            stages.registry);
     var _ = stages.vertx.deployVerticle(source).await();
     var _ = source.take(records);
     return sent.get(1, TimeUnit.MINUTES).messages();

@@ -43,7 +43,7 @@ public record MessageHeaders(
     @Nullable String trace) {
 
   /** Maximum length of a value. */
-  static final int LENGTH_MAX = 128;
+  public static final int LENGTH_MAX = 128;
 
   private static final MessageHeaders NONE =
       new MessageHeaders(null, IdSource.PAYLOAD, null, null, null, null, Format.JSON, null, null);
@@ -200,6 +200,11 @@ public record MessageHeaders(
   public MessageHeaders withoutId() {
     return new MessageHeaders(
         null, IdSource.PAYLOAD, type, key, source, start, format, context, trace);
+  }
+
+  /** Returns a copy with another {@link #idempotencyKey}. */
+  public MessageHeaders withId(@Nullable String id) {
+    return new MessageHeaders(id, idSource, type, key, source, start, format, context, trace);
   }
 
   /** Returns a copy whose id comes from another place. */

@@ -51,7 +51,7 @@ public final class SourceIngest extends VerticleBase {
 
   private final NodeConfig config;
   private final Client client;
-  private final boolean ignoreMessageId;
+  private final RecordIds ids;
   private final IngestMeters meters;
   private final PendingTable pending;
   private final String address;
@@ -64,17 +64,12 @@ public final class SourceIngest extends VerticleBase {
    *
    * @param source name of the source, such as {@code kafka}
    * @param client sender of the messages
-   * @param ignoreMessageId whether the field {@code message_id} is ordinary data
    */
   public SourceIngest(
-      NodeConfig config,
-      String source,
-      Client client,
-      boolean ignoreMessageId,
-      MeterRegistry registry) {
+      NodeConfig config, String source, Client client, RecordIds ids, MeterRegistry registry) {
     this.config = config;
     this.client = client;
-    this.ignoreMessageId = ignoreMessageId;
+    this.ids = ids;
     this.meters = new IngestMeters(registry);
     // Sources limit their batches themselves.
     this.pending = new PendingTable(Integer.MAX_VALUE, new MemoryBudget(Long.MAX_VALUE));
@@ -194,7 +189,8 @@ public final class SourceIngest extends VerticleBase {
         MessageBody.read(
             record.contentType(),
             null,
-            headers(record),
+            ids.applyTo(
+                headers(record), record.context() == null ? null : record.context().source()),
             record.content(),
             record.content().length,
             config.ingest());
@@ -263,7 +259,7 @@ public final class SourceIngest extends VerticleBase {
         fields,
         headers.format(),
         headers.context(),
-        ignoreMessageId || headers.fixedId(),
+        ids.ignoresField() || headers.fixedId(),
         record.id() == null && record.context() != null ? record.context().time() : null,
         client,
         false,
