@@ -46,6 +46,12 @@ public final class TraceContext {
     return span == null ? client : of(span, state(client));
   }
 
+  /** Adds the state of a message's client to a reference to a span. */
+  public static String withState(String span, TaggedFields message) {
+    String state = state(message.text(TaggedFields.Field.CLIENT_TRACE));
+    return state.isEmpty() ? span : span + SEPARATOR + state;
+  }
+
   /** Returns the header {@code traceparent}; empty without a context. */
   public static String parent(@Nullable String context) {
     if (context == null) {

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Reads configuration values from environment variables. If the name of a variable ends with {@code
@@ -62,9 +63,9 @@ final class ConfigEnvironment {
   /** Standard variables of OpenTelemetry. They apply to keys without a value. */
   private static final Map<String, String> STANDARD =
       Map.of(
-          "OTEL_EXPORTER_OTLP_ENDPOINT", "tracing.endpoint",
-          "OTEL_EXPORTER_OTLP_HEADERS", "tracing.headers",
-          "OTEL_SERVICE_NAME", "tracing.service");
+          TracingConfig.ENDPOINT_VARIABLE, "tracing.endpoint",
+          TracingConfig.HEADERS_VARIABLE, "tracing.headers",
+          TracingConfig.SERVICE_VARIABLE, "tracing.service");
 
   private final Map<String, String> environment;
   private final ConfigSettings settings;
@@ -74,7 +75,8 @@ final class ConfigEnvironment {
     this.settings = settings;
   }
 
-  void read() {
+  /** Reads the variables, and then the flags, which override them. */
+  void read(Map<String, String> flags) {
     environment.forEach(
         (name, value) -> {
           if (name.startsWith(PREFIX)
@@ -86,6 +88,24 @@ final class ConfigEnvironment {
           }
         });
     STANDARD.forEach(this::standard);
+    flags.forEach((key, text) -> settings.set(key, text, new Origin(Origin.Kind.FLAG, "--" + key)));
+    dropHeadersOfOtherCollector();
+  }
+
+  /** The standard headers contain the login for the collector that the standard variables name. */
+  private void dropHeadersOfOtherCollector() {
+    List<String> named =
+        Stream.of(TracingConfig.ENDPOINT_VARIABLE, "OTEL_EXPORTER_OTLP_TRACES_ENDPOINT")
+            .map(name -> environment.getOrDefault(name, ""))
+            .filter(endpoint -> !endpoint.isBlank())
+            .map(TracingConfig::collector)
+            .toList();
+    Origin standard = new Origin(Origin.Kind.ENVIRONMENT, TracingConfig.HEADERS_VARIABLE);
+    if (settings.get("tracing.headers").origin().equals(standard)
+        && !named.isEmpty()
+        && !named.contains(TracingConfig.collector(settings.get("tracing.endpoint").value()))) {
+      settings.set("tracing.headers", "", Origin.DEFAULT);
+    }
   }
 
   private static boolean isServiceLink(String name, String value) {

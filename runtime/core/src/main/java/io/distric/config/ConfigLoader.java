@@ -53,9 +53,7 @@ public final class ConfigLoader {
     if (file != null) {
       new ConfigFile(file, loader.settings).read();
     }
-    new ConfigEnvironment(environment, loader.settings).read();
-    flags.forEach(
-        (key, text) -> loader.settings.set(key, text, new Origin(Origin.Kind.FLAG, "--" + key)));
+    new ConfigEnvironment(environment, loader.settings).read(flags);
     return loader.finish();
   }
 
@@ -76,7 +74,7 @@ public final class ConfigLoader {
     ConfigLoader loader = new ConfigLoader();
     Origin origin = new Origin(Origin.Kind.FILE, source);
     values.forEach((key, text) -> loader.settings.set(key, text, origin));
-    new ConfigEnvironment(System.getenv(), loader.settings).read();
+    new ConfigEnvironment(System.getenv(), loader.settings).read(Map.of());
     return loader.finish();
   }
 

@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.net.URLDecoder;
 import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
 
@@ -30,6 +32,10 @@ public record TracingConfig(
     @Default("5s") Duration interval,
     @Default("8192") int spansMax) {
 
+  static final String ENDPOINT_VARIABLE = "OTEL_EXPORTER_OTLP_ENDPOINT";
+  static final String HEADERS_VARIABLE = "OTEL_EXPORTER_OTLP_HEADERS";
+  static final String SERVICE_VARIABLE = "OTEL_SERVICE_NAME";
+
   private static final Pattern HEADER = Pattern.compile("[^=\\s]+=([^%]|%\\p{XDigit}{2})*");
 
   public TracingConfig {
@@ -52,8 +58,35 @@ public record TracingConfig(
     return text.matches("https?://[^/?#\\s]+[^?#\\s]*");
   }
 
+  /** Returns the host and port of an endpoint, which can lack its scheme. */
+  static String collector(String endpoint) {
+    String url = endpoint.strip().toLowerCase(Locale.ROOT);
+    String address = url.replaceFirst("^\\w+://", "").replaceFirst("/.*", "");
+    if (!address.matches(".*:\\d+")) {
+      return address + (url.startsWith("http://") ? ":80" : ":443");
+    }
+    // One collector usually has both ports: 4317 for gRPC, and 4318 for HTTP.
+    return address.replaceFirst(":4317$", ":4318");
+  }
+
   static boolean areHeaders(String text) {
     return ValueParser.list(text).stream().allMatch(header -> HEADER.matcher(header).matches());
+  }
+
+  /** Returns the names of this process's variables of OpenTelemetry that have no effect. */
+  public List<String> ignoredVariables() {
+    return ignoredVariables(System.getenv());
+  }
+
+  List<String> ignoredVariables(Map<String, String> environment) {
+    Map<String, String> used =
+        Map.of(ENDPOINT_VARIABLE, endpoint, HEADERS_VARIABLE, headers, SERVICE_VARIABLE, service);
+    return environment.entrySet().stream()
+        .filter(it -> it.getKey().startsWith("OTEL_") && !it.getValue().isBlank())
+        .filter(it -> !it.getValue().strip().equals(used.getOrDefault(it.getKey(), "").strip()))
+        .map(Map.Entry::getKey)
+        .sorted()
+        .toList();
   }
 
   /** Whether the node sends traces. */

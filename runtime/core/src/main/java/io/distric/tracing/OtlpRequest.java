@@ -10,6 +10,7 @@ import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.List;
+import java.util.StringJoiner;
 
 /**
  * Encodes spans as an {@code ExportTraceServiceRequest} of OTLP. The numbers are those of the
@@ -75,7 +76,10 @@ final class OtlpRequest {
   }
 
   private static Fields ids(SpanContext span) {
-    return new Fields().bytes(1, span.getTraceIdBytes()).bytes(2, span.getSpanIdBytes());
+    Fields fields = new Fields().bytes(1, span.getTraceIdBytes()).bytes(2, span.getSpanIdBytes());
+    StringJoiner state = new StringJoiner(",");
+    span.getTraceState().forEach((key, value) -> state.add(key + "=" + value));
+    return state.length() == 0 ? fields : fields.text(3, state.toString());
   }
 
   private static int flags(SpanContext span, boolean remote) {

@@ -29,6 +29,10 @@ final class SpanQueue implements SpanProcessor {
 
   private static final long WARNING_NANOS = TimeUnit.MINUTES.toNanos(1);
 
+  /** How long a node that stops waits until the collector has the last spans. */
+  private static final long FLUSH_MILLIS = 2000;
+
+  private final CollectorClient collector;
   private final String url;
   private final int spansMax;
   private final Counter dropped;
@@ -43,11 +47,12 @@ final class SpanQueue implements SpanProcessor {
   private final BatchSpanProcessor batches;
 
   private SpanQueue(String url, TracingConfig config, Counter dropped, CollectorClient collector) {
+    this.collector = collector;
     this.url = url;
     this.spansMax = config.spansMax();
     this.dropped = dropped;
     this.batches =
-        BatchSpanProcessor.builder(new Sender(collector))
+        BatchSpanProcessor.builder(new Sender())
             .setMaxQueueSize(spansMax)
             .setScheduleDelay(config.interval())
             .build();
@@ -84,14 +89,22 @@ final class SpanQueue implements SpanProcessor {
 
   @Override
   public CompletableResultCode shutdown() {
-    return batches.shutdown();
+    CompletableResultCode flushed = batches.shutdown().join(FLUSH_MILLIS, TimeUnit.MILLISECONDS);
+    // Ends a batch that still waits for its retry.
+    collector.close();
+    return flushed;
   }
 
   private void lost(int spans, String reason) {
     dropped.increment(spans);
     long now = System.nanoTime();
     long last = warnedAt.get();
-    if (now - last >= WARNING_NANOS && warnedAt.compareAndSet(last, now)) {
+    if (now - last < WARNING_NANOS || !warnedAt.compareAndSet(last, now)) {
+      return;
+    }
+    if (spans == 0) {
+      LOG.warn("The collector at {} has sent a warning: {}", url, reason);
+    } else {
       LOG.warn(
           "The collector at {} did not accept traces, so that {} spans were lost: {}",
           url,
@@ -102,17 +115,11 @@ final class SpanQueue implements SpanProcessor {
 
   /** Sends batches to the collector. */
   private final class Sender implements SpanExporter {
-    private final CollectorClient collector;
-
-    Sender(CollectorClient collector) {
-      this.collector = collector;
-    }
-
     @Override
     public CompletableResultCode export(Collection<SpanData> batch) {
       int spans = batch.size();
       try {
-        collector.send(batch).ifPresent(reason -> lost(spans, reason));
+        collector.send(batch).ifPresent(loss -> lost(loss.spans(), loss.reason()));
       } catch (InterruptedException e) {
         dropped.increment(spans);
         Thread.currentThread().interrupt();
@@ -130,7 +137,6 @@ final class SpanQueue implements SpanProcessor {
 
     @Override
     public CompletableResultCode shutdown() {
-      collector.close();
       return CompletableResultCode.ofSuccess();
     }
   }

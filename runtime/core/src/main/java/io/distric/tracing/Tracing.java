@@ -17,16 +17,19 @@ import io.opentelemetry.context.propagation.TextMapGetter;
 import io.opentelemetry.sdk.resources.Resource;
 import io.opentelemetry.sdk.trace.SdkTracerProvider;
 import io.opentelemetry.sdk.trace.SpanLimits;
+import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Creates the spans of a node, and sends them to an OpenTelemetry collector. Messages that are not
  * traced have an invalid span, which has no effect. Thread-safe.
  *
- * <p>References to spans have the form of the HTTP header {@code traceparent}.
+ * <p>References to spans have the form of the HTTP header {@code traceparent}. A parent can also be
+ * a whole {@link TraceContext}, whose state the span inherits.
  */
 public final class Tracing implements AutoCloseable {
 
@@ -39,13 +42,13 @@ public final class Tracing implements AutoCloseable {
   /** Creates no spans. Passes on references to the spans of other nodes. */
   public static final Tracing OFF = new Tracing(null, 0, new SpanIds());
 
-  /** How long a node that stops waits until the collector has the last spans. */
-  private static final long FLUSH_MILLIS = 2000;
+  private static final Logger LOG = LoggerFactory.getLogger(Tracing.class);
 
   private static final int TEXT_LENGTH_MAX = 1000;
 
   private static final TextMapGetter<String> REFERENCE =
-      (reference, name) -> name.equals(HEADER) ? reference : null;
+      (reference, name) ->
+          name.equals(HEADER) ? TraceContext.parent(reference) : TraceContext.state(reference);
 
   private final @Nullable SdkTracerProvider provider;
   private final Tracer tracer;
@@ -67,6 +70,14 @@ public final class Tracing implements AutoCloseable {
    */
   public static Tracing open(
       TracingConfig config, String node, String version, MeterRegistry registry) {
+    List<String> ignored = config.ignoredVariables();
+    if (!ignored.isEmpty()) {
+      LOG.warn(
+          "DistriC ignores the variables {}, and sends {}. To change this, use the settings in the"
+              + " section 'tracing'",
+          String.join(", ", ignored),
+          config.enabled() ? "traces to tracing.endpoint" : "no traces");
+    }
     if (!config.enabled()) {
       return OFF;
     }
@@ -173,12 +184,11 @@ public final class Tracing implements AutoCloseable {
   @Override
   public void close() {
     if (provider != null) {
-      provider.shutdown().join(FLUSH_MILLIS, TimeUnit.MILLISECONDS);
+      provider.shutdown();
     }
   }
 
   private static Context context(String reference) {
-    return W3CTraceContextPropagator.getInstance()
-        .extract(Context.root(), TraceContext.parent(reference), REFERENCE);
+    return W3CTraceContextPropagator.getInstance().extract(Context.root(), reference, REFERENCE);
   }
 }

@@ -8,6 +8,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.TextFormat;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.distric.tracing.CollectorClient.Loss;
 import io.opentelemetry.api.common.Attributes;
 import io.opentelemetry.api.trace.SpanContext;
 import io.opentelemetry.api.trace.SpanKind;
@@ -16,6 +17,7 @@ import io.opentelemetry.api.trace.TraceFlags;
 import io.opentelemetry.api.trace.TraceState;
 import io.opentelemetry.context.Context;
 import io.opentelemetry.proto.collector.trace.v1.ExportTraceServiceRequest;
+import io.opentelemetry.proto.collector.trace.v1.ExportTraceServiceResponse;
 import io.opentelemetry.proto.trace.v1.Span;
 import io.opentelemetry.sdk.trace.ReadableSpan;
 import io.opentelemetry.sdk.trace.SdkTracerProvider;
@@ -25,6 +27,8 @@ import io.opentelemetry.sdk.trace.export.SpanExporter;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +39,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Reads the requests with the classes that OpenTelemetry generates from its protocol. */
 final class CollectorClientTest {
@@ -44,11 +51,13 @@ final class CollectorClientTest {
           "4bf92f3577b34da6a3ce929d0e0e4736",
           "00f067aa0ba902b7",
           TraceFlags.getSampled(),
-          TraceState.getDefault());
+          TraceState.builder().put("b", "2").put("a", "1").build());
 
   private final Queue<Integer> statuses = new ConcurrentLinkedQueue<>();
   private final Queue<ExportTraceServiceRequest> requests = new ConcurrentLinkedQueue<>();
   private final SpanData span = span();
+  private volatile byte[] body = {};
+  private volatile String retryAfter = "0";
   private HttpServer server;
 
   @BeforeEach
@@ -59,7 +68,9 @@ final class CollectorClientTest {
         exchange -> {
           requests.add(ExportTraceServiceRequest.parseFrom(exchange.getRequestBody()));
           boolean known = "secret".equals(exchange.getRequestHeaders().getFirst("login"));
-          exchange.sendResponseHeaders(known ? statuses.remove() : 401, -1);
+          exchange.getResponseHeaders().set("Retry-After", retryAfter);
+          exchange.sendResponseHeaders(known ? statuses.remove() : 401, 0);
+          exchange.getResponseBody().write(body);
           exchange.close();
         });
     server.start();
@@ -77,7 +88,7 @@ final class CollectorClientTest {
     Span.Builder expected = Span.newBuilder();
     TextFormat.merge(
         """
-        name: "größe" kind: SPAN_KIND_CLIENT flags: 0x301
+        name: "größe" kind: SPAN_KIND_CLIENT flags: 0x301 trace_state: "a=1,b=2"
         start_time_unix_nano: 1800000000000000000 end_time_unix_nano: 1800000002000000000
         attributes { key: "a" value { int_value: -300 } }
         events {
@@ -95,7 +106,12 @@ final class CollectorClientTest {
         .setTraceId(trace)
         .setParentSpanId(parent)
         .setSpanId(ByteString.fromHex(span.getSpanId()));
-    expected.addLinksBuilder().setTraceId(trace).setSpanId(parent).setFlags(0x301);
+    expected
+        .addLinksBuilder()
+        .setTraceId(trace)
+        .setSpanId(parent)
+        .setFlags(0x301)
+        .setTraceState("a=1,b=2");
 
     // when
     Optional<String> problem = send("secret");
@@ -106,6 +122,77 @@ final class CollectorClientTest {
     var scope = requests.element().getResourceSpans(0).getScopeSpans(0);
     assertEquals("distric", scope.getScope().getName());
     assertEquals(List.of(expected.build()), scope.getSpansList());
+  }
+
+  @Test
+  @Tag("slow")
+  void shouldWaitAsLongAsTheCollectorAsks() throws Exception {
+    // given
+    statuses.addAll(List.of(429, 200));
+    retryAfter = "3";
+    long began = System.nanoTime();
+
+    // then
+    assertEquals(Optional.empty(), send("secret"));
+    assertTrue(Duration.ofNanos(System.nanoTime() - began).toMillis() >= 2990);
+  }
+
+  @Test
+  void shouldSendNoOtherBatchDuringALongWait() throws Exception {
+    // given
+    statuses.add(503);
+    retryAfter = "3600";
+
+    try (CollectorClient client = client("secret")) {
+      // when
+      assertEquals(1, client.send(List.of(span)).orElseThrow().spans());
+      Loss next = client.send(List.of(span)).orElseThrow();
+
+      // then
+      assertTrue(next.reason().startsWith("it has asked to wait"), next.reason());
+      assertEquals(1, requests.size());
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, 0", "2, 2", "99, 3", "-1, 0"})
+  void shouldCountTheSpansThatAPartialSuccessRejects(long rejected, int lost) throws Exception {
+    // given
+    statuses.add(200);
+    var response = ExportTraceServiceResponse.newBuilder();
+    response.getPartialSuccessBuilder().setRejectedSpans(rejected).setErrorMessage("too old");
+    body = response.build().toByteArray();
+
+    try (CollectorClient client = client("secret")) {
+      // when
+      Loss loss = client.send(List.of(span, span, span)).orElseThrow();
+
+      // then
+      assertEquals(
+          new Loss(lost, "it accepted " + (3 - lost) + " of 3 spans: 'too old'. Check its log"),
+          loss);
+    }
+  }
+
+  @Test
+  void shouldAcceptASuccessWithALongForeignBody() throws Exception {
+    // given
+    statuses.add(200);
+    body = "<html>".repeat(50_000).getBytes(StandardCharsets.UTF_8);
+
+    // then
+    assertEquals(Optional.empty(), send("secret"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"bad key\nsecret", "\010\003\022\016bad key secret\032\002\012\000"})
+  void shouldQuoteATextOrStatusWithoutTheLogin(String answer) throws Exception {
+    // given
+    statuses.add(400);
+    body = answer.getBytes(StandardCharsets.UTF_8);
+
+    // then
+    assertTrue(send("secret").orElseThrow().contains("(400): 'bad key ***'."));
   }
 
   @Test
@@ -131,10 +218,14 @@ final class CollectorClientTest {
   }
 
   private Optional<String> send(String login) throws InterruptedException {
-    String url = "http://127.0.0.1:" + server.getAddress().getPort() + "/v1/traces";
-    try (CollectorClient client = new CollectorClient(url, Map.of("login", login))) {
-      return client.send(List.of(span));
+    try (CollectorClient client = client(login)) {
+      return client.send(List.of(span)).map(Loss::reason);
     }
+  }
+
+  private CollectorClient client(String login) {
+    String url = "http://127.0.0.1:" + server.getAddress().getPort() + "/v1/traces";
+    return new CollectorClient(url, Map.of("login", login));
   }
 
   private static SpanData span() {

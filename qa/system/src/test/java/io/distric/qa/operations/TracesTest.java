@@ -172,6 +172,7 @@ final class TracesTest {
     assertEquals(Span.SpanKind.SPAN_KIND_CLIENT, call.getKind());
     assertEquals("204", attribute(call, "http.response.status_code"));
     assertEquals("00-" + TRACE + "-" + id(call) + "-01 a=1", CALLS.get("{\"order\":\"m1\"}"));
+    collector.trace(TRACE).forEach(it -> assertEquals("a=1", it.getTraceState(), it.getName()));
     assertEquals("shop", collector.resource("service.name"));
   }
 

@@ -1,6 +1,7 @@
 package io.distric.task.http;
 
 import io.distric.dsl.ast.TaskError;
+import io.distric.job.RetryAfter;
 import io.distric.task.api.TaskContext;
 import io.distric.task.api.TaskOutcome;
 import java.io.IOException;
@@ -173,7 +174,8 @@ public final class HttpCall {
   private TaskOutcome outcome(HttpResponse<InputStream> response, HttpStatuses ok)
       throws IOException {
     if (attempt != null) {
-      attempt.retryAfter(RetryAfter.of(response.headers(), Instant.now()));
+      attempt.retryAfter(
+          RetryAfter.of(response.headers().firstValue("retry-after").orElse(""), Instant.now()));
     }
     HttpBody body = HttpBody.read(response, bytesMax);
     int status = response.statusCode();

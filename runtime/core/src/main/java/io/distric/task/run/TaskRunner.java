@@ -340,7 +340,8 @@ public final class TaskRunner {
 
     @Override
     public Span startCall(String name) {
-      return tracing.start(name, SpanKind.CLIENT, Tracing.reference(span));
+      String parent = TraceContext.ofTasks(Tracing.reference(span), assignment.trace());
+      return tracing.start(name, SpanKind.CLIENT, parent);
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.distric.api.Event;
 import io.distric.api.InstanceRecord;
 import io.distric.command.Command;
 import io.distric.command.TaggedFields;
+import io.distric.command.TraceContext;
 import io.distric.command.TraceParent;
 import io.distric.tracing.Tracing;
 import io.opentelemetry.api.trace.Span;
@@ -67,9 +68,11 @@ final class PartitionSpans {
   }
 
   private static @Nullable String trace(Command command) {
-    return command instanceof Command.AcceptMessage message
-        ? message.fields().text(TaggedFields.Field.TRACE)
-        : null;
+    if (!(command instanceof Command.AcceptMessage message)) {
+      return null;
+    }
+    String span = message.fields().text(TaggedFields.Field.TRACE);
+    return span == null ? null : TraceContext.withState(span, message.fields());
   }
 
   /**
@@ -87,7 +90,9 @@ final class PartitionSpans {
     String outer = parent == null ? message : TraceParent.ofInstance(message, parent.instance());
     SpanBuilder builder =
         tracing
-            .span(isLoopElement ? "run loop" : "run workflow " + instance.workflow(), outer)
+            .span(
+                isLoopElement ? "run loop" : "run workflow " + instance.workflow(),
+                TraceContext.withState(outer, instance.fields()))
             .setStartTimestamp(toWall.applyAsLong(instance.createdAt()), TimeUnit.MILLISECONDS);
     Span span = tracing.ofInstance(builder, message, instance.id());
     span.setAttribute("distric.instance.id", instance.id().toString());

@@ -12,6 +12,7 @@ import io.distric.command.Command;
 import io.distric.command.FieldChanges;
 import io.distric.command.SenderRoles;
 import io.distric.command.TaggedFields;
+import io.distric.command.TraceContext;
 import io.distric.dsl.ast.Table;
 import io.distric.dsl.match.MalformedMessage;
 import io.distric.dsl.match.Matches;
@@ -190,7 +191,8 @@ final class Evaluation {
   }
 
   private void evaluateTraced(InboundMessage message, String trace, long now) {
-    span = settings.tracing().start("evaluate rules", SpanKind.INTERNAL, trace);
+    String parent = TraceContext.withState(trace, message.start());
+    span = settings.tracing().start("evaluate rules", SpanKind.INTERNAL, parent);
     try (LogIds _ = LogIds.of(trace)) {
       evaluateSafely(message, now);
     } finally {

@@ -1,13 +1,12 @@
-package io.distric.task.http;
+package io.distric.job;
 
-import java.net.http.HttpHeaders;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeFormatter;
 
 /** Reads the header {@code Retry-After} of HTTP responses. */
-final class RetryAfter {
+public final class RetryAfter {
 
   private static final Duration MAX = Duration.ofDays(1);
 
@@ -16,10 +15,10 @@ final class RetryAfter {
   /**
    * Returns the requested delay. The header contains a number of seconds or a date.
    *
-   * @return at most one day; zero if the header is missing, invalid or in the past
+   * @return at most one day; zero if the header is empty, invalid or in the past
    */
-  static Duration of(HttpHeaders headers, Instant now) {
-    String value = headers.firstValue("retry-after").orElse("").strip();
+  public static Duration of(String header, Instant now) {
+    String value = header.strip();
     if (value.isEmpty()) {
       return Duration.ZERO;
     }

@@ -1,12 +1,9 @@
-package io.distric.task.http;
+package io.distric.job;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import java.net.http.HttpHeaders;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -25,10 +22,6 @@ final class RetryAfterTest {
     "-5, PT0S",
   })
   void shouldReadSecondsAndDates(String value, Duration expected) {
-    // given
-    HttpHeaders headers = HttpHeaders.of(Map.of("Retry-After", List.of(value)), (k, v) -> true);
-
-    // then
-    assertEquals(expected, RetryAfter.of(headers, NOW));
+    assertEquals(expected, RetryAfter.of(value, NOW));
   }
 }
