@@ -32,13 +32,14 @@ public final class ParseCache implements WorkflowLanguage {
 
     /** In the order of their last use. */
     @SuppressWarnings("ArrayAsKeyOfSetOrMap") // by identity, because hashing would read the text
-    final LinkedHashMap<byte[], Value> values = new LinkedHashMap<>(16, 0.75f, true);
+    final LinkedHashMap<byte[], Value> values = new LinkedHashMap<>();
 
     long bytes;
 
-    void add(byte[] json, Value value) {
-      values.put(json, value);
-      bytes += json.length;
+    void use(byte[] json, Value value) {
+      if (values.putLast(json, value) == null) {
+        bytes += json.length;
+      }
       while (values.size() > (bytes > BYTES_MAX ? ENTRIES_MIN : ENTRIES_MAX)) {
         bytes -= values.pollFirstEntry().getKey().length;
       }
@@ -62,8 +63,8 @@ public final class ParseCache implements WorkflowLanguage {
     Value value = known.values.get(json);
     if (value == null) {
       value = language.parse(json);
-      known.add(json, value);
     }
+    known.use(json, value);
     return value;
   }
 
