@@ -90,8 +90,8 @@ public final class DueWork {
   }
 
   private void addSteps(InstanceState instance) {
-    for (int ordinal = 0; ordinal < instance.tasks.length; ordinal++) {
-      TaskState task = instance.tasks[ordinal];
+    for (int ordinal = 0; ordinal < instance.tasks.size(); ordinal++) {
+      TaskState task = instance.tasks.get(ordinal);
       if (task != null
           && task.due() <= time
           && !instance.header.holdsTimer(instance.header.pause, ordinal, task)) {

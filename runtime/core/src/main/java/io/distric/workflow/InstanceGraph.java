@@ -146,7 +146,7 @@ final class InstanceGraph {
   }
 
   private GraphStep.@Nullable Progress progress(PlanNode node) {
-    TaskState task = instance == null ? null : instance.tasks[node.ordinal()];
+    TaskState task = instance == null ? null : instance.tasks.get(node.ordinal());
     NestedRuns runs = NestedRuns.of(task);
     if (runs == null || !(node.work() instanceof PlanNode.Foreach) || runs.items().size() == 0) {
       return null;
@@ -161,7 +161,7 @@ final class InstanceGraph {
     if (instance == null) {
       return record == null ? null : SentInputs.find(record, node.id());
     }
-    TaskState task = instance.tasks[node.ordinal()];
+    TaskState task = instance.tasks.get(node.ordinal());
     if (task == null || !(node.work() instanceof PlanNode.RunTask)) {
       return null;
     }

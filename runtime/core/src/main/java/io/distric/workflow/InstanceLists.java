@@ -193,7 +193,7 @@ public final class InstanceLists {
   }
 
   private static Optional<TaskState> taskOf(InstanceState instance, int ordinal) {
-    return Optional.ofNullable(instance.tasks[ordinal]);
+    return Optional.ofNullable(instance.tasks.get(ordinal));
   }
 
   EngineState state() {

@@ -255,8 +255,8 @@ public final class PartitionEngine {
     UUID id = InstanceIds.instanceOf(task);
     int ordinal = InstanceIds.ordinalOf(task);
     return Optional.ofNullable(state.openOrFailed(id))
-        .filter(instance -> ordinal >= 0 && ordinal < instance.tasks.length)
-        .map(instance -> instance.tasks[ordinal])
+        .filter(instance -> ordinal >= 0 && ordinal < instance.tasks.size())
+        .map(instance -> instance.tasks.get(ordinal))
         .map(TaskState::worker)
         .map(WorkerRef::session);
   }

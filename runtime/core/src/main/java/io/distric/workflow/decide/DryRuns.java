@@ -52,8 +52,8 @@ public final class DryRuns {
   public List<Assignment> assignments(Set<String> sessions) {
     List<Assignment> running = new ArrayList<>();
     for (InstanceState instance : state.sessions.instancesAt(sessions, state.instances)) {
-      for (int ordinal = 0; ordinal < instance.tasks.length; ordinal++) {
-        TaskState task = instance.tasks[ordinal];
+      for (int ordinal = 0; ordinal < instance.tasks.size(); ordinal++) {
+        TaskState task = instance.tasks.get(ordinal);
         WorkerRef worker = task == null ? null : task.worker();
         if (task != null
             && worker != null

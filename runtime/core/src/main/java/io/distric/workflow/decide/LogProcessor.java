@@ -46,7 +46,7 @@ final class LogProcessor {
       InstanceState instance, Command.EndAttempt report) {
     int ordinal = InstanceIds.ordinalOf(report.task());
     TaskState task =
-        ordinal < 0 || ordinal >= instance.tasks.length ? null : instance.tasks[ordinal];
+        ordinal < 0 || ordinal >= instance.tasks.size() ? null : instance.tasks.get(ordinal);
     if (task == null || report.attempt() < 1 || report.attempt() > task.attempt()) {
       return Optional.empty();
     }

@@ -13,7 +13,6 @@ import io.distric.workflow.state.instance.InstanceState;
 import io.distric.workflow.state.queue.UnendedAttempts;
 import io.distric.workflow.state.steps.TaskState;
 import io.distric.workflow.state.steps.WorkerRef;
-import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -52,9 +51,9 @@ record LoseWorkersProcessor(EngineState state, Decider decider) {
   private Suspects suspects(String session) {
     SequencedMap<UUID, TaskState> lost = new LinkedHashMap<>();
     for (InstanceState instance : state.sessions.instancesAt(List.of(session), state.instances)) {
-      for (int i = 0; i < instance.tasks.length; i++) {
-        if (runsAt(instance.tasks[i], List.of(session))) {
-          lost.put(instance.header.taskId(i), Objects.requireNonNull(instance.tasks[i]));
+      for (int i = 0; i < instance.tasks.size(); i++) {
+        if (runsAt(instance.tasks.get(i), List.of(session))) {
+          lost.put(instance.header.taskId(i), Objects.requireNonNull(instance.tasks.get(i)));
         }
       }
     }
@@ -75,7 +74,7 @@ record LoseWorkersProcessor(EngineState state, Decider decider) {
   }
 
   private static boolean runsAt(InstanceState instance, List<String> sessions) {
-    return Arrays.stream(instance.tasks).anyMatch(task -> runsAt(task, sessions));
+    return instance.tasks.stream().anyMatch(task -> runsAt(task, sessions));
   }
 
   private static boolean runsAt(@Nullable TaskState task, List<String> sessions) {

@@ -109,9 +109,9 @@ final class ReportProcessor {
     InstanceState instance = decision.instances.get(InstanceIds.instanceOf(task));
     int ordinal = InstanceIds.ordinalOf(task);
     TaskState known =
-        instance == null || ordinal < 0 || ordinal >= instance.tasks.length
+        instance == null || ordinal < 0 || ordinal >= instance.tasks.size()
             ? null
-            : instance.tasks[ordinal];
+            : instance.tasks.get(ordinal);
     if (instance == null || known == null) {
       decision.reject(
           Outcome.Reason.NOT_FOUND,

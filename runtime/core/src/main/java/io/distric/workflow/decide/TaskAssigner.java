@@ -49,7 +49,7 @@ record TaskAssigner(EngineState state, DecisionRunner runner, PauseProcessor pau
   private boolean lacksScheduling(InstanceState instance, int ordinal) {
     return instance.header.policy(ordinal).computesScheduling()
         && state.has(EngineFeature.COMPUTED_SCHEDULING)
-        && Objects.requireNonNull(instance.tasks[ordinal]).scheduling() == null;
+        && Objects.requireNonNull(instance.tasks.get(ordinal)).scheduling() == null;
   }
 
   private static void reschedule(InstanceDraft instance, int ordinal) {
@@ -58,7 +58,7 @@ record TaskAssigner(EngineState state, DecisionRunner runner, PauseProcessor pau
   }
 
   private void start(InstanceState instance, int ordinal, ReservedSlots slots) {
-    TaskState task = Objects.requireNonNull(instance.tasks[ordinal]);
+    TaskState task = Objects.requireNonNull(instance.tasks.get(ordinal));
     TaskDemand demand = state.demand(instance.header, ordinal, task);
     String affinity = demand.affinity() ? affinity(instance, ordinal) : "";
     ReservedSlots.Slot slot = slots.take(demand, affinity, state.sessions);

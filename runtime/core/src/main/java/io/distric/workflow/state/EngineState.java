@@ -355,8 +355,8 @@ public final class EngineState {
 
   /** Adds all tasks of an instance to the ready queue and to the running tasks of their workers. */
   void addTasks(InstanceState instance) {
-    for (int ordinal = 0; ordinal < instance.tasks.length; ordinal++) {
-      addTask(instance.header, ordinal, instance.tasks[ordinal]);
+    for (int ordinal = 0; ordinal < instance.tasks.size(); ordinal++) {
+      addTask(instance.header, ordinal, instance.tasks.get(ordinal));
     }
   }
 

@@ -108,35 +108,34 @@ public final class OpenInstances implements StatePart<OpenInstances.Change> {
     state.nextSequence = Math.max(state.nextSequence, instance.sequence + 1);
   }
 
-  @SuppressWarnings("ReferenceEquality") // task states are immutable: a change replaces the object
   private void applyTasks(@Nullable InstanceState before, InstanceState after) {
     List<Integer> ready = new ArrayList<>(0);
-    for (int ordinal = 0; ordinal < after.tasks.length; ordinal++) {
-      TaskState from = before == null ? null : before.tasks[ordinal];
-      TaskState to = after.tasks[ordinal];
-      if (from == to) {
-        continue;
-      }
-      state.removeTask(after.header, ordinal, from);
-      if (to != null && to.stage() == TaskState.Stage.READY) {
-        ready.add(ordinal);
-      } else {
-        state.addTask(after.header, ordinal, to);
-      }
-    }
+    after.tasks.forEachChanged(
+        before == null ? null : before.tasks,
+        ordinal -> {
+          state.removeTask(
+              after.header, ordinal, before == null ? null : before.tasks.get(ordinal));
+          TaskState to = after.tasks.get(ordinal);
+          if (to != null && to.stage() == TaskState.Stage.READY) {
+            ready.add(ordinal);
+          } else {
+            state.addTask(after.header, ordinal, to);
+          }
+        });
     // The queue expects tasks in the order of their positions, which can differ from the ordinals.
     if (ready.size() > 1) {
       ready.sort(
-          Comparator.comparingLong(ordinal -> Objects.requireNonNull(after.tasks[ordinal]).mark()));
+          Comparator.comparingLong(
+              ordinal -> Objects.requireNonNull(after.tasks.get(ordinal)).mark()));
     }
     for (int ordinal : ready) {
-      state.addTask(after.header, ordinal, after.tasks[ordinal]);
+      state.addTask(after.header, ordinal, after.tasks.get(ordinal));
     }
   }
 
   private void replace(InstanceState old, InstanceState moved) {
-    for (int i = 0; i < old.tasks.length; i++) {
-      state.removeTask(old.header, i, old.tasks[i]);
+    for (int i = 0; i < old.tasks.size(); i++) {
+      state.removeTask(old.header, i, old.tasks.get(i));
     }
     state.definitions.opened(moved.header, state.index);
     state.remove(old.header);

@@ -53,7 +53,7 @@ public final class OpenSteps {
       }
     }
     for (PlanNode node : instance.header.plan.nodes) {
-      TaskState task = instance.tasks[node.ordinal()];
+      TaskState task = instance.tasks.get(node.ordinal());
       if (task != null && !hasRunningBlock(instance, node)) {
         read(instance.header, node, task);
       }
@@ -64,7 +64,7 @@ public final class OpenSteps {
   private static boolean hasRunningBlock(InstanceState instance, PlanNode node) {
     TaskState block =
         node.work() instanceof PlanNode.Wait wait && wait.block() >= 0
-            ? instance.tasks[wait.block()]
+            ? instance.tasks.get(wait.block())
             : null;
     return block != null && block.runs() != null && !block.runs().open().isEmpty();
   }

@@ -127,7 +127,7 @@ public record SignalFate(SignalProgress progress, boolean awaitsRetry, List<Stri
         Arrays.stream(instance.header.plan.nodes)
             .flatMap(
                 node ->
-                    Stream.ofNullable(instance.tasks[node.ordinal()])
+                    Stream.ofNullable(instance.tasks.get(node.ordinal()))
                         .filter(it -> !it.isFinished(node)))
             .flatMap(SignalFate::stoppedIn);
     return Stream.concat(
@@ -162,7 +162,7 @@ public record SignalFate(SignalProgress progress, boolean awaitsRetry, List<Stri
       // A move has removed the step.
       return true;
     }
-    TaskState task = instance.tasks[node.ordinal()];
+    TaskState task = instance.tasks.get(node.ordinal());
     return task != null && (task.isFinished(node) || keepsWait(task, signal.path()));
   }
 

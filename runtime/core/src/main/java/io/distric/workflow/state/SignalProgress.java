@@ -17,7 +17,6 @@ import io.distric.workflow.state.steps.TaskState;
 import io.distric.workflow.state.tables.InstanceTable;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -67,7 +66,7 @@ public enum SignalProgress {
       return false;
     }
     for (PlanNode node : instance.header.plan.nodes) {
-      TaskState task = instance.tasks[node.ordinal()];
+      TaskState task = instance.tasks.get(node.ordinal());
       if (task == null || task.stage() != TaskState.Stage.NESTED) {
         continue;
       }
@@ -168,7 +167,7 @@ public enum SignalProgress {
       PlanNode own = instance.header.plan.named(signal.path().get(depth).id());
       if (own != null
           && instance.header.plan.followers(own.ordinal()).stream()
-              .anyMatch(it -> it != own.ordinal() && pauses(instance.tasks[it], instances))) {
+              .anyMatch(it -> it != own.ordinal() && pauses(instance.tasks.get(it), instances))) {
         return true;
       }
     }
@@ -180,7 +179,7 @@ public enum SignalProgress {
         && task.stage() == TaskState.Stage.NESTED
         && (task.due() != Long.MAX_VALUE
             || nested(task, instances)
-                .flatMap(it -> Arrays.stream(it.tasks))
+                .flatMap(it -> it.tasks.stream())
                 .anyMatch(it -> pauses(it, instances)));
   }
 
@@ -191,7 +190,7 @@ public enum SignalProgress {
     for (TakenSignals.Step step : signal.path().subList(0, signal.path().size() - 1)) {
       PlanNode node = chain.getLast().header.plan.named(step.id());
       Optional<InstanceState> next =
-          nested(node == null ? null : chain.getLast().tasks[node.ordinal()], instances)
+          nested(node == null ? null : chain.getLast().tasks.get(node.ordinal()), instances)
               .filter(it -> Objects.requireNonNull(it.header.nesting).number() == step.number())
               .findFirst();
       if (next.isEmpty()) {
@@ -215,7 +214,7 @@ public enum SignalProgress {
       return false;
     }
     for (PlanNode node : instance.header.plan.nodes) {
-      TaskState task = instance.tasks[node.ordinal()];
+      TaskState task = instance.tasks.get(node.ordinal());
       if (task != null && isBusy(node, task)) {
         return false;
       }

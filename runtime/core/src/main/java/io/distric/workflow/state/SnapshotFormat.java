@@ -277,7 +277,7 @@ public final class SnapshotFormat {
       restoring.flush();
     }
     InstanceState outer = state.instances.get(place.outer());
-    if (outer == null || place.ordinal() >= outer.tasks.length) {
+    if (outer == null || place.ordinal() >= outer.tasks.size()) {
       throw in.block.damaged("the outer instance of '" + id + "' is missing");
     }
     Nesting nesting = Nesting.of(outer.header, place.ordinal(), place.number(), id);

@@ -11,6 +11,7 @@ import io.distric.workflow.state.steps.SignalStart;
 import io.distric.workflow.state.steps.StoppedRun;
 import io.distric.workflow.state.steps.StoppedRuns;
 import io.distric.workflow.state.steps.TaskState;
+import io.distric.workflow.state.steps.TaskStates;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -113,6 +114,9 @@ public final class UnusedSignals {
   }
 
   private static void forStopped(InstanceState instance, Consumer<StoppedRun> action) {
+    if (!instance.tasks.has(TaskStates.WITH_SIGNALS)) {
+      return;
+    }
     for (TaskState task : instance.tasks) {
       StoppedRuns.holdersIn(task).forEach(action);
     }

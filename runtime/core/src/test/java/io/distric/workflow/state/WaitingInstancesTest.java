@@ -20,8 +20,8 @@ import io.distric.workflow.ListRig;
 import io.distric.workflow.PartitionEngine;
 import io.distric.workflow.TestWorld;
 import io.distric.workflow.outcome.Applied;
-import io.distric.workflow.state.instance.InstanceActivity;
 import io.distric.workflow.state.instance.StoredKeys;
+import io.distric.workflow.state.steps.TaskStates;
 import io.distric.workflow.state.tables.InstanceDisk;
 import io.distric.workflow.state.tables.InstanceFiles;
 import io.distric.workflow.state.tables.InstanceMemory;
@@ -371,7 +371,7 @@ final class WaitingInstancesTest {
 
   @Test
   void shouldMoveAnInstanceWithVeryManyNestedOnesOnlyIfTheHeapIsFull() throws IOException {
-    int many = InstanceActivity.NESTED_MAX + 1;
+    int many = TaskStates.NESTED_MAX + 1;
     assertEquals(0, inHeapAfterLoop(many - 1, ROOMY));
     assertEquals(1, inHeapAfterLoop(many, ROOMY));
     assertEquals(0, inHeapAfterLoop(many, 0));

@@ -98,7 +98,7 @@ public final class Causes {
       }
       undoes =
           outer.header.plan.node(nesting.ordinal()).work() instanceof PlanNode.Block block
-              && hasUndoSignal(block, outer.tasks[block.owner()]);
+              && hasUndoSignal(block, outer.tasks.get(block.owner()));
       nesting = outer.header.nesting;
     }
     return undoes;

@@ -10,10 +10,8 @@ import io.distric.workflow.state.effects.RecordLimits;
 import io.distric.workflow.state.instance.InstanceHeader;
 import io.distric.workflow.state.instance.InstanceState;
 import io.distric.workflow.state.steps.NestedRuns;
-import io.distric.workflow.state.steps.TaskState;
-import java.util.Arrays;
+import io.distric.workflow.state.steps.TaskStates;
 import java.util.Collection;
-import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -160,7 +158,7 @@ public final class Growth {
   /** Returns whether a planned instance can start now. */
   public boolean starts(InstanceState outer, UUID nested) {
     return entry == null
-        || (hasRoom(entry.state, outer.header, nested.equals(firstOpen(Arrays.asList(outer.tasks))))
+        || (hasRoom(entry.state, outer.header, nested.equals(firstOpen(outer.tasks)))
             && firesTimers()
             && entry.budget.allows(EntryBudget.Work.NESTED_STARTS));
   }
@@ -181,18 +179,13 @@ public final class Growth {
     InstanceState outer =
         instance.nesting == null ? null : state.instances.get(instance.nesting.outer());
     return outer == null
-        || (instance.id().equals(firstOpen(Arrays.asList(outer.tasks)))
-            && isFirst(state, outer.header));
+        || (instance.id().equals(firstOpen(outer.tasks)) && isFirst(state, outer.header));
   }
 
-  private static @Nullable UUID firstOpen(List<@Nullable TaskState> tasks) {
-    for (TaskState task : tasks) {
-      NestedRuns runs = NestedRuns.of(task);
-      if (runs != null && !runs.open().isEmpty()) {
-        return runs.open().getFirst();
-      }
-    }
-    return null;
+  private static @Nullable UUID firstOpen(TaskStates tasks) {
+    int ordinal = tasks.next(TaskStates.WITH_OPEN_RUNS, 0);
+    NestedRuns runs = ordinal < 0 ? null : NestedRuns.of(tasks.get(ordinal));
+    return runs == null ? null : runs.open().getFirst();
   }
 
   /**

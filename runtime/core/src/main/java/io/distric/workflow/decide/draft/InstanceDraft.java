@@ -20,9 +20,8 @@ import io.distric.workflow.state.steps.AttemptHistory;
 import io.distric.workflow.state.steps.NestedRuns;
 import io.distric.workflow.state.steps.Signal;
 import io.distric.workflow.state.steps.TaskState;
+import io.distric.workflow.state.steps.TaskStates;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
@@ -44,7 +43,7 @@ public final class InstanceDraft {
   private final Decision decision;
   private final EntryContext context;
   private final @Nullable InstanceState before;
-  private final @Nullable TaskState[] tasks;
+  private TaskStates tasks;
   private InstanceHeader header;
   private Phase phase = Phase.MAIN;
   private boolean compensating;
@@ -65,7 +64,7 @@ public final class InstanceDraft {
     this.context = decision.context();
     this.before = null;
     this.header = header;
-    this.tasks = new TaskState[header.plan.nodes.length];
+    this.tasks = TaskStates.none(header.plan.nodes.length);
     // A nested instance gets its record from the outer one.
     this.effects =
         header.nesting == null && has(EngineFeature.EFFECT_RECORD) ? EffectRecord.EMPTY : null;
@@ -76,7 +75,7 @@ public final class InstanceDraft {
     this.context = decision.context();
     this.before = before;
     this.header = state.header;
-    this.tasks = state.tasks.clone();
+    this.tasks = state.tasks;
     this.phase = state.phase;
     this.compensating = state.compensating;
     this.error = state.error;
@@ -220,19 +219,18 @@ public final class InstanceDraft {
   }
 
   /** Returns the states of all steps, in the order of the plan. */
-  public List<@Nullable TaskState> tasks() {
-    return Collections.<@Nullable TaskState>unmodifiableList(
-        Arrays.<@Nullable TaskState>asList(tasks));
+  public TaskStates tasks() {
+    return tasks;
   }
 
   /** Returns the state of a step, or null if it has none yet. */
   public @Nullable TaskState find(int ordinal) {
-    return tasks[ordinal];
+    return tasks.get(ordinal);
   }
 
   /** Returns the state of a step that has one. */
   public TaskState task(int ordinal) {
-    return required(tasks[ordinal], ordinal, "state");
+    return required(tasks.get(ordinal), ordinal, "state");
   }
 
   /** Returns the progress of a step that has nested instances. */
@@ -249,17 +247,17 @@ public final class InstanceDraft {
   }
 
   public boolean isIn(int ordinal, TaskState.Stage stage) {
-    TaskState task = tasks[ordinal];
+    TaskState task = tasks.get(ordinal);
     return task != null && task.stage() == stage;
   }
 
   /** Returns whether a step has started or was skipped. */
   public boolean begun(int ordinal) {
-    return tasks[ordinal] != null && !isIn(ordinal, TaskState.Stage.RESET);
+    return tasks.get(ordinal) != null && !isIn(ordinal, TaskState.Stage.RESET);
   }
 
   public boolean ended(int ordinal) {
-    TaskState task = tasks[ordinal];
+    TaskState task = tasks.get(ordinal);
     return task != null && task.stage().ended();
   }
 
@@ -268,7 +266,7 @@ public final class InstanceDraft {
   }
 
   void put(int ordinal, @Nullable TaskState task) {
-    tasks[ordinal] = task;
+    tasks = tasks.with(ordinal, task);
   }
 
   /** Returns the {@link TaskState#order} of a step that ends now. */
@@ -278,7 +276,9 @@ public final class InstanceDraft {
 
   /** Drops the order and the values of a step that had ended, and runs again. */
   void forgetEnd() {
-    ended = TaskState.renumber(tasks);
+    @Nullable TaskState[] all = tasks.copy();
+    ended = TaskState.renumber(all);
+    tasks = TaskStates.of(all);
     scope = null;
   }
 

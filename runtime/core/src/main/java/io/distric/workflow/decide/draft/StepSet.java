@@ -58,7 +58,7 @@ public final class StepSet {
 
   /** Returns a copy of the steps of an instance. */
   public static StepSet of(InstanceState instance) {
-    return new StepSet(instance.header.plan, instance.tasks.clone(), instance.attempts, "", null);
+    return new StepSet(instance.header.plan, instance.tasks.copy(), instance.attempts, "", null);
   }
 
   /** Returns an instance with these steps. */

@@ -72,7 +72,7 @@ public final class CountedRuns {
   private EffectRecord addTo(EffectRecord outer, String key) {
     count(counted, "", key, false);
     EffectRecord record = outer.withCounted(all);
-    if (gap == Gap.NONE) {
+    if (gap == Gap.NONE && !elements.isEmpty()) {
       record = record.with(outer.elements().with(elements));
     }
     for (Map.Entry<String, String> undo : undos.entrySet()) {
@@ -133,10 +133,9 @@ public final class CountedRuns {
             .with(CountedKeys.NONE, gap == Gap.EARLIER_LEVEL ? gap : Gap.NONE);
     Request request = effect.request();
     String place = runKey + ":" + effect.step();
-    KeySuffix suffix = KeySuffix.parse(request.suffix());
-    if (suffix == null
-        || !request.key().equals(place + suffix.text(request.body()))
-        || (effect.is(Effect.HARMLESS) && effect.undo() == null)) {
+    boolean needsNoKey = effect.is(Effect.HARMLESS) && effect.undo() == null;
+    KeySuffix suffix = needsNoKey ? null : KeySuffix.parse(request.suffix());
+    if (suffix == null || !request.key().equals(place + suffix.text(request.body()))) {
       merge(prefix + effect.step(), one, List.of());
       return;
     }
@@ -153,7 +152,7 @@ public final class CountedRuns {
   private void merge(String path, CountedEffects some, List<CountedKey> sent) {
     keys += sent.size();
     CountedEffects added = some.with(CountedKeys.NONE, some.gap());
-    if (gap == Gap.NONE) {
+    if (gap == Gap.NONE && !sent.isEmpty()) {
       int number = counted.place().number();
       added =
           some.with(

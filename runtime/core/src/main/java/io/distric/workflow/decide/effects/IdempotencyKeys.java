@@ -81,8 +81,9 @@ public final class IdempotencyKeys {
   /** Returns the effect that a request repeats, or null if it is a new one. */
   static @Nullable Effect same(
       EffectRecord record, PlanNode node, @Nullable String ownKey, long body) {
-    for (int i = 0; i < record.own().size(); i++) {
-      Effect effect = record.own().get(i);
+    List<Effect> candidates = record.own().candidatesOfStep(node.id());
+    for (int i = 0; i < candidates.size(); i++) {
+      Effect effect = candidates.get(i);
       Request sent = effect.request();
       if (effect.step().equals(node.id())
           && (ownKey == null
@@ -104,7 +105,7 @@ public final class IdempotencyKeys {
     counted.forEach(key -> superseded.merge(suffix(key), key.superseded(), Boolean::logicalOr));
     int again = 0;
     Set<String> used = new TreeSet<>(superseded.keySet());
-    for (Effect effect : instance.record().own()) {
+    for (Effect effect : instance.record().own().candidatesOfStep(node.id())) {
       if (effect.step().equals(node.id())) {
         again += effect.is(Effect.SUPERSEDED) ? 1 : 0;
         used.add(effect.request().suffix());
@@ -190,7 +191,7 @@ public final class IdempotencyKeys {
     String id = header.taskId(node.ordinal()).toString();
     // After a move, the task can have the id of another one.
     boolean taken = false;
-    for (Effect effect : instance.record().own()) {
+    for (Effect effect : instance.record().own().candidatesOfKey(id)) {
       Undo undo = effect.undo();
       taken |= !effect.step().equals(node.id()) && effect.request().key().startsWith(id);
       taken |=
@@ -287,7 +288,7 @@ public final class IdempotencyKeys {
   /** Returns whether another task can get the id of a task that has started. */
   public static boolean reusesIds(InstanceState instance, WorkflowPlan plan) {
     for (PlanNode old : instance.header.plan.nodes) {
-      TaskState task = instance.tasks[old.ordinal()];
+      TaskState task = instance.tasks.get(old.ordinal());
       if (task != null && task.attempt() > 0) {
         PlanNode node = plan.counterpart(old);
         if (node == null || node.ordinal() != old.ordinal()) {

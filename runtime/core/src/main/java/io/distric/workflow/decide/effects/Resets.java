@@ -64,7 +64,7 @@ public final class Resets {
    */
   public static InstanceState steps(EntryContext context, InstanceState failed, BitSet anew) {
     InstanceHeader header = failed.header;
-    @Nullable TaskState[] tasks = failed.tasks.clone();
+    @Nullable TaskState[] tasks = failed.tasks.copy();
     AttemptHistory past = failed.attempts;
     for (PlanNode node : header.plan.nodes) {
       TaskState task = tasks[node.ordinal()];
@@ -113,7 +113,7 @@ public final class Resets {
     EffectRecord record = Objects.requireNonNull(ended.effects);
     EffectRecord.Cause cause = Objects.requireNonNull(record.cause());
     WorkflowPlan plan = ended.header.plan;
-    @Nullable TaskState[] tasks = ended.tasks.clone();
+    @Nullable TaskState[] tasks = ended.tasks.copy();
     for (PlanNode node : plan.nodes) {
       TaskState task = tasks[node.ordinal()];
       Event.Failure own = task == null || task.runs() == null ? null : task.runs().failure();

@@ -34,7 +34,7 @@ public final class Successors {
     }
     // For each step: the position after which its effects went on from an undone one.
     Map<String, Integer> after = new TreeMap<>();
-    for (Map.Entry<String, Integer> undone : record.undoneSince().entrySet()) {
+    for (Map.Entry<String, Integer> undone : record.undoneSince().toMap().entrySet()) {
       String path = undone.getKey();
       CountedEffects many =
           instance.has(EngineFeature.COUNTED_KEYS) ? record.counted().get(path) : null;

@@ -21,7 +21,7 @@ import io.distric.workflow.state.instance.Phase.Transition;
 import io.distric.workflow.state.steps.NestedRuns;
 import io.distric.workflow.state.steps.TaskState;
 import io.distric.workflow.state.steps.TaskState.Stage;
-import java.util.Comparator;
+import io.distric.workflow.state.steps.TaskStates;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -56,8 +56,9 @@ public final class Compensation {
 
   /** Starts compensation, or waits until the last running task has ended. */
   static void begin(InstanceDraft instance) {
-    for (PlanNode node : instance.plan().nodes) {
-      if (mayFinish(instance, node)) {
+    TaskStates tasks = instance.tasks();
+    for (int i = tasks.next(TaskStates.OPEN, 0); i >= 0; i = tasks.next(TaskStates.OPEN, i + 1)) {
+      if (mayFinish(instance, instance.node(i))) {
         enter(instance, Transition.SETTLE);
         return;
       }
@@ -124,10 +125,7 @@ public final class Compensation {
   }
 
   private static @Nullable Effect lastPending(EffectRecord record) {
-    return record.own().stream()
-        .filter(effect -> effect.awaitsUndo() && record.undoes(effect.step()))
-        .max(Comparator.comparingInt(Effect::order))
-        .orElse(null);
+    return record.own().lastPending(effect -> record.undoes(effect.step()));
   }
 
   private static void end(InstanceDraft instance) {

@@ -24,7 +24,9 @@ import io.distric.workflow.plan.StepBudget;
 import io.distric.workflow.state.instance.Phase;
 import io.distric.workflow.state.instance.Phase.Transition;
 import io.distric.workflow.state.steps.TaskState;
+import io.distric.workflow.state.steps.TaskStates;
 import java.util.ArrayDeque;
+import java.util.Arrays;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -88,7 +90,7 @@ public final class Flow {
     for (PlanNode node : instance.plan().nodes) {
       if (node.part() == part
           && !instance.begun(node.ordinal())
-          && allEnded(instance, node.before())) {
+          && allEnded(instance, node.before(), 0)) {
         startOrSkip(instance, node, ended);
       }
     }
@@ -181,9 +183,10 @@ public final class Flow {
 
   private static void startFollowers(InstanceDraft instance, ArrayDeque<Integer> ended) {
     while (!ended.isEmpty()) {
-      for (int next : instance.node(ended.remove()).after()) {
+      int last = ended.remove();
+      for (int next : instance.node(last).after()) {
         PlanNode node = instance.node(next);
-        if (!instance.begun(next) && allEnded(instance, node.before())) {
+        if (!instance.begun(next) && allEnded(instance, node.before(), last)) {
           startOrSkip(instance, node, ended);
         }
       }
@@ -333,9 +336,15 @@ public final class Flow {
     return instance.isIn(node.ordinal(), TaskState.Stage.FAILED);
   }
 
-  private static boolean allEnded(InstanceDraft instance, int[] ordinals) {
-    for (int ordinal : ordinals) {
-      if (!instance.ended(ordinal)) {
+  /**
+   * Returns whether some steps have ended. The search begins beside the step that has ended last.
+   * From a fixed end, it would read most parallel steps again after each of them.
+   */
+  private static boolean allEnded(InstanceDraft instance, int[] ordinals, int last) {
+    int start = Math.max(0, Arrays.binarySearch(ordinals, last));
+    for (int up = start, down = start - 1; up < ordinals.length || down >= 0; up++, down--) {
+      if ((up < ordinals.length && !instance.ended(ordinals[up]))
+          || (down >= 0 && !instance.ended(ordinals[down]))) {
         return false;
       }
     }
@@ -351,6 +360,10 @@ public final class Flow {
           finishWithOutput(instance);
         }
       }
+      return;
+    }
+    int open = instance.tasks().next(TaskStates.OPEN, 0);
+    if (open >= 0 && instance.node(open).part() == part) {
       return;
     }
     for (PlanNode node : instance.plan().nodes) {

@@ -133,7 +133,7 @@ public final class RecordRules implements EffectRules {
     } else {
       EffectRecord record = HandOvers.forRetry(outer.record(), place);
       InstanceState ended = InstanceState.of(stopped, header);
-      BitSet anew = Resets.undoneSteps(header.plan, ended.tasks, record);
+      BitSet anew = Resets.undoneSteps(header.plan, ended.tasks.copy(), record);
       InstanceState failed = HeldAnswers.dropped(outer.decision(), ended, anew).with(record);
       Flow.retry(outer.decision().draft(Resets.steps(outer.context(), failed, anew), null));
     }

@@ -121,7 +121,7 @@ public final class SignalWork {
   }
 
   private static boolean hasEnded(InstanceState instance, int ordinal) {
-    TaskState task = instance.tasks[ordinal];
+    TaskState task = instance.tasks.get(ordinal);
     return task != null && task.stage().ended();
   }
 

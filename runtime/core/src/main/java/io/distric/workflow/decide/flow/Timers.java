@@ -21,11 +21,11 @@ public final class Timers {
       Starts.timerFires(instance);
       return;
     }
-    for (int ordinal = 0; ordinal < instance.plan().nodes.length; ordinal++) {
-      TaskState task = instance.find(ordinal);
+    for (int ordinal = instance.tasks().nextDue(now, 0);
+        ordinal >= 0;
+        ordinal = instance.tasks().nextDue(now, ordinal + 1)) {
+      TaskState task = instance.task(ordinal);
       if (instance.finished() == null
-          && task != null
-          && task.due() <= now
           && !instance.header().holdsTimer(instance.header().pause, ordinal, task)) {
         fire(instance, ordinal, task);
       }

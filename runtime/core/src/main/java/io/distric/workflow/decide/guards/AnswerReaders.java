@@ -199,7 +199,7 @@ final class AnswerReaders {
     WorkflowPlan plan = instance.header.plan;
     for (PlanNode node : plan.nodes) {
       String key = Protection.key(plan.workflow, node.id());
-      TaskState task = instance.tasks[node.ordinal()];
+      TaskState task = instance.tasks.get(node.ordinal());
       boolean beginsOnly = node.work() instanceof PlanNode.RunTask && !decisive.contains(key);
       if (node.part() == PlanNode.Part.MAIN
           && all.contains(key)

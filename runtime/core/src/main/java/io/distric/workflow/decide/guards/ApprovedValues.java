@@ -259,7 +259,7 @@ public final class ApprovedValues {
       WorkflowPlan plan = each.header.plan;
       each.attempts.past().forEach(it -> repeated.add(Protection.key(plan.workflow, it.step())));
       for (PlanNode node : plan.nodes) {
-        TaskState task = each.tasks[node.ordinal()];
+        TaskState task = each.tasks.get(node.ordinal());
         if (task != null && task.stage() == TaskState.Stage.RESET) {
           repeated.add(Protection.key(plan.workflow, node.id()));
         }

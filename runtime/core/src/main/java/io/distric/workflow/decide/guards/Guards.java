@@ -162,7 +162,7 @@ public final class Guards {
     for (PlanNode node : plan.nodes) {
       if (node.work() instanceof PlanNode.Wait wait && wait.rule().separate()) {
         PlanNode old = instance.header.plan.counterpart(node);
-        TaskState task = old == null ? null : instance.tasks[old.ordinal()];
+        TaskState task = old == null ? null : instance.tasks.get(old.ordinal());
         if (task != null && task.stage() == TaskState.Stage.COMPLETED && task.worker() != null) {
           all = all.with(task.worker().worker(), Protection.key(plan.workflow, node.id()));
         }

@@ -45,7 +45,7 @@ public final class HeldAnswers {
     SortedMap<String, PlanNode.Wait> repeated = new TreeMap<>();
     anew.stream().forEach(it -> repeated.putAll(approvals(plan, plan.node(it), children)));
     for (PlanNode node : plan.nodes) {
-      addRepeated(plan, node, failed.tasks[node.ordinal()], children, repeated);
+      addRepeated(plan, node, failed.tasks.get(node.ordinal()), children, repeated);
     }
     return failed.withSignals(
         failed.signals.stream()

@@ -199,19 +199,19 @@ public final class Protections {
   }
 
   private static boolean hasBegun(InstanceState instance, Guarded step) {
-    TaskState task = instance.tasks[step.node().ordinal()];
+    TaskState task = instance.tasks.get(step.node().ordinal());
     return task != null && (task.startedAt() != 0 || task.runs() != null);
   }
 
   /** An answer can be a refusal. So the conditions that read it must have let the instance pass. */
   private boolean hasPassed(InstanceState instance, Guarded step) {
-    TaskState task = instance.tasks[step.node().ordinal()];
+    TaskState task = instance.tasks.get(step.node().ordinal());
     return task != null
         && step.node().part() == PlanNode.Part.MAIN
         && task.isFinished(step.node())
         && step.gates().stream()
             .filter(gate -> gate.part() == PlanNode.Part.MAIN)
-            .allMatch(gate -> StepOrder.isBehind(gate, instance.tasks[gate.ordinal()]))
+            .allMatch(gate -> StepOrder.isBehind(gate, instance.tasks.get(gate.ordinal())))
         && protections(Stream.of(step)).stream()
             .flatMap(guard -> Stream.ofNullable(found.readers.get(guard.key())))
             .allMatch(it -> it.arePassed(instance));

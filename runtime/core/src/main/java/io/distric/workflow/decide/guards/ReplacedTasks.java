@@ -136,7 +136,7 @@ final class ReplacedTasks {
     Set<String> outer = before.withOuter(List.of(task));
     return Arrays.stream(plan.nodes)
         .filter(node -> outer.contains(Protection.key(plan.workflow, node.id())))
-        .allMatch(node -> instance.tasks[node.ordinal()] == null);
+        .allMatch(node -> instance.tasks.get(node.ordinal()) == null);
   }
 
   /** Returns whether the move removes a task, or changes a value that decides whether it runs. */

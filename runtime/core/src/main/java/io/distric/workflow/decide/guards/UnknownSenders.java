@@ -47,7 +47,7 @@ public record UnknownSenders(Decision decision) {
   }
 
   private static boolean isCompleted(InstanceState instance, PlanNode step) {
-    TaskState task = instance.tasks[step.ordinal()];
+    TaskState task = instance.tasks.get(step.ordinal());
     return task != null && task.stage() == TaskState.Stage.COMPLETED;
   }
 
@@ -65,7 +65,7 @@ public record UnknownSenders(Decision decision) {
   }
 
   private boolean mayHaveTaken(InstanceState instance, PlanNode step) {
-    TaskState task = instance.tasks[step.ordinal()];
+    TaskState task = instance.tasks.get(step.ordinal());
     if (task == null || task.startedAt() == 0 || waits(instance, step, true).isEmpty()) {
       return false;
     }

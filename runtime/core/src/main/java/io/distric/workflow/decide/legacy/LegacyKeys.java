@@ -193,7 +193,7 @@ final class LegacyKeys {
     }
     SortedMap<String, String> moved = new TreeMap<>();
     for (PlanNode node : header.plan.nodes) {
-      TaskState task = instance.tasks[node.ordinal()];
+      TaskState task = instance.tasks.get(node.ordinal());
       if (task != null && task.attempt() > 0) {
         moved.put(node.id(), place(header, node));
       }

@@ -45,7 +45,7 @@ final class LegacyResets {
     this.onlyRetriesRepeatUndos = context.has(EngineFeature.EFFECT_RECORD);
     this.failed = failed;
     this.header = failed.header;
-    this.tasks = failed.tasks.clone();
+    this.tasks = failed.tasks.copy();
     this.past = failed.attempts;
     for (int i = 0; i < tasks.length; i++) {
       TaskState task = tasks[i];
@@ -103,7 +103,7 @@ final class LegacyResets {
 
   private static boolean hasUndone(InstanceState failed, boolean compensated) {
     for (PlanNode node : failed.header.plan.nodes) {
-      TaskState task = failed.tasks[node.ordinal()];
+      TaskState task = failed.tasks.get(node.ordinal());
       NestedRuns runs = NestedRuns.of(task);
       if (runs != null
           && LegacyBlocks.failedInUndo(node, runs)
@@ -121,7 +121,7 @@ final class LegacyResets {
   /** Returns whether the instance or a nested one has an undo task that can run again. */
   static boolean canRepeatUndos(InstanceState failed) {
     for (PlanNode node : failed.header.plan.nodes) {
-      TaskState task = failed.tasks[node.ordinal()];
+      TaskState task = failed.tasks.get(node.ordinal());
       NestedRuns runs = NestedRuns.of(task);
       if (isFailedUndo(node, task) || (runs != null && runs.stopped().failedUndos() > 0)) {
         return true;
@@ -249,7 +249,7 @@ final class LegacyResets {
     if (first < 0) {
       return LegacyCompensation.earlierFailure(last);
     }
-    TaskState task = Objects.requireNonNull(failed.tasks[first]);
+    TaskState task = Objects.requireNonNull(failed.tasks.get(first));
     NestedRuns runs = task.runs();
     // The error of such a step is that of the undo.
     boolean undoFailed = runs != null && runs.stopped().failedUndos() > 0;
@@ -261,12 +261,13 @@ final class LegacyResets {
   static int firstFailed(InstanceState failed) {
     int first = -1;
     for (PlanNode node : failed.header.plan.nodes) {
-      TaskState task = failed.tasks[node.ordinal()];
+      TaskState task = failed.tasks.get(node.ordinal());
       if (node.part() == Part.MAIN
           && task != null
           && task.stage() == Stage.FAILED
           && !node.tolerates(task.error())
-          && (first < 0 || task.order() < Objects.requireNonNull(failed.tasks[first]).order())) {
+          && (first < 0
+              || task.order() < Objects.requireNonNull(failed.tasks.get(first)).order())) {
         first = node.ordinal();
       }
     }

@@ -122,7 +122,7 @@ final class LegacyUndoKeys {
     for (PlanNode node : instance.header.plan.nodes) {
       if (node.work() instanceof PlanNode.RunNested) {
         String name = StoppedRun.name(instance.header.plan, node);
-        nested.put(name, new StoppedRun.Step(name, instance.tasks[node.ordinal()]));
+        nested.put(name, new StoppedRun.Step(name, instance.tasks.get(node.ordinal())));
       }
     }
     return new StoppedRun(

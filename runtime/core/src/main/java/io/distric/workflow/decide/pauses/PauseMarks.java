@@ -156,8 +156,9 @@ public final class PauseMarks {
 
   /** Returns the first pause for which a task, a nested instance or the holder of its key waits. */
   private Pause.@Nullable Target awaitedByPart(InstanceState instance) {
-    for (int ordinal = 0; ordinal < instance.tasks.length; ordinal++) {
-      Pause.Target cause = wantsToStart(instance.tasks[ordinal]) ? heldBy(instance, ordinal) : null;
+    for (int ordinal = 0; ordinal < instance.tasks.size(); ordinal++) {
+      Pause.Target cause =
+          wantsToStart(instance.tasks.get(ordinal)) ? heldBy(instance, ordinal) : null;
       if (cause != null) {
         return cause;
       }
@@ -186,8 +187,8 @@ public final class PauseMarks {
   }
 
   private boolean hasMisplacedTask(InstanceState instance) {
-    return IntStream.range(0, instance.tasks.length)
-        .anyMatch(ordinal -> isMisplaced(instance, ordinal, instance.tasks[ordinal]));
+    return IntStream.range(0, instance.tasks.size())
+        .anyMatch(ordinal -> isMisplaced(instance, ordinal, instance.tasks.get(ordinal)));
   }
 
   /** Returns whether a task has to leave the ready queue, or to enter it again. */

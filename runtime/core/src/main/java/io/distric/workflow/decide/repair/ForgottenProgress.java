@@ -44,8 +44,8 @@ final class ForgottenProgress {
     ForgottenProgress forgotten =
         new ForgottenProgress(StepSet.of(failed), failed.effects, children);
     for (PlanNode node : failed.header.plan.nodes) {
-      TaskState before = failed.tasks[node.ordinal()];
-      TaskState after = reset.tasks[node.ordinal()];
+      TaskState before = failed.tasks.get(node.ordinal());
+      TaskState after = reset.tasks.get(node.ordinal());
       boolean runsAgain = after == null || after.stage() == Stage.RESET;
       if (before != null && runsAgain && node.part() == PlanNode.Part.MAIN) {
         forgotten.compare(node, before, NestedRuns.of(after));

@@ -14,6 +14,7 @@ import io.distric.workflow.state.instance.InstanceHeader;
 import io.distric.workflow.state.instance.InstanceState;
 import io.distric.workflow.state.steps.TaskState;
 import io.distric.workflow.state.steps.TaskState.Stage;
+import io.distric.workflow.state.steps.TaskStates;
 import java.util.Arrays;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -68,15 +69,15 @@ record Move(
     int failedTask = -1;
     for (PlanNode node : plan.nodes) {
       PlanNode old = before.header.plan.counterpart(node);
-      if (old != null && !UntriedTasks.isDropped(old, before.tasks[old.ordinal()], node)) {
-        TaskState task = before.tasks[old.ordinal()];
+      if (old != null && !UntriedTasks.isDropped(old, before.tasks.get(old.ordinal()), node)) {
+        TaskState task = before.tasks.get(old.ordinal());
         boolean ready = open && task != null && task.stage() == Stage.READY;
         tasks[node.ordinal()] =
             task != null && ready ? requeued(decision, task, header.policy(node.ordinal())) : task;
         failedTask = old.ordinal() == before.failedTask ? node.ordinal() : failedTask;
       }
     }
-    TaskState.continueAttempts(plan, before.tasks, tasks);
+    TaskState.continueAttempts(plan, before.tasks.copy(), tasks);
     // Some steps of a failed instance may not exist in the new version.
     long ended = Arrays.stream(tasks).filter(task -> task != null && task.order() > 0).count();
     return new InstanceState(
@@ -86,7 +87,7 @@ record Move(
         before.error,
         failedTask,
         open ? before.ended : (int) ended,
-        tasks,
+        TaskStates.of(tasks),
         before.signals,
         before.attempts,
         before.effects);

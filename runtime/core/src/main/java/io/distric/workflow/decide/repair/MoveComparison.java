@@ -91,8 +91,8 @@ public final class MoveComparison {
   }
 
   private void addParked(InstanceState instance) {
-    for (int ordinal = 0; ordinal < instance.tasks.length; ordinal++) {
-      TaskState task = instance.tasks[ordinal];
+    for (int ordinal = 0; ordinal < instance.tasks.size(); ordinal++) {
+      TaskState task = instance.tasks.get(ordinal);
       if (task != null && task.isParked()) {
         parked.add(instance.header.taskId(ordinal));
       }
@@ -214,9 +214,9 @@ public final class MoveComparison {
       timer(place(record), "deadline", from, moved.header.deadline, clock);
     }
     for (PlanNode node : moved.header.plan.nodes) {
-      TaskState to = moved.tasks[node.ordinal()];
+      TaskState to = moved.tasks.get(node.ordinal());
       PlanNode oldNode = to == null ? null : old.header.plan.counterpart(node);
-      TaskState from = oldNode == null ? null : old.tasks[oldNode.ordinal()];
+      TaskState from = oldNode == null ? null : old.tasks.get(oldNode.ordinal());
       if (from != null && to != null && from.stage() == to.stage()) {
         timer(
             prefix(record) + node.id(),

@@ -39,7 +39,7 @@ public final class MoveObstacles {
       EngineState state, InstanceState instance, WorkflowPlan plan, boolean open) {
     boolean movesNested = state.has(EngineFeature.SAFE_MOVES);
     for (PlanNode old : instance.header.plan.nodes) {
-      TaskState task = instance.tasks[old.ordinal()];
+      TaskState task = instance.tasks.get(old.ordinal());
       if (task == null
           || old.isUnnamedChoice()
           || (!open && mayChange(old, task))

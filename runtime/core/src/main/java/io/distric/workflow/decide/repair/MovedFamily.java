@@ -143,7 +143,8 @@ final class MovedFamily {
     next.instances.put(after);
     members.add(new OpenInstances.Moved(before, after));
     for (PlanNode node : before.header.plan.nodes) {
-      for (InstanceState nested : Families.nested(before.tasks[node.ordinal()], state.instances)) {
+      for (InstanceState nested :
+          Families.nested(before.tasks.get(node.ordinal()), state.instances)) {
         if (obstacle == null) {
           addNested(nested, moved, Objects.requireNonNull(moved.plan().counterpart(node)));
         }

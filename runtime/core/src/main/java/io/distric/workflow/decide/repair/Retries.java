@@ -124,7 +124,7 @@ public final class Retries {
     }
     EffectRules rules = decision.rules(failed);
     if (!rules.retriesOnlyUndos(failed)) {
-      anew.or(Resets.undoneSteps(failed.header.plan, failed.tasks, failed.effects));
+      anew.or(Resets.undoneSteps(failed.header.plan, failed.tasks.copy(), failed.effects));
     }
     Verdict verdict = new Guards(decision.context()).retry(failed, anew, retry.requester());
     verdict = ApprovedValues.ofRetry(decision, failed, anew, retry.requester(), verdict);

@@ -23,7 +23,7 @@ record OpenWait(InstanceState instance, int ordinal, PlanNode.Wait work, TaskSta
   static List<OpenWait> in(Decision decision, InstanceState instance) {
     List<OpenWait> found = new ArrayList<>();
     for (PlanNode node : instance.header.plan.nodes) {
-      TaskState task = instance.tasks[node.ordinal()];
+      TaskState task = instance.tasks.get(node.ordinal());
       if (task == null) {
         continue;
       }

@@ -184,7 +184,7 @@ public final class SignalAdmission {
   /** After a retry, a sender may answer the same wait again. */
   @SuppressWarnings("ReferenceEquality") // a plan has no value
   private String place(Reachable wait) {
-    TaskState task = wait.plan == receiver.header.plan ? receiver.tasks[wait.ordinal] : null;
+    TaskState task = wait.plan == receiver.header.plan ? receiver.tasks.get(wait.ordinal) : null;
     return task != null && task.stage() == TaskState.Stage.PAUSED
         ? lineage.place(wait.ordinal)
         : "";

@@ -57,7 +57,7 @@ final class WaitCount {
       Decision decision, InstanceState instance, Predicate<PlanNode.Wait> wanted) {
     WaitCount count = new WaitCount(decision, instance, waits(wanted));
     for (PlanNode node : instance.header.plan.nodes) {
-      TaskState task = instance.tasks[node.ordinal()];
+      TaskState task = instance.tasks.get(node.ordinal());
       if (task != null && task.stage().ended()) {
         continue;
       }
@@ -80,7 +80,7 @@ final class WaitCount {
   private int inLife(InstanceState instance) {
     int sum = 0;
     for (PlanNode node : instance.header.plan.nodes) {
-      TaskState task = instance.tasks[node.ordinal()];
+      TaskState task = instance.tasks.get(node.ordinal());
       if (task == null || task.stage() != TaskState.Stage.SKIPPED || task.startedAt() != 0) {
         sum += in(node);
       }

@@ -54,7 +54,7 @@ record InnerLoops(InstanceDraft instance, String name) {
     if (!runs.open().isEmpty()) {
       InstanceState open = instance.decision().instances.get(runs.open().getFirst());
       PlanNode own = open == null ? null : open.header.plan.counterpart(node);
-      return open == null || own == null ? null : open.tasks[own.ordinal()];
+      return open == null || own == null ? null : open.tasks.get(own.ordinal());
     }
     StoppedRun stopped = runs.next() == 0 ? null : runs.stopped().get(runs.next() - 1);
     return stopped == null

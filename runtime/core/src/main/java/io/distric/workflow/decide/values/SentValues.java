@@ -64,7 +64,7 @@ public final class SentValues {
     InstanceHeader header = instance.header();
     while (header.plan.body != null && header.nesting != null) {
       InstanceState outer = instance.decision().instances.get(header.nesting.outer());
-      TaskState loop = outer == null ? null : outer.tasks[header.nesting.ordinal()];
+      TaskState loop = outer == null ? null : outer.tasks.get(header.nesting.ordinal());
       NestedRuns runs = NestedRuns.of(loop);
       if (outer == null || runs == null) {
         return false;

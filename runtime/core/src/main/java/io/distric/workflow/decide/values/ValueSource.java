@@ -8,7 +8,6 @@ import io.distric.workflow.state.instance.InstanceHeader;
 import io.distric.workflow.state.instance.InstanceState;
 import io.distric.workflow.state.instance.Nesting;
 import io.distric.workflow.state.steps.TaskState;
-import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -69,7 +68,7 @@ public record ValueSource(Kind kind, UUID owner, boolean isStep, boolean isEarli
         return new ValueSource(Kind.REASON, header.id(), false, false);
       }
       header = outer.header;
-      tasks = Arrays.asList(outer.tasks);
+      tasks = outer.tasks;
       around = nesting.ordinal();
     }
   }

@@ -15,6 +15,7 @@ import io.distric.workflow.state.instance.Phase;
 import io.distric.workflow.state.instance.StoredInstance;
 import io.distric.workflow.state.steps.AttemptHistory;
 import io.distric.workflow.state.steps.TaskState;
+import io.distric.workflow.state.steps.TaskStates;
 import io.distric.workflow.state.steps.WorkerRef;
 import java.util.ArrayList;
 import java.util.List;
@@ -109,7 +110,7 @@ public final class InstanceReader {
         error,
         failedTask,
         ended,
-        tasks,
+        TaskStates.of(tasks),
         hasNested ? NestedCodec.readSignals(in) : List.of(),
         hasNested ? NestedCodec.readAttempts(in) : AttemptHistory.NONE,
         form == phase ? null : EffectCodec.read(in, this::word, this::task));

@@ -79,7 +79,7 @@ public final class InstanceWriter {
     failure(state.error);
     block.signed(state.failedTask);
     block.varint(state.ended);
-    block.varint(state.tasks.length);
+    block.varint(state.tasks.size());
     for (TaskState task : state.tasks) {
       writeTask(task);
     }

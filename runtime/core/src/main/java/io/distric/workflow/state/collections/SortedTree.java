@@ -2,6 +2,9 @@ package io.distric.workflow.state.collections;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -11,13 +14,21 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SortedTree<K extends Comparable<K>, V> {
 
+  private static final SortedTree<?, ?> EMPTY = new SortedTree<String, Object>();
+
   private final @Nullable Node<K, V> root;
 
   private record Node<K, V>(
-      @Nullable Node<K, V> left, K key, V value, @Nullable Node<K, V> right, int height) {
+      @Nullable Node<K, V> left, K key, V value, @Nullable Node<K, V> right, int height, int size) {
 
     Node<K, V> with(@Nullable Node<K, V> lower, @Nullable Node<K, V> higher) {
-      return new Node<>(lower, key, value, higher, 1 + Math.max(heightOf(lower), heightOf(higher)));
+      return new Node<>(
+          lower,
+          key,
+          value,
+          higher,
+          1 + Math.max(heightOf(lower), heightOf(higher)),
+          1 + sizeOf(lower) + sizeOf(higher));
     }
   }
 
@@ -29,12 +40,45 @@ public final class SortedTree<K extends Comparable<K>, V> {
     this.root = root;
   }
 
+  @SuppressWarnings("unchecked") // without entries, the types do not matter
+  public static <K extends Comparable<K>, V> SortedTree<K, V> empty() {
+    return (SortedTree<K, V>) EMPTY;
+  }
+
+  public int size() {
+    return sizeOf(root);
+  }
+
+  /** Returns the entries in a new map. */
+  public NavigableMap<K, V> toMap() {
+    NavigableMap<K, V> map = new TreeMap<>();
+    forEach(map::put);
+    return map;
+  }
+
+  /** Calls a function with the entries in the order of their keys. */
+  public void forEach(BiConsumer<K, V> action) {
+    forEach(root, action);
+  }
+
+  private void forEach(@Nullable Node<K, V> node, BiConsumer<K, V> action) {
+    if (node != null) {
+      forEach(node.left, action);
+      action.accept(node.key, node.value);
+      forEach(node.right, action);
+    }
+  }
+
   public @Nullable V get(K key) {
     Node<K, V> node = root;
-    while (node != null && key.compareTo(node.key) != 0) {
-      node = key.compareTo(node.key) < 0 ? node.left : node.right;
+    while (node != null) {
+      int order = key.compareTo(node.key);
+      if (order == 0) {
+        return node.value;
+      }
+      node = order < 0 ? node.left : node.right;
     }
-    return node == null ? null : node.value;
+    return null;
   }
 
   /** Returns the value of the highest key, or null if the map is empty. */
@@ -86,7 +130,7 @@ public final class SortedTree<K extends Comparable<K>, V> {
 
   private @Nullable Node<K, V> with(@Nullable Node<K, V> node, K key, @Nullable V value) {
     if (node == null) {
-      return value == null ? null : new Node<K, V>(null, key, value, null, 1);
+      return value == null ? null : new Node<K, V>(null, key, value, null, 1, 1);
     }
     int order = key.compareTo(node.key);
     if (order != 0) {
@@ -95,7 +139,7 @@ public final class SortedTree<K extends Comparable<K>, V> {
           : balanced(node, node.left, with(node.right, key, value));
     }
     if (value != null) {
-      return new Node<K, V>(node.left, key, value, node.right, node.height);
+      return new Node<K, V>(node.left, key, value, node.right, node.height, node.size);
     }
     if (node.left == null) {
       return node.right;
@@ -132,5 +176,9 @@ public final class SortedTree<K extends Comparable<K>, V> {
 
   private static int heightOf(@Nullable Node<?, ?> node) {
     return node == null ? 0 : node.height;
+  }
+
+  private static int sizeOf(@Nullable Node<?, ?> node) {
+    return node == null ? 0 : node.size;
   }
 }

@@ -1,6 +1,7 @@
 package io.distric.workflow.state.effects;
 
 import io.distric.api.Event;
+import io.distric.workflow.state.collections.SortedTree;
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
@@ -28,11 +29,11 @@ public final class EffectRecord {
   private static final long ENTRY_BYTES = 100;
 
   private @Nullable RunPlace place;
-  private List<Effect> own = List.of();
+  private OwnEffects own = OwnEffects.NONE;
   private EndedRuns ended = EndedRuns.NONE;
   private SortedMap<String, CountedEffects> counted = Collections.emptySortedMap();
-  private SortedMap<String, Integer> undoneSince = Collections.emptySortedMap();
-  private SortedMap<String, Long> clocks = Collections.emptySortedMap();
+  private SortedTree<String, Integer> undoneSince = SortedTree.empty();
+  private SortedTree<String, Long> clocks = SortedTree.empty();
   private CountedElements elements = CountedElements.NONE;
   private SignalTraces signals = SignalTraces.NONE;
   private boolean uncounted;
@@ -62,7 +63,7 @@ public final class EffectRecord {
   }
 
   /** The effects of its own tasks, also from earlier runs. */
-  public List<Effect> own() {
+  public OwnEffects own() {
     return own;
   }
 
@@ -84,12 +85,12 @@ public final class EffectRecord {
    * The steps with undone effects whose successors are not superseded yet, each with the position
    * from which these effects had stood.
    */
-  public SortedMap<String, Integer> undoneSince() {
+  public SortedTree<String, Integer> undoneSince() {
     return undoneSince;
   }
 
   /** The values of {@code clock()} by the ids of their steps, in milliseconds since the epoch. */
-  public SortedMap<String, Long> clocks() {
+  public SortedTree<String, Long> clocks() {
     return clocks;
   }
 
@@ -183,8 +184,9 @@ public final class EffectRecord {
   /** Returns the effect of the last attempt of a task, or null. */
   public @Nullable Effect last(String step) {
     Effect last = null;
-    for (int i = 0; i < own.size(); i++) {
-      Effect effect = own.get(i);
+    List<Effect> candidates = own.candidatesOfStep(step);
+    for (int i = 0; i < candidates.size(); i++) {
+      Effect effect = candidates.get(i);
       if (effect.step().equals(step) && (last == null || effect.order() > last.order())) {
         last = effect;
       }
@@ -196,7 +198,7 @@ public final class EffectRecord {
   public @Nullable Effect lastUndone(String undoStep) {
     Effect last = null;
     int begun = 0;
-    for (Effect effect : own) {
+    for (Effect effect : own.candidatesOfStep(undoStep)) {
       Undo undo = effect.undo();
       if (undo != null && undo.begun() > begun && undo.step().equals(undoStep)) {
         last = effect;
@@ -227,18 +229,12 @@ public final class EffectRecord {
 
   /** Adds an effect, or replaces the one with its {@link Effect#since}. */
   public EffectRecord with(Effect effect) {
-    int index = 0;
-    while (index < own.size() && own.get(index).since() != effect.since()) {
-      index++;
-    }
-    Effect[] all = own.toArray(new Effect[Math.max(own.size(), index + 1)]);
-    all[index] = effect;
     Undo undo = effect.undo();
     // Each attempt comes here twice, so only the difference of the memory is computed.
     EffectRecord copy = copy();
-    copy.own = List.of(all);
+    copy.own = own.with(effect);
     copy.position = Math.max(position, Math.max(effect.order(), undo == null ? 0 : undo.begun()));
-    copy.bytes = bytes + effect.bytes() - (index < own.size() ? own.get(index).bytes() : 0);
+    copy.bytes = bytes + copy.own.bytes() - own.bytes();
     copy.keyBytes = keyBytes;
     return copy;
   }
@@ -311,29 +307,26 @@ public final class EffectRecord {
 
   /** Notes that effects of a step were undone which had stood from a position on. */
   public EffectRecord withUndone(String step, int since) {
-    SortedMap<String, Integer> all = new TreeMap<>(undoneSince);
-    all.merge(step, since, Math::min);
-    return change(copy -> copy.undoneSince = all);
+    Integer known = undoneSince.get(step);
+    int first = known == null ? since : Math.min(known, since);
+    return change(copy -> copy.undoneSince = undoneSince.with(step, first));
   }
 
   /** Gives a step its time, unless it has one: another time would make another request. */
   public EffectRecord withClock(String step, long time) {
-    if (clocks.containsKey(step)) {
-      return this;
-    }
-    SortedMap<String, Long> all = new TreeMap<>(clocks);
-    all.put(step, time);
-    return change(copy -> copy.clocks = all);
+    return clocks.get(step) != null ? this : change(copy -> copy.clocks = clocks.with(step, time));
   }
 
   /** Drops the times of some steps. */
   public EffectRecord withoutClocks(Predicate<String> steps) {
-    SortedMap<String, Long> rest = new TreeMap<>(clocks);
-    return rest.keySet().removeIf(steps) ? change(copy -> copy.clocks = rest) : this;
+    List<String> dropped = clocks.toMap().keySet().stream().filter(steps).toList();
+    return dropped.isEmpty()
+        ? this
+        : change(copy -> dropped.forEach(step -> copy.clocks = copy.clocks.with(step, null)));
   }
 
   public EffectRecord withoutUndoneSince() {
-    return change(copy -> copy.undoneSince = Collections.emptySortedMap());
+    return change(copy -> copy.undoneSince = SortedTree.empty());
   }
 
   public EffectRecord handled(boolean is) {
@@ -372,7 +365,7 @@ public final class EffectRecord {
   public EffectRecord withOwn(List<Effect> all, int positionMin) {
     return change(
         copy -> {
-          copy.own = List.copyOf(all);
+          copy.own = OwnEffects.of(all);
           copy.position = Math.max(position, positionMin);
         });
   }
@@ -403,9 +396,7 @@ public final class EffectRecord {
     EffectRecord copy = copy();
     change.accept(copy);
     copy.bytes = copy.ended.bytes() + ENTRY_BYTES * (copy.counted.size() + copy.clocks.size());
-    for (Effect effect : copy.own) {
-      copy.bytes += effect.bytes();
-    }
+    copy.bytes += copy.own.bytes();
     long ownKeys = copy.elements.bytes();
     for (CountedEffects effects : copy.counted.values()) {
       ownKeys += effects.keys().bytes();

@@ -1,7 +1,7 @@
 package io.distric.workflow.state.instance;
 
-import io.distric.workflow.state.steps.NestedRuns;
 import io.distric.workflow.state.steps.TaskState;
+import io.distric.workflow.state.steps.TaskStates;
 
 /** How soon an instance is going to change. Only one that waits is worth moving to disk. */
 public enum InstanceActivity {
@@ -10,27 +10,16 @@ public enum InstanceActivity {
   CHANGES_SOON,
   BUSY;
 
-  /** An instance with more nested ones normally stays, because the end of each changes it. */
-  public static final int NESTED_MAX = 64;
-
   /** On disk, its record and the rest of the segment must fit into an {@code int}. */
   public static final long INSTANCE_BYTES_MAX = 512 << 20;
 
   public static InstanceActivity of(InstanceState instance) {
-    InstanceActivity activity = hasManyEnded(instance) ? CHANGES_SOON : WAITS;
-    activity = instance.bytes > INSTANCE_BYTES_MAX ? BUSY : activity;
-    for (TaskState task : instance.tasks) {
-      if (task == null) {
-        continue;
-      }
-      if (task.stage() == TaskState.Stage.RUNNING) {
-        return BUSY;
-      }
-      if (activity == WAITS && (task.stage() == TaskState.Stage.READY || hasManyNested(task))) {
-        activity = CHANGES_SOON;
-      }
+    if (instance.bytes > INSTANCE_BYTES_MAX
+        || instance.tasks.has(TaskStates.in(TaskState.Stage.RUNNING))) {
+      return BUSY;
     }
-    return activity;
+    int changing = TaskStates.in(TaskState.Stage.READY) | TaskStates.WITH_MANY_RUNS;
+    return hasManyEnded(instance) || instance.tasks.has(changing) ? CHANGES_SOON : WAITS;
   }
 
   /** Returns whether an instance moves to the disk when it has not changed for some time. */
@@ -39,13 +28,6 @@ public enum InstanceActivity {
   }
 
   private static boolean hasManyEnded(InstanceState instance) {
-    return instance.effects != null && instance.effects.ended().runs() > NESTED_MAX;
-  }
-
-  private static boolean hasManyNested(TaskState task) {
-    NestedRuns runs = task.runs();
-    return runs != null
-        && (runs.open().size() + runs.held().size() > NESTED_MAX
-            || (task.stage() == TaskState.Stage.NESTED && runs.items().size() > NESTED_MAX));
+    return instance.effects != null && instance.effects.ended().runs() > TaskStates.NESTED_MAX;
   }
 }

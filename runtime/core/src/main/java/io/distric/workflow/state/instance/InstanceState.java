@@ -10,6 +10,7 @@ import io.distric.workflow.state.steps.NestedRuns;
 import io.distric.workflow.state.steps.Signal;
 import io.distric.workflow.state.steps.StoppedRun;
 import io.distric.workflow.state.steps.TaskState;
+import io.distric.workflow.state.steps.TaskStates;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -39,8 +40,8 @@ public final class InstanceState implements InstanceSlot {
   /** Number of tasks that have ended. */
   public final int ended;
 
-  /** One for each node of the plan. Must not be changed. */
-  public final @Nullable TaskState[] tasks;
+  /** One for each node of the plan. */
+  public final TaskStates tasks;
 
   /** Signals that no step has taken, in the order of their arrival. */
   public final List<Signal> signals;
@@ -60,7 +61,7 @@ public final class InstanceState implements InstanceSlot {
       Event.@Nullable Failure error,
       int failedTask,
       int ended,
-      @Nullable TaskState[] tasks,
+      TaskStates tasks,
       List<Signal> signals,
       AttemptHistory attempts,
       @Nullable EffectRecord effects) {
@@ -78,7 +79,7 @@ public final class InstanceState implements InstanceSlot {
     this.effects = effects;
     this.bytes =
         header.bytes()
-            + bytes(tasks)
+            + tasks.bytes()
             + bytes(signals)
             + attempts.bytes()
             + (effects == null ? 0 : effects.bytes());
@@ -86,7 +87,7 @@ public final class InstanceState implements InstanceSlot {
 
   /** Returns the state of an instance in which no step has begun. */
   public static InstanceState withoutSteps(InstanceHeader header) {
-    @Nullable TaskState[] tasks = new TaskState[header.plan.nodes.length];
+    TaskStates tasks = TaskStates.none(header.plan.nodes.length);
     return new InstanceState(
         header, Phase.MAIN, false, null, -1, 0, tasks, List.of(), AttemptHistory.NONE, null);
   }
@@ -107,7 +108,16 @@ public final class InstanceState implements InstanceSlot {
     }
     TaskState.continueAttempts(header.plan, before, tasks);
     return new InstanceState(
-        header, Phase.MAIN, false, run.cause(), -1, 0, tasks, run.signals(), run.attempts(), null);
+        header,
+        Phase.MAIN,
+        false,
+        run.cause(),
+        -1,
+        0,
+        TaskStates.of(tasks),
+        run.signals(),
+        run.attempts(),
+        null);
   }
 
   /** Returns the same state with other constant properties. */
@@ -174,15 +184,16 @@ public final class InstanceState implements InstanceSlot {
   public InstanceState withSteps(@Nullable TaskState[] steps) {
     int count = TaskState.renumber(steps);
     return new InstanceState(
-        header, phase, compensating, error, failedTask, count, steps, signals, attempts, effects);
-  }
-
-  private static long bytes(@Nullable TaskState[] tasks) {
-    long bytes = 0;
-    for (TaskState task : tasks) {
-      bytes += task == null ? 0 : task.bytes();
-    }
-    return bytes;
+        header,
+        phase,
+        compensating,
+        error,
+        failedTask,
+        count,
+        TaskStates.of(steps),
+        signals,
+        attempts,
+        effects);
   }
 
   private static long bytes(List<Signal> signals) {
@@ -191,11 +202,7 @@ public final class InstanceState implements InstanceSlot {
 
   /** Returns the memory that the elements of its lists take beyond {@link #bytes}. */
   public long elementBytes() {
-    long elements = 0;
-    for (TaskState task : tasks) {
-      elements += NestedRuns.elementBytes(task);
-    }
-    return elements;
+    return tasks.elementBytes();
   }
 
   public Status status() {
@@ -221,8 +228,11 @@ public final class InstanceState implements InstanceSlot {
     if (phase == Phase.DELAYED) {
       due = Math.min(due, header.start.notBefore());
     }
-    for (int ordinal = 0; ordinal < tasks.length; ordinal++) {
-      TaskState task = tasks[ordinal];
+    if (header.pause == null) {
+      return Math.min(due, tasks.due());
+    }
+    for (int ordinal = 0; ordinal < tasks.size(); ordinal++) {
+      TaskState task = tasks.get(ordinal);
       if (task != null && task.due() < due && !header.holdsTimer(header.pause, ordinal, task)) {
         due = task.due();
       }

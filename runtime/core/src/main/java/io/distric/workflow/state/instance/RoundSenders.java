@@ -54,7 +54,7 @@ public record RoundSenders(List<String> names, boolean hasUnidentified) {
   /** The history lacks the signals from before a move that has added the option. */
   private static void addOwnWaits(InstanceState instance, List<String> names) {
     for (PlanNode node : instance.header.plan.nodes) {
-      TaskState task = instance.tasks[node.ordinal()];
+      TaskState task = instance.tasks.get(node.ordinal());
       if (node.work() instanceof PlanNode.Wait && task != null && task.worker() != null) {
         names.add(task.worker().worker());
       }

@@ -81,8 +81,8 @@ public final class StoredInstance implements InstanceSlot, Timed {
 
   private static long[] ready(InstanceState state) {
     long[] ready = NONE_READY;
-    for (int ordinal = 0; ordinal < state.tasks.length; ordinal++) {
-      TaskState task = state.tasks[ordinal];
+    for (int ordinal = 0; ordinal < state.tasks.size(); ordinal++) {
+      TaskState task = state.tasks.get(ordinal);
       if (task != null && task.stage() == TaskState.Stage.READY) {
         ready = Arrays.copyOf(ready, ready.length + 2);
         ready[ready.length - 2] = ordinal;

@@ -27,7 +27,7 @@ public final class WaitIds {
   /** Returns the id of an open wait. It uses the name of the step, which a move keeps. */
   public static String of(InstanceState instance, int ordinal) {
     InstanceHeader header = instance.header;
-    TaskState task = Objects.requireNonNull(instance.tasks[ordinal]);
+    TaskState task = Objects.requireNonNull(instance.tasks.get(ordinal));
     String identity = header.id() + " " + task.opening() + " " + header.plan.node(ordinal).id();
     return PREFIX + HexFormat.of().toHexDigits(Mix.mix(Mix.mix(1, task.startedAt()), identity));
   }

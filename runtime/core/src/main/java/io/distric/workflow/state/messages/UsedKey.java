@@ -45,7 +45,7 @@ public record UsedKey(String workflow, String key, long until, UUID instance, in
     // A step can fail with the same code.
     return Arrays.stream(instance.header.plan.nodes)
         .filter(node -> node.part() == PlanNode.Part.MAIN)
-        .map(node -> instance.tasks[node.ordinal()])
+        .map(node -> instance.tasks.get(node.ordinal()))
         .filter(Objects::nonNull)
         .map(TaskState::stage)
         .allMatch(it -> it == TaskState.Stage.SKIPPED || it == TaskState.Stage.CANCELLED);

@@ -78,8 +78,8 @@ public final class Sessions {
   public List<UUID> tasksAt(Collection<String> sessions, InstanceTable instances) {
     List<UUID> ids = new ArrayList<>();
     for (InstanceState instance : instancesAt(sessions, instances)) {
-      for (int ordinal = 0; ordinal < instance.tasks.length; ordinal++) {
-        TaskState task = instance.tasks[ordinal];
+      for (int ordinal = 0; ordinal < instance.tasks.size(); ordinal++) {
+        TaskState task = instance.tasks.get(ordinal);
         WorkerRef worker =
             task != null && task.stage() == TaskState.Stage.RUNNING ? task.worker() : null;
         if (worker != null && sessions.contains(worker.session())) {

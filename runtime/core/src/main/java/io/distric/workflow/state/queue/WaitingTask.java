@@ -50,7 +50,7 @@ public final class WaitingTask {
           case StoredInstance stored -> stored.isReady(ordinal, place);
           case InstanceState instance -> {
             // A move can have given the instance fewer steps.
-            TaskState task = ordinal >= instance.tasks.length ? null : instance.tasks[ordinal];
+            TaskState task = ordinal >= instance.tasks.size() ? null : instance.tasks.get(ordinal);
             yield task != null && task.stage() == TaskState.Stage.READY && task.mark() == place;
           }
         };

@@ -93,7 +93,7 @@ public final class AwaitedSignals {
   private static List<Awaited> of(InstanceState instance) {
     List<Awaited> all = new ArrayList<>(0);
     for (PlanNode node : instance.header.plan.nodes) {
-      TaskState task = instance.tasks[node.ordinal()];
+      TaskState task = instance.tasks.get(node.ordinal());
       if (task != null
           && task.stage() == TaskState.Stage.PAUSED
           && node.work() instanceof PlanNode.Wait wait) {

@@ -136,7 +136,7 @@ public record DeadLetter(
         header.plan.workflow,
         header.plan.version,
         failed.failedTask < 0 ? "" : header.plan.node(failed.failedTask).id(),
-        failed.failedTask < 0 ? List.of() : InnerStep.allIn(failed.tasks[failed.failedTask]),
+        failed.failedTask < 0 ? List.of() : InnerStep.allIn(failed.tasks.get(failed.failedTask)),
         Objects.requireNonNullElse(failed.error, UNKNOWN),
         header.createdAt,
         endedAt(failed),
@@ -148,7 +148,7 @@ public record DeadLetter(
   static long endedAt(InstanceState failed) {
     long last = failed.header.createdAt;
     for (PlanNode node : failed.header.plan.nodes) {
-      TaskState task = failed.tasks[node.ordinal()];
+      TaskState task = failed.tasks.get(node.ordinal());
       last = task == null || isPassedOver(node, task) ? last : Math.max(last, task.completedAt());
     }
     return last;

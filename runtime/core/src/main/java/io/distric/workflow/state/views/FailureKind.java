@@ -31,7 +31,7 @@ public enum FailureKind {
       return ERROR;
     }
     return failed.header.plan.node(failed.failedTask).work() instanceof PlanNode.Fail
-            || containsFailStep(failed.tasks[failed.failedTask], failed.error.code())
+            || containsFailStep(failed.tasks.get(failed.failedTask), failed.error.code())
         ? FAIL_STEP
         : ERROR;
   }
@@ -39,7 +39,7 @@ public enum FailureKind {
   /** Returns whether a step of {@code on_failure} has failed, other than a step {@code fail}. */
   private static boolean hasFailedCleanUp(InstanceState failed) {
     for (PlanNode node : failed.header.plan.nodes) {
-      TaskState task = failed.tasks[node.ordinal()];
+      TaskState task = failed.tasks.get(node.ordinal());
       if (node.part() == PlanNode.Part.ON_FAILURE
           && !(node.work() instanceof PlanNode.Fail)
           && task != null
@@ -58,7 +58,7 @@ public enum FailureKind {
           || (failed.effects.limit() != null && failed.effects.counts().hasUndos());
     }
     for (PlanNode node : failed.header.plan.nodes) {
-      TaskState task = failed.tasks[node.ordinal()];
+      TaskState task = failed.tasks.get(node.ordinal());
       if (task != null && Trouble.hasFailedUndo(node, task)) {
         return true;
       }

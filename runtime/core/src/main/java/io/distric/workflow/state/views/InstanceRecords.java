@@ -149,9 +149,9 @@ public final class InstanceRecords {
    * @param limits see {@link #of}
    */
   private static List<TaskRecord> tasks(InstanceState state, @Nullable LimitReasons limits) {
-    List<TaskRecord> records = new ArrayList<>(state.tasks.length);
+    List<TaskRecord> records = new ArrayList<>(state.tasks.size());
     for (PlanNode node : state.header.plan.nodes) {
-      TaskState task = state.tasks[node.ordinal()];
+      TaskState task = state.tasks.get(node.ordinal());
       if (isListed(state, node)) {
         String waitsFor = limits == null ? null : WaitingFor.of(state, node, limits);
         records.add(task(state, node, type(node), task == null ? TaskState.NEW : task, waitsFor));
@@ -164,7 +164,7 @@ public final class InstanceRecords {
   public static int taskStatuses(InstanceState state) {
     int statuses = 0;
     for (PlanNode node : state.header.plan.nodes) {
-      TaskState task = state.tasks[node.ordinal()];
+      TaskState task = state.tasks.get(node.ordinal());
       if (isListed(state, node)) {
         statuses |= bit((task == null ? TaskState.NEW : task).stage().status);
       }
@@ -179,7 +179,7 @@ public final class InstanceRecords {
   }
 
   private static boolean isListed(InstanceState state, PlanNode node) {
-    TaskState task = state.tasks[node.ordinal()];
+    TaskState task = state.tasks.get(node.ordinal());
     // If an operator has retried compensation, the steps in the stage RESET will run again.
     boolean mayRun =
         task != null

@@ -23,7 +23,7 @@ public record Trouble(boolean failing, List<TaskDemand> ready) implements Compar
     boolean failing = instance.effects != null && instance.effects.hasFailedUndo();
     List<TaskDemand> ready = new ArrayList<>(0);
     for (PlanNode node : instance.header.plan.nodes) {
-      TaskState task = instance.tasks[node.ordinal()];
+      TaskState task = instance.tasks.get(node.ordinal());
       if (task == null) {
         continue;
       }

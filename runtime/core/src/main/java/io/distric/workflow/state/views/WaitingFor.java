@@ -47,7 +47,7 @@ public final class WaitingFor {
    * @param limits the limits for which tasks wait
    */
   static @Nullable String of(InstanceState instance, PlanNode node, LimitReasons limits) {
-    TaskState task = instance.tasks[node.ordinal()];
+    TaskState task = instance.tasks.get(node.ordinal());
     if (task == null || task.stage() == TaskState.Stage.RESET) {
       return previous(instance, node);
     }
@@ -96,7 +96,7 @@ public final class WaitingFor {
   private static String previous(InstanceState instance, PlanNode node) {
     List<String> open = new ArrayList<>();
     for (int before : node.before()) {
-      TaskState task = instance.tasks[before];
+      TaskState task = instance.tasks.get(before);
       if (task == null || !task.stage().ended()) {
         open.add("'" + instance.header.plan.node(before).id() + "'");
       }

@@ -20,6 +20,7 @@ import io.distric.workflow.state.instance.Phase;
 import io.distric.workflow.state.instance.StoredInstance;
 import io.distric.workflow.state.steps.AttemptHistory;
 import io.distric.workflow.state.steps.TaskState;
+import io.distric.workflow.state.steps.TaskStates;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -149,7 +150,7 @@ final class InstanceTableTest {
         null,
         -1,
         0,
-        new TaskState[0],
+        TaskStates.none(0),
         List.of(),
         AttemptHistory.NONE,
         null);
@@ -171,7 +172,7 @@ final class InstanceTableTest {
         null,
         -1,
         0,
-        new TaskState[] {task},
+        TaskStates.of(new TaskState[] {task}),
         List.of(),
         AttemptHistory.NONE,
         null);
