@@ -2,6 +2,7 @@ package io.distric.dsl.value;
 
 import static io.distric.dsl.value.Value.Missing.MISSING;
 
+import io.distric.dsl.decimal.Decimal128;
 import io.distric.dsl.value.Value.Length;
 import io.distric.dsl.value.Value.Num;
 import io.distric.dsl.value.Value.Text;
@@ -93,7 +94,7 @@ public final class Arithmetic {
       return right instanceof Length ? number(quotient) : length(quotient);
     }
     return left instanceof Num(var a) && right instanceof Num
-        ? number(a.divide(divisor, DIVISION))
+        ? number(Decimal128.divide(a, divisor))
         : MISSING;
   }
 

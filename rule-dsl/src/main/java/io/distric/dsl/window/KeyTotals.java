@@ -1,5 +1,6 @@
 package io.distric.dsl.window;
 
+import io.distric.dsl.decimal.Decimal128;
 import io.distric.dsl.value.Arithmetic;
 import io.distric.dsl.value.Value;
 import java.math.BigDecimal;
@@ -158,21 +159,23 @@ final class KeyTotals {
 
   private static Value value(Column column) {
     BigDecimal number = column.number.value();
-    Value exact = number == null ? Value.Missing.MISSING : new Value.Num(number.round(SUM_DIGITS));
     return switch (column.aggregate) {
-      case SUM -> number == null ? Value.Num.of(0) : exact;
+      case SUM -> number == null ? Value.Num.of(0) : rounded(number);
       case AVG ->
           number == null
-              ? exact
-              : new Value.Num(
-                  number.divide(BigDecimal.valueOf(column.count), MathContext.DECIMAL128));
-      case MIN, MAX -> exact;
+              ? Value.Missing.MISSING
+              : new Value.Num(Decimal128.divide(number, BigDecimal.valueOf(column.count)));
+      case MIN, MAX -> number == null ? Value.Missing.MISSING : rounded(number);
       case DISTINCT -> Value.Num.of(Math.min(column.count, Aggregate.DISTINCT_MAX));
       case PREVIOUS -> column.previous;
       case STDDEV ->
           deviation(column.count, number, Objects.requireNonNull(column.squares).value());
       case EARLIEST, LATEST -> StoredTimes.time(number);
     };
+  }
+
+  private static Value rounded(BigDecimal number) {
+    return new Value.Num(number.round(SUM_DIGITS));
   }
 
   /** The sums are exact, so their difference loses no digits even if the numbers are close. */
@@ -184,6 +187,6 @@ final class KeyTotals {
     BigDecimal n = BigDecimal.valueOf(size);
     BigDecimal spread = squares.multiply(n).subtract(sum.multiply(sum)).max(BigDecimal.ZERO);
     BigDecimal pairs = n.multiply(BigDecimal.valueOf(size - 1));
-    return new Value.Num(spread.divide(pairs, MathContext.DECIMAL128).sqrt(MathContext.DECIMAL128));
+    return new Value.Num(Decimal128.sqrt(Decimal128.divide(spread, pairs)));
   }
 }
