@@ -1,8 +1,7 @@
 package io.distric.dsl.window;
 
 /**
- * The format of the state of one key. A record is a byte array that never changes, so a snapshot
- * copies only references.
+ * The format of the state of one key.
  *
  * <pre>
  * header    hash of the key (16 bytes), end (8), newest step (8), number of steps (1)

@@ -1,16 +1,17 @@
 package io.distric.dsl.window;
 
+import io.distric.dsl.window.pages.RecordPages;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Confined to one thread. The {@link KeyRecord}s of one window, by their keys and in the order in
- * which they were last counted. The links are arrays of numbers, so a key needs only one object,
- * and a copy is fast.
+ * which they were last counted. The links are arrays of numbers, and the records are in pages. So a
+ * usual key needs no object, and a copy is fast.
  */
 final class KeyTable {
 
-  /** Estimated memory of a key besides its record: the header of the array, and the links. */
+  /** Estimated memory of a key besides its record. Replicas evict by it, so it must not change. */
   private static final int KEY_OVERHEAD_BYTES = 64;
 
   private static final int CAPACITY_MIN = 16;
@@ -18,7 +19,7 @@ final class KeyTable {
   private static final byte[] NO_RECORD = {};
 
   private WindowShape shape;
-  private byte[][] records = {};
+  private RecordPages records = new RecordPages(0);
   private int[] hashes = {};
   private int[] older = {};
   private int[] newer = {};
@@ -37,7 +38,7 @@ final class KeyTable {
 
   /** The records and their order at one moment. */
   record Copy(
-      WindowShape shape, long evicted, int size, byte[][] records, int[] newer, int oldest) {}
+      WindowShape shape, long evicted, int size, RecordPages records, int[] newer, int oldest) {}
 
   KeyTable(WindowShape shape, long evicted) {
     this.shape = shape;
@@ -72,7 +73,7 @@ final class KeyTable {
 
   byte @Nullable [] get(long keyHigh, long keyLow) {
     int entry = find(keyHigh, keyLow);
-    return entry == NONE ? null : records[entry];
+    return entry == NONE ? null : records.get(entry);
   }
 
   /**
@@ -99,9 +100,9 @@ final class KeyTable {
   /** See {@link WindowState#postponeAfter}. */
   void postponeAfter(long timeMillis, int keysMax) {
     for (int left = Math.min(size, keysMax);
-        left > 0 && isAfter(records[oldest], timeMillis, 1);
+        left > 0 && isAfter(records.get(oldest), timeMillis, 1);
         left--) {
-      put(records[oldest]);
+      put(records.get(oldest));
     }
   }
 
@@ -118,22 +119,24 @@ final class KeyTable {
     checksum += checksum(record);
     if (entry == NONE) {
       if (free == NONE) {
-        resize(2 * records.length);
+        resize(2 * buckets.length);
       }
       add(record, (int) KeyRecord.keyLow(record));
       bytes += record.length + KEY_OVERHEAD_BYTES;
       return;
     }
-    bytes += record.length - records[entry].length;
-    checksum -= checksum(records[entry]);
-    records[entry] = record;
+    byte[] old = records.get(entry);
+    bytes += record.length - old.length;
+    checksum -= checksum(old);
+    records.set(entry, record);
     unlink(entry);
     append(entry);
   }
 
   /** Removes the least recently counted key if all its messages have expired at a time. */
   boolean expireOldest(long timeMillis) {
-    boolean expired = size > 0 && KeyRecord.end(records[oldest]) <= timeMillis - shape.lateMillis();
+    boolean expired =
+        size > 0 && KeyRecord.end(records.get(oldest)) <= timeMillis - shape.lateMillis();
     if (expired) {
       removeOldest();
     }
@@ -152,22 +155,20 @@ final class KeyTable {
 
   /** Returns the record that it has removed. */
   byte[] evictOldest() {
-    byte[] record = records[oldest];
+    byte[] record = records.get(oldest);
     removeOldest();
     evicted++;
     return record;
   }
 
   Copy copy() {
-    return new Copy(shape, evicted, size, records.clone(), newer.clone(), oldest);
+    return new Copy(shape, evicted, size, records.copy(), newer.clone(), oldest);
   }
 
   private int find(long keyHigh, long keyLow) {
     int hash = (int) keyLow;
     for (int entry = buckets[hash & buckets.length - 1]; entry != NONE; entry = chain[entry]) {
-      if (hashes[entry] == hash
-          && KeyRecord.keyHigh(records[entry]) == keyHigh
-          && KeyRecord.keyLow(records[entry]) == keyLow) {
+      if (hashes[entry] == hash && records.beginsWith(entry, keyHigh, keyLow)) {
         return entry;
       }
     }
@@ -178,7 +179,7 @@ final class KeyTable {
     int entry = free;
     int bucket = hash & buckets.length - 1;
     free = chain[entry];
-    records[entry] = record;
+    records.set(entry, record);
     hashes[entry] = hash;
     chain[entry] = buckets[bucket];
     buckets[bucket] = entry;
@@ -226,23 +227,24 @@ final class KeyTable {
       chain[before] = chain[entry];
     }
     unlink(entry);
-    bytes -= records[entry].length + KEY_OVERHEAD_BYTES;
-    checksum -= checksum(records[entry]);
-    records[entry] = NO_RECORD;
+    byte[] old = records.get(entry);
+    bytes -= old.length + KEY_OVERHEAD_BYTES;
+    checksum -= checksum(old);
+    records.set(entry, NO_RECORD);
     chain[entry] = free;
     free = entry;
     size--;
-    if (size < records.length / 4 && records.length > CAPACITY_MIN) {
-      resize(records.length / 2);
+    if (size < buckets.length / 4 && buckets.length > CAPACITY_MIN) {
+      resize(buckets.length / 2);
     }
   }
 
   private void resize(int capacity) {
-    byte[][] oldRecords = records;
+    RecordPages oldRecords = records;
     int[] oldHashes = hashes;
     int[] oldNewer = newer;
     int first = oldest;
-    records = new byte[capacity][];
+    records = new RecordPages(capacity);
     hashes = new int[capacity];
     older = new int[capacity];
     newer = new int[capacity];
@@ -255,7 +257,7 @@ final class KeyTable {
     newest = NONE;
     size = 0;
     for (int entry = first; entry != NONE; entry = oldNewer[entry]) {
-      add(oldRecords[entry], oldHashes[entry]);
+      add(oldRecords.get(entry), oldHashes[entry]);
     }
   }
 }

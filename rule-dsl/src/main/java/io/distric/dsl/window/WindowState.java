@@ -305,7 +305,7 @@ public final class WindowState {
     return tables().stream().mapToLong(KeyTable::checksum).sum();
   }
 
-  /** Returns a copy that shares the data of the keys. It takes eight bytes for each key. */
+  /** Returns a copy that shares the data of the keys. It takes about five bytes for each key. */
   public Snapshot snapshot() {
     return new Snapshot(windows.values().stream().map(KeyTable::copy).toList());
   }
@@ -324,6 +324,8 @@ public final class WindowState {
   /** The state at one moment. Immutable; any thread. */
   public static final class Snapshot {
 
+    private static final int BATCH_BYTES = 32 << 10;
+
     private final List<KeyTable.Copy> tables;
 
     private Snapshot(List<KeyTable.Copy> tables) {
@@ -337,10 +339,25 @@ public final class WindowState {
         writeSized(table.shape().toBytes(), out);
         out.writeLong(table.evicted());
         out.writeInt(table.size());
-        for (int entry = table.oldest(); entry >= 0; entry = table.newer()[entry]) {
-          writeSized(table.records()[entry], out);
+        writeRecords(table, out);
+      }
+    }
+
+    /** Collects the records, because each call of a stream takes longer than copying a record. */
+    private static void writeRecords(KeyTable.Copy table, DataOutput out) throws IOException {
+      ByteWriter batch = new ByteWriter();
+      for (int entry = table.oldest(); entry >= 0; entry = table.newer()[entry]) {
+        byte[] record = table.records().get(entry);
+        for (int shift = Integer.SIZE - Byte.SIZE; shift >= 0; shift -= Byte.SIZE) {
+          batch.octet(record.length >> shift);
+        }
+        batch.raw(record, 0, record.length);
+        if (batch.length() >= BATCH_BYTES) {
+          out.write(batch.buffer(), 0, batch.length());
+          batch.reset();
         }
       }
+      out.write(batch.buffer(), 0, batch.length());
     }
 
     private static void writeSized(byte[] bytes, DataOutput out) throws IOException {

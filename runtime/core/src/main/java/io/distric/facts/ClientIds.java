@@ -11,9 +11,7 @@ import java.security.SecureRandom;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.SequencedMap;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,9 +36,6 @@ final class ClientIds {
    */
   private final SequencedMap<String, Counted> early = new LinkedHashMap<>();
 
-  /** Messages of the log that have got other values. Snapshots share the bytes of the log. */
-  private final Map<String, Counted> replaced = new TreeMap<>();
-
   private int size;
   private long bytes;
 
@@ -50,14 +45,14 @@ final class ClientIds {
   private long searchedHash;
 
   /** The messages at one moment. Immutable. */
-  record Copy(int size, List<Counted> early, DedupLog.Records log, Map<String, Counted> replaced) {
+  record Copy(int size, List<Counted> early, DedupLog.Records log) {
 
     void writeTo(DataOutputStream out) throws IOException {
       out.writeInt(size);
       for (Counted counted : early) {
         counted.writeTo(out);
       }
-      log.forEach(record -> read(new WireReader(record), replaced).writeTo(out));
+      log.forEach(record -> read(new WireReader(record)).writeTo(out));
     }
   }
 
@@ -84,7 +79,7 @@ final class ClientIds {
     searchedHash = hash(id);
     long position = index.find(searchedHash, scratch.buffer(), scratch.size());
     if (position >= 0) {
-      return read(log.reader(position), replaced);
+      return read(log.reader(position));
     }
     return early.isEmpty() ? null : early.get(id);
   }
@@ -92,6 +87,14 @@ final class ClientIds {
   /** Adds a message with a new id. */
   void add(Counted counted) {
     long hash = counted.id().equals(searched) ? searchedHash : hash(counted.id());
+    pack(hash, counted);
+    index.put(hash, log.append(scratch.buffer(), scratch.size()));
+    size++;
+    bytes += counted.bytes();
+  }
+
+  /** Writes the record of a message to {@link #scratch}. */
+  private void pack(long hash, Counted counted) {
     scratch.clear();
     scratch.i64(hash);
     scratch.i64(counted.at());
@@ -100,23 +103,24 @@ final class ClientIds {
     scratch.i64(counted.bodyHash());
     scratch.varint(counted.sequence());
     scratch.bytes(counted.values());
-    index.put(hash, log.append(scratch.buffer(), scratch.size()));
-    size++;
-    bytes += counted.bytes();
   }
 
-  private static Counted read(WireReader in, Map<String, Counted> replaced) {
+  private static Counted read(WireReader in) {
     in.i64(); // the hash
     long at = in.i64();
     String id = in.text();
     in.varint(); // the estimated memory
-    Counted changed = replaced.get(id);
-    return changed == null ? new Counted(id, in.i64(), at, in.varint(), in.bytes()) : changed;
+    return new Counted(id, in.i64(), at, in.varint(), in.bytes());
   }
 
-  /** Replaces a message by one with the same id and size. It keeps its position. */
+  /** Replaces a message by one with the same id, sequence and size. It keeps its position. */
   void replace(Counted counted) {
-    (early.containsKey(counted.id()) ? early : replaced).put(counted.id(), counted);
+    if (early.replace(counted.id(), counted) == null) {
+      long hash = hash(counted.id());
+      long position = index.find(hash, scratch.buffer(), scratch.size());
+      pack(hash, counted);
+      log.overwrite(position, scratch.buffer());
+    }
   }
 
   /** Removes the oldest message, and returns its time. */
@@ -154,7 +158,7 @@ final class ClientIds {
       }
     }
     while (removed < idsMax && !log.isEmpty()) {
-      Counted counted = read(log.reader(log.head()), replaced);
+      Counted counted = read(log.reader(log.head()));
       if (counted.at() < before) {
         free(counted);
         removed++;
@@ -175,15 +179,12 @@ final class ClientIds {
 
   private void dropHead() {
     long head = log.head();
-    if (!replaced.isEmpty()) {
-      replaced.remove(read(log.reader(head), replaced).id());
-    }
     index.remove(log.hash(head), head);
     log.dropHead();
   }
 
   Copy copy() {
-    return new Copy(size, List.copyOf(early.values()), log.records(), new TreeMap<>(replaced));
+    return new Copy(size, List.copyOf(early.values()), log.records());
   }
 
   /** Writes the key of an id to {@link #scratch}, and returns its hash. */

@@ -16,8 +16,8 @@ import java.util.List;
  * thread-safe.
  *
  * <p>New records are appended to the last chunk, and old ones are removed from the first chunk.
- * Because bytes are never overwritten, a view only copies the list of chunks. The position of a
- * record never changes: the number of its chunk, and the offset in the chunk.
+ * Because shared bytes are never overwritten, a view only copies the list of chunks. The position
+ * of a record never changes: the number of its chunk, and the offset in the chunk.
  */
 public final class DedupLog {
 
@@ -46,6 +46,9 @@ public final class DedupLog {
   private static final class Chunk {
     byte[] bytes;
     int used;
+
+    /** Whether a view may have the bytes. */
+    boolean shared;
 
     Chunk(int capacity) {
       bytes = new byte[capacity];
@@ -91,6 +94,16 @@ public final class DedupLog {
     System.arraycopy(
         Arrays.copyOf(packed, length), 0, copy, offset(position) + LENGTH_BYTES, length);
     chunk.bytes = copy;
+  }
+
+  /** Replaces a record by one of the same length. Open readers of the record can see the change. */
+  public void overwrite(long position, byte[] packed) {
+    Chunk chunk = chunk(position);
+    if (chunk.shared) {
+      chunk.bytes = chunk.bytes.clone();
+      chunk.shared = false;
+    }
+    System.arraycopy(packed, 0, chunk.bytes, offset(position) + LENGTH_BYTES, length(position));
   }
 
   /** Returns the position of the oldest record. */
@@ -156,6 +169,7 @@ public final class DedupLog {
     for (Chunk chunk : chunks) {
       used[bytes.size()] = chunk.used;
       bytes.add(chunk.bytes);
+      chunk.shared = true;
     }
     return new Records(bytes, used, headOffset);
   }
