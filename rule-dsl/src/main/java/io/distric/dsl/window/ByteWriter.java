@@ -20,8 +20,16 @@ final class ByteWriter {
   /** A decimal with more digits is long. */
   static final int SHORT_DIGITS_MAX = 18;
 
-  private byte[] bytes = new byte[64];
+  private byte[] bytes;
   private int length;
+
+  ByteWriter() {
+    this(64);
+  }
+
+  ByteWriter(int capacity) {
+    bytes = new byte[capacity];
+  }
 
   int length() {
     return length;

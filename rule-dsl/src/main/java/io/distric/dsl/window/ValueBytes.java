@@ -24,6 +24,9 @@ public final class ValueBytes {
   private static final int ITEMS = 8;
   private static final int FIELDS = 9;
 
+  /** The usual size of a field with the values of a window. */
+  private static final int FIELD_BYTES = 56;
+
   /** With more fields, a hash map finds them faster. */
   private static final int LAZY_FIELDS_MAX = 32;
 
@@ -51,7 +54,8 @@ public final class ValueBytes {
   private ValueBytes() {}
 
   public static byte[] write(Value value) {
-    ByteWriter out = new ByteWriter();
+    int parts = value instanceof Value.Fields(var fields) ? fields.size() : 1;
+    ByteWriter out = new ByteWriter(FIELD_BYTES * Math.min(parts, LAZY_FIELDS_MAX));
     write(value, out);
     return out.toBytes();
   }

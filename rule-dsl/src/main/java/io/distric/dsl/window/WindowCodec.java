@@ -5,6 +5,7 @@ import io.distric.dsl.value.Value;
 import java.time.Instant;
 import java.util.List;
 import java.util.SequencedMap;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,6 +28,10 @@ public record WindowCodec(
   public static final String BEFORE = "_before";
 
   private static final byte[] NO_INPUTS = {};
+
+  /** The values of a window that only counts, for the counts that take one byte. */
+  private static final List<Value.Fields> COUNTS =
+      IntStream.rangeClosed(0, Byte.MAX_VALUE).mapToObj(WindowCodec::onlyCount).toList();
 
   public WindowCodec {
     labels = List.copyOf(labels);
@@ -74,6 +79,9 @@ public record WindowCodec(
 
   /** Decodes a result of {@link WindowState#apply}. Missing values are left out. */
   public Value.Fields values(byte[] result) {
+    if (result.length == 1 && labels.isEmpty()) {
+      return COUNTS.get(result[0]);
+    }
     ByteReader in = new ByteReader(result, 0);
     SequencedMap<String, Value> values = read(in);
     // A repeated message gets its first result, which can be from rules without derived values.
@@ -88,6 +96,12 @@ public record WindowCodec(
         }
       }
     }
+    return new Value.Fields(values);
+  }
+
+  private static Value.Fields onlyCount(int count) {
+    SequencedMap<String, Value> values = FewFields.withRoomFor(1);
+    values.put(COUNT, Value.Num.of(count));
     return new Value.Fields(values);
   }
 

@@ -31,8 +31,7 @@ final class Contributions {
 
   /** Adds an entry for an access that has counted at a time, if it can be taken back. */
   static void write(WindowAccess access, WindowedMessage message, WireWriter values) {
-    if (!access.counts()
-        || !access.window().aggregates().stream().allMatch(Aggregate::isReversible)) {
+    if (!access.counts() || !isReversible(access.window().aggregates())) {
       return;
     }
     WireWriter out = new WireWriter(64);
@@ -46,6 +45,15 @@ final class Contributions {
     values.i64(MARK);
     values.flag(true);
     values.bytes(out.toByteArray());
+  }
+
+  private static boolean isReversible(List<Aggregate> aggregates) {
+    for (int i = 0; i < aggregates.size(); i++) {
+      if (!aggregates.get(i).isReversible()) {
+        return false;
+      }
+    }
+    return true;
   }
 
   /** Returns the ids of the windows out of which a message was taken. */
@@ -95,29 +103,26 @@ final class Contributions {
    */
   static byte[] settle(
       byte[] values, List<Long> uncounted, WindowState state, Predicate<WindowAccess> hasKept) {
-    WireWriter out = new WireWriter(values.length);
+    byte[] settled = values.clone();
     for (WireReader in = new WireReader(values); in.remaining() > 0; ) {
-      long id = in.i64();
-      boolean flag = in.flag();
-      byte[] bytes = in.bytes();
-      out.i64(id);
-      out.flag(id == MARK ? settle(new WireReader(bytes), flag, uncounted, state, hasKept) : flag);
-      out.bytes(bytes);
+      boolean isContribution = in.i64() == MARK;
+      int flagPosition = values.length - in.remaining();
+      if (!in.flag() || !isContribution) {
+        in.skipBytes();
+      } else if (!settle(new WireReader(in.bytes()), uncounted, state, hasKept)) {
+        settled[flagPosition] = 0;
+      }
     }
-    return out.toByteArray();
+    return settled;
   }
 
   /** Returns whether the window holds the message afterwards. */
   private static boolean settle(
-      WireReader in,
-      boolean held,
-      List<Long> uncounted,
-      WindowState state,
-      Predicate<WindowAccess> hasKept) {
+      WireReader in, List<Long> uncounted, WindowState state, Predicate<WindowAccess> hasKept) {
     var _ = in.i64();
     long window = in.i64();
-    boolean holds = held && !uncounted.contains(window);
-    WindowShape shape = holds == held ? null : state.shape(window);
+    boolean holds = !uncounted.contains(window);
+    WindowShape shape = holds ? null : state.shape(window);
     if (shape != null) {
       WindowAccess access =
           new WindowAccess(shape, in.i64(), in.i64(), in.signed(), in.bytesOrNull());

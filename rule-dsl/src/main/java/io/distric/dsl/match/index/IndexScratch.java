@@ -14,6 +14,9 @@ public final class IndexScratch {
   /** Rules that match. */
   public final CandidateSet candidates;
 
+  /** The search can leave out rules with lower numbers. */
+  public int firstRule;
+
   /** Rows of the current group that can match. */
   final long[] bits;
 

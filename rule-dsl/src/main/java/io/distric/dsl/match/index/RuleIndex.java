@@ -103,7 +103,7 @@ public final class RuleIndex {
   int verify(int row, MessageSlots slots, IndexScratch scratch) {
     if (rows.holds(row, slots, scratch)) {
       int rule = rows.rule(row);
-      if (rows.isExact(row) || test.matches(rule, slots)) {
+      if (rows.isExact(row) || (rule >= scratch.firstRule && test.matches(rule, slots))) {
         scratch.candidates.add(rule);
       }
     }

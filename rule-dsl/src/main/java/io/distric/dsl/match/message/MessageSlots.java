@@ -318,15 +318,19 @@ public final class MessageSlots {
   void setNumber(int slot, BigDecimal number) {
     BigDecimal shortened = Decimals.isShort(number) ? number : Decimals.shorten(number);
     if (shortened == null) {
-      fill(slot);
-      cells[slot * STRIDE + KIND] = VALUE;
-      setNearest(slot, number.doubleValue());
-      values[slot] = new Value.Num(number);
-      inexact = true;
+      setLongNumber(slot, new Value.Num(number));
     } else {
       int scale = Math.max(0, shortened.scale());
       setNumber(slot, shortened.movePointRight(scale).longValue(), scale);
     }
+  }
+
+  private void setLongNumber(int slot, Value.Num number) {
+    fill(slot);
+    cells[slot * STRIDE + KIND] = VALUE;
+    setNearest(slot, number.value().doubleValue());
+    values[slot] = number;
+    inexact = true;
   }
 
   /** Sets the text that a scanner has just read. */
@@ -365,7 +369,12 @@ public final class MessageSlots {
       case Value.Null _ -> setKind(slot, NULL);
       case Value.Bool bool -> setKind(slot, bool.value() ? TRUE : FALSE);
       case Value.Num number -> {
-        setNumber(slot, number.value());
+        // A value has no trailing zeros, so it cannot be shortened.
+        if (Decimals.isShort(number.value())) {
+          setNumber(slot, number.value());
+        } else {
+          setLongNumber(slot, number);
+        }
         values[slot] = value;
       }
       case Value.Text text -> {

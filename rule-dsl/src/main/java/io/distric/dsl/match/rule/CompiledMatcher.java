@@ -293,7 +293,7 @@ public final class CompiledMatcher implements Matcher {
   /** Finds the rules in each layer whose condition is true. */
   private void findCandidates(SlotView view) {
     for (int i = 0; i < layers.length; i++) {
-      layers[i].find(view.slots(), view.scratches()[i]);
+      layers[i].find(view.slots(), view.scratches()[i], 0);
     }
     view.markFound();
   }
@@ -303,11 +303,12 @@ public final class CompiledMatcher implements Matcher {
    * rule.
    */
   private void findCandidatesAgain(CompiledRule rule, int layer, int number, SlotView view) {
-    findCandidates(view);
     for (int i = 0; i < layers.length; i++) {
       int from = i == layer ? number + 1 : layers[i].segment().before(rule);
+      layers[i].find(view.slots(), view.scratches()[i], from);
       view.next()[i] = view.scratches()[i].candidates.next(from);
     }
+    view.markFound();
   }
 
   /** Returns the layer that has the next rule in the total order; negative if there is none. */

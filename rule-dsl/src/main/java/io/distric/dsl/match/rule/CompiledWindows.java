@@ -96,8 +96,8 @@ public record CompiledWindows(List<Source> sources, RuleCode code, Set<String> l
       return WindowRequest.NONE;
     }
     MessageSlots slots = view.slots();
-    List<WindowAccess> accesses = new ArrayList<>(2);
-    List<WindowRequest.Named> names = new ArrayList<>(2);
+    List<WindowAccess> accesses = new ArrayList<>();
+    List<WindowRequest.Named> names = new ArrayList<>();
     for (int i = 0; i < sources.size(); i++) {
       Source source = sources.get(i);
       slots.budget().next();

@@ -54,7 +54,8 @@ record Layer(
     return number >= 0 && segment.rule(number).equals(rule) ? positions[number] : -1;
   }
 
-  void find(MessageSlots slots, IndexScratch scratch) {
+  void find(MessageSlots slots, IndexScratch scratch, int firstRule) {
+    scratch.firstRule = firstRule;
     segment.find(slots, scratch);
     if (dead != null) {
       scratch.candidates.remove(dead);

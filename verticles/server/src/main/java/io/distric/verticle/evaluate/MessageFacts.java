@@ -10,6 +10,7 @@ import io.distric.facts.Uncount;
 import io.distric.facts.WindowValues;
 import io.distric.facts.WindowedMessage;
 import io.distric.protocol.InboundMessage;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -159,6 +160,10 @@ final class MessageFacts {
   }
 
   private List<Long> ids(List<String> windows) {
-    return request.countingIn(windows).stream().map(it -> it.window().id()).toList();
+    List<Long> ids = new ArrayList<>(windows.size());
+    for (WindowAccess access : request.countingIn(windows)) {
+      ids.add(access.window().id());
+    }
+    return ids;
   }
 }

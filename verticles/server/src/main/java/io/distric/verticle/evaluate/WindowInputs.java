@@ -11,6 +11,7 @@ import io.distric.dsl.match.Matches;
 import io.distric.dsl.match.MessageView;
 import io.distric.dsl.match.WindowRequest;
 import io.distric.dsl.window.Facts;
+import io.distric.dsl.window.WindowAccess;
 import io.distric.dsl.window.WindowHasher;
 import io.distric.dsl.window.WindowShape;
 import io.distric.dsl.window.WindowState;
@@ -142,9 +143,13 @@ final class WindowInputs {
   }
 
   private boolean isReversible(WindowRequest request) {
-    return !reversible.isEmpty()
-        && request.accesses().stream()
-            .anyMatch(it -> it.counts() && reversible.contains(it.window().id()));
+    for (int i = 0; !reversible.isEmpty() && i < request.accesses().size(); i++) {
+      WindowAccess access = request.accesses().get(i);
+      if (access.counts() && reversible.contains(access.window().id())) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** Fixes the rows that the rules will read, and computes {@link WindowedMessage#basis}. */
