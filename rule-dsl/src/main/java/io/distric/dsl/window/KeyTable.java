@@ -18,14 +18,18 @@ final class KeyTable {
   private static final int NONE = -1;
   private static final byte[] NO_RECORD = {};
 
+  // The numbers of an entry. CHAIN is the next entry with the same bucket, or the next free entry.
+  private static final int HASH = 0;
+  private static final int CHAIN = 1;
+  private static final int OLDER = 2;
+  private static final int NEWER = 3;
+  private static final int NUMBERS = 4;
+
   private WindowShape shape;
   private RecordPages records = new RecordPages(0);
-  private int[] hashes = {};
-  private int[] older = {};
-  private int[] newer = {};
 
-  /** The next entry with the same bucket, or the next free entry. */
-  private int[] chain = {};
+  /** The numbers of an entry are neighbours, so that the processor loads them together. */
+  private int[] links = {};
 
   private int[] buckets = {};
   private int oldest = NONE;
@@ -162,13 +166,17 @@ final class KeyTable {
   }
 
   Copy copy() {
-    return new Copy(shape, evicted, size, records.copy(), newer.clone(), oldest);
+    int[] newer = new int[buckets.length];
+    Arrays.setAll(newer, entry -> links[NUMBERS * entry + NEWER]);
+    return new Copy(shape, evicted, size, records.copy(), newer, oldest);
   }
 
   private int find(long keyHigh, long keyLow) {
     int hash = (int) keyLow;
-    for (int entry = buckets[hash & buckets.length - 1]; entry != NONE; entry = chain[entry]) {
-      if (hashes[entry] == hash && records.beginsWith(entry, keyHigh, keyLow)) {
+    for (int entry = buckets[hash & buckets.length - 1];
+        entry != NONE;
+        entry = links[NUMBERS * entry + CHAIN]) {
+      if (links[NUMBERS * entry + HASH] == hash && records.beginsWith(entry, keyHigh, keyLow)) {
         return entry;
       }
     }
@@ -178,36 +186,38 @@ final class KeyTable {
   private void add(byte[] record, int hash) {
     int entry = free;
     int bucket = hash & buckets.length - 1;
-    free = chain[entry];
+    free = links[NUMBERS * entry + CHAIN];
     records.set(entry, record);
-    hashes[entry] = hash;
-    chain[entry] = buckets[bucket];
+    links[NUMBERS * entry + HASH] = hash;
+    links[NUMBERS * entry + CHAIN] = buckets[bucket];
     buckets[bucket] = entry;
     append(entry);
     size++;
   }
 
   private void append(int entry) {
-    older[entry] = newest;
-    newer[entry] = NONE;
+    links[NUMBERS * entry + OLDER] = newest;
+    links[NUMBERS * entry + NEWER] = NONE;
     if (newest == NONE) {
       oldest = entry;
     } else {
-      newer[newest] = entry;
+      links[NUMBERS * newest + NEWER] = entry;
     }
     newest = entry;
   }
 
   private void unlink(int entry) {
-    if (older[entry] == NONE) {
-      oldest = newer[entry];
+    int before = links[NUMBERS * entry + OLDER];
+    int after = links[NUMBERS * entry + NEWER];
+    if (before == NONE) {
+      oldest = after;
     } else {
-      newer[older[entry]] = newer[entry];
+      links[NUMBERS * before + NEWER] = after;
     }
-    if (newer[entry] == NONE) {
-      newest = older[entry];
+    if (after == NONE) {
+      newest = before;
     } else {
-      older[newer[entry]] = older[entry];
+      links[NUMBERS * after + OLDER] = before;
     }
   }
 
@@ -216,22 +226,22 @@ final class KeyTable {
   }
 
   private void remove(int entry) {
-    int bucket = hashes[entry] & buckets.length - 1;
+    int bucket = links[NUMBERS * entry + HASH] & buckets.length - 1;
     if (buckets[bucket] == entry) {
-      buckets[bucket] = chain[entry];
+      buckets[bucket] = links[NUMBERS * entry + CHAIN];
     } else {
       int before = buckets[bucket];
-      while (chain[before] != entry) {
-        before = chain[before];
+      while (links[NUMBERS * before + CHAIN] != entry) {
+        before = links[NUMBERS * before + CHAIN];
       }
-      chain[before] = chain[entry];
+      links[NUMBERS * before + CHAIN] = links[NUMBERS * entry + CHAIN];
     }
     unlink(entry);
     byte[] old = records.get(entry);
     bytes -= old.length + KEY_OVERHEAD_BYTES;
     checksum -= checksum(old);
     records.set(entry, NO_RECORD);
-    chain[entry] = free;
+    links[NUMBERS * entry + CHAIN] = free;
     free = entry;
     size--;
     if (size < buckets.length / 4 && buckets.length > CAPACITY_MIN) {
@@ -241,23 +251,21 @@ final class KeyTable {
 
   private void resize(int capacity) {
     RecordPages oldRecords = records;
-    int[] oldHashes = hashes;
-    int[] oldNewer = newer;
+    int[] oldLinks = links;
     int first = oldest;
     records = new RecordPages(capacity);
-    hashes = new int[capacity];
-    older = new int[capacity];
-    newer = new int[capacity];
-    chain = new int[capacity];
+    links = new int[NUMBERS * capacity];
     buckets = new int[capacity];
     Arrays.fill(buckets, NONE);
-    Arrays.setAll(chain, entry -> entry + 1 < capacity ? entry + 1 : NONE);
+    for (int entry = 0; entry < capacity; entry++) {
+      links[NUMBERS * entry + CHAIN] = entry + 1 < capacity ? entry + 1 : NONE;
+    }
     free = 0;
     oldest = NONE;
     newest = NONE;
     size = 0;
-    for (int entry = first; entry != NONE; entry = oldNewer[entry]) {
-      add(oldRecords.get(entry), oldHashes[entry]);
+    for (int entry = first; entry != NONE; entry = oldLinks[NUMBERS * entry + NEWER]) {
+      add(oldRecords.get(entry), oldLinks[NUMBERS * entry + HASH]);
     }
   }
 }

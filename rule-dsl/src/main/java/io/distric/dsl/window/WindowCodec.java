@@ -87,16 +87,31 @@ public record WindowCodec(
     // A repeated message gets its first result, which can be from rules without derived values.
     if (!derived.isEmpty() && in.position() < result.length) {
       Value now = new Value.Time(Instant.ofEpochMilli(in.signed()));
-      SequencedMap<String, Value> before = read(in);
-      for (String name : derived) {
-        Value value =
-            name.equals(NOW) ? now : before.get(name.substring(0, name.length() - BEFORE.length()));
-        if (value != null) {
+      Value[] before = new Value[1 + labels.size()];
+      before[0] = Value.Num.of(in.number());
+      for (int i = 1; i < before.length; i++) {
+        before[i] = ValueBytes.read(in);
+      }
+      for (int i = 0; i < derived.size(); i++) {
+        String name = derived.get(i);
+        Value value = name.equals(NOW) ? now : valueBefore(name, before);
+        if (!(value instanceof Value.Missing)) {
           values.put(name, value);
         }
       }
     }
     return new Value.Fields(values);
+  }
+
+  /** Finds a name that ends in {@link #BEFORE} among the count and the aggregates. */
+  private Value valueBefore(String name, Value[] before) {
+    for (int i = before.length - 1; i >= 0; i--) {
+      String label = i == 0 ? COUNT : labels.get(i - 1);
+      if (name.length() == label.length() + BEFORE.length() && name.startsWith(label)) {
+        return before[i];
+      }
+    }
+    return Value.Missing.MISSING;
   }
 
   private static Value.Fields onlyCount(int count) {

@@ -3,6 +3,7 @@ package io.distric.dsl.window;
 import io.distric.dsl.value.Functions;
 import io.distric.dsl.value.Value;
 import java.nio.charset.StandardCharsets;
+import java.security.DigestException;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
@@ -23,6 +24,7 @@ public final class WindowHasher {
   private final MessageDigest digest = sha256();
   private final ByteWriter input = new ByteWriter();
   private final ByteWriter inputs = new ByteWriter();
+  private final byte[] result = new byte[digest.getDigestLength()];
   private final byte[] secret;
 
   /** Creates a hasher. All hashers that work with one state need the same secret. */
@@ -36,7 +38,7 @@ public final class WindowHasher {
   }
 
   /**
-   * Hashes several values.
+   * Hashes several values. The result is valid until the next call.
    *
    * @param scope a number that separates windows
    * @param period a number that separates calendar periods
@@ -56,7 +58,12 @@ public final class WindowHasher {
       input.text(text);
     }
     digest.update(input.buffer(), 0, input.length());
-    return digest.digest();
+    try {
+      digest.digest(result, 0, result.length);
+    } catch (DigestException e) {
+      throw new IllegalStateException("the array has the length of the digest", e);
+    }
+    return result;
   }
 
   /** Returns the emptied working memory for the inputs of an access. */

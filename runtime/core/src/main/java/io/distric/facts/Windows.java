@@ -80,6 +80,7 @@ final class Windows {
     catalogVersion = Math.max(catalogVersion, count.catalogVersion());
     history.removed().watch(count.reversible(), sequence);
     List<WindowValues> values = new ArrayList<>(count.messages().size());
+    WindowedMessage noted = null;
     for (WindowedMessage message : count.messages()) {
       CountedIds.Counted first =
           moment.has(EngineFeature.PRIVATE_GENERATED_IDS)
@@ -87,8 +88,9 @@ final class Windows {
               : ids.findAlsoGenerated(message);
       TimeBounds bounds = moment.bounds(message.receivedAt());
       boolean isNew = first == null && message.origin() != WindowedMessage.Origin.ACCEPTED;
-      if (isNew && moment.has(EngineFeature.WINDOW_FILLS)) {
+      if (isNew && moment.has(EngineFeature.WINDOW_FILLS) && !beginsAlike(noted, message)) {
         noteBeginning(message);
+        noted = message;
       }
       values.add(
           isNew ? count(message, bounds, count.reversible()) : repeat(message, first, moment));
@@ -96,6 +98,25 @@ final class Windows {
     shrink(
         limits, count.messages().isEmpty() ? evictedAt : count.messages().getLast().receivedAt());
     return new FactsOutcome.Counted(values);
+  }
+
+  /** The messages of a batch mostly count in the same windows at the same times. */
+  private static boolean beginsAlike(@Nullable WindowedMessage noted, WindowedMessage next) {
+    if (noted == null
+        || noted.receivedAt() != next.receivedAt()
+        || noted.accesses().size() != next.accesses().size()) {
+      return false;
+    }
+    for (int i = 0; i < next.accesses().size(); i++) {
+      WindowAccess one = noted.accesses().get(i);
+      WindowAccess other = next.accesses().get(i);
+      if (one.window().id() != other.window().id()
+          || one.counts() != other.counts()
+          || one.time(noted.time()) != other.time(next.time())) {
+        return false;
+      }
+    }
+    return true;
   }
 
   private void noteBeginning(WindowedMessage message) {
