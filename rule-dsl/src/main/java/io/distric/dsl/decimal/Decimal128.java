@@ -32,6 +32,10 @@ public final class Decimal128 {
       IntStream.rangeClosed(0, OPERAND_DIGITS_MAX)
           .mapToDouble(it -> StrictMath.pow(10, it))
           .toArray();
+  private static final WideInteger[] EXACT_TENS =
+      IntStream.rangeClosed(0, OPERAND_DIGITS_MAX)
+          .mapToObj(it -> WideInteger.digitsOf(BigDecimal.TEN.pow(it)))
+          .toArray(WideInteger[]::new);
 
   private Decimal128() {}
 
@@ -49,6 +53,32 @@ public final class Decimal128 {
   public static BigDecimal sqrt(BigDecimal square) {
     BigDecimal root = square.signum() > 0 && isUsual(square) ? roundedRoot(square) : null;
     return root == null ? square.sqrt(MathContext.DECIMAL128) : root;
+  }
+
+  /** Returns the same as {@link BigDecimal#doubleValue}, which is slow for long quotients. */
+  public static double toDouble(BigDecimal number) {
+    if (number.precision() <= WideInteger.LONG_DIGITS
+        || !isUsual(number)
+        || number.scale() < 0
+        || number.scale() > OPERAND_DIGITS_MAX) {
+      return number.doubleValue();
+    }
+    WideInteger digits = WideInteger.digitsOf(number);
+    double estimate = digits.approximate() / TENS[number.scale()];
+    int shift = Double.PRECISION - 1 - Math.getExponent(estimate);
+    double significand = Math.scalb(estimate, shift);
+    // Beside a power of two, the estimate can have another exponent than the result.
+    if (shift < 0 || significand < 0x1p52 * (1 + MARGIN) || significand > 0x1p53 * (1 - MARGIN)) {
+      return number.doubleValue();
+    }
+    WideInteger rest = new WideInteger();
+    rest.addProduct(digits, Math.scalb(1.0, shift));
+    rest.addProduct(EXACT_TENS[number.scale()], -significand);
+    double error = rest.approximate() / TENS[number.scale()];
+    double correction = Math.rint(error);
+    return Math.abs(error - correction) < 0.5 - MARGIN
+        ? number.signum() * Math.scalb(significand + correction, -shift)
+        : number.doubleValue();
   }
 
   private static boolean isUsual(BigDecimal number) {

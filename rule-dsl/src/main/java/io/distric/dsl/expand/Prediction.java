@@ -2,6 +2,7 @@ package io.distric.dsl.expand;
 
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.TrainedModel;
+import io.distric.dsl.decimal.Decimal128;
 import io.distric.dsl.trees.TreeModel;
 import io.distric.dsl.value.Value;
 import java.math.BigDecimal;
@@ -68,7 +69,7 @@ public final class Prediction {
   public double number(int input, Value value) {
     boolean named = !trees.takesNumbers(positions[input]);
     return switch (value) {
-      case Value.Num(var number) when !named -> number.doubleValue();
+      case Value.Num(var number) when !named -> Decimal128.toDouble(number);
       case Value.Num(var number) when Math.abs(number.scale()) > CATEGORY_SCALE_MAX -> Double.NaN;
       case Value.Num(var number) -> category(input, number.toPlainString());
       case Value.Bool(var truth) when named -> category(input, String.valueOf(truth));

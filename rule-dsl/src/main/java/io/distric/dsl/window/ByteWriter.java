@@ -20,6 +20,8 @@ final class ByteWriter {
   /** A decimal with more digits is long. */
   static final int SHORT_DIGITS_MAX = 18;
 
+  private static final int NUMBER_BYTES_MAX = 10;
+
   private byte[] bytes;
   private int length;
 
@@ -68,11 +70,15 @@ final class ByteWriter {
 
   /** Writes an unsigned number with seven bits in each byte. */
   void number(long value) {
+    reserve(NUMBER_BYTES_MAX);
+    byte[] target = bytes;
+    int end = length;
     long rest = value;
     for (; (rest & ~0x7fL) != 0; rest >>>= 7) {
-      octet(rest | 0x80);
+      target[end++] = (byte) (rest | 0x80);
     }
-    octet(rest);
+    target[end] = (byte) rest;
+    length = end + 1;
   }
 
   void signed(long value) {

@@ -50,8 +50,10 @@ public final class FewFields extends AbstractMap<String, Value>
 
   /** Returns the position of a name, or the end. */
   private int find(@Nullable Object name) {
+    int hash = name instanceof String text ? text.hashCode() : 0;
     int at = 0;
-    while (at < end && !entries[at].equals(name)) {
+    while (at < end
+        && !(entries[at] instanceof String key && key.hashCode() == hash && key.equals(name))) {
       at += 2;
     }
     return at;

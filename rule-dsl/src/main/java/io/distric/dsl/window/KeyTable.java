@@ -59,6 +59,10 @@ final class KeyTable {
     return new WindowState.Usage(shape, size, bytes, evicted);
   }
 
+  long windowId() {
+    return shape.id();
+  }
+
   int size() {
     return size;
   }

@@ -4,6 +4,7 @@ import io.distric.dsl.value.Value;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
@@ -31,6 +32,12 @@ public final class WindowState {
   private final TreeMap<Long, KeyTable> windows = new TreeMap<>();
   private final TreeMap<Long, KeyTable> fills = new TreeMap<>();
   private final ByteWriter buffer = new ByteWriter();
+
+  /**
+   * Some of {@link #windows}, by the lowest bits of their ids. This saves a search for each access.
+   */
+  private final @Nullable KeyTable[] recent = new KeyTable[64];
+
   private long outdated;
 
   /**
@@ -115,7 +122,7 @@ public final class WindowState {
    * @param timeMillis the time with which the message was counted
    */
   public void uncount(WindowAccess access, long timeMillis) {
-    KeyTable table = windows.get(access.window().id());
+    KeyTable table = table(access.window().id());
     byte[] stored = table == null ? null : table.get(access.keyHigh(), access.keyLow());
     if (table != null && stored != null) {
       long step = access.window().step(access.time(timeMillis));
@@ -125,7 +132,7 @@ public final class WindowState {
 
   /** Whether a message of this time is older than the whole window of its key. */
   public boolean isTooLate(WindowAccess access, long timeMillis) {
-    KeyTable table = windows.get(access.window().id());
+    KeyTable table = table(access.window().id());
     byte[] stored = table == null ? null : table.get(access.keyHigh(), access.keyLow());
     long step = access.window().step(access.time(timeMillis));
     return stored != null && step <= KeyRecord.newestStep(stored) - WindowShape.STEPS;
@@ -142,7 +149,7 @@ public final class WindowState {
   private KeyResult apply(WindowAccess access, long receivedAt, TimeBounds bounds, boolean stores) {
     long timeMillis = access.time(receivedAt);
     WindowShape shape = access.window();
-    KeyTable table = windows.get(shape.id());
+    KeyTable table = table(shape.id());
     byte[] stored = table == null ? null : table.valid(access, bounds.latest());
     long step = shape.step(timeMillis);
     long newest = stored == null ? step : Math.max(step, KeyRecord.newestStep(stored));
@@ -175,6 +182,16 @@ public final class WindowState {
     KeyTotals before = new KeyTotals(shape, past, old, oldestStep);
     totals.takePrevious(before);
     return new KeyResult(totals, shape.detailed() ? before : null, timeMillis);
+  }
+
+  private @Nullable KeyTable table(long windowId) {
+    int slot = (int) windowId & (recent.length - 1);
+    KeyTable table = recent[slot];
+    if (table == null || table.windowId() != windowId) {
+      table = windows.get(windowId);
+      recent[slot] = table;
+    }
+    return table;
   }
 
   private KeyTable create(WindowShape shape) {
@@ -278,6 +295,7 @@ public final class WindowState {
   public void retain(Set<Long> windowIds) {
     windows.keySet().retainAll(windowIds);
     fills.keySet().retainAll(windowIds);
+    Arrays.fill(recent, null);
   }
 
   /** Returns the window with an id; null if it has counted nothing, or was removed. */

@@ -44,6 +44,23 @@ class Decimal128Test {
     }
   }
 
+  @Test
+  void shouldFindTheNearestDouble() {
+    for (int i = Cases.of(50_000, 1_000_000); i > 0; i--) {
+      // given
+      double lower = Math.scalb(random.nextDouble(), random.nextInt(-60, 60));
+      BigDecimal tie = new BigDecimal(lower).add(new BigDecimal(Math.ulp(lower) / 2));
+      BigDecimal number =
+          i % 2 == 0 ? number() : tie.round(new MathContext(random.nextInt(17, 39)));
+
+      // when
+      double nearest = Decimal128.toDouble(number);
+
+      // then
+      assertEquals(number.doubleValue(), nearest, number::toString);
+    }
+  }
+
   /** Numbers at and beside powers lead to ties, to carries and to exact results. */
   private BigDecimal number() {
     BigInteger near = BigInteger.valueOf(random.nextInt(-2, 3));

@@ -1,6 +1,7 @@
 package io.distric.dsl.match.message;
 
 import io.distric.dsl.ast.Sender;
+import io.distric.dsl.decimal.Decimal128;
 import io.distric.dsl.json.LazyJson;
 import io.distric.dsl.match.text.TextKey;
 import io.distric.dsl.value.Builtin;
@@ -316,21 +317,23 @@ public final class MessageSlots {
   }
 
   void setNumber(int slot, BigDecimal number) {
-    BigDecimal shortened = Decimals.isShort(number) ? number : Decimals.shorten(number);
-    if (shortened == null) {
-      setLongNumber(slot, new Value.Num(number));
+    if (Decimals.isShort(number)) {
+      int scale = Math.max(0, number.scale());
+      setNumber(slot, number.movePointRight(scale).longValue(), scale);
     } else {
-      int scale = Math.max(0, shortened.scale());
-      setNumber(slot, shortened.movePointRight(scale).longValue(), scale);
+      setNumber(slot, new Value.Num(number));
     }
   }
 
-  private void setLongNumber(int slot, Value.Num number) {
-    fill(slot);
-    cells[slot * STRIDE + KIND] = VALUE;
-    setNearest(slot, number.value().doubleValue());
+  private void setNumber(int slot, Value.Num number) {
+    if (Decimals.isShort(number.value())) {
+      setNumber(slot, number.value());
+    } else {
+      setKind(slot, VALUE);
+      setNearest(slot, Decimal128.toDouble(number.value()));
+      inexact = true;
+    }
     values[slot] = number;
-    inexact = true;
   }
 
   /** Sets the text that a scanner has just read. */
@@ -368,15 +371,7 @@ public final class MessageSlots {
       case Value.Missing _ -> setKind(slot, MISSING);
       case Value.Null _ -> setKind(slot, NULL);
       case Value.Bool bool -> setKind(slot, bool.value() ? TRUE : FALSE);
-      case Value.Num number -> {
-        // A value has no trailing zeros, so it cannot be shortened.
-        if (Decimals.isShort(number.value())) {
-          setNumber(slot, number.value());
-        } else {
-          setLongNumber(slot, number);
-        }
-        values[slot] = value;
-      }
+      case Value.Num number -> setNumber(slot, number);
       case Value.Text text -> {
         byte[] utf8 = text.value().getBytes(StandardCharsets.UTF_8);
         setOwnText(slot, utf8, 0, utf8.length);

@@ -107,7 +107,7 @@ public record CompiledWindows(List<Source> sources, RuleCode code, Set<String> l
         names.add(new WindowRequest.Named(source.name(), source.window(), add(access, accesses)));
       }
     }
-    return new WindowRequest(accesses, names);
+    return new WindowRequest(accesses, view.shared(names));
   }
 
   @Override

@@ -8,6 +8,7 @@ import io.distric.dsl.match.Matcher;
 import io.distric.dsl.match.MessageView;
 import io.distric.dsl.match.SavedMessage;
 import io.distric.dsl.match.Violation;
+import io.distric.dsl.match.WindowRequest;
 import io.distric.dsl.match.index.IndexScratch;
 import io.distric.dsl.match.message.JsonDecoder;
 import io.distric.dsl.match.message.MessageSlots;
@@ -43,6 +44,7 @@ final class SlotView implements MessageView {
   private final int[] next;
   private final int[] scoreSlots;
   private final FactSlots[] factSlots;
+  private List<WindowRequest.Named> windowNames = List.of();
   private long stalePriority = SlotReaders.NONE;
   private final MessageEdits edits = new MessageEdits();
   private @Nullable String type;
@@ -347,5 +349,26 @@ final class SlotView implements MessageView {
 
   private static MalformedMessage messageId(String problem) {
     return new MalformedMessage(MalformedMessage.Kind.MESSAGE_ID, problem, 0, "/message_id");
+  }
+
+  /**
+   * Returns the list of the previous message if it is equal. Waiting messages then share one list,
+   * which stays in the cache of the processor.
+   */
+  @SuppressWarnings("ReferenceEquality") // the names and codecs are those of one plan
+  List<WindowRequest.Named> shared(List<WindowRequest.Named> names) {
+    boolean same = names.size() == windowNames.size();
+    for (int i = 0; same && i < names.size(); i++) {
+      WindowRequest.Named one = names.get(i);
+      WindowRequest.Named other = windowNames.get(i);
+      same =
+          one.name() == other.name()
+              && one.window() == other.window()
+              && one.access() == other.access();
+    }
+    if (!same) {
+      windowNames = List.copyOf(names);
+    }
+    return windowNames;
   }
 }
