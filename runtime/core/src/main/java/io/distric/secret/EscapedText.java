@@ -31,21 +31,50 @@ final class EscapedText {
   private final int[] characters;
   private final boolean anyCase;
 
+  /** For each ASCII character, whether an occurrence can begin with it. */
+  private final boolean[] begins = new boolean[128];
+
   /** Prepares the search for a text that is not empty. */
   EscapedText(String text) {
     this.characters = text.codePoints().toArray();
     this.anyCase = characters.length >= ANY_CASE_MIN;
+    for (char first = 0; first < begins.length; first++) {
+      begins[first] = beginsEscape(first) || isSame(first, characters[0]);
+    }
+  }
+
+  /** Returns the length of the shortest possible occurrence. */
+  int lengthMin() {
+    return characters.length;
   }
 
   /** Adds the positions of all occurrences in a text. */
   void find(String text, BitSet found) {
     for (int at = 0; at <= text.length() - characters.length; at++) {
-      boolean possible =
-          plain(text, at, characters[0]) > 0 || "+%\\&".indexOf(text.charAt(at)) >= 0;
-      if (possible) {
+      char first = text.charAt(at);
+      if ((first >= begins.length || begins[first]) && isPossible(text, at)) {
         found.set(at, at + occurrence(text, at));
       }
     }
+  }
+
+  /** Compares the characters before the first escape, which rules out most positions cheaply. */
+  private boolean isPossible(String text, int start) {
+    int at = start;
+    for (int i = 0;
+        i < characters.length && at < text.length() && !beginsEscape(text.charAt(at));
+        i++) {
+      int length = plain(text, at, characters[i]);
+      if (length == 0) {
+        return false;
+      }
+      at += length;
+    }
+    return true;
+  }
+
+  private static boolean beginsEscape(char first) {
+    return first == '+' || first == '%' || first == '\\' || first == '&';
   }
 
   /**
@@ -82,10 +111,12 @@ final class EscapedText {
 
   private int plain(String text, int at, int character) {
     int found = text.codePointAt(at);
-    boolean same =
-        found == character
-            || (anyCase && Character.toLowerCase(found) == Character.toLowerCase(character));
-    return same ? Character.charCount(found) : 0;
+    return isSame(found, character) ? Character.charCount(found) : 0;
+  }
+
+  private boolean isSame(int found, int character) {
+    return found == character
+        || (anyCase && Character.toLowerCase(found) == Character.toLowerCase(character));
   }
 
   /** Returns the length of an escape of the character at a position, or 0. */

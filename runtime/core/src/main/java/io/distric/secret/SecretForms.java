@@ -27,6 +27,7 @@ final class SecretForms {
   private static final int NESTED_MAX = 1024;
 
   private final List<EscapedText> wholes;
+  private final int wholeLengthMin;
 
   /** The forms whose parts are found. */
   private final List<String> sources;
@@ -53,6 +54,7 @@ final class SecretForms {
     forms.removeIf(form -> form.length() < PART_MIN);
     forms.add(value);
     this.wholes = forms.stream().map(EscapedText::new).toList();
+    this.wholeLengthMin = wholes.stream().mapToInt(EscapedText::lengthMin).min().orElseThrow();
     forms.add(URLEncoder.encode(value, UTF_8).replace("+", "%20"));
     this.sources = List.copyOf(forms);
     this.partLength = Math.clamp(value.length() / 2, PART_MIN, PART_MAX);
@@ -109,7 +111,9 @@ final class SecretForms {
 
   /** Adds the positions at which a text has a whole form. */
   void findWhole(String text, BitSet found) {
-    wholes.forEach(form -> form.find(text, found));
+    if (text.length() >= wholeLengthMin) {
+      wholes.forEach(form -> form.find(text, found));
+    }
   }
 
   /** Adds the positions at which a text has a long part of a form. */
