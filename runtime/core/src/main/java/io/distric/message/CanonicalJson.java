@@ -18,6 +18,9 @@ final class CanonicalJson {
   private final JsonScanner scanner = new JsonScanner();
   private final WireWriter out;
 
+  /** The position of a written field. */
+  private record Field(int from, int to) {}
+
   private CanonicalJson(WireWriter out) {
     this.out = out;
   }
@@ -50,18 +53,39 @@ final class CanonicalJson {
   private int object(int from) throws MalformedJson {
     out.u8('{');
     int start = out.size();
-    List<byte[]> fields = new ArrayList<>();
+    List<Field> fields = new ArrayList<>();
     int at = scanner.blank(from);
     while (scanner.at(at) != '}') {
+      int field = out.size();
       int colon = scanner.blank(text(at));
       at = afterComma(value(colon + 1));
-      fields.add(Arrays.copyOfRange(out.buffer(), start, out.size()));
-      out.truncate(start);
+      fields.add(new Field(field, out.size()));
     }
-    fields.sort(Arrays::compareUnsigned);
-    fields.forEach(field -> out.raw(field, 0, field.length));
+    if (fields.size() > 1) {
+      sort(fields, start);
+    }
     out.u8('}');
     return at + 1;
+  }
+
+  /** Appends the fields in the order of their bytes, and moves them back to their start. */
+  private void sort(List<Field> fields, int start) {
+    byte[] written = out.buffer();
+    int end = out.size();
+    fields.sort((one, other) -> compare(written, one, other));
+    for (Field field : fields) {
+      out.raw(written, field.from, field.to - field.from);
+    }
+    System.arraycopy(out.buffer(), end, out.buffer(), start, end - start);
+    out.truncate(end);
+  }
+
+  private static int compare(byte[] bytes, Field one, Field other) {
+    // Each field begins with a quote and the length of its key, which often decides.
+    int order = Byte.compareUnsigned(bytes[one.from + 1], bytes[other.from + 1]);
+    return order != 0
+        ? order
+        : Arrays.compareUnsigned(bytes, one.from, one.to, bytes, other.from, other.to);
   }
 
   private int list(int from) throws MalformedJson {
@@ -96,10 +120,25 @@ final class CanonicalJson {
 
   private int number(int at) throws MalformedJson {
     int end = scanner.number(at);
-    BigDecimal number = scanner.decimal().stripTrailingZeros();
     out.u8('#');
-    out.signed(number.scale());
-    out.bytes(number.unscaledValue().toByteArray());
+    if (scanner.isShort() && scanner.digits() % 10 != 0) {
+      out.signed(scanner.scale());
+      digits(scanner.digits());
+    } else {
+      BigDecimal number = scanner.decimal().stripTrailingZeros();
+      out.signed(number.scale());
+      out.bytes(number.unscaledValue().toByteArray());
+    }
     return end;
+  }
+
+  /** Writes the bytes of {@link java.math.BigInteger#toByteArray} and their number. */
+  private void digits(long digits) {
+    int bits = Long.SIZE - Long.numberOfLeadingZeros(digits < 0 ? ~digits : digits);
+    int length = bits / Byte.SIZE + 1;
+    out.varint(length);
+    for (int i = length - 1; i >= 0; i--) {
+      out.u8((int) (digits >> (i * Byte.SIZE)));
+    }
   }
 }
