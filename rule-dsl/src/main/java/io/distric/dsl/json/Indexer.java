@@ -133,11 +133,11 @@ final class Indexer {
   }
 
   private int blank(int from) {
-    if (from < bytes.length && bytes[from] > ' ') {
-      return from;
+    int at = scanner.blank(from);
+    if (at != from) {
+      marks |= JsonIndex.SPACED;
     }
-    marks |= JsonIndex.SPACED;
-    return scanner.blank(from);
+    return at;
   }
 
   private int add(int from, int to, int ownMarks) {

@@ -125,7 +125,7 @@ public final class JsonIndex {
   }
 
   /** Compares a key or text. */
-  boolean isText(int token, String text) {
+  public boolean isText(int token, String text) {
     if (!isPlain(token)) {
       return text(token).equals(text);
     }

@@ -38,7 +38,8 @@ public enum JsonStyle {
     return out.toByteArray();
   }
 
-  void write(JsonIndex index, int token, JsonWriter out) {
+  /** Appends a value. */
+  public void write(JsonIndex index, int token, JsonWriter out) {
     out.reserve(index.to(token) - index.from(token));
     token(index, token, out);
   }

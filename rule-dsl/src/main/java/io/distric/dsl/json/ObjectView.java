@@ -15,7 +15,7 @@ public final class ObjectView<V extends @Nullable Object> extends AbstractMap<St
 
   private static final long serialVersionUID = 1L;
 
-  /** An object with more fields gets a hash table after this number of linear searches. */
+  /** An object gets a hash table after this number of linear searches. */
   private static final int SEARCHES_MAX = 16;
 
   private final transient Members<V> members;
@@ -68,7 +68,7 @@ public final class ObjectView<V extends @Nullable Object> extends AbstractMap<St
   }
 
   private boolean usesTable() {
-    return table != null || (size() > SEARCHES_MAX && ++searches > SEARCHES_MAX);
+    return table != null || ++searches > SEARCHES_MAX;
   }
 
   private int search(@Nullable Object key) {

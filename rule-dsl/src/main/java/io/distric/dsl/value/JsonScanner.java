@@ -66,6 +66,16 @@ public final class JsonScanner {
 
   /** Returns the position of the next byte that is no white space, or the end. */
   public int blank(int from) {
+    // The usual cases have no loop, so that the JIT compiler inlines them.
+    return from < end && bytes[from] > ' ' ? from : afterBlank(from);
+  }
+
+  private int afterBlank(int from) {
+    boolean single = from + 1 < end && bytes[from] == ' ' && bytes[from + 1] > ' ';
+    return single ? from + 1 : afterBlanks(from);
+  }
+
+  private int afterBlanks(int from) {
     int p = from;
     while (p < end) {
       byte b = bytes[p];
@@ -387,12 +397,16 @@ public final class JsonScanner {
     if (b >= 0) {
       throw fault(SYNTAX, "control characters in strings must be escaped", at);
     }
-    int length = Utf8Check.length(bytes, at, end);
-    if (length == 0) {
-      throw fault(MalformedJson.Kind.ENCODING, "invalid UTF-8", at);
-    }
-    marks |= length == 4 ? NOT_ASCII | SUPPLEMENTARY : NOT_ASCII;
-    return at + length;
+    int p = at;
+    do {
+      int length = Utf8Check.length(bytes, p, end);
+      if (length == 0) {
+        throw fault(MalformedJson.Kind.ENCODING, "invalid UTF-8", p);
+      }
+      marks |= length == 4 ? NOT_ASCII | SUPPLEMENTARY : NOT_ASCII;
+      p += length;
+    } while (p < end && bytes[p] < 0);
+    return p;
   }
 
   /** Describes the byte at a position for an error message. */

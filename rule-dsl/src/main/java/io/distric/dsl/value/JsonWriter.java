@@ -49,7 +49,7 @@ public final class JsonWriter {
   /** Makes room for a value of this number of bytes, and for a few short ones after it. */
   public void reserve(int bytes) {
     if (buffer.length - length <= bytes) {
-      ensure(bytes + BYTES);
+      ensure(bytes + BYTES + bytes / 16);
     }
   }
 

@@ -57,17 +57,27 @@ final class ValueSize {
   /** Returns the size of the value in a JSON text, without reading it into objects. */
   static long of(byte[] json) {
     long parts = 0;
-    boolean quoted = false;
-    for (int i = 0; i < json.length; i++) {
-      byte next = json[i];
-      if (quoted && next == '\\') {
-        i++;
-      } else if (next == '"') {
-        quoted = !quoted;
-      } else if (!quoted && (next == ',' || next == '[' || next == '{')) {
+    int at = 0;
+    while (at < json.length) {
+      byte next = json[at++];
+      if (next == '"') {
+        at = afterText(json, at);
+      } else if (next == ',' || next == '[' || next == '{') {
         parts++;
       }
     }
     return Math.max(json.length, parts * PART_BYTES);
+  }
+
+  private static int afterText(byte[] json, int from) {
+    int at = from;
+    while (at < json.length && json[at] != '"') {
+      long special =
+          json[at] >= 0 && at + Long.BYTES <= json.length
+              ? JsonWords.notPlain(JsonWords.at(json, at))
+              : 1;
+      at += json[at] == '\\' ? 2 : Math.max(1, Long.numberOfTrailingZeros(special) >>> 3);
+    }
+    return at + 1;
   }
 }

@@ -3,6 +3,7 @@ package io.distric.endpoint;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.distric.dsl.ast.Endpoint;
+import io.distric.dsl.json.LazyJson;
 import io.distric.dsl.value.Json;
 import io.distric.dsl.value.MalformedJson;
 import io.distric.dsl.value.Paths;
@@ -50,7 +51,7 @@ public record EndpointBody(byte[] json, Value value, Answer answer) {
     byte[] json =
         form ? formAsJson(endpoint, FormBody.read(body, length)) : Arrays.copyOf(body, length);
     try {
-      Value value = Json.parse(json);
+      Value value = LazyJson.parse(json, Json.DEPTH_MAX);
       return new EndpointBody(json, value, answer(endpoint, value, form));
     } catch (MalformedJson e) {
       throw EndpointRefusal.ofPayload(

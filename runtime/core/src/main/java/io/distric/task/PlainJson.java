@@ -13,7 +13,7 @@ import io.distric.dsl.json.JsonView;
 import io.distric.dsl.json.ListView;
 import io.distric.dsl.json.ObjectView;
 import io.distric.dsl.value.Json;
-import java.io.ByteArrayOutputStream;
+import io.distric.dsl.value.JsonWriter;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.math.BigDecimal;
@@ -40,6 +40,21 @@ public final class PlainJson {
           .build();
   private static final byte[] EMPTY_OBJECT = {'{', '}'};
   private static final int FIELDS_SHOWN_MAX = 8;
+
+  /** Lets a generator and views write into the same buffer. */
+  private static final class Output extends OutputStream {
+    final JsonWriter json = new JsonWriter();
+
+    @Override
+    public void write(int next) {
+      json.raw((char) next);
+    }
+
+    @Override
+    public void write(byte[] bytes, int offset, int length) {
+      json.raw(bytes, offset, offset + length);
+    }
+  }
 
   private PlainJson() {}
 
@@ -93,13 +108,13 @@ public final class PlainJson {
     if (value instanceof JsonView view) {
       return JsonStyle.TASKS.bytes(view.index(), view.token());
     }
-    ByteArrayOutputStream out = new ByteArrayOutputStream(128);
+    Output out = new Output();
     try (JsonGenerator generator = FACTORY.createGenerator(out)) {
       writeWhole(generator, value);
     } catch (IOException e) {
       throw new IllegalArgumentException(e.getMessage(), e);
     }
-    return out.toByteArray();
+    return out.json.toByteArray();
   }
 
   /** Adds the field of a value that cannot be written to the error. */
@@ -213,7 +228,7 @@ public final class PlainJson {
     // The generator takes no raw bytes, so it writes only the comma or colon before them.
     generator.writeRawValue("");
     generator.flush();
-    ((OutputStream) generator.getOutputTarget()).write(write(view));
+    JsonStyle.TASKS.write(view.index(), view.token(), ((Output) generator.getOutputTarget()).json);
   }
 
   private static void writeNumber(JsonGenerator generator, Number number) throws IOException {

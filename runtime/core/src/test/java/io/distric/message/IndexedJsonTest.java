@@ -106,6 +106,18 @@ final class IndexedJsonTest {
   }
 
   @Test
+  void shouldCountOnlyThePartsOutsideOfTexts() {
+    for (byte[] json : INDEXED) {
+      // given
+      String outside = new String(json, UTF_8).replaceAll("\\\\.", "").replaceAll("\"[^\"]*\"", "");
+      long parts = outside.chars().filter(it -> ",[{".indexOf(it) >= 0).count();
+
+      // when, then
+      assertEquals(Math.max(json.length, 16 * parts), ValueBudget.sizeOf(json, 0));
+    }
+  }
+
+  @Test
   void shouldKeepAValueWhenItsBufferIsUsedAgain() {
     // given
     byte[] buffer = order();
@@ -171,7 +183,14 @@ final class IndexedJsonTest {
   private Schema.Type objectType() {
     String name = "k" + random.nextInt(1, 3);
     return new Schema.Type.ObjectType(
-        List.of(new Schema.Field(name, type(), random.nextBoolean(), Optional.empty())));
+        List.of(
+            field(name),
+            new Schema.Field(
+                "k1", Schema.Type.Scalar.ANY, random.nextBoolean(), Optional.empty())));
+  }
+
+  private Schema.Field field(String name) {
+    return new Schema.Field(name, type(), random.nextBoolean(), Optional.empty());
   }
 
   private Schema.Type type() {

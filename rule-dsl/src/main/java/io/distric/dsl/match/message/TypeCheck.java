@@ -116,9 +116,13 @@ final class TypeCheck {
   }
 
   private static boolean fieldsFit(JsonIndex index, int object, List<Schema.Field> declared) {
+    int key = index.first(object);
     for (Schema.Field field : declared) {
-      int found = index.field(object, field.name());
+      // Fields usually come in the order of their declaration.
+      boolean isNext = key < index.next(object) && index.isText(key, field.name());
+      int found = isNext ? key + 1 : index.field(object, field.name());
       boolean missing = found == JsonIndex.NONE;
+      key = missing ? key : index.next(found);
       boolean excused = (missing || index.kind(found) == 'n') && isOptional(field);
       if (!excused && (missing || !tokenFits(index, found, field.type()))) {
         return false;

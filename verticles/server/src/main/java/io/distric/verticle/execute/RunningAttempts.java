@@ -77,6 +77,7 @@ final class RunningAttempts {
     private final TaskSpan span = TaskSpan.open();
     private final AttemptLog log = new AttemptLog();
     private final long deadlineNanos;
+    private final long longInputBytes;
     private @Nullable Thread thread;
     private boolean stuck;
     private boolean abandoned;
@@ -93,6 +94,8 @@ final class RunningAttempts {
     Attempt(Assignment assignment, long deadlineNanos) {
       this.assignment = assignment;
       this.deadlineNanos = deadlineNanos;
+      byte[] input = assignment.input();
+      this.longInputBytes = input.length > SHORT_INPUT_BYTES ? ValueBudget.sizeOf(input, 0) : 0;
     }
 
     Assignment assignment() {
@@ -236,9 +239,7 @@ final class RunningAttempts {
     Assignment assignment = attempt.assignment;
     attached.addAndGet(attempt.detached ? 0 : change);
     byType.merge(assignment.type(), change, Integer::sum);
-    if (assignment.input().length > SHORT_INPUT_BYTES) {
-      longInputBytes += change * ValueBudget.sizeOf(assignment.input(), 0);
-    }
+    longInputBytes += change * attempt.longInputBytes;
     if (assignment.isolation() != null) {
       isolatedByType.merge(assignment.type(), change, Integer::sum);
     }
