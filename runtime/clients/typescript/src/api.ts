@@ -4451,7 +4451,7 @@ export interface components {
         };
         UnsupportedFeature: {
             task_type: string;
-            /** @description secrets or connections */
+            /** @description secrets, connections, multipart or location */
             feature: string;
         };
         /** @enum {string} */

@@ -176,6 +176,12 @@ public enum OptionWord {
           + " codes, such as `[1, 2]`.",
       Place.TASK,
       Place.UNDO),
+  FAIL_IF(
+      Form.VALUE,
+      "Fails an attempt by its `result`: `not result.body.ok`, or `{ when: …, retry: false, effect:"
+          + " false }`, or a list of them. `false` accepts each result.",
+      Place.TASK,
+      Place.UNDO),
   WHERE(
       Form.CONDITION,
       "A `wait` takes only signals for which this is true: `answer.result.id == item.id`.",

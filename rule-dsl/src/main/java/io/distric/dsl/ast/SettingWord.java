@@ -70,6 +70,10 @@ public enum SettingWord {
   CERTIFICATE(Kind.CONNECTION, Form.VALUE, "The certificate that the server gets, as PEM."),
   PRIVATE_KEY(Kind.CONNECTION, Form.VALUE, "The key of the certificate, as PEM."),
 
+  FAIL_IF(
+      Kind.CONNECTION,
+      Form.EXPRESSION,
+      "Fails an attempt by its `result`, as the option of a task does: `not result.body.ok`."),
   ON(Kind.WINDOW, Form.EXPRESSION, "Counts only messages of this schema."),
   WINDOW_KEY(Kind.WINDOW, "key", Form.EXPRESSION, "Messages with the same key count together."),
   WHERE(Kind.WINDOW, Form.EXPRESSION, "Counts only messages that meet this condition."),

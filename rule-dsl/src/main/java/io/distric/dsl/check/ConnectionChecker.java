@@ -6,6 +6,7 @@ import io.distric.dsl.ast.SettingWord;
 import io.distric.dsl.expand.ConnectionLimit;
 import io.distric.dsl.expand.Connections;
 import io.distric.dsl.expand.SecretCalls;
+import io.distric.dsl.print.ExpressionPrinter;
 import io.distric.dsl.source.DiagnosticCode;
 import io.distric.dsl.source.Span;
 import io.distric.dsl.source.Suggestion;
@@ -32,7 +33,11 @@ final class ConnectionChecker {
   private static final List<String> CREDENTIALS = List.of("token", "value", "client_secret");
   private static final String HEADER_NAME = "[\\w!#$%&'*+.^`|~-]+";
 
+  /** Each partition stores the text in a value of at most 64 KiB. */
+  private static final int FAIL_IF_CHARS_MAX = 8192;
+
   private final Configured connection;
+  private final DeclaredNames declared;
   private final Connections connections;
   private final CredentialChecker credentials;
   private final ItemDiagnostics diagnostics;
@@ -43,6 +48,7 @@ final class ConnectionChecker {
       DeclaredNames declared,
       ItemDiagnostics diagnostics) {
     this.connection = connection;
+    this.declared = declared;
     this.connections = connections;
     this.credentials = new CredentialChecker(declared, diagnostics);
     this.diagnostics = diagnostics;
@@ -57,6 +63,7 @@ final class ConnectionChecker {
     setting(SettingWord.HEADERS).ifPresent(this::checkHeaders);
     setting(SettingWord.TIMEOUT).ifPresent(this::checkTimeout);
     checkLimits();
+    connections.failIf(connection).ifPresent(this::checkFailIf);
     setting(SettingWord.AUTHORITIES).ifPresent(pem -> checkPem("authorities", pem));
     Optional<Expr> certificate = setting(SettingWord.CERTIFICATE);
     Optional<Expr> key = setting(SettingWord.PRIVATE_KEY);
@@ -131,6 +138,18 @@ final class ConnectionChecker {
         || length.toDays() > 365
         || length.toMillis() < 1) {
       error(timeout.span(), "timeout must be a duration from 1ms to 365d", "write timeout 10s");
+    }
+  }
+
+  private void checkFailIf(Expr value) {
+    String hint = "in a connection, it reads only result, and constants whose value is a literal";
+    OptionsChecker.checkFailIf(
+        value, new RuleScope(declared, Optional.empty()), _ -> false, hint, diagnostics);
+    if (ExpressionPrinter.print(value).length() > FAIL_IF_CHARS_MAX) {
+      error(
+          value.span(),
+          "fail_if has more than " + FAIL_IF_CHARS_MAX + " characters with its constants",
+          "shorten it, or move cases to the tasks");
     }
   }
 

@@ -8,6 +8,7 @@ import io.distric.dsl.ast.TaskError;
 import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.source.DiagnosticCode;
 import io.distric.dsl.source.Suggestion;
+import io.distric.dsl.task.FailIf;
 import io.distric.dsl.value.Value;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -60,6 +61,8 @@ record ErrorShapes(Workflow workflow, CatalogShapes catalog, ShapeWarnings warni
           "workflow_invalid",
           "workflow_missing",
           "wrong_partition",
+          FailIf.BAD_RESULT,
+          FailIf.REFUSED,
           "http_3xx",
           "unexpected_status");
 

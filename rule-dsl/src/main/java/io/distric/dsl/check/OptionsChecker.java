@@ -5,13 +5,16 @@ import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Isolation;
 import io.distric.dsl.ast.Locality;
 import io.distric.dsl.ast.Options;
+import io.distric.dsl.ast.Schema;
 import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.TaskError;
 import io.distric.dsl.expand.TaskSettings;
+import io.distric.dsl.paths.FailIfErrors;
 import io.distric.dsl.print.ExpressionPrinter;
 import io.distric.dsl.source.DiagnosticCode;
 import io.distric.dsl.source.Span;
 import io.distric.dsl.source.Suggestion;
+import io.distric.dsl.task.FailIf;
 import io.distric.dsl.task.SchedulingOptions;
 import io.distric.dsl.task.TaskDescriptions;
 import io.distric.dsl.value.Times;
@@ -20,6 +23,7 @@ import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** Checks the options of tasks, such as retry, and warns of options that have no effect. */
 record OptionsChecker(ExpressionChecker expressions, ItemDiagnostics diagnostics) {
@@ -32,7 +36,7 @@ record OptionsChecker(ExpressionChecker expressions, ItemDiagnostics diagnostics
 
   /** The error codes that {@link TaskError} does not have. */
   private static final List<String> OTHER_CODES =
-      List.of("http_3xx", "unexpected_status", "not_started");
+      List.of("http_3xx", "unexpected_status", "not_started", FailIf.BAD_RESULT, FailIf.REFUSED);
 
   private static final String CONCURRENCY_HINT = "write concurrency: { key: input.host, max: 1 }";
 
@@ -52,6 +56,10 @@ record OptionsChecker(ExpressionChecker expressions, ItemDiagnostics diagnostics
         .distinct()
         .forEach(it -> times.checkDuration(it.key(), it.value()));
     for (Expr.Entry option : ComputedTimes.without(options).more()) {
+      if (option.key().equals(FailIf.OPTION)) {
+        // It has other names than these expressions, see checkFailIf.
+        continue;
+      }
       if (OF_TASK_TYPES.contains(option.key())) {
         checkOfType(option, type);
         continue;
@@ -304,5 +312,88 @@ record OptionsChecker(ExpressionChecker expressions, ItemDiagnostics diagnostics
 
   private void error(Expr value, String message, String hint) {
     diagnostics.error(DiagnosticCode.BAD_VALUE, value.span(), message, hint);
+  }
+
+  /**
+   * Checks {@code fail_if} of a task, an undo or a connection.
+   *
+   * @param isReadable selects the names of {@code outer} that the conditions can read
+   * @param hint lists these names
+   */
+  static void checkFailIf(
+      Expr value,
+      Scope outer,
+      Predicate<String> isReadable,
+      String hint,
+      ItemDiagnostics diagnostics) {
+    FailIfErrors.of(value).forEach(diagnostics::error);
+    ExpressionChecker conditions =
+        new ExpressionChecker(new ResultScope(outer, isReadable, hint, diagnostics), diagnostics);
+    FailIf.of(value).forEach(it -> conditions.checkCondition(it.when()));
+  }
+
+  /** Warns if {@code fail_if} asks for a retry of a task that has only one attempt. */
+  void checkRepeatable(Options options, Options defaults) {
+    boolean repeats =
+        options
+            .retry()
+            .or(defaults::retry)
+            .map(it -> it.attempts() > 1)
+            .orElse(defaults.isSet(Options.AUTO_RETRY));
+    for (FailIf each : FailIf.of(options)) {
+      if (each.retry().orElse(false) && (!repeats || options.isSet(Options.AT_MOST_ONCE))) {
+        diagnostics.doubt(
+            DiagnosticCode.WITHOUT_EFFECT,
+            each.when().span(),
+            "retry: true in fail_if has no effect, because the task has only one attempt",
+            "give the task retry: { attempts: 3 }, and no at_most_once");
+      }
+    }
+  }
+
+  /** The names in a condition of {@code fail_if}. */
+  private record ResultScope(
+      Scope outer, Predicate<String> isReadable, String hint, ItemDiagnostics diagnostics)
+      implements Scope {
+    @Override
+    public Kind kind(Expr.Path path) {
+      if (isOuter(path)) {
+        return outer.kind(path);
+      }
+      if (!path.head().equals(FailIf.RESULT)) {
+        diagnostics.error(
+            DiagnosticCode.UNKNOWN_NAME,
+            path.span(),
+            "fail_if cannot read '" + path.head() + "'",
+            hint);
+      }
+      return Kind.ANY;
+    }
+
+    @Override
+    public Optional<Schema.Type> type(Expr.Path path) {
+      return isOuter(path) ? outer.type(path) : Optional.empty();
+    }
+
+    private boolean isOuter(Expr.Path path) {
+      return !path.head().equals(FailIf.RESULT) && isReadable.test(path.head());
+    }
+
+    @Override
+    public Macros macros() {
+      return new Macros(List.of());
+    }
+
+    @Override
+    public String reasonAgainst(String macro) {
+      return macro.equals("is_valid") || outer.macros().named(macro).isPresent()
+          ? "fail_if cannot call " + macro + "()"
+          : outer.reasonAgainst(macro);
+    }
+
+    @Override
+    public Scope declarations() {
+      return this;
+    }
   }
 }

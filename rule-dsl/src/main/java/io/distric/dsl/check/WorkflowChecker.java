@@ -6,21 +6,28 @@ import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Locality;
 import io.distric.dsl.ast.Options;
 import io.distric.dsl.ast.Step;
+import io.distric.dsl.ast.TaskConnection;
 import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.expand.Calls;
+import io.distric.dsl.expand.ElementNames;
 import io.distric.dsl.expand.ReadPaths;
 import io.distric.dsl.expand.ResultReads;
 import io.distric.dsl.flow.Accounts;
 import io.distric.dsl.order.GraphForm;
 import io.distric.dsl.order.Unnamed;
+import io.distric.dsl.paths.Fault;
 import io.distric.dsl.paths.PathErrors;
+import io.distric.dsl.paths.RawBodyValues;
 import io.distric.dsl.print.ExpressionPrinter;
 import io.distric.dsl.source.DiagnosticCode;
 import io.distric.dsl.source.Span;
 import io.distric.dsl.source.Suggestion;
+import io.distric.dsl.task.FailIf;
 import io.distric.dsl.task.SchedulingOptions;
+import io.distric.dsl.value.Builtin;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Checks one workflow: the order of its steps, their expressions and their options. */
@@ -268,6 +275,7 @@ final class WorkflowChecker {
     checkDeadline(task.id(), task.options(), task.span());
     parameters(task.type(), task.params(), task.span());
     options.check(task.options(), task.type(), task.span());
+    checkFailIf(task.options());
     SqlStatements.check(task.type(), task.params(), diagnostics);
     if (task.undo().isPresent()) {
       Step.Undo undo = task.undo().get();
@@ -275,6 +283,7 @@ final class WorkflowChecker {
       scope.leave();
       parameters(undo.type(), undo.params(), task.span());
       options.check(undo.options(), undo.type(), task.span());
+      checkFailIf(undo.options());
       SqlStatements.check(undo.type(), undo.params(), diagnostics);
       if (workflow.taskDefaults().find(Options.AUTO_UNDO).isEmpty()) {
         checkUndoRuns(task);
@@ -291,6 +300,52 @@ final class WorkflowChecker {
   private void parameters(String type, List<Expr.Entry> params, Span at) {
     new SecretChecker(expressions, diagnostics).params(params);
     new CredentialChecker(declared, diagnostics).check(type, params, at);
+    if (TaskConnection.isSupportedBy(type)
+        && RawBodyValues.contentType(params).startsWith("multipart/")) {
+      TaskConnection.find(params, "form")
+          .or(() -> TaskConnection.find(params, "body").filter(Expr.MapOf.class::isInstance))
+          .ifPresent(
+              map ->
+                  diagnostics.warning(
+                      DiagnosticCode.WITHOUT_EFFECT,
+                      map.span(),
+                      "the header Content-Type does not make parts of this map",
+                      "pass the map as the parameter 'multipart'"));
+    }
+    for (Fault raw : RawBodyValues.of(type, params, this::isPlain)) {
+      if (workflow.isOrdered() && diagnostics.showsWarnings()) {
+        diagnostics.error(raw);
+      } else {
+        diagnostics.doubt(raw.code(), raw.span(), raw.message(), raw.hint());
+      }
+    }
+  }
+
+  /** Returns whether a value comes from the catalog, or has a type without special characters. */
+  private boolean isPlain(Expr value) {
+    Optional<Kind> kind =
+        switch (value) {
+          case Expr.Path path -> scope.type(path).map(Kind::of);
+          case Expr.Call call -> Builtin.named(call.function()).map(Kind::of);
+          default -> Optional.empty();
+        };
+    return kind.filter(it -> it.isOneOf(Kind.NUMBER, Kind.BOOLEAN) || it.isTemporal()).isPresent()
+        || (ElementNames.free(value).isEmpty()
+            && ReadPaths.of(value).stream().allMatch(it -> scope.isConstant(it.head())));
+  }
+
+  private void checkFailIf(Options own) {
+    String hint =
+        "read the answer as result, as in result.body.ok; input, message, constants and the element"
+            + " of a foreach are readable too";
+    Predicate<String> isReadable =
+        name ->
+            List.of("input", "message").contains(name)
+                || scope.elements().contains(name)
+                || scope.isConstant(name);
+    own.find(FailIf.OPTION)
+        .ifPresent(it -> OptionsChecker.checkFailIf(it, scope, isReadable, hint, diagnostics));
+    options.checkRepeatable(own, lowered.taskDefaults());
   }
 
   private void checkUndoRuns(Step.Task task) {

@@ -65,6 +65,13 @@ final class WorkflowScope implements Scope {
     return FIXED_NAMES.contains(name) || isConfiguration(name);
   }
 
+  /** Whether a name means a constant, a list or the configuration. */
+  boolean isConstant(String name) {
+    boolean isHidden = FIXED_NAMES.contains(name) || graph.contains(name);
+    return !elements().contains(name)
+        && (isConfiguration(name) || (!isHidden && declared.constant(name).isPresent()));
+  }
+
   private boolean isConfiguration(String name) {
     return name.equals(CONFIGURATION) && !workflow.configuration().isEmpty();
   }

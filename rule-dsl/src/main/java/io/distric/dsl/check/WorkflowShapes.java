@@ -5,8 +5,10 @@ import io.distric.dsl.ast.Control;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Options;
 import io.distric.dsl.ast.Step;
+import io.distric.dsl.ast.TaskConnection;
 import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.expand.WorkflowConstants;
+import io.distric.dsl.task.FailIf;
 import io.distric.dsl.task.SchedulingOptions;
 import io.distric.dsl.value.Value;
 import java.util.HashMap;
@@ -177,16 +179,25 @@ final class WorkflowShapes implements ShapeNames {
     if (task.type().equals(ECHO)) {
       results.put(task.id(), params.asJson());
     }
-    options(task.options());
+    options(task.options(), result(task));
     if (task.undo().isPresent()) {
       shapes.entries(task.undo().get().params());
-      options(task.undo().get().options());
+      options(task.undo().get().options(), resultOfUndo(task.undo().get().type()));
     }
   }
 
-  private void options(Options options) {
+  private void options(Options options, ValueShape result) {
     options.affinity().ifPresent(shapes::of);
     options.idempotencyKey().ifPresent(shapes::of);
-    shapes.entries(options.more());
+    shapes.entries(options.more().stream().filter(it -> !it.key().equals(FailIf.OPTION)).toList());
+    ValueShape hidden = elements.put(FailIf.RESULT, result);
+    FailIf.of(options).forEach(it -> shapes.condition(it.when()));
+    elements.compute(FailIf.RESULT, (_, _) -> hidden);
+  }
+
+  private ValueShape resultOfUndo(String type) {
+    return TaskConnection.isSupportedBy(type) && catalog.isBuiltIn(type)
+        ? StepShapes.result(type)
+        : ValueShape.Unknown.DATA;
   }
 }

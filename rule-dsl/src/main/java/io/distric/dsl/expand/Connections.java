@@ -4,6 +4,7 @@ import io.distric.dsl.ast.Configured;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.SettingWord;
+import io.distric.dsl.task.FailIf;
 import io.distric.dsl.value.Value;
 import java.util.ArrayList;
 import java.util.List;
@@ -51,12 +52,25 @@ public final class Connections {
         : new Expr.Literal(value, expr.span());
   }
 
+  /** Returns the setting {@code fail_if} with the values of constants. */
+  public Optional<Expr> failIf(Configured connection) {
+    return connection.find(SettingWord.FAIL_IF).map(this::withConstantsBesideResult);
+  }
+
+  private Expr withConstantsBesideResult(Expr expr) {
+    return expr instanceof Expr.Path path && !path.head().equals(FailIf.RESULT)
+        ? withConstants(expr)
+        : ExpressionRewriter.parts(expr, this::withConstantsBesideResult);
+  }
+
   /** Returns the fields of the JSON object for a checked connection. They can contain secrets. */
   public List<Expr.Entry> settings(Configured connection) {
     List<Expr.Entry> fields = new ArrayList<>();
     for (Configured.Setting setting : connection.settings()) {
-      if (setting.word() == SettingWord.RATE || setting.word() == SettingWord.RUNNING) {
-        // Coordinators enforce these, see ConnectionLimit.
+      if (setting.word() == SettingWord.RATE
+          || setting.word() == SettingWord.RUNNING
+          || setting.word() == SettingWord.FAIL_IF) {
+        // Coordinators enforce these, see ConnectionLimit and failIf.
         continue;
       }
       Expr value = withConstants(setting.value());

@@ -1,10 +1,12 @@
 package io.distric.dsl.expand;
 
 import io.distric.dsl.ast.Expr;
+import io.distric.dsl.ast.Options;
 import io.distric.dsl.ast.Rule;
 import io.distric.dsl.ast.StartOptions;
 import io.distric.dsl.mvel.MvelExpression;
 import io.distric.dsl.mvel.MvelText;
+import io.distric.dsl.task.FailIf;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -26,6 +28,14 @@ public final class ReadPaths {
     ReadPaths reads = new ReadPaths();
     SubExpressions.of(rule, StartOptions::isComputed).forEach(reads::add);
     return reads.paths;
+  }
+
+  /** Returns the paths that the option {@code fail_if} reads besides the result. */
+  public static List<Expr.Path> ofFailIf(Options options) {
+    return FailIf.of(options).stream()
+        .flatMap(it -> of(it.when()).stream())
+        .filter(path -> !path.head().equals(FailIf.RESULT))
+        .toList();
   }
 
   private void add(Expr expr) {

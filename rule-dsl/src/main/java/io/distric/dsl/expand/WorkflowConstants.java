@@ -217,7 +217,8 @@ public final class WorkflowConstants {
     return Stream.of(
             options.affinity().stream(),
             options.idempotencyKey().stream(),
-            values(ComputedTimes.of(options)))
+            values(ComputedTimes.of(options)),
+            ReadPaths.ofFailIf(options).stream().map(Expr.class::cast))
         .flatMap(values -> values);
   }
 

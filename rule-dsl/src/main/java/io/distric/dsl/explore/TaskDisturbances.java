@@ -8,6 +8,7 @@ import io.distric.dsl.ast.Test;
 import io.distric.dsl.ast.Test.Answer;
 import io.distric.dsl.explore.Experiment.Change;
 import io.distric.dsl.source.Span;
+import io.distric.dsl.task.FailIf;
 import io.distric.dsl.task.TaskDescriptions;
 import io.distric.dsl.testing.LiteralValues;
 import io.distric.dsl.testing.TaskFacts;
@@ -15,6 +16,7 @@ import io.distric.dsl.testing.WorkflowTrials.Call;
 import io.distric.dsl.value.Times;
 import io.distric.dsl.value.Value;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -132,10 +134,13 @@ record TaskDisturbances(Application application, Reach reach, Played played, Rec
     if (!last.acted() || !facts.hasEffect(last.params())) {
       return;
     }
-    for (String code :
-        List.of(
-            facts.isHttp() ? "http_504" : TaskError.PLUGIN_ERROR.code(),
-            TaskError.TIMEOUT.code())) {
+    List<String> codes = new ArrayList<>();
+    codes.add(facts.isHttp() ? "http_504" : TaskError.PLUGIN_ERROR.code());
+    codes.add(TaskError.TIMEOUT.code());
+    if (FailIf.of(facts.options()).stream().anyMatch(FailIf::effect)) {
+      codes.add(FailIf.BAD_RESULT);
+    }
+    for (String code : codes) {
       receiver.add(
           with(
               task,

@@ -4,6 +4,7 @@ import io.distric.dsl.ast.Control;
 import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.source.DiagnosticCode;
+import io.distric.dsl.task.FailIf;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -204,7 +205,8 @@ final class EffectSlips {
     return !step.optional()
         && switch (step) {
           case Step.Task task ->
-              !task.type().equals("core.echo") && !task.type().equals("core.noop");
+              (!task.type().equals("core.echo") && !task.type().equals("core.noop"))
+                  || !FailIf.of(task.options()).isEmpty();
           case Step.Wait wait -> wait.timesOut();
           case Step.Fail _, Step.Child _ -> true;
           case Step.Switch _,

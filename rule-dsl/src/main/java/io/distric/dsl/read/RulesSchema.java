@@ -98,15 +98,20 @@ public final class RulesSchema {
               BACKOFF ->
               option.form().name().toLowerCase(Locale.ROOT);
         };
-    // The readers take no expression for this duration.
-    String form = option == OptionWord.ONCE ? "duration" : definition;
+    // The readers take no expression for the duration of once.
+    String form =
+        switch (option) {
+          case ONCE -> "duration";
+          case FAIL_IF -> "failIf";
+          default -> definition;
+        };
     return property(option.word(), option.help(), reference(form));
   }
 
   private static String setting(SettingWord setting) {
     String definition =
         switch (setting.form()) {
-          case EXPRESSION -> "setting";
+          case EXPRESSION -> setting == SettingWord.FAIL_IF ? "failIf" : "setting";
           case VALUE -> "value";
           case LABELLED -> "labelled";
         };

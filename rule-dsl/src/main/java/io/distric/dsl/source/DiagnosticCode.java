@@ -164,6 +164,7 @@ public enum DiagnosticCode {
   BAD_CARRY("R472", "a carried value has a reserved name, or no first value"),
   RESULT_CAN_BE_MISSING("R480", "a step that is read may have no result"),
   BAD_BLOCK("R481", "on timeout, continue or commit is incomplete or misplaced"),
+  RAW_VALUE_IN_BODY("R485", "a value in a body of JSON or XML text is not escaped"),
   EFFECT_UNTESTED("R482", "a branch on a failure does not test effect_stands"),
   UNDOS_UNDECIDED("R483", "a workflow with carry or while does not choose auto_undo"),
   MESSAGE_UNCHECKED("R484", "a rule passes unchecked messages to a workflow with steps"),

@@ -81,6 +81,11 @@ final class HttpDescriptions {
             "none",
             "map to send as `application/x-www-form-urlencoded` instead of `body`")
         .optional(
+            "multipart",
+            MAP,
+            "none",
+            "map of [fields and files](partners.md#multipart) to send instead of `body`")
+        .optional(
             "bytes",
             TEXT,
             "none",
@@ -116,8 +121,13 @@ final class HttpDescriptions {
         .result(
             "headers",
             MAP,
-            "map of the headers with names in lower case: `headers.location`,"
+            "map of the headers with names in lower case: `headers.etag`,"
                 + " `headers[\"x-total\"]`")
+        .result(
+            "location",
+            TEXT,
+            "the header `Location` as a whole address, for `url` or `path`; missing without this"
+                + " header")
         .result(
             "links",
             MAP,

@@ -92,7 +92,8 @@ public enum Builtin {
   REVERSE(1, 1, (_, arguments) -> Functions.reverse(arguments[0])),
   MERGE(2, 255, (_, arguments) -> Functions.merge(arguments)),
   PUT(3, 3, (_, arguments) -> Functions.put(arguments[0], arguments[1], arguments[2])),
-  REMOVE(2, 2, (_, arguments) -> Functions.remove(arguments[0], arguments[1]));
+  REMOVE(2, 2, (_, arguments) -> Functions.remove(arguments[0], arguments[1])),
+  ESCAPE_XML(1, 1, (_, arguments) -> TextFunctions.escapeXml(arguments[0]));
 
   private static final Map<String, Builtin> BY_NAME = new TreeMap<>();
 

@@ -10,6 +10,7 @@ import java.text.Normalizer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Collectors;
 
 /**
  * The functions that cut, join and convert texts. Their work is linear in the length of the text.
@@ -202,5 +203,34 @@ public final class TextFunctions {
       texts.add(Functions.text(part));
     }
     return new Text(Json.text(new Items(texts)));
+  }
+
+  /** Characters that XML 1.0 cannot contain become U+FFFD. */
+  static Value escapeXml(Value value) {
+    if (!(Functions.text(value) instanceof Text(var text))) {
+      return MISSING;
+    }
+    long length = text.codePoints().mapToLong(c -> inXml(c).length()).sum();
+    if (length > text.length() && isTooLong(length)) {
+      return MISSING;
+    }
+    return new Text(text.codePoints().mapToObj(TextFunctions::inXml).collect(Collectors.joining()));
+  }
+
+  private static String inXml(int c) {
+    return switch (c) {
+      case '&' -> "&amp;";
+      case '<' -> "&lt;";
+      case '>' -> "&gt;";
+      case '"' -> "&quot;";
+      case '\'' -> "&apos;";
+      // Parsers would read these as spaces in an attribute.
+      case '\t', '\n', '\r' -> "&#" + c + ";";
+      default -> {
+        boolean isIllegal =
+            c < ' ' || c == 0xFFFE || c == 0xFFFF || Character.getType(c) == Character.SURROGATE;
+        yield Character.toString(isIllegal ? 0xFFFD : c);
+      }
+    };
   }
 }

@@ -65,6 +65,12 @@ public record TaskDemand(
     return new TaskDemand(type, locality, failedOn, affinity, needs, isolated, others);
   }
 
+  /** Returns the same demand without some of its {@link #needs}. */
+  public TaskDemand without(List<WorkerFeature> features) {
+    List<WorkerFeature> rest = needs.stream().filter(it -> !features.contains(it)).toList();
+    return new TaskDemand(type, locality, failedOn, affinity, rest, isolated, parameters);
+  }
+
   /** Returns the {@link #parameters} of a task in a workflow. */
   public static List<String> parametersOf(List<Expr.Entry> params) {
     return params.stream().map(it -> parameter(it.key(), shapeOf(it.value()))).sorted().toList();

@@ -16,7 +16,11 @@ public enum WorkerFeature {
   /** The worker is the agent of a host. Coordinators take this from its certificate. */
   AGENT,
   /** An attempt outlives the worker's process, and the next process continues it. */
-  DETACHED;
+  DETACHED,
+  /** The worker sends the parameter {@code multipart} of an HTTP task. */
+  MULTIPART,
+  /** The result of an HTTP task has the field {@code location}. */
+  LOCATION;
 
   /** Returns the name for users. Log entries contain it, so it must not change. */
   public String word() {

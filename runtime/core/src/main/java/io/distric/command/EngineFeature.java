@@ -688,6 +688,14 @@ public enum EngineFeature {
   /** Workflows can have automatic retries, strict effects, and undos up to a point of no return. */
   SAFE_DEFAULTS(11),
 
+  /**
+   * A result fails its attempt if it meets a {@code fail_if}, or has broken JSON in {@code steps}.
+   */
+  RESULT_CONDITIONS(11),
+
+  /** There is {@code escape_xml}, and HTTP tasks wait for a worker that has the parts they use. */
+  HTTP_BODIES(11),
+
   /** After a move, no task gets the key of an earlier attempt of a changed undo. */
   REPLACED_UNDO_KEYS(11),
 

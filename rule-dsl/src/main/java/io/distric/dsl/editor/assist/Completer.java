@@ -272,7 +272,9 @@ public final class Completer {
     SettingWord setting = SettingWord.find(kind, clause.keyword()).orElse(null);
     boolean isLabelled = setting != null && setting.form() == SettingWord.Form.LABELLED;
     Phrase value = isLabelled ? clause.after(":") : clause.from(1);
-    if (kind != Configured.Kind.WINDOW) {
+    if (setting == SettingWord.FAIL_IF) {
+      ConnectionProposals.addResult(values.scope(), ConnectionProposals.response());
+    } else if (kind != Configured.Kind.WINDOW) {
       values.scope().add(ConnectionProposals.secret());
     }
     if (setting == SettingWord.ON) {
@@ -280,7 +282,9 @@ public final class Completer {
     } else if (setting == SettingWord.OVER && value.cursor() == 0) {
       Stream.of(WindowPeriod.Unit.values()).forEach(it -> proposals.keywords(0, it.word()));
       proposals.declared(Symbol.Kind.CONSTANT, Kind.CONSTANT);
-    } else if (setting == SettingWord.WHERE || !value.followsValue()) {
+    } else if (setting == SettingWord.WHERE
+        || setting == SettingWord.FAIL_IF
+        || !value.followsValue()) {
       values.in(value);
     }
     if (clause.at(0).isCursor() || value.followsValue()) {

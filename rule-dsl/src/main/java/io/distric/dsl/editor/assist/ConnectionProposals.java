@@ -7,6 +7,8 @@ import io.distric.dsl.editor.Symbol;
 import io.distric.dsl.editor.Workspace;
 import io.distric.dsl.editor.assist.Proposal.Kind;
 import io.distric.dsl.expand.SecretCalls;
+import io.distric.dsl.task.FailIf;
+import io.distric.dsl.task.TaskDescriptions;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -57,6 +59,20 @@ final class ConnectionProposals {
       return true;
     }
     return false;
+  }
+
+  /** Adds the name that the conditions of {@code fail_if} read. */
+  static void addResult(NameScope scope, Shape result) {
+    scope.add(new Shape.Field(FailIf.RESULT, result, "The result of this attempt."), Kind.VARIABLE);
+  }
+
+  /** The result of an HTTP task. */
+  static Shape response() {
+    return Shape.of(
+        () ->
+            TaskDescriptions.of("http.get").orElseThrow().results().stream()
+                .map(it -> new Shape.Field(it.name(), it.content()))
+                .toList());
   }
 
   static Proposal secret() {

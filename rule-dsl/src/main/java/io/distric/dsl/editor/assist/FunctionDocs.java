@@ -181,6 +181,10 @@ public final class FunctionDocs {
               "normalize(text: string): string",
               "The text in lower case, without accents and invisible characters, and with single"
                   + " spaces between words."),
+          doc(
+              Builtin.ESCAPE_XML,
+              "escape_xml(value): string",
+              "The value as a text that is safe in an element or a quoted attribute of XML."),
           doc(Builtin.JSON, "json(text: string)", "Reads a text that contains JSON."),
           doc(
               Builtin.HOUR,

@@ -263,6 +263,10 @@ final class WorkflowProposals {
       if (step.option(OptionWord.SIGN.word()).hasCursor()) {
         values.scope().add(ConnectionProposals.secret());
       }
+      if (step.option(OptionWord.FAIL_IF.word()).hasCursor()) {
+        ConnectionProposals.addResult(
+            values.scope(), new StepValues(names.declarations()).result(step));
+      }
       Map<OptionWord, Shape> known = Map.of(OptionWord.UNDO_ON, Shape.ofTexts(step.signals()));
       new OptionProposals(values).in(rest.braces(), options(step), known);
     } else if (part.follows("after", ",")) {

@@ -5,6 +5,7 @@ import io.distric.dsl.ast.Options;
 import io.distric.dsl.ast.Schema;
 import io.distric.dsl.editor.names.Name.Kind;
 import io.distric.dsl.expand.SubExpressions;
+import io.distric.dsl.task.FailIf;
 import io.distric.dsl.value.Value;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -31,6 +32,7 @@ final class ExpressionWords {
   private final Name owner;
   private final Set<Name> message;
   private final Map<String, Name> locals = new HashMap<>();
+  private boolean hasResult;
 
   /**
    * Creates a scope without local names.
@@ -66,7 +68,20 @@ final class ExpressionWords {
   void read(Options options) {
     options.affinity().ifPresent(this::read);
     options.idempotencyKey().ifPresent(this::read);
-    read(options.more());
+    for (Expr.Entry option : options.more()) {
+      if (option.key().equals(FailIf.OPTION)) {
+        withResult(() -> read(List.of(option)));
+      } else {
+        read(List.of(option));
+      }
+    }
+  }
+
+  /** In {@code fail_if}, the name {@code result} hides a step or constant with this name. */
+  void withResult(Runnable body) {
+    hasResult = true;
+    body.run();
+    hasResult = false;
   }
 
   void assign(List<Expr.Entry> entries, Set<Name> targets) {
@@ -181,6 +196,10 @@ final class ExpressionWords {
   }
 
   private Set<Name> head(String text) {
+    if (hasResult && text.equals(FailIf.RESULT)) {
+      words.skip(text);
+      return UNKNOWN;
+    }
     Name local = locals.get(text);
     if (local != null) {
       return graph.values(words.use(local));

@@ -40,6 +40,9 @@ record ConfiguredReader(Configured.Kind kind, ReadContext context, ParameterRead
   }
 
   private List<Configured.Setting> settings(SettingWord word, Node node) {
+    if (word == SettingWord.FAIL_IF) {
+      return List.of(setting(word, parameters.failIf(node)));
+    }
     return switch (word.form()) {
       case EXPRESSION -> List.of(setting(word, expression(node)));
       case VALUE -> List.of(setting(word, parameters.value(node)));

@@ -11,6 +11,7 @@ import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.ast.Written;
 import io.distric.dsl.read.expression.Literals;
 import io.distric.dsl.source.DiagnosticCode;
+import io.distric.dsl.task.FailIf;
 import io.distric.dsl.value.Value;
 import java.math.BigDecimal;
 import java.time.Duration;
@@ -66,6 +67,8 @@ public record OptionsReader(ReadContext context, ParameterReader parameters) {
       } else if (member.key().equals(Options.RETENTION)) {
         Value value = new Value.Length(context.duration(member.value(), member.key()));
         more.add(new Expr.Entry(member.key(), new Expr.Literal(value, member.value().span())));
+      } else if (member.key().equals(FailIf.OPTION)) {
+        more.add(new Expr.Entry(member.key(), parameters.failIf(member.value())));
       } else if (ALL.contains(member.key()) && !COMPONENTS.contains(member.key())) {
         more.add(new Expr.Entry(member.key(), parameters.value(member.value())));
       }

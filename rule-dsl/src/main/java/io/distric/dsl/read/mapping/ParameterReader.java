@@ -3,6 +3,7 @@ package io.distric.dsl.read.mapping;
 import io.distric.dsl.ast.Effect;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.source.DiagnosticCode;
+import io.distric.dsl.task.FailIf;
 import io.distric.dsl.value.Value;
 import java.util.List;
 import java.util.Optional;
@@ -127,6 +128,23 @@ public record ParameterReader(ReadContext context) {
         context.wrongShape(node, "expr", "an expression in a text");
         yield new Expr.Literal(Value.Null.NULL, node.span());
       }
+    };
+  }
+
+  /** Reads {@code fail_if}, in which a text is a condition. */
+  Expr failIf(Node node) {
+    return switch (node) {
+      case Node.Items items ->
+          new Expr.ListOf(items.elements().stream().map(this::failIf).toList(), node.span());
+      case Node.Fields fields
+          when fields.members().stream().anyMatch(it -> it.key().equals(FailIf.WHEN)) ->
+          new Expr.MapOf(
+              fields.members().stream()
+                  .map(it -> new Expr.Entry(it.key(), failIf(it.value())))
+                  .toList(),
+              node.span());
+      case Node.Fields _ -> value(node);
+      case Node.Scalar _, Node.Written _ -> expression(node);
     };
   }
 }

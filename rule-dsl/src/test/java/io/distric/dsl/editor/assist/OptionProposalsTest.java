@@ -30,7 +30,7 @@ final class OptionProposalsTest {
       affinity idempotency_key fair capacity message sender error step id = "a"
       key = "k" ; "k", max: 1
       exclusive at_most_once strict_input strict_values optional separate detached = true
-      strict_effects read_only auto_retry auto_undo = true
+      strict_effects read_only auto_retry auto_undo fail_if = true
       ends_with_steps network processes refused where together effect lost = true
       isolation = "process"
       limits = { memory: 64Mi }

@@ -9,6 +9,7 @@ import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.TaskConnection;
 import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.expand.SecretCalls;
+import io.distric.protocol.HttpNeeds;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -32,7 +33,7 @@ public final class SecretUses {
   public record Need(String taskType, WorkerFeature feature) {}
 
   /** A task or an undo task, with the options that it can read among its parameters. */
-  private record Task(String type, List<Expr.Entry> params, Options options) {
+  private record Task(String id, String type, List<Expr.Entry> params, Options options) {
 
     List<String> secrets() {
       return SecretCalls.names(Stream.concat(params.stream(), options.more().stream()).toList());
@@ -64,10 +65,13 @@ public final class SecretUses {
   public static List<Need> needs(Model model) {
     List<Need> needs = new ArrayList<>();
     for (Workflow workflow : model.workflows()) {
+      HttpNeeds http = HttpNeeds.of(workflow);
       for (Task task : workflow.allSteps().stream().flatMap(SecretUses::tasks).toList()) {
         if (!task.secrets().isEmpty()) {
           needs.add(new Need(task.type, WorkerFeature.SECRETS));
         }
+        http.of(task.id, task.type, task.params, task.options)
+            .forEach(feature -> needs.add(new Need(task.type, feature)));
         if (TaskConnection.needsSupport(task.type, task.params)) {
           needs.add(new Need(task.type, WorkerFeature.CONNECTIONS));
         }
@@ -88,8 +92,9 @@ public final class SecretUses {
   private static Stream<Task> tasks(Step step) {
     return step instanceof Step.Task task
         ? Stream.concat(
-            Stream.of(new Task(task.type(), task.params(), task.options())),
-            task.undo().stream().map(undo -> new Task(undo.type(), undo.params(), undo.options())))
+            Stream.of(new Task(task.id(), task.type(), task.params(), task.options())),
+            task.undo().stream()
+                .map(undo -> new Task(undo.id(), undo.type(), undo.params(), undo.options())))
         : Stream.empty();
   }
 }

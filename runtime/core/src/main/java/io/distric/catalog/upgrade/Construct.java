@@ -31,11 +31,13 @@ import io.distric.dsl.expand.ScheduledRule;
 import io.distric.dsl.expand.TaskSettings;
 import io.distric.dsl.expand.WorkflowConstants;
 import io.distric.dsl.read.dmn.DmnFile;
+import io.distric.dsl.task.FailIf;
 import io.distric.dsl.task.SchedulingOptions;
 import io.distric.dsl.trees.ModelSettings;
 import io.distric.dsl.trees.TreeModel;
 import io.distric.dsl.value.CronTimes;
 import io.distric.dsl.value.Value;
+import io.distric.protocol.HttpNeeds;
 import java.util.List;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
@@ -258,6 +260,12 @@ public record Construct(
               "the option 'strict_values'",
               Workflow.class,
               workflow -> workflow.taskDefaults().find(Options.STRICT_VALUES).isPresent()),
+          setting(EngineFeature.RESULT_CONDITIONS, SettingWord.FAIL_IF),
+          task(
+              EngineFeature.RESULT_CONDITIONS,
+              "the option 'fail_if'",
+              (_, options) -> options.find(FailIf.OPTION).isPresent()),
+          step(EngineFeature.HTTP_BODIES, "'multipart'", HttpNeeds::sendsMultipart),
           safeDefault(Options.AUTO_RETRY),
           safeDefault(Options.AUTO_UNDO),
           safeDefault(Options.STRICT_EFFECTS),

@@ -40,6 +40,9 @@ final class NewExpressions {
     if (!available.test(EngineFeature.CLOCK)) {
       functions.addAll(List.of("clock", "add_months"));
     }
+    if (!available.test(EngineFeature.HTTP_BODIES)) {
+      functions.add("escape_xml");
+    }
     if (!available.test(EngineFeature.CHUNKS)) {
       functions.addAll(List.of("chunk", "flatten"));
     }

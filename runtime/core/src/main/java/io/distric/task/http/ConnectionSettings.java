@@ -3,11 +3,13 @@ package io.distric.task.http;
 import io.distric.codec.DotSegment;
 import io.distric.dsl.ast.TaskConnection;
 import io.distric.dsl.ast.TaskError;
+import io.distric.dsl.expand.SecretCalls;
 import io.distric.protocol.TaskReferences;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,9 +17,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param values the settings, see {@code docs/reference/worker-protocol.md}
  * @param tokenSecrets names of the secrets that a request for an access token uses
+ * @param shownUrl the URL as results show it, with asterisks for its secrets
  */
 public record ConnectionSettings(
-    String name, Map<String, Object> values, List<String> tokenSecrets) {
+    String name, Map<String, Object> values, List<String> tokenSecrets, String shownUrl) {
 
   private static final Set<String> URLS = Set.of("/url", "/auth/token_url");
 
@@ -27,7 +30,17 @@ public record ConnectionSettings(
     return new ConnectionSettings(
         connection.name(),
         secrets.fill(connection.settings(), connection.secrets(), URLS),
-        tokenSecrets(connection));
+        tokenSecrets(connection),
+        shownUrl(connection));
+  }
+
+  /** Returns an empty text if the URL has no secret. */
+  private static String shownUrl(TaskReferences.Connection connection) {
+    return connection.secrets().stream()
+        .filter(text -> text.pointer().equals("/url"))
+        .flatMap(text -> text.parts().stream())
+        .map(part -> part.secret() ? SecretCalls.HIDDEN : part.text())
+        .collect(Collectors.joining());
   }
 
   static void requireKnown(TaskReferences.Connection connection) throws UnresolvedException {
@@ -100,11 +113,17 @@ public record ConnectionSettings(
     if (HttpAddress.parse(text("url")) == null) {
       throw unusable("its url must begin with http:// or https:// and contain a host");
     }
-    if (!(given instanceof String written)) {
+    if (!(given instanceof String shown)) {
       throw badPath("has no text as value: it is not set, or its expression reads a missing field");
     }
     String[] base = split(text("url").strip());
     String root = base[0].replaceFirst("/+$", "");
+    // An address from a result has asterisks for the secrets in the URL.
+    String masked = split(shownUrl.strip())[0];
+    String written =
+        !masked.isEmpty() && shown.startsWith(masked)
+            ? base[0] + shown.substring(masked.length())
+            : shown;
     boolean whole = written.startsWith(root);
     String[] path = split(whole ? written.substring(root.length()) : written);
     if (!path[0].isEmpty() && !path[0].startsWith("/")) {

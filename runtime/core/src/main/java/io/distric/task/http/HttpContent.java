@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -60,6 +61,14 @@ record HttpContent(Map<String, List<String>> headers, byte @Nullable [] body, St
   private static HttpContent withBody(
       HttpTask.Kind kind, Map<String, Object> input, Map<String, List<String>> headers) {
     Object form = input.get("form");
+    Object parts = input.get("multipart");
+    if (parts != null) {
+      if (form != null || input.get("body") != null || input.get("bytes") != null) {
+        throw new IllegalArgumentException(
+            "a request with multipart cannot have body, bytes or form too");
+      }
+      return multipart(HttpMultipart.encode(parts), headers);
+    }
     if (form == null) {
       return new HttpContent(headers, body(kind, input, namesForm(headers)));
     }
@@ -69,11 +78,28 @@ record HttpContent(Map<String, List<String>> headers, byte @Nullable [] body, St
     return new HttpContent(headers, HttpForm.encode(form), HttpForm.CONTENT_TYPE);
   }
 
+  /** The type needs the boundary, so a header can only choose a subtype, such as "related". */
+  private static HttpContent multipart(
+      HttpMultipart.Encoded parts, Map<String, List<String>> given) {
+    String type =
+        contentTypes(given)
+            .filter(it -> it.matches("(?i)multipart/(?!.*boundary=)[ -~]+"))
+            .findFirst()
+            .orElse("multipart/form-data");
+    Map<String, List<String>> headers = new LinkedHashMap<>(given);
+    headers.keySet().removeIf("Content-Type"::equalsIgnoreCase);
+    return new HttpContent(headers, parts.body(), type + "; boundary=" + parts.boundary());
+  }
+
   private static boolean namesForm(Map<String, List<String>> headers) {
+    return contentTypes(headers)
+        .anyMatch(type -> type.toLowerCase(Locale.ROOT).startsWith(HttpForm.CONTENT_TYPE));
+  }
+
+  private static Stream<String> contentTypes(Map<String, List<String>> headers) {
     return headers.entrySet().stream()
         .filter(header -> header.getKey().equalsIgnoreCase("Content-Type"))
-        .flatMap(header -> header.getValue().stream())
-        .anyMatch(type -> type.toLowerCase(Locale.ROOT).startsWith(HttpForm.CONTENT_TYPE));
+        .flatMap(header -> header.getValue().stream());
   }
 
   private static byte @Nullable [] body(

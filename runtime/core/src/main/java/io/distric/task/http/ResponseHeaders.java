@@ -10,7 +10,10 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Converts the headers of a response to the fields {@code headers} and {@code links}. */
+/**
+ * Converts the headers of a response to the fields {@code headers}, {@code location} and {@code
+ * links}.
+ */
 final class ResponseHeaders {
 
   /** Every instance stores the headers. Those that do not fit are left out. */
@@ -46,6 +49,11 @@ final class ResponseHeaders {
       }
     }
     result.put("headers", kept);
+    String location = kept.getOrDefault("location", "");
+    HttpAddress target = location.isBlank() ? null : address.resolve(location);
+    if (target != null) {
+      result.put("location", target.withoutUser());
+    }
     String link = kept.get("link");
     if (link != null) {
       result.put("links", links(link, address));

@@ -80,7 +80,7 @@ public final class SecretDestinations {
       throws UnresolvedException, InterruptedException {
     ConnectionSettings.requireKnown(connection);
     ConnectionSettings settings =
-        new ConnectionSettings(connection.name(), hidden(connection.settings()), List.of());
+        new ConnectionSettings(connection.name(), hidden(connection.settings()), List.of(), "");
     TaskError invalid = TaskError.BAD_CONNECTION;
     HttpAddress address =
         checkUrl(names, "/url", settings.text("url"), connection.secrets(), invalid);

@@ -8,6 +8,7 @@ import io.distric.dsl.ast.Isolation;
 import io.distric.job.Jobs;
 import io.distric.protocol.Assignment;
 import io.distric.protocol.AttemptId;
+import io.distric.protocol.HttpNeeds;
 import io.distric.secret.Secrets;
 import io.distric.task.HideableTask;
 import io.distric.task.PluginFiles;
@@ -300,6 +301,11 @@ public final class TaskRegistry {
 
   /** Returns what this worker supports for the tasks of a type. */
   public List<WorkerFeature> features(String type) {
+    List<WorkerFeature> http = HttpNeeds.concerns(type) ? HttpNeeds.FEATURES : List.of();
+    return Stream.concat(featuresOfPlugin(type).stream(), http.stream()).toList();
+  }
+
+  private List<WorkerFeature> featuresOfPlugin(String type) {
     if (isDetached(type)) {
       return List.of(WorkerFeature.SECRETS, WorkerFeature.COMMAND, WorkerFeature.DETACHED);
     }

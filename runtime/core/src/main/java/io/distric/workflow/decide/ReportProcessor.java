@@ -49,6 +49,11 @@ final class ReportProcessor {
       Attempts.failed(instance, ordinal, Attempts.Fault.lasting(TaskError.EFFECT_UNKNOWN, message));
       return;
     }
+    Attempts.Fault refusal = ResultChecks.fault(instance, ordinal, report.result());
+    if (refusal != null) {
+      Attempts.failed(instance, ordinal, refusal);
+      return;
+    }
     Flow.completed(instance, ordinal, report.result());
   }
 

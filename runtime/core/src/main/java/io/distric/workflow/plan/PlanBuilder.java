@@ -19,6 +19,7 @@ import io.distric.dsl.order.GraphForm;
 import io.distric.dsl.order.UnnamedSteps;
 import io.distric.dsl.source.Span;
 import io.distric.dsl.task.TaskDescriptions;
+import io.distric.protocol.HttpNeeds;
 import io.distric.workflow.plan.PlanNode.Branch;
 import io.distric.workflow.plan.PlanNode.Part;
 import java.time.Duration;
@@ -67,6 +68,7 @@ public final class PlanBuilder {
   private final LoopReads loops;
   private final FixedValues fixed;
   private final PlanTypes types;
+  private final HttpNeeds http;
   private final List<VariableTypes.Loop> around;
 
   private PlanBuilder(Workflow written, long version, WorkflowLanguage language, int level) {
@@ -81,6 +83,7 @@ public final class PlanBuilder {
     this.fixed = FixedValues.of(workflow, language);
     this.types = new PlanTypes(workflow, fixed);
     this.around = List.of();
+    this.http = HttpNeeds.of(workflow);
     this.expressions = new Expressions(language);
     this.probes = new Probe.Factory(workflow.taskDefaults(), expressions, types, around);
   }
@@ -98,6 +101,7 @@ public final class PlanBuilder {
     this.loops = loop instanceof Step.Wait ? outer.loops : outer.loops.inside(loop);
     this.fixed = outer.fixed;
     this.types = outer.types;
+    this.http = outer.http;
     this.around = VariableTypes.inside(outer.around, loop);
     this.expressions = new Expressions(language);
     this.probes = new Probe.Factory(workflow.taskDefaults(), expressions, types, around);
@@ -379,7 +383,9 @@ public final class PlanBuilder {
         type.equals(TaskDescriptions.WORKERS_LIST)
             ? expressions.addWithNulls(hidden, "labels")
             : null;
-    Supplier<ReferencePlan> references = ReferencePlan.add(type, params, options, expressions);
+    Supplier<ReferencePlan> references =
+        ReferencePlan.add(
+            type, params, options, http.of(draft.id, type, params, options), expressions);
     @Nullable Supplier<CompiledExpression> key = compile(draft, options.idempotencyKey());
     ComputedOptions computed =
         new ComputedOptions(options, workflow.taskDefaults(), level, draft, ownNames, expressions);
@@ -387,6 +393,7 @@ public final class PlanBuilder {
     List<Supplier<CompiledExpression>> needed = reads.stream().map(expressions::add).toList();
     List<Supplier<PlanNode.Computed>> times = computed.times();
     List<Supplier<PlanNode.Computed>> scheduling = computed.scheduling();
+    List<Probe.Case> failIf = probes.ofResult(draft, options, ownNames);
     // The plan must not keep this builder or the draft alive.
     LoopReads reading = loops;
     String id = draft.id;
@@ -398,6 +405,7 @@ public final class PlanBuilder {
             labels == null ? null : labels.get(),
             references.get(),
             options,
+            failIf,
             times.stream().map(Supplier::get).toList(),
             scheduling.stream().map(Supplier::get).toList(),
             TaskDemand.parametersOf(given),

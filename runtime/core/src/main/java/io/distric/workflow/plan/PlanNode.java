@@ -187,6 +187,7 @@ public record PlanNode(
    *     is not written
    * @param references its secrets and its connection
    * @param options options of the task
+   * @param failIf the cases of its option {@code fail_if}
    * @param times the durations in its options that are expressions
    * @param scheduling its scheduling options that have to be computed
    * @param parameters its parameters, see {@link TaskDemand#parameters}
@@ -205,6 +206,7 @@ public record PlanNode(
       @Nullable CompiledExpression labels,
       ReferencePlan references,
       Options options,
+      List<Probe.Case> failIf,
       List<Computed> times,
       List<Computed> scheduling,
       List<String> parameters,

@@ -9,10 +9,12 @@ import io.distric.dsl.ast.Options;
 import io.distric.dsl.ast.Step;
 import io.distric.dsl.expand.Inspection;
 import io.distric.dsl.expand.Inspection.Use;
+import io.distric.dsl.expand.ReadPaths;
 import io.distric.dsl.expand.SecretCalls;
 import io.distric.dsl.order.Unnamed;
 import io.distric.dsl.print.ExpressionPrinter;
 import io.distric.dsl.source.Span;
+import io.distric.dsl.task.FailIf;
 import io.distric.dsl.value.Scope;
 import io.distric.dsl.value.ValueBudget;
 import java.util.LinkedHashMap;
@@ -46,6 +48,9 @@ public final class Probe {
    */
   private final LinkedHashMap<VariableTypes, Inspection> variants = new LinkedHashMap<>();
 
+  /** A case of {@code fail_if}, with the probe of its condition. */
+  public record Case(FailIf source, Probe probe) {}
+
   /** Creates the probes of a workflow, or of the body of a loop. */
   record Factory(
       Options defaults, Expressions expressions, PlanTypes types, List<VariableTypes.Loop> loops) {
@@ -55,6 +60,17 @@ public final class Probe {
       boolean isStrict =
           coversParameters(use) ? defaults.hasStrictParameters() : defaults.hasStrictConditions();
       return new Probe(step, isStrict, expressions.withClock(source), use, types, loops);
+    }
+
+    /** Returns the cases of {@code fail_if}, and adds the variables that they read to two lists. */
+    List<Case> ofResult(PlanDraft task, Options options, ExprNames ofPlan) {
+      for (Expr.Path path : ReadPaths.ofFailIf(options)) {
+        task.names.add(path);
+        ofPlan.add(path);
+      }
+      return FailIf.of(options).stream()
+          .map(it -> new Case(it, new Probe(task.id, true, it.when(), Use.CONDITION, types, loops)))
+          .toList();
     }
 
     /** The condition of an {@code if} block is strict, whatever the defaults say. */

@@ -42,13 +42,17 @@ public record ReferencePlan(
 
   /** Adds the expressions of a task. Call the supplier only after {@link Expressions#compile}. */
   static Supplier<ReferencePlan> add(
-      String type, List<Expr.Entry> params, Options options, Expressions expressions) {
+      String type,
+      List<Expr.Entry> params,
+      Options options,
+      List<WorkerFeature> otherNeeds,
+      Expressions expressions) {
     List<String> names = SecretCalls.names(params);
     Optional<Supplier<CompiledExpression>> connection =
         expressions.add(TaskConnection.of(type, params));
     // Workers of older releases would send the settings as a part of the body.
     boolean settings = TaskConnection.find(params, TaskSettings.KEY).isPresent();
-    if (names.isEmpty() && connection.isEmpty() && !settings) {
+    if (names.isEmpty() && connection.isEmpty() && !settings && otherNeeds.isEmpty()) {
       return () -> NONE;
     }
     List<WorkerFeature> needs = new ArrayList<>();
@@ -61,6 +65,7 @@ public record ReferencePlan(
     if (connection.isPresent() && TaskConnection.needsSupport(type, params)) {
       needs.add(WorkerFeature.CONNECTIONS);
     }
+    needs.addAll(otherNeeds);
     List<Expr.Entry> markers = SecretCalls.replace(params, name -> SecretText.marker(names, name));
     @Nullable Supplier<Binding> marked = names.isEmpty() ? null : expressions.addParams(markers);
     @Nullable Supplier<UrlTemplate> url =

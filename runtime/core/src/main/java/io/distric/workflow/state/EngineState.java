@@ -4,6 +4,7 @@ import io.distric.api.TaskDemand;
 import io.distric.command.EngineFeature;
 import io.distric.command.EngineLimits;
 import io.distric.command.Spellings;
+import io.distric.protocol.HttpNeeds;
 import io.distric.workflow.plan.DeclaredKey;
 import io.distric.workflow.plan.WorkflowLanguage;
 import io.distric.workflow.plan.WorkflowPlan;
@@ -431,6 +432,9 @@ public final class EngineState {
       return new TaskDemand(type(instance, ordinal), null);
     }
     TaskDemand demand = instance.demand(ordinal, task, has(EngineFeature.TASK_AFFINITY));
+    if (!demand.needs().isEmpty() && !has(EngineFeature.HTTP_BODIES)) {
+      demand = demand.without(HttpNeeds.FEATURES);
+    }
     // Older releases accept a parameter named connection and the option isolation, and give the
     // task to any worker.
     return has(EngineFeature.CONNECTIONS) && has(EngineFeature.TASK_ISOLATION)

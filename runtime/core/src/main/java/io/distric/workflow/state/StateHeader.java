@@ -4,12 +4,22 @@ import io.distric.codec.WireReader;
 import io.distric.codec.WireWriter;
 import io.distric.command.EngineFeature;
 import io.distric.command.EngineLimits;
+import io.distric.protocol.HttpNeeds;
+import io.distric.workflow.plan.PlanNode;
+import io.distric.workflow.state.instance.InstanceHeader;
 import io.distric.workflow.state.instance.InstanceState;
 import io.distric.workflow.state.snapshot.SnapshotReader;
 import io.distric.workflow.state.snapshot.SnapshotSection;
 import io.distric.workflow.state.snapshot.StatePart;
+import io.distric.workflow.state.steps.TaskState;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /**
  * The engine level, the limits and the counters of a state. Their format is fixed, so a new value
@@ -53,18 +63,51 @@ public final class StateHeader implements StatePart<StateHeader.Change> {
   }
 
   private void raise(LevelRaised raised) {
-    // Connections are the last feature that changes the ready queue.
+    // Connections are the last feature that changes the whole ready queue.
     boolean keepsQueue = state.has(EngineFeature.CONNECTIONS);
     if (!state.has(EngineFeature.READY_TIMES) && EngineFeature.READY_TIMES.isIn(raised.level)) {
       // So far, the times depend on the snapshot from which a replica has started.
       state.readyTimes.clear();
     }
+    boolean addsNeeds =
+        keepsQueue
+            && !state.has(EngineFeature.HTTP_BODIES)
+            && EngineFeature.HTTP_BODIES.isIn(raised.level);
+    List<ReadyTask> moved = addsNeeds ? withdrawTasksWithHttpNeeds() : List.of();
     state.level = raised.level;
+    moved.forEach(it -> state.addTask(it.instance, it.ordinal, it.task));
     state.definitions.level(raised.level, raised.definitions);
     raised.instances.forEach(state::put);
     if (!keepsQueue && state.has(EngineFeature.OLDEST_INSTANCE_FIRST)) {
       state.refillReadyQueue();
     }
+  }
+
+  private record ReadyTask(InstanceHeader instance, int ordinal, TaskState task) {}
+
+  /** Takes the tasks out of the ready queue that get another lane with {@link HttpNeeds}. */
+  private List<ReadyTask> withdrawTasksWithHttpNeeds() {
+    List<ReadyTask> found = new ArrayList<>();
+    for (InstanceState open :
+        state.instances.withPlan(
+            plan -> Arrays.stream(plan.nodes).anyMatch(StateHeader::hasHttpNeeds))) {
+      for (PlanNode node : open.header.plan.nodes) {
+        TaskState task = open.tasks.get(node.ordinal());
+        if (task != null && task.stage() == TaskState.Stage.READY && hasHttpNeeds(node)) {
+          found.add(new ReadyTask(open.header, node.ordinal(), task));
+        }
+      }
+    }
+    found.sort(Comparator.comparingLong(it -> it.task.mark()));
+    found.forEach(it -> state.removeTask(it.instance, it.ordinal, it.task));
+    state.ready.retract(
+        found.stream().map(it -> it.task.mark()).collect(Collectors.toCollection(TreeSet::new)));
+    return found;
+  }
+
+  private static boolean hasHttpNeeds(PlanNode node) {
+    return node.work() instanceof PlanNode.RunTask task
+        && !Collections.disjoint(task.references().needs(), HttpNeeds.FEATURES);
   }
 
   @Override

@@ -294,6 +294,20 @@ final class DecisionConstructsTest {
         "asks about the sender");
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          fail_if | connections: [{name: c, url: "https://a.example", fail_if: result.body.bad}]
+          fail_if | workflows: [{id: f, tasks: [{id: a, task: core.echo, fail_if: "true"}]}]
+          multipart | workflows: [{id: f, tasks: [{id: a, task: http.put, params: {multipart: {a: 1}}}]}]
+          escape_xml | rules: [{id: r, when: escape_xml(a) == b, actions: [{emit: e}]}]
+          """)
+  void shouldRefuseTheFormsForPartnersUntilTheUpgradeIsFinished(String use, String yaml) {
+    assertNeedsLevel(11, yaml, use);
+  }
+
   private void assertNeedsLevel7(String yaml, String use) {
     assertNeedsLevel(7, yaml, use);
   }

@@ -120,10 +120,11 @@ final class EngineTrial {
 
   WorkflowTrials.Story runToEnd() {
     // A new engine behaves like an old release (level 1), which does not support loops.
-    var _ =
-        apply(
-            List.of(),
+    List<Command> first =
+        new ArrayList<>(
             List.of(new Command.RaiseLevel(PartitionEngine.LEVEL_MAX), ROOM.toCommand()));
+    first.addAll(catalog.settings());
+    var _ = apply(List.of(), first);
     long entriesMax = ENTRIES_MAX + (long) ENTRIES_PER_MESSAGE * script.size();
     boolean going = true;
     while (going && index <= entriesMax && script.mayGoOn()) {

@@ -1,5 +1,6 @@
 package io.distric.verticle.authoring;
 
+import io.distric.command.Command;
 import io.distric.dsl.ast.Table;
 import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.compile.DecisionEvaluator;
@@ -12,12 +13,14 @@ import java.util.Set;
 /**
  * The objects that all tests of a model share.
  *
+ * @param settings gives a new engine the {@code fail_if} of the connections
  * @param core runs tasks without a mock
  * @param ruleSignals names of the signals that rules can send
  */
 record TrialCatalog(
     Map<String, Workflow> workflows,
     Map<String, TaskReferences.Connection> connections,
+    List<Command> settings,
     Set<String> ruleSignals,
     TaskRunner core,
     DecisionEvaluator decisions,

@@ -5,6 +5,7 @@ import io.distric.api.ShownState;
 import io.distric.command.Command;
 import io.distric.command.TaggedFields;
 import io.distric.dsl.ast.Test;
+import io.distric.dsl.task.FailIf;
 import io.distric.dsl.testing.WorkflowTrials;
 import io.distric.dsl.testing.WorkflowTrials.Run;
 import io.distric.dsl.testing.WorkflowTrials.Trial;
@@ -113,7 +114,7 @@ final class TrialResults {
 
   /** Notes the exact code of a failure, and returns the report. */
   Command noted(Command report) {
-    if (report instanceof Command.FailTask failure) {
+    if (report instanceof Command.FailTask failure && !failure.code().equals(FailIf.BAD_RESULT)) {
       exactCodes.put(failure.code(), failure.exactCode());
     }
     return report;

@@ -8,6 +8,7 @@ import io.distric.dsl.ast.TaskError;
 import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.compile.DecisionEvaluator;
 import io.distric.dsl.expand.SecretCalls;
+import io.distric.dsl.task.FailIf;
 import io.distric.dsl.task.TaskDescription;
 import io.distric.dsl.task.TaskDescriptions;
 import io.distric.dsl.testing.WorkflowTrials;
@@ -24,6 +25,7 @@ import io.distric.task.run.MockedAttempt;
 import io.distric.task.run.TaskDuration;
 import io.distric.task.run.TaskRunner;
 import io.distric.task.run.TaskThread;
+import io.distric.workflow.decide.effects.Requests;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -342,8 +344,12 @@ final class TrialRun {
   private Report delayed(Assignment task, Command report, Answer mock, long now) {
     boolean acts =
         !(report instanceof Command.FailTask failure)
-            || TaskError.leavesEffectUnknown(failure.exactCode());
+            || TaskError.leavesEffectUnknown(failure.exactCode())
+            || failure.exactCode().equals(Requests.ANSWERED);
     steps.answered(task.task(), Call.Source.MOCK, mock.effect().orElse(acts));
+    if (mock.effect().isEmpty() && !mock.lost()) {
+      steps.assumeEffect(task.task());
+    }
     if (mock.lost()) {
       return new Report(now + mock.millis(), new Command.LoseWorkers(List.of(task.session()), 0));
     }
@@ -449,6 +455,18 @@ final class TrialRun {
   }
 
   private Command command(Assignment assignment, Answer answer) {
+    if (answer.fault().equals(Optional.of(FailIf.BAD_RESULT))) {
+      String why = "the test's mock of " + assignment.type() + " has a bad result";
+      return new Command.FailTask(
+          assignment.task(),
+          assignment.attempt(),
+          FailIf.BAD_RESULT,
+          Requests.ANSWERED,
+          why,
+          true,
+          0,
+          "");
+    }
     return answer.fault().isEmpty()
         ? new Command.CompleteTask(assignment.task(), assignment.attempt(), answer.result())
         : core.failure(

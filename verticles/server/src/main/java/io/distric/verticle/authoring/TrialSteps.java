@@ -7,6 +7,7 @@ import io.distric.dsl.ast.Options;
 import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.check.WorkflowCalls;
+import io.distric.dsl.task.FailIf;
 import io.distric.dsl.testing.WorkflowTrials.Attempt;
 import io.distric.dsl.testing.WorkflowTrials.Call;
 import io.distric.dsl.testing.WorkflowTrials.StepRun;
@@ -47,6 +48,10 @@ final class TrialSteps {
     final List<Attempt> attempts = new ArrayList<>();
     final List<Call> calls = new ArrayList<>();
     boolean failed;
+
+    /** Whether the mock of the last call leaves its effect to {@code fail_if}. */
+    boolean isEffectAssumed;
+
     Value params = Value.Missing.MISSING;
     Map<String, String> labels = Map.of();
 
@@ -74,6 +79,12 @@ final class TrialSteps {
 
     void follow(Event.TaskChanged event) {
       failed = event.status() == Status.FAILED;
+      if (isEffectAssumed
+          && event.status() != Status.RUNNING
+          && event.error() != null
+          && event.error().code().equals(FailIf.REFUSED)) {
+        answered(Call.Source.MOCK, false, Value.Missing.MISSING);
+      }
       byte[] result = event.result();
       if (event.status() == Status.COMPLETED && !calls.isEmpty()) {
         Call last = calls.getLast();
@@ -85,6 +96,7 @@ final class TrialSteps {
     }
 
     void answered(Call.Source source, boolean acted, Value result) {
+      isEffectAssumed = false;
       Call last = calls.removeLast();
       calls.add(
           new Call(
@@ -208,6 +220,11 @@ final class TrialSteps {
   void answered(UUID task, Call.Source source, boolean acted) {
     Optional.ofNullable(started.get(task))
         .ifPresent(step -> step.answered(source, acted, Value.Missing.MISSING));
+  }
+
+  /** Records that the mock of the last call of a task does not state its effect. */
+  void assumeEffect(UUID task) {
+    Optional.ofNullable(started.get(task)).ifPresent(step -> step.isEffectAssumed = true);
   }
 
   /** Records the end of the running attempt of a task, if there is one. */

@@ -6,27 +6,36 @@ import io.distric.catalog.CatalogReference;
 import io.distric.command.Command;
 import io.distric.command.EngineFeature;
 import io.distric.command.TaskLimit;
+import io.distric.protocol.ConnectionConditions;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeSet;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
- * Compares the limits of connections in the replicated state with those of the catalog. Confined to
- * the partition's context.
+ * Compares the limits and {@code fail_if} of connections in the replicated state with those of the
+ * catalog. Confined to the partition's context.
  */
 final class ConnectionLimits {
 
   private final CatalogReference catalogs;
   private final Supplier<Map<String, TaskLimit>> stored;
+  private final Supplier<SortedMap<String, byte[]>> values;
   private final int partitions;
+  private Map<String, byte[]> conditions = Map.of();
   private Map<String, TaskLimit> wanted = Map.of();
   private long version = -1;
 
   ConnectionLimits(
-      CatalogReference catalogs, Supplier<Map<String, TaskLimit>> stored, int partitions) {
+      CatalogReference catalogs,
+      Supplier<Map<String, TaskLimit>> stored,
+      Supplier<SortedMap<String, byte[]>> values,
+      int partitions) {
+    this.values = values;
     this.catalogs = catalogs;
     this.stored = stored;
     this.partitions = partitions;
@@ -42,11 +51,20 @@ final class ConnectionLimits {
     if (isOutdated()) {
       ActiveCatalog active = catalogs.get();
       wanted = ActiveConnections.limits(active.model());
+      conditions = ConnectionConditions.of(active.model());
       version = active.version();
     }
     if (version < 0 || !EngineFeature.CONNECTION_LIMITS.isIn(level)) {
       return List.of();
     }
+    List<Command> ofResults =
+        EngineFeature.RESULT_CONDITIONS.isIn(level)
+            ? ConnectionConditions.changes(conditions, values.get())
+            : List.of();
+    return Stream.concat(ofResults.stream(), changedLimits().stream()).toList();
+  }
+
+  private List<Command> changedLimits() {
     Map<String, TaskLimit> current = stored.get();
     Set<String> names = new TreeSet<>(current.keySet());
     names.addAll(wanted.keySet());

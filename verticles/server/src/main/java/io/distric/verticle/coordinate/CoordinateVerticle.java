@@ -190,7 +190,10 @@ public final class CoordinateVerticle extends VerticleBase {
                 catalogs,
                 config.coordinate().builtInTaskTypes()),
             new ConnectionLimits(
-                catalogs, machine.engine()::connectionLimits, config.coordinate().partitions()),
+                catalogs,
+                machine.engine()::connectionLimits,
+                () -> machine.engine().values(),
+                config.coordinate().partitions()),
             clock,
             replies,
             new Outbox(vertx, context, partition, workers, liveLogs, clock, catalogs),

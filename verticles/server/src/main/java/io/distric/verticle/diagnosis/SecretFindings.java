@@ -38,8 +38,11 @@ final class SecretFindings {
       findings.add(
           new Finding(
               true,
-              "tasks of type %s use %s, but no worker for this type supports them"
-                  .formatted(need.taskType(), need.feature()),
+              "tasks of type %s use %s, but no worker for this type supports %s"
+                  .formatted(
+                      need.taskType(),
+                      need.feature(),
+                      need.feature().endsWith("s") ? "them" : "it"),
               "these tasks wait; upgrade the workers, or see 'Secrets and connections' in"
                   + " docs/reference/worker-protocol.md"));
     }

@@ -40,6 +40,9 @@ public final class Requests {
   private static final List<String> NO_VERDICT =
       List.of("bad_input", "forbidden", "unknown_type", "http_401", "http_403", "http_409");
 
+  /** The exact code of an attempt that may have had its effect, and that its receiver has ended. */
+  public static final String ANSWERED = "$answered";
+
   private static final String NO_RESULT = "{\"status\":\"failed\"}";
 
   private Requests() {}
@@ -156,12 +159,17 @@ public final class Requests {
     boolean refused = !retryable && !NO_VERDICT.contains(exactCode);
     Request.End answer = refused ? Request.End.REFUSED : Request.End.NO_EFFECT;
     boolean unknown = leavesEffect(instance, node, exactCode);
-    ended(instance, node, unknown ? Request.End.UNKNOWN : answer);
+    ended(instance, node, unknown ? Request.End.UNKNOWN : answer, isAnswered(instance, exactCode));
+  }
+
+  private static boolean isAnswered(InstanceDraft instance, String exactCode) {
+    return exactCode.equals(ANSWERED) && instance.has(EngineFeature.RESULT_CONDITIONS);
   }
 
   /** Returns whether an attempt that has ended with an error may have had its effect. */
   public static boolean leavesEffect(InstanceDraft instance, PlanNode node, String exactCode) {
     return TaskError.leavesEffectUnknown(exactCode)
+        || isAnswered(instance, exactCode)
         || (TaskError.mayHideEffect(exactCode) && isStrict(instance, node));
   }
 
@@ -176,6 +184,12 @@ public final class Requests {
 
   /** Records the end of the last attempt of a step. Does nothing for steps that are no tasks. */
   public static void ended(InstanceDraft instance, PlanNode node, Request.End end) {
+    ended(instance, node, end, false);
+  }
+
+  /** An undo cannot overtake a request that has its answer, and so need not wait. */
+  private static void ended(
+      InstanceDraft instance, PlanNode node, Request.End end, boolean isAnswered) {
     EffectRecord record = instance.effects();
     if (record == null || !(node.work() instanceof PlanNode.RunTask)) {
       return;
@@ -183,7 +197,10 @@ public final class Requests {
     if (node.part() != Part.UNDO) {
       Effect effect = Objects.requireNonNull(record.last(node.id()));
       Request request = effect.request().ended(end);
-      if (end == Request.End.UNKNOWN && node.part() == Part.MAIN && isStrict(instance, node)) {
+      if (end == Request.End.UNKNOWN
+          && !isAnswered
+          && node.part() == Part.MAIN
+          && isStrict(instance, node)) {
         long timeLimit = instance.task(node.ordinal()).mark();
         request = request.activeUntil(timeLimit);
       }

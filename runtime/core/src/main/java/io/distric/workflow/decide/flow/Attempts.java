@@ -24,6 +24,7 @@ import io.distric.workflow.state.steps.SuspectTurn;
 import io.distric.workflow.state.steps.TaskState;
 import io.distric.workflow.state.steps.WorkerRef;
 import java.util.Objects;
+import java.util.Optional;
 
 /** Handles task attempts that fail, time out or lose their worker. */
 public final class Attempts {
@@ -40,9 +41,19 @@ public final class Attempts {
    * @param exactCode detailed error code, such as {@code http_503}, for {@code retry.on}
    * @param retryable false if another attempt would fail too
    * @param retryAfterMillis shortest delay before the next attempt
+   * @param retry the choice of the author in {@code fail_if}; empty: the policy decides
    */
   public record Fault(
-      Event.Failure cause, String exactCode, boolean retryable, long retryAfterMillis) {
+      Event.Failure cause,
+      String exactCode,
+      boolean retryable,
+      long retryAfterMillis,
+      Optional<Boolean> retry) {
+
+    /** Creates a fault about whose retry the policy decides. */
+    public Fault(Event.Failure cause, String exactCode, boolean retryable, long retryAfterMillis) {
+      this(cause, exactCode, retryable, retryAfterMillis, Optional.empty());
+    }
 
     /** Returns a fault that another attempt would have too. */
     public static Fault lasting(TaskError error, String message) {
@@ -82,7 +93,8 @@ public final class Attempts {
         instance.has(EngineFeature.RETRY_BY_ERROR_CODE)
             ? policy.retries(cause.code(), exactCode, retryable && !mayHaveCompleted)
             : retryable && policy.retries(cause.code());
-    if (mayRetry || (retryable && policy.retriesAutomatically() && onlyReads(instance, ordinal))) {
+    mayRetry |= retryable && policy.retriesAutomatically() && onlyReads(instance, ordinal);
+    if (fault.retry().orElse(mayRetry)) {
       retryOrFail(
           instance, ordinal, cause, Math.min(fault.retryAfterMillis(), RETRY_AFTER_MILLIS_MAX));
     } else {

@@ -136,6 +136,15 @@ public final class ReadyQueue {
     size--;
   }
 
+  /** Disables the entries of withdrawn tasks that keep their positions, but get other lanes. */
+  public void retract(Set<Long> places) {
+    for (TaskLane lane : lanes.values()) {
+      for (ClientUse client : lane.clients()) {
+        client.queue(lane).forEach(task -> task.isRetracted |= places.contains(task.place));
+      }
+    }
+  }
+
   private final class GatedLanes implements ClaimGate.Lanes {
     @Override
     public void enter(Place place, WaitingTask task) {

@@ -27,7 +27,9 @@ public final class WaitingTask {
   /** Position of the task in the order of arrival. */
   final long place;
 
-  /** Whether the {@link ClaimGate} has taken the task out of its lane again. */
+  /**
+   * Whether the {@link ClaimGate} or a new engine level has taken the task out of its lane again.
+   */
   boolean isRetracted;
 
   public WaitingTask(long high, long low, int ordinal, long age, long place) {

@@ -52,6 +52,19 @@ final class SafeAttemptsTest {
   }
 
   @Test
+  void shouldUndoABadResultAtOnce() {
+    // when
+    TestWorld world =
+        new TestWorld(
+            "workflow main { steps { " + CHARGE.replace("timeout: 1m", "fail_if: true") + " } }");
+    world.start("{}");
+
+    // then
+    assertEquals(List.of("charge", "refund"), world.requests);
+    assertEquals("compensated bad_result", world.status());
+  }
+
+  @Test
   void shouldRepeatATaskForAboutFiveMinutes() {
     // given
     TestWorld world = start("steps { CHARGE }", "http_503");

@@ -6,6 +6,7 @@ import io.distric.access.VisibleText;
 import io.distric.api.NodeResources;
 import io.distric.api.WorkerFeature;
 import io.distric.command.Command;
+import io.distric.command.TaskOwners;
 import io.distric.command.TraceContext;
 import io.distric.grpc.v1.Assignments;
 import io.distric.grpc.v1.AwaitedEnd;
@@ -19,6 +20,7 @@ import io.distric.grpc.v1.TaskType;
 import io.distric.protocol.Assignment;
 import io.distric.protocol.AssignmentBatch;
 import io.distric.protocol.AttemptId;
+import io.distric.protocol.HttpNeeds;
 import io.distric.protocol.ReportBatch;
 import io.distric.protocol.WorkerHello;
 import io.distric.verticle.node.HostName;
@@ -28,6 +30,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import java.util.regex.Pattern;
 
 /** Converts messages between workers and coordinators to and from Protocol Buffers. */
 public final class WorkerMessages {
@@ -36,6 +39,9 @@ public final class WorkerMessages {
 
   private static final int ID_BYTES = 16;
   private static final int VERSION_CHARS_MAX = 64;
+
+  /** The beginning of a version from 2.1 on. */
+  private static final Pattern FROM_2_1 = Pattern.compile("2\\.[1-9]|([3-9]|[1-9][0-9]+)\\.");
 
   /** The last time that a certificate can have. */
   private static final long CERTIFICATE_END_MAX =
@@ -139,7 +145,16 @@ public final class WorkerMessages {
     if (type.getDetached()) {
       features.add(WorkerFeature.DETACHED);
     }
+    if (HttpNeeds.concerns(type.getName())
+        && (isOwnType(type) || FROM_2_1.matcher(hello.getVersion()).lookingAt())) {
+      features.addAll(HttpNeeds.FEATURES);
+    }
     return features;
+  }
+
+  /** A user's type with the name of a built-in one has its own parameters and results. */
+  private static boolean isOwnType(TaskType type) {
+    return !type.getHideable() && TaskOwners.ALL.contains(type.getName());
   }
 
   public static Resources encode(NodeResources resources) {
