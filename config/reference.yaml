@@ -263,6 +263,19 @@ secrets:
   # No task can use a secret whose list is empty.
   hosts: ""
 
+# The proxy for HTTP tasks, webhooks, single sign-on and traces.
+proxy:
+  # Address of an HTTP proxy, such as `http://proxy.example.com:3128`; empty: the proxy of the JVM,
+  # if it has one.
+  url: ""
+  # User for basic authentication at the proxy; empty: no login.
+  user: ""
+  # Password of this user. Prefer `DISTRIC_PROXY_PASSWORD_FILE`, which names a file.
+  password: ""
+  # Hosts that are called directly, separated by commas. A name includes its subdomains. An IP
+  # address or a range matches only URLs with an IP address.
+  except: localhost,127.0.0.0/8,::1
+
 # The replicated logs.
 replica:
   # Address to which the logs are bound.

@@ -81,6 +81,7 @@ ADDRESSES = "qa/faults/*/ReusedAddressesIT.java"
 UPGRADE = "qa/faults/*/UpgradeIT.java"
 DAMAGE = "qa/system/*/DamageMatrixTest.java"
 PROXY = "qa/faults/*/WorkersBehindNginxTest.java"
+OUTGOING = "qa/faults/*/outgoing"
 # Two cores give a node one event loop. With more, the messages of these tests cross threads.
 MESSAGES = "qa/system/*/decisions " + " ".join(
     f"qa/system/*/{name}Test.java"
@@ -235,7 +236,7 @@ SHARDS = [
 
     java("crashes", "faults",
          "qa/faults " + without(f"{NAMESPACES} {GROWTH} {MEMBERS} {LOST_SITE} {ZONES}"
-                                f" {CLUSTER_FAULTS} {UPGRADE} {PROXY} {ADDRESSES}"),
+                                f" {CLUSTER_FAULTS} {UPGRADE} {PROXY} {ADDRESSES} {OUTGOING}"),
          FULL, NODE, "linux"),
     java("namespace-faults", "faults", NAMESPACES, FULL, NODE, "linux"),
     java("damage", "faults", DAMAGE, FULL, f"{NODE} verticles/cli"),
@@ -257,6 +258,9 @@ SHARDS = [
     java("upgrade-level", "faults", UPGRADE,
          f'{FULL} "-Ddistric.fault.jar=$({NEEDS["older-release"]})"', NODE, "linux older-release"),
     java("proxy", "faults", PROXY, FULL, NODE, "nginx"),
+    java("outgoing", "faults", OUTGOING,
+         f'{FULL} "-Ddistric.fault.jar=$({NEEDS["previous-release"]})"', NODE,
+         "linux previous-release tinyproxy"),
     java("databases", "faults", "runtime/history", f"{FULL} {COVERED}", NODE, "postgresql"),
     java("other-servers", "faults", "runtime/sources runtime/s3", f"{FULL} {COVERED} -T1", NODE,
          "mosquitto seaweedfs"),

@@ -51,7 +51,7 @@ record Layers(String parent, List<Set<String>> layers) {
             Set.of("authoring", "cluster", "diagnosis", "gateway", "route"),
             Set.of("majority", "rows"),
             Set.of("data", "http", "reach"),
-            Set.of("coordinate", "evaluate", "execute", "gossip", "link"),
+            Set.of("coordinate", "evaluate", "execute", "gossip", "link", "outgoing"),
             Set.of("lineage", "process"),
             Set.of("refusal", "vertx"),
             Set.of("node")));

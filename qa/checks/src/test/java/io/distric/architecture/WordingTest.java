@@ -45,6 +45,7 @@ final class WordingTest {
           "/Databases.java",
           "/KafkaFaults.java",
           "/KafkaSettings.java",
+          "/outgoing/Failures.java",
           "/Cli.java",
           "/OutOfMemory.java",
           "/StopWarningFilter.java",

@@ -43,6 +43,7 @@ enum Inheritance {
       oidc: issuer clientId clientSecret name scopes audience tokenScope personClaim
       oidc: tokenPersonClaim groupsClaim roles authoritiesFile
       bus: host port members
+      proxy: url user password except
       telemetry: logLevel logFormat logFile
       tracing: endpoint headers service ratio interval spansMax
       """),

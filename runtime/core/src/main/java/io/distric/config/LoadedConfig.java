@@ -50,6 +50,7 @@ public record LoadedConfig(NodeConfig config, Map<String, Setting> settings) {
             "history.password",
             "mqtt.password",
             "oidc.clientSecret",
+            "proxy.password",
             "tracing.headers");
     private static final Pattern PASSWORD_IN_URL = Pattern.compile("(://[^:/]*:).*@");
     private static final String HIDDEN = "***";

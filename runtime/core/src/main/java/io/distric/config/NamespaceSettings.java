@@ -145,7 +145,8 @@ public final class NamespaceSettings {
     }
   }
 
-  private static @Nullable Path file(NamespacesConfig config, String name) throws IOException {
+  private static @Nullable Path file(NodeConfig.NamespacesConfig config, String name)
+      throws IOException {
     if (config.configDir().isEmpty()) {
       return null;
     }

@@ -15,6 +15,7 @@ import java.util.Set;
  * @param coordinate section {@code coordinate}
  * @param execute section {@code execute}
  * @param secrets section {@code secrets}
+ * @param proxy section {@code proxy}
  * @param replica section {@code replica}
  * @param journal section {@code journal}
  * @param history section {@code history}
@@ -46,6 +47,7 @@ public record NodeConfig(
     CoordinateConfig coordinate,
     ExecuteConfig execute,
     SecretsConfig secrets,
+    ProxyConfig proxy,
     ReplicaConfig replica,
     JournalConfig journal,
     HistoryConfig history,
@@ -88,6 +90,7 @@ public record NodeConfig(
         coordinate,
         execute,
         secrets,
+        proxy,
         replica,
         journal,
         history,
@@ -134,4 +137,16 @@ public record NodeConfig(
       new Constraints().filled("data", data).notNegative("eventLoops", eventLoops).verify();
     }
   }
+
+  /**
+   * Files of the namespaces other than {@code default}, see {@code docs/operate/namespaces.md}.
+   * Section {@code namespaces}.
+   *
+   * @param catalogDir folder with a subfolder for each namespace whose rules and workflows are
+   *     applied automatically, like those of {@code default} in {@code catalog.dir}; empty: none
+   * @param configDir folder with a file {@code NAME.yaml} for each namespace that has settings of
+   *     its own, such as sources or plugins; empty: none. A node reads the file when it opens the
+   *     namespace
+   */
+  public record NamespacesConfig(@Default("") String catalogDir, @Default("") String configDir) {}
 }

@@ -1,7 +1,9 @@
 package io.distric.tracing;
 
 import com.google.protobuf.ByteString;
+import io.distric.config.ProxyConfig;
 import io.distric.job.RetryAfter;
+import io.distric.security.JdkProxy;
 import io.opentelemetry.sdk.trace.data.SpanData;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -44,7 +46,8 @@ final class CollectorClient implements AutoCloseable {
   /** The HTTP statuses after which OTLP allows a retry. */
   private static final Set<Integer> TEMPORARY = Set.of(429, 502, 503, 504);
 
-  private final HttpClient client = HttpClient.newHttpClient();
+  private final HttpClient client;
+  private final JdkProxy proxy;
   private final String url;
   private final Map<String, String> headers;
 
@@ -59,7 +62,9 @@ final class CollectorClient implements AutoCloseable {
    */
   record Loss(int spans, String reason) {}
 
-  CollectorClient(String url, Map<String, String> headers) {
+  CollectorClient(String url, Map<String, String> headers, ProxyConfig through) {
+    this.proxy = new JdkProxy(through);
+    this.client = proxy.build(HttpClient.newBuilder());
     this.url = url;
     this.headers = Map.copyOf(headers);
   }
@@ -82,7 +87,7 @@ final class CollectorClient implements AutoCloseable {
           spans.size(),
           "HTTP does not allow this request. Check tracing.endpoint and tracing.headers");
     }
-    return sendWithRetries(request.build(), spans.size());
+    return sendWithRetries(proxy.withLogin(request).build(), spans.size());
   }
 
   private Optional<Loss> sendWithRetries(HttpRequest request, int spans)

@@ -1,5 +1,6 @@
 package io.distric.tracing;
 
+import io.distric.config.ProxyConfig;
 import io.distric.config.TracingConfig;
 import io.distric.telemetry.Metrics;
 import io.micrometer.core.instrument.Counter;
@@ -58,9 +59,9 @@ final class SpanQueue implements SpanProcessor {
             .build();
   }
 
-  static SpanQueue open(TracingConfig config, MeterRegistry registry) {
+  static SpanQueue open(TracingConfig config, ProxyConfig proxy, MeterRegistry registry) {
     String url = config.endpoint().replaceFirst("/+$", "") + "/v1/traces";
-    CollectorClient collector = new CollectorClient(url, config.headerMap());
+    CollectorClient collector = new CollectorClient(url, config.headerMap(), proxy);
     return new SpanQueue(url, config, registry.counter(Metrics.SPANS_DROPPED), collector);
   }
 

@@ -2,6 +2,7 @@ package io.distric.tracing;
 
 import io.distric.command.TraceContext;
 import io.distric.command.TraceParent;
+import io.distric.config.NodeConfig;
 import io.distric.config.TracingConfig;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.opentelemetry.api.common.Attributes;
@@ -69,7 +70,8 @@ public final class Tracing implements AutoCloseable {
    * @param registry counts the spans that are dropped
    */
   public static Tracing open(
-      TracingConfig config, String node, String version, MeterRegistry registry) {
+      NodeConfig settings, String node, String version, MeterRegistry registry) {
+    TracingConfig config = settings.tracing();
     List<String> ignored = config.ignoredVariables();
     if (!ignored.isEmpty()) {
       LOG.warn(
@@ -93,7 +95,7 @@ public final class Tracing implements AutoCloseable {
             .setResource(Resource.getDefault().merge(Resource.create(process)))
             .setIdGenerator(ids)
             .setSpanLimits(SpanLimits.builder().setMaxAttributeValueLength(TEXT_LENGTH_MAX).build())
-            .addSpanProcessor(SpanQueue.open(config, registry))
+            .addSpanProcessor(SpanQueue.open(config, settings.proxy(), registry))
             .build();
     return new Tracing(provider, config.ratio(), ids);
   }

@@ -8,6 +8,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.TextFormat;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.distric.config.ProxyConfig;
 import io.distric.tracing.CollectorClient.Loss;
 import io.opentelemetry.api.common.Attributes;
 import io.opentelemetry.api.trace.SpanContext;
@@ -225,7 +226,7 @@ final class CollectorClientTest {
 
   private CollectorClient client(String login) {
     String url = "http://127.0.0.1:" + server.getAddress().getPort() + "/v1/traces";
-    return new CollectorClient(url, Map.of("login", login));
+    return new CollectorClient(url, Map.of("login", login), ProxyConfig.NONE);
   }
 
   private static SpanData span() {

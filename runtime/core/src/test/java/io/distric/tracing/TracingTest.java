@@ -71,6 +71,6 @@ final class TracingTest {
             ratio,
             "tracing.spansMax",
             "100");
-    return Tracing.open(ConfigLoader.with(config).tracing(), "n1", "test", registry);
+    return Tracing.open(ConfigLoader.with(config), "n1", "test", registry);
   }
 }

@@ -1,6 +1,6 @@
 package io.distric.verticle.launch;
 
-import io.distric.task.http.HttpConnections;
+import io.distric.security.JdkProxy;
 import io.distric.verticle.cli.Cli;
 import io.distric.verticle.erasure.RestoredErasures;
 import io.distric.verticle.process.HttpSelectors;
@@ -22,7 +22,9 @@ public final class Main {
     Utf8Locale.applyToOutput();
     UnsafeWarning.turnOff();
     NameCaches.shorten();
-    HttpConnections.allowHostHeader();
+    // Plugins that use the JDK's HTTP client can set the header Host.
+    System.getProperties().putIfAbsent("jdk.httpclient.allowRestrictedHeaders", "host");
+    JdkProxy.allowLogins();
     boolean runsVerticle = arguments.length > 0 && arguments[0].equals("run");
     if (runsVerticle) {
       ProcessSettings.logForVerticle();

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.distric.command.Command;
 import io.distric.dsl.ast.TaskConnection;
-import io.distric.dsl.ast.TaskError;
 import io.distric.protocol.Assignment;
 import io.distric.protocol.TaskReferences;
 import io.distric.secret.SecretHosts;
@@ -27,9 +26,6 @@ public final class ConnectionCalls {
 
   private static final String AUTHORIZATION = "Authorization";
   private static final int CONTEXTS_MAX = 64;
-
-  /** The HTTP client ends a request without an answer itself, and says more about the reason. */
-  private static final long GRACE_MILLIS = 100;
 
   private final SecretHosts hosts;
   private final AccessTokens tokens = new AccessTokens(System::nanoTime);
@@ -190,20 +186,7 @@ public final class ConnectionCalls {
       if (limit <= 0 || limit >= request.deadline() - now) {
         return task.apply(request, access);
       }
-      Alarm alarm = Alarm.after(limit + GRACE_MILLIS);
-      Command report =
-          task.apply(request.with(now + limit, request.input(), TaskReferences.NONE), access);
-      if (!alarm.stop() || report instanceof Command.CompleteTask) {
-        return report;
-      }
-      return new Command.FailTask(
-          request.task(),
-          request.attempt(),
-          TaskError.TIMEOUT.code(),
-          "the answer was not complete within the timeout of connection '"
-              + connection.name()
-              + "'",
-          true);
+      return task.apply(request.with(now + limit, request.input(), TaskReferences.NONE), access);
     }
   }
 }

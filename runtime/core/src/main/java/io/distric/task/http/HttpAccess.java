@@ -53,19 +53,19 @@ public record HttpAccess(
   }
 
   /**
-   * Returns the connections for a request.
+   * Returns the certificates for a request; null: those of the JVM.
    *
    * @param first address of the first request, which may have been redirected
-   * @throws HttpConnections.ForbiddenException if a secret must not go to the address
+   * @throws HttpTransport.Failure if a secret must not go to the address
    */
-  HttpConnections connections(HttpConnections usual, HttpAddress first, HttpAddress address)
-      throws HttpConnections.ForbiddenException {
+  @Nullable SSLContext tlsFor(HttpAddress first, HttpAddress address) throws HttpTransport.Failure {
     Optional<String> refused =
         hosts.refused(secrets, address.isSecure(), address.host(), address.port());
     if (refused.isPresent()) {
-      throw new HttpConnections.ForbiddenException(
+      throw new HttpTransport.Failure(
+          HttpTransport.Reason.FORBIDDEN,
           SecretDestinations.refusal(refused.get(), address.origin()));
     }
-    return tls != null && first.trusts(address) ? usual.with(tls) : usual;
+    return tls != null && first.trusts(address) ? tls : null;
   }
 }

@@ -7,10 +7,11 @@ import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.Locale;
 import java.util.StringJoiner;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The address of an HTTP request, as {@link java.net.http.HttpClient} can use it.
+ * The address of an HTTP request.
  *
  * <p>{@link URI} finds no host in names such as {@code payment_api}, which container networks
  * allow. Requests to them go to the resolved IP address and name the host in the {@code Host}
@@ -24,6 +25,7 @@ record HttpAddress(URI uri, String host) {
   /** Characters that a URL may contain as they are; all others are percent-encoded. */
   private static final String LEGAL = "-._~:/?#[]@!$&'()*+,;=%";
 
+  private static final Pattern LONE_PERCENT = Pattern.compile("%(?![0-9A-Fa-f]{2})");
   private static final HexFormat HEX = HexFormat.of().withUpperCase();
 
   /** Parses an absolute HTTP or HTTPS URL. Returns null if it is invalid. */
@@ -48,6 +50,9 @@ record HttpAddress(URI uri, String host) {
    * @throws IllegalArgumentException if the parameters are invalid
    */
   HttpAddress withQuery(@Nullable Object parameters) {
+    if (parameters == null) {
+      return this;
+    }
     StringJoiner query = new StringJoiner("&");
     if (uri.getRawQuery() != null) {
       query.add(uri.getRawQuery());
@@ -85,8 +90,8 @@ record HttpAddress(URI uri, String host) {
     return host.equalsIgnoreCase(other.host) && (same || upgraded);
   }
 
-  /** Returns whether {@link URI} found no host, so that the request needs {@link #at}. */
-  boolean needsHostHeader() {
+  /** Returns whether {@link URI} found no host. */
+  boolean hasUnusualName() {
     return uri.getHost() == null;
   }
 
@@ -94,7 +99,7 @@ record HttpAddress(URI uri, String host) {
   boolean isNumeric() {
     try {
       InetAddress.ofLiteral(host);
-      return !needsHostHeader();
+      return !hasUnusualName();
     } catch (IllegalArgumentException name) {
       return false;
     }
@@ -126,9 +131,17 @@ record HttpAddress(URI uri, String host) {
     return given ? Integer.parseInt(authority.substring(colon + 1)) : isSecure() ? 443 : 80;
   }
 
-  /** Returns the value for the header {@code Host}. */
+  /** Returns the path and the query, as a request names them. */
+  String target() {
+    String path = uri.getRawPath() == null || uri.getRawPath().isEmpty() ? "/" : uri.getRawPath();
+    String query = uri.getRawQuery();
+    return query == null ? path : path + "?" + query;
+  }
+
+  /** Returns the host and the port as they are written. */
   String hostAndPort() {
-    return uri.getRawAuthority().replaceFirst(".*@", "");
+    String authority = uri.getRawAuthority();
+    return authority.substring(authority.lastIndexOf('@') + 1);
   }
 
   /** Returns the address with its query, but without its user. */
@@ -204,6 +217,6 @@ record HttpAddress(URI uri, String host) {
         encoded.append('%').append(HEX.toHexDigits(octet));
       }
     }
-    return encoded.toString().replaceAll("%(?![0-9A-Fa-f]{2})", "%25");
+    return LONE_PERCENT.matcher(encoded).replaceAll("%25");
   }
 }

@@ -5,7 +5,6 @@ import io.distric.task.PlainJson;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.http.HttpResponse;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
@@ -39,23 +38,20 @@ public record HttpBody(String contentType, byte[] bytes, String fault) {
   private static final int EXCERPT_CHARS = 500;
   private static final int DETAIL_CHARS = 8192;
 
-  /** Reads and unpacks a body, but stops soon after {@code bytesMax} bytes. */
-  static HttpBody read(HttpResponse<InputStream> response, int bytesMax) throws IOException {
-    byte[] bytes;
-    try (InputStream in = response.body()) {
-      bytes = in.readNBytes(bytesMax + 1);
-    }
+  /** Unpacks a body, but stops soon after {@code bytesMax} bytes. */
+  static HttpBody read(HttpTransport.Response response, int bytesMax) {
+    byte[] bytes = response.body();
     String type = header(response, "content-type");
     String codings = header(response, "content-encoding");
     try {
-      return new HttpBody(type, unpack(bytes, codings, bytesMax), "");
+      return new HttpBody(type, codings.isEmpty() ? bytes : unpack(bytes, codings, bytesMax), "");
     } catch (IOException e) {
       String fault = "its body cannot be unpacked: " + e.getMessage();
       return new HttpBody(type, new byte[0], fault);
     }
   }
 
-  private static String header(HttpResponse<?> response, String name) {
+  private static String header(HttpTransport.Response response, String name) {
     return String.join(", ", response.headers().allValues(name)).toLowerCase(Locale.ROOT);
   }
 

@@ -4,25 +4,25 @@ import io.distric.dsl.ast.TaskError;
 import io.distric.job.RetryAfter;
 import io.distric.task.api.TaskContext;
 import io.distric.task.api.TaskOutcome;
-import java.io.IOException;
-import java.io.InputStream;
-import java.net.ConnectException;
-import java.net.UnknownHostException;
-import java.net.http.HttpConnectTimeoutException;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse;
-import java.net.http.HttpTimeoutException;
-import java.nio.channels.UnresolvedAddressException;
+import io.distric.task.http.HttpTransport.Failure;
+import io.distric.task.http.HttpTransport.Request;
+import io.distric.task.http.HttpTransport.Response;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Set;
-import javax.net.ssl.SSLHandshakeException;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
-/** The request of one attempt, and its redirects. Confined to the thread of the attempt. */
+/** The request of one attempt, and its redirects. One thread at a time uses it. */
 public final class HttpCall {
+
+  /** Maximum size of an input or a response that an event loop converts itself. */
+  public static final int QUICK_BYTES_MAX = 8 << 10;
 
   private static final int REDIRECTS_MAX = 5;
   private static final Set<Integer> REDIRECTS = Set.of(301, 302, 303, 307, 308);
@@ -36,9 +36,14 @@ public final class HttpCall {
   private final @Nullable HttpAttempt attempt;
   private final HttpAccess access;
   private final HttpAddress first;
+  private final HttpStatuses ok;
   private HttpAddress address;
   private String method;
   private HttpContent content;
+  private boolean redirected;
+
+  /** The first response, if {@link #begin} has sent its request. */
+  private @Nullable CompletableFuture<Response> begun;
 
   /** Whether the server has processed a change, and refers to its result. */
   private boolean accepted;
@@ -49,28 +54,47 @@ public final class HttpCall {
    * @param bytesMax maximum size of the body of a response
    */
   HttpCall(
-      HttpConnections connections,
-      int bytesMax,
-      TaskContext context,
-      String method,
-      HttpAddress address,
-      HttpContent content) {
+      HttpConnections connections, int bytesMax, TaskContext context, HttpTask.Request request) {
     this.connections = connections;
     this.bytesMax = bytesMax;
     this.context = context;
     this.attempt = context instanceof HttpAttempt known ? known : null;
     this.access = attempt == null ? HttpAccess.PLAIN : attempt.access();
-    this.method = method;
-    this.first = address;
-    this.address = address;
-    this.content = content;
+    this.method = request.method();
+    this.first = request.address();
+    this.address = first;
+    this.content = request.content();
+    this.ok = request.ok();
   }
 
-  TaskOutcome run(HttpStatuses ok) throws InterruptedException {
+  /** Sends the first request of an attempt that is not traced. Never blocks. */
+  public CompletableFuture<?> begin() {
+    try {
+      begun = send(HttpSpan.NONE);
+    } catch (Failure | RuntimeException e) {
+      begun = CompletableFuture.failedFuture(e);
+    }
+    return begun;
+  }
+
+  /** Whether {@link #run} has nothing to wait for, and no large or packed response to convert. */
+  public boolean endsQuickly() {
+    if (begun == null || begun.state() != Future.State.SUCCESS) {
+      return begun != null && begun.isDone();
+    }
+    Response response = begun.resultNow();
+    return response.body().length <= QUICK_BYTES_MAX
+        && !redirects(response.status())
+        && response.headers().firstValue("content-encoding").isEmpty()
+        && response.headers().firstValue("link").isEmpty();
+  }
+
+  /** Sends the requests that remain, and waits for their responses. */
+  public TaskOutcome run() throws InterruptedException {
     TaskOutcome outcome;
     try {
-      outcome = follow(ok);
-    } catch (IOException e) {
+      outcome = follow();
+    } catch (Failure e) {
       outcome = failure(e);
     } catch (IllegalArgumentException e) {
       outcome = TaskOutcome.rejected("bad_input", address.hideSecrets(e.getMessage()));
@@ -82,20 +106,19 @@ public final class HttpCall {
     return outcome;
   }
 
-  private TaskOutcome follow(HttpStatuses ok) throws IOException, InterruptedException {
+  private TaskOutcome follow() throws Failure, InterruptedException {
     for (int redirects = 0; redirects <= REDIRECTS_MAX; redirects++) {
-      HttpResponse<InputStream> response = exchange();
+      Response response = exchange();
       String location = response.headers().firstValue("location").orElse("");
-      int status = response.statusCode();
+      int status = response.status();
       boolean changing = !READING.contains(method);
       // 303 means that the request was processed. Many servers use 302 for the same purpose.
       if (attempt != null && changing && (status < 300 || status == 302 || status == 303)) {
         attempt.effectPossible();
       }
-      if (!REDIRECTS.contains(status) || location.isEmpty() || ok.contains(status)) {
-        return outcome(response, ok);
+      if (!redirects(status) || location.isEmpty()) {
+        return outcome(response);
       }
-      response.body().close();
       HttpAddress next = address.resolve(location);
       if (next == null || !mayFollow(status, next)) {
         setDetails(HttpBody.details(status));
@@ -110,6 +133,7 @@ public final class HttpCall {
         content = content.withoutBody();
       }
       address = next;
+      redirected = true;
     }
     return TaskOutcome.rejected(
         "http_3xx", first + " leads to more than " + REDIRECTS_MAX + " redirects");
@@ -138,49 +162,75 @@ public final class HttpCall {
     return attempt != null && attempt.deliversEvent();
   }
 
-  /** Sends one request, in a span of its own. */
-  private HttpResponse<InputStream> exchange() throws IOException, InterruptedException {
+  /** Returns the response to one request, which has a span of its own. */
+  private Response exchange() throws Failure, InterruptedException {
+    if (redirected && Thread.interrupted()) {
+      throw new InterruptedException("the redirect was not followed");
+    }
     HttpSpan span = HttpSpan.start(context, method, address, access.mask());
     try {
-      HttpResponse<InputStream> response =
-          access.connections(connections, first, address).send(address, request(span));
-      span.answered(response.statusCode());
+      Response response = await(begun == null || redirected ? send(span) : begun);
+      span.answered(response.status());
       return response;
-    } catch (IOException | InterruptedException | RuntimeException e) {
-      span.failed(e, hide(e.toString()));
+    } catch (Failure | InterruptedException | RuntimeException e) {
+      span.failed(e, hide(String.valueOf(e.getMessage())));
       throw e;
     }
   }
 
-  private HttpRequest.Builder request(HttpSpan span) {
-    Duration left = Duration.between(Instant.now(), context.deadline());
-    HttpRequest.Builder request =
-        HttpRequest.newBuilder()
-            .timeout(left.isPositive() ? left : Duration.ofMillis(1))
-            .header("Idempotency-Key", context.idempotencyKey());
+  private CompletableFuture<Response> send(HttpSpan span) throws Failure {
+    SSLContext tls = access.tlsFor(first, address);
+    RequestHeaders headers = new RequestHeaders();
+    headers.setHeader("Idempotency-Key", context.idempotencyKey());
     byte[] body = content.body();
     if (body != null) {
-      request.setHeader("Content-Type", content.type());
+      headers.setHeader("Content-Type", content.type());
     }
-    span.setHeaders(request, content);
+    span.setHeaders(headers, content);
     // The headers can contain credentials, which not every target of a redirect may get.
-    if (first.trusts(address)) {
-      content.setHeaders(request);
+    if (!redirected || first.trusts(address)) {
+      content.setHeaders(headers);
     }
-    return request.method(
-        method, body == null ? BodyPublishers.noBody() : BodyPublishers.ofByteArray(body));
+    return connections.send(
+        address,
+        tls,
+        new Request(
+            method,
+            address.target(),
+            headers.toMap(),
+            body == null ? new byte[0] : body,
+            Duration.between(Instant.now(), context.deadline()),
+            bytesMax,
+            this::redirects));
   }
 
-  private TaskOutcome outcome(HttpResponse<InputStream> response, HttpStatuses ok)
-      throws IOException {
+  private static Response await(CompletableFuture<Response> response)
+      throws Failure, InterruptedException {
+    try {
+      return response.get();
+    } catch (InterruptedException | CancellationException e) {
+      response.cancel(false);
+      throw new InterruptedException("the request was aborted");
+    } catch (ExecutionException e) {
+      if (e.getCause() instanceof Failure failure) {
+        throw failure;
+      }
+      throw e.getCause() instanceof RuntimeException known ? known : new IllegalStateException(e);
+    }
+  }
+
+  private boolean redirects(int status) {
+    return REDIRECTS.contains(status) && !ok.contains(status);
+  }
+
+  private TaskOutcome outcome(Response response) {
     if (attempt != null) {
       attempt.retryAfter(
           RetryAfter.of(response.headers().firstValue("retry-after").orElse(""), Instant.now()));
     }
     HttpBody body = HttpBody.read(response, bytesMax);
-    int status = response.statusCode();
-    String answered = address + " answered " + status;
-    TaskOutcome refusal = ok.contains(status) ? null : refusal(status, body, ok);
+    int status = response.status();
+    TaskOutcome refusal = ok.contains(status) ? null : refusal(status, body);
     if (refusal != null) {
       setDetails(body.details(status, this::hide));
       return refusal;
@@ -195,7 +245,8 @@ public final class HttpCall {
               .formatted(address, bytesMax));
     }
     if (!body.fault().isEmpty()) {
-      return TaskOutcome.rejected("io_error", answered + ", but " + body.fault());
+      return TaskOutcome.rejected(
+          "io_error", address + " answered " + status + ", but " + body.fault());
     }
     Map<String, Object> result = body.result(status);
     // The parser quotes a part of the body.
@@ -205,7 +256,7 @@ public final class HttpCall {
   }
 
   /** Returns the failure for a status that {@code ok} does not list, or null if it is a success. */
-  private @Nullable TaskOutcome refusal(int status, HttpBody body, HttpStatuses ok) {
+  private @Nullable TaskOutcome refusal(int status, HttpBody body) {
     String answered = address + " answered " + status;
     if (status >= 400) {
       String code = status < 600 ? "http_" + status : "http_5xx";
@@ -222,7 +273,7 @@ public final class HttpCall {
 
   /** Removes credentials from a text that others have written, before it is shortened. */
   private String hide(String text) {
-    return access.mask().inMessage(address.hideSecrets(text));
+    return access.mask().inMessage(address.hideSecrets(connections.hideLogin(text)));
   }
 
   private void setDetails(String json) {
@@ -231,37 +282,24 @@ public final class HttpCall {
     }
   }
 
-  private TaskOutcome failure(IOException cause) {
-    String detail = address.hideSecrets(cause.toString());
-    return switch (cause) {
-      case HttpConnections.ForbiddenException _ ->
-          TaskOutcome.rejected("forbidden", String.valueOf(cause.getMessage()));
-      case HttpConnectTimeoutException _ ->
+  private TaskOutcome failure(Failure cause) {
+    String detail = address.hideSecrets(cause.getMessage());
+    return switch (cause.reason()) {
+      case FORBIDDEN -> TaskOutcome.rejected("forbidden", detail);
+      case UNREACHABLE ->
+          TaskOutcome.failed("connect_failed", address + " cannot be reached: " + detail);
+      case CONNECT_TIMEOUT ->
           TaskOutcome.failed(
               TaskError.CONNECT_TIMEOUT.code(), address + " did not accept a connection in time");
-      case HttpTimeoutException _ ->
-          TaskOutcome.failed("timeout", address + " did not answer in time");
-      case ConnectException _, UnknownHostException _ ->
-          TaskOutcome.failed("connect_failed", address + " cannot be reached: " + reason(cause));
-      case SSLHandshakeException _ ->
+      case TUNNEL_REFUSED ->
+          TaskOutcome.failed("io_error", address + " cannot be reached: " + detail);
+      case TLS_REFUSED ->
           TaskOutcome.failed("io_error", "the TLS connection to " + address + " failed: " + detail);
-      default ->
+      case TIMEOUT -> TaskOutcome.failed("timeout", address + " did not answer in time");
+      case CONNECTION_LOST ->
           TaskOutcome.failed(
               TaskError.CONNECTION_LOST.code(),
               "the connection to " + address + " broke before the end of the answer: " + detail);
     };
-  }
-
-  /** Returns why there is no connection. Most exceptions of the HTTP client have no message. */
-  private static String reason(IOException failure) {
-    Throwable cause = failure;
-    while (cause.getCause() != null) {
-      cause = cause.getCause();
-    }
-    if (cause instanceof UnknownHostException || cause instanceof UnresolvedAddressException) {
-      return "its host name cannot be resolved";
-    }
-    String message = failure.getMessage();
-    return message == null ? "no server accepted the connection" : message;
   }
 }

@@ -1,26 +1,23 @@
 package io.distric.task.http;
 
-import java.io.IOException;
-import java.io.InputStream;
+import io.distric.config.ProxyConfig;
+import io.distric.task.http.HttpTransport.Proxy;
+import io.distric.task.http.HttpTransport.Request;
+import io.distric.task.http.HttpTransport.Response;
+import io.distric.task.http.HttpTransport.Route;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
-import java.security.NoSuchAlgorithmException;
-import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLHandshakeException;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Sends requests, and decides to which IP addresses they may go. Thread-safe.
- *
- * <p>A name server can give another answer each time. So a request goes to the IP address that was
- * checked, and the HTTP client does not resolve the name again.
- */
+/** Gives requests to the transport, with routes that other threads look up. Thread-safe. */
 public final class HttpConnections {
 
   /** Resolves and checks a host name. */
@@ -29,146 +26,107 @@ public final class HttpConnections {
     Optional<InetAddress> permit(String host) throws UnknownHostException;
   }
 
-  /** The configuration does not allow a request. */
-  static final class ForbiddenException extends IOException {
-    private static final long serialVersionUID = 1;
+  private static final int ROUTES_MAX = 1024;
+  private static final int LOOKUPS_MAX = 64;
+  private static final int WAITING_LOOKUPS_MAX = 1 << 16;
 
-    ForbiddenException(String message) {
-      super(message);
+  /** Saves a change of threads for each request. The JVM has the actual cache of names. */
+  private static final long ROUTE_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+  private static final Executor LOOKUPS = lookupThreads();
+
+  private final HttpRoutes routes;
+
+  /** The most recently used lookup is the last. */
+  private final LinkedHashMap<Origin, Lookup> lookups = new LinkedHashMap<>(16, 0.75f, true);
+
+  private volatile @Nullable HttpTransport transport;
+
+  private record Origin(String url, @Nullable SSLContext tls) {}
+
+  private record Lookup(CompletableFuture<Route> route, long startNanos) {
+    boolean isOver(long nanos) {
+      return route.isDone() && nanos - startNanos > ROUTE_NANOS;
     }
   }
 
-  private static final String RESTRICTED_HEADERS = "jdk.httpclient.allowRestrictedHeaders";
-  private static final Duration CONNECT_TIMEOUT_MAX = Duration.ofSeconds(10);
-
-  /** Maximum number of hosts whose TLS connections are kept if addresses are checked. */
-  private static final int HOSTS_MAX = 64;
-
-  private final @Nullable Guard guard;
-  private final @Nullable SSLContext tls;
-
-  /** The most recently used client is the last. */
-  private final LinkedHashMap<String, HttpClient> byHost = new LinkedHashMap<>(16, 0.75f, true);
-
-  private final LinkedHashMap<SSLContext, HttpConnections> byTls =
-      new LinkedHashMap<>(16, 0.75f, true);
-
   /**
-   * Creates the connections when they are needed.
+   * Creates connections without a transport, which suffice to check tasks.
    *
    * @param guard null: all addresses are allowed
-   * @param tls certificates for all requests; null: that of the JVM
    */
-  public HttpConnections(@Nullable Guard guard, @Nullable SSLContext tls) {
-    allowHostHeader();
-    this.guard = guard;
-    this.tls = tls;
+  public HttpConnections(@Nullable Guard guard, ProxyConfig proxy) {
+    this.routes = new HttpRoutes(guard, proxy);
+  }
+
+  /** Sets the transport. Call it before the first task runs. */
+  public void use(HttpTransport carrier) {
+    transport = carrier;
   }
 
   /**
-   * Allows requests to set the header {@code Host}. Has an effect only before the first use of the
-   * JDK's HTTP client in this process.
-   */
-  public static void allowHostHeader() {
-    if (System.getProperty(RESTRICTED_HEADERS) == null) {
-      System.setProperty(RESTRICTED_HEADERS, "host");
-    }
-  }
-
-  /** Sends a request that has all but its address. */
-  HttpResponse<InputStream> send(HttpAddress address, HttpRequest.Builder request)
-      throws IOException, InterruptedException {
-    InetAddress ip = ipOf(address);
-    HttpClient client = tls == null ? Shared.CLIENT : clientOf("");
-    if (ip == null || address.isNumeric()) {
-      request.uri(address.uri());
-    } else {
-      // HTTP/2 would take the name of the host from the address, and not from the header.
-      request.uri(address.at(ip)).version(HttpClient.Version.HTTP_1_1);
-      nameHost(address, request);
-      if (address.isSecure() && !address.needsHostHeader()) {
-        client = clientOf(address.host());
-      }
-    }
-    if (!address.isSecure()) {
-      // Some servers do not respond correctly to a request for HTTP/2 without TLS.
-      request.version(HttpClient.Version.HTTP_1_1);
-    }
-    return client.send(request.build(), HttpResponse.BodyHandlers.ofInputStream());
-  }
-
-  /** Returns the IP address to use, or null if the HTTP client can resolve the name. */
-  private @Nullable InetAddress ipOf(HttpAddress address) throws IOException {
-    if (guard == null) {
-      return address.needsHostHeader() ? InetAddress.getByName(address.host()) : null;
-    }
-    return guard
-        .permit(address.host())
-        .orElseThrow(
-            () ->
-                new ForbiddenException(
-                    address.host()
-                        + " is a private address, and execute.httpPrivateAllowed is false"));
-  }
-
-  private static void nameHost(HttpAddress address, HttpRequest.Builder request)
-      throws ForbiddenException {
-    try {
-      if (request.build().headers().firstValue("Host").isEmpty()) {
-        request.header("Host", address.hostAndPort());
-      }
-    } catch (IllegalArgumentException e) {
-      throw new ForbiddenException(
-          "the request to %s needs the header Host, which the JVM forbids; start it with -D%s=host"
-              .formatted(address, RESTRICTED_HEADERS));
-    }
-  }
-
-  /** Returns connections with the same guard and other certificates. */
-  synchronized HttpConnections with(SSLContext other) {
-    HttpConnections connections =
-        byTls.computeIfAbsent(other, _ -> new HttpConnections(guard, other));
-    if (byTls.size() > HOSTS_MAX) {
-      byTls.pollFirstEntry();
-    }
-    return connections;
-  }
-
-  /**
-   * Returns a client that expects the certificate of a host from every IP address.
+   * Sends a request. Never blocks.
    *
-   * @param host empty: the host of each request
+   * @param tls null: the certificates of the JVM
    */
-  private synchronized HttpClient clientOf(String host) throws SSLHandshakeException {
-    HttpClient client = byHost.get(host);
-    if (client == null) {
-      SSLContext context = tls == null ? systemTls() : tls;
-      client = builder().sslContext(host.isEmpty() ? context : HostTls.of(context, host)).build();
-      byHost.put(host, client);
-      if (byHost.size() > HOSTS_MAX) {
-        // The client ends its requests, and then the garbage collector closes it.
-        byHost.pollFirstEntry();
-      }
+  CompletableFuture<Response> send(HttpAddress address, @Nullable SSLContext tls, Request request) {
+    HttpTransport carrier = transport;
+    if (carrier == null) {
+      throw new IllegalStateException("this process has no transport for HTTP tasks");
     }
-    return client;
+    CompletableFuture<Route> route = route(address, tls);
+    String login = request.headers().get(ProxyConfig.LOGIN_HEADER);
+    return carrier.send(
+        login == null ? route : route.thenApply(found -> withLogin(found, login)), request);
   }
 
-  private static SSLContext systemTls() throws SSLHandshakeException {
-    try {
-      return SSLContext.getDefault();
-    } catch (NoSuchAlgorithmException e) {
-      throw new SSLHandshakeException("the TLS settings of the JVM are invalid", e);
+  /** Removes the login for the proxy from a text. Its error pages can repeat the request. */
+  String hideLogin(String text) {
+    return routes.proxy().hideLogin(text);
+  }
+
+  private synchronized CompletableFuture<Route> route(
+      HttpAddress address, @Nullable SSLContext tls) {
+    Origin origin = new Origin(address.origin(), tls);
+    Lookup known = lookups.get(origin);
+    long now = System.nanoTime();
+    if (known != null && !known.isOver(now)) {
+      return known.route;
     }
+    CompletableFuture<Route> route = new CompletableFuture<>();
+    LOOKUPS.execute(
+        () -> {
+          try {
+            route.complete(routes.find(address, tls));
+          } catch (HttpTransport.Failure | RuntimeException | Error e) {
+            route.completeExceptionally(e);
+          }
+        });
+    lookups.put(origin, new Lookup(route, now));
+    if (lookups.size() > ROUTES_MAX) {
+      lookups.pollFirstEntry();
+    }
+    return route;
   }
 
-  private static HttpClient.Builder builder() {
-    return HttpClient.newBuilder()
-        .connectTimeout(CONNECT_TIMEOUT_MAX)
-        .followRedirects(HttpClient.Redirect.NEVER);
+  private static Route withLogin(Route route, String login) {
+    Proxy proxy = route.proxy();
+    return proxy == null || !proxy.login().isEmpty()
+        ? route
+        : new Route(route.host(), route.server(), route.tls(), new Proxy(proxy.address(), login));
   }
 
-  /** Creates the client at the first request, because it starts threads. */
-  private static final class Shared {
-    static final HttpClient CLIENT = builder().build();
+  /** On virtual threads, a few slow lookups would occupy all carrier threads. */
+  private static Executor lookupThreads() {
+    ThreadPoolExecutor threads =
+        new ThreadPoolExecutor(
+            LOOKUPS_MAX,
+            LOOKUPS_MAX,
+            2,
+            TimeUnit.SECONDS,
+            new LinkedBlockingQueue<>(WAITING_LOOKUPS_MAX),
+            Thread.ofPlatform().daemon().name("host lookup").factory());
+    threads.allowCoreThreadTimeOut(true);
+    return threads;
   }
 }

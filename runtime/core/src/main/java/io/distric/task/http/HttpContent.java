@@ -2,7 +2,6 @@ package io.distric.task.http;
 
 import io.distric.dsl.expand.TaskSettings;
 import io.distric.task.PlainJson;
-import java.net.http.HttpRequest;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Base64;
@@ -134,7 +133,7 @@ record HttpContent(Map<String, List<String>> headers, byte @Nullable [] body, St
    *
    * @throws IllegalArgumentException if one is not allowed
    */
-  void setHeaders(HttpRequest.Builder request) {
+  void setHeaders(RequestHeaders request) {
     headers.forEach(
         (name, values) -> {
           if (!values.isEmpty()) {
@@ -143,9 +142,9 @@ record HttpContent(Map<String, List<String>> headers, byte @Nullable [] body, St
         });
   }
 
-  private static void setHeader(HttpRequest.Builder request, String name, String value) {
-    // The error of the HTTP client would quote the value, which can be a secret. The client also
-    // replaces letters such as ë by a question mark.
+  private static void setHeader(RequestHeaders request, String name, String value) {
+    // This error does not quote the value, which can be a secret. With HTTP/1.1, a letter such as ë
+    // would become a question mark.
     if (!value.chars().allMatch(c -> c == '\t' || (c >= ' ' && c <= '~'))) {
       throw new IllegalArgumentException(
           "the header '%s' can contain only printable ASCII characters; send other text in query or body"

@@ -5,7 +5,11 @@ import io.distric.task.api.TaskContext;
 import io.distric.tracing.Tracing;
 import io.opentelemetry.api.trace.Span;
 import io.opentelemetry.api.trace.StatusCode;
-import java.net.http.HttpRequest;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.http.HttpConnectTimeoutException;
+import java.net.http.HttpTimeoutException;
+import javax.net.ssl.SSLHandshakeException;
 
 /**
  * The span of an HTTP request. Its name and attributes follow the conventions of OpenTelemetry for
@@ -14,6 +18,8 @@ import java.net.http.HttpRequest;
  * @param state the header {@code tracestate}; can be empty
  */
 record HttpSpan(Span span, String state) {
+
+  static final HttpSpan NONE = new HttpSpan(Span.getInvalid(), "");
 
   static HttpSpan start(TaskContext context, String method, HttpAddress address, Mask mask) {
     Span span =
@@ -28,7 +34,7 @@ record HttpSpan(Span span, String state) {
   }
 
   /** Adds the trace context to a request, unless the task names a trace itself. */
-  void setHeaders(HttpRequest.Builder request, HttpContent content) {
+  void setHeaders(RequestHeaders request, HttpContent content) {
     String reference = Tracing.reference(span);
     if (reference != null && !content.hasHeader(Tracing.HEADER)) {
       request.setHeader(Tracing.HEADER, reference);
@@ -48,8 +54,22 @@ record HttpSpan(Span span, String state) {
   }
 
   void failed(Exception cause, String description) {
-    span.setAttribute("error.type", cause.getClass().getName());
+    span.setAttribute("error.type", typeOf(cause).getName());
     span.setStatus(StatusCode.ERROR, description);
     span.end();
+  }
+
+  /** Dashboards select errors by the JDK's names for them. */
+  private static Class<?> typeOf(Exception cause) {
+    if (!(cause instanceof HttpTransport.Failure failure)) {
+      return cause.getClass();
+    }
+    return switch (failure.reason()) {
+      case UNREACHABLE -> ConnectException.class;
+      case CONNECT_TIMEOUT -> HttpConnectTimeoutException.class;
+      case TLS_REFUSED -> SSLHandshakeException.class;
+      case TIMEOUT -> HttpTimeoutException.class;
+      case FORBIDDEN, TUNNEL_REFUSED, CONNECTION_LOST -> IOException.class;
+    };
   }
 }

@@ -4,7 +4,6 @@ import io.distric.dsl.ast.TaskError;
 import io.distric.task.api.TaskContext;
 import io.distric.task.api.TaskOutcome;
 import io.distric.task.api.TaskPlugin;
-import java.net.http.HttpRequest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -100,15 +99,23 @@ public final class HttpTask implements TaskPlugin {
 
   @Override
   public TaskOutcome execute(TaskContext context) throws InterruptedException {
-    Request request;
+    HttpCall call;
     try {
-      request = request(kind, context.input(), context.idempotencyKey());
+      call = call(context);
     } catch (IllegalArgumentException e) {
       return TaskOutcome.rejected("bad_input", String.valueOf(e.getMessage()));
     }
-    return new HttpCall(
-            connections, bytesMax, context, request.method, request.address, request.content)
-        .run(request.ok);
+    return call.run();
+  }
+
+  /**
+   * Prepares the requests of an attempt.
+   *
+   * @throws IllegalArgumentException if the input is invalid
+   */
+  public HttpCall call(TaskContext context) {
+    Request request = request(kind, context.input(), context.idempotencyKey());
+    return new HttpCall(connections, bytesMax, context, request);
   }
 
   /** Returns why a task would refuse its input, without a request. Empty for other task types. */
@@ -117,7 +124,7 @@ public final class HttpTask implements TaskPlugin {
     try {
       for (Kind kind : Kind.values()) {
         if (kind.type.equals(type)) {
-          request(kind, input, idempotencyKey).content.setHeaders(HttpRequest.newBuilder());
+          request(kind, input, idempotencyKey).content.setHeaders(new RequestHeaders());
         }
       }
       return Optional.empty();
@@ -126,8 +133,7 @@ public final class HttpTask implements TaskPlugin {
     }
   }
 
-  private record Request(
-      String method, HttpAddress address, HttpContent content, HttpStatuses ok) {}
+  record Request(String method, HttpAddress address, HttpContent content, HttpStatuses ok) {}
 
   private static Request request(Kind kind, Map<String, Object> input, String idempotencyKey) {
     HttpAddress address = HttpAddress.parse(input.get("url"));

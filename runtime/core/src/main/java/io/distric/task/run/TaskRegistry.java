@@ -3,6 +3,7 @@ package io.distric.task.run;
 import io.distric.api.WorkerFeature;
 import io.distric.config.ExecuteConfig;
 import io.distric.config.NodeConfig;
+import io.distric.config.ProxyConfig;
 import io.distric.config.SecretsConfig;
 import io.distric.dsl.ast.Isolation;
 import io.distric.job.Jobs;
@@ -65,6 +66,7 @@ public final class TaskRegistry {
   private final List<String> problems = new ArrayList<>();
 
   private final List<SecretStore> stores = new ArrayList<>();
+  private HttpConnections http = new HttpConnections(null, ProxyConfig.NONE);
   private Secrets secrets = Secrets.NONE;
   private final List<CommandFolder> commandFolders = new ArrayList<>();
 
@@ -87,7 +89,7 @@ public final class TaskRegistry {
 
   /** Loads like {@link #load(NodeConfig)}, and adds plugins of the application. */
   public static TaskRegistry load(NodeConfig config, List<TaskPlugin> more) {
-    TaskRegistry registry = load(config.execute(), more);
+    TaskRegistry registry = load(config.execute(), config.proxy(), more);
     if (!config.scope().isDefault()) {
       registry.secrets = Secrets.ofNamespace(config.secrets(), config.scope().name());
       return registry;
@@ -115,13 +117,17 @@ public final class TaskRegistry {
    * @param more plugins of the application that contains the worker
    */
   public static TaskRegistry load(ExecuteConfig config, List<TaskPlugin> more) {
+    return load(config, ProxyConfig.NONE, more);
+  }
+
+  private static TaskRegistry load(ExecuteConfig config, ProxyConfig proxy, List<TaskPlugin> more) {
     TaskRegistry registry = new TaskRegistry(config.isolationRequired());
     List<TaskPlugin> builtIn = new ArrayList<>(BuiltInTasks.ALL);
-    HttpConnections connections =
+    registry.http =
         new HttpConnections(
-            config.httpPrivateAllowed() ? null : PrivateAddresses::resolvePublic, null);
+            config.httpPrivateAllowed() ? null : PrivateAddresses::resolvePublic, proxy);
     for (HttpTask.Kind kind : HttpTask.Kind.values()) {
-      HttpTask task = new HttpTask(kind, config.resultBytesMax(), connections);
+      HttpTask task = new HttpTask(kind, config.resultBytesMax(), registry.http);
       builtIn.add(kind.isReserved() ? task : new HttpShortForm(task));
     }
     builtIn.forEach(registry::addBuiltIn);
@@ -226,6 +232,11 @@ public final class TaskRegistry {
   /** Closes the connections to brokers. */
   public void closeSenders() {
     senders.forEach(SendingTask::close);
+  }
+
+  /** Returns the connections of the HTTP tasks. */
+  public HttpConnections http() {
+    return http;
   }
 
   /** Returns the secrets of this process. */

@@ -18,6 +18,9 @@ import io.distric.task.command.CommandTask;
 import io.distric.task.http.HttpAccess;
 import io.distric.task.http.HttpAttempt;
 import io.distric.task.http.HttpBody;
+import io.distric.task.http.HttpCall;
+import io.distric.task.http.HttpShortForm;
+import io.distric.task.http.HttpTask;
 import io.distric.tracing.LogIds;
 import io.distric.tracing.Tracing;
 import io.opentelemetry.api.trace.Span;
@@ -72,6 +75,30 @@ public final class TaskRunner {
     return usual == TaskThread.EVENT_LOOP && !assignment.references().isEmpty()
         ? TaskThread.VIRTUAL
         : usual;
+  }
+
+  /**
+   * Sends the request of an HTTP attempt, without blocking. Returns null, and sends nothing, if the
+   * attempt needs {@link #run} on a thread.
+   */
+  public @Nullable BegunAttempt begin(Assignment assignment, AttemptLog log) {
+    TaskPlugin found = registry.find(assignment.type());
+    TaskPlugin plugin = found instanceof HttpShortForm form ? form.task() : found;
+    if (!(plugin instanceof HttpTask task)
+        || assignment.trace() != null
+        || !assignment.references().isEmpty()
+        || assignment.input().length > HttpCall.QUICK_BYTES_MAX) {
+      return null;
+    }
+    Context context = new Context(assignment, tracing, Span.getInvalid(), resultBytesMax, false);
+    try {
+      context.call = task.call(context);
+    } catch (RuntimeException | StackOverflowError invalidInput) {
+      return null;
+    }
+    HttpCall call = context.call;
+    return new BegunAttempt(
+        call.begin(), call::endsQuickly, () -> log.addTo(execute(task, context, log)));
   }
 
   /** Runs an attempt and returns its report. Never throws an exception. */
@@ -154,15 +181,21 @@ public final class TaskRunner {
       return failure(
           assignment, "unknown_type", "this worker has no task '" + assignment.type() + "'");
     }
+    Context context = new Context(assignment, tracing, span, resultBytesMax, event);
+    context.access = access;
+    return execute(plugin, context, log);
+  }
+
+  private Command execute(TaskPlugin plugin, Context context, AttemptLog log) {
+    Assignment assignment = context.assignment;
+    HttpAccess access = context.access;
     try {
-      Context context = new Context(assignment, tracing, span, resultBytesMax, event);
-      context.access = access;
       context.log = log;
       log.hide(access.mask());
       if (plugin instanceof CommandTask) {
         context.takeExitCodes();
       }
-      TaskOutcome outcome = plugin.execute(context);
+      TaskOutcome outcome = context.call == null ? plugin.execute(context) : context.call.run();
       Command report = report(assignment, outcome, context.retryAfter);
       if (report instanceof Command.FailTask failed && !context.details.isEmpty()) {
         report = failed.withDetails(context.details);
@@ -289,6 +322,7 @@ public final class TaskRunner {
     private final boolean event;
     private HttpAccess access = HttpAccess.PLAIN;
     private TaskLog log = TaskLog.NONE;
+    private @Nullable HttpCall call;
     private boolean effectPossible;
     private @Nullable List<?> exitCodes;
     private @Nullable Map<String, Object> input;

@@ -9,7 +9,10 @@ public enum TaskThread {
   /** On a virtual thread: built-in tasks that only wait. They need no slot. */
   WAITING,
 
-  /** On a virtual thread: built-in tasks that wait for other systems. */
+  /**
+   * On a virtual thread: built-in tasks that wait for other systems. A {@link BegunAttempt} can end
+   * without one.
+   */
   VIRTUAL,
 
   /**

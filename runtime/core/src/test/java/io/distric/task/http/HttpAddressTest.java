@@ -57,8 +57,8 @@ final class HttpAddressTest {
 
     // then
     assertEquals("payment_api", named.host());
-    assertTrue(named.needsHostHeader());
-    assertFalse(parse("http://[::1]:80/x").needsHostHeader());
+    assertTrue(named.hasUnusualName());
+    assertFalse(parse("http://[::1]:80/x").hasUnusualName());
     assertEquals("::1", parse("http://[::1]:80/x").host());
   }
 

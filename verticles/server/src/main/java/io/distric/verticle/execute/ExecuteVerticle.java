@@ -84,6 +84,7 @@ public final class ExecuteVerticle extends VerticleBase {
   private final Map<Integer, Long> terms = new HashMap<>();
 
   private final AttemptMeasures measures;
+  private AttemptThreads threads;
   private ReportSender reports;
   private LiveLogSender liveLogs;
   private Predicate<String> closing = _ -> false;
@@ -152,6 +153,7 @@ public final class ExecuteVerticle extends VerticleBase {
     if (agent != null) {
       reports.whenStored(report -> agent.onStored(report, attempts));
     }
+    threads = new AttemptThreads(context, runner, agent, this::onReturned);
     liveLogs = new LiveLogSender(vertx, context, session, attempts, reports::isRecovering);
     Gauge.builder(Metrics.TASKS_RUNNING, attempts, RunningAttempts::size).register(meters);
     Gauge.builder(Metrics.TASKS_STUCK, attempts, RunningAttempts::stuck).register(meters);
@@ -362,9 +364,7 @@ public final class ExecuteVerticle extends VerticleBase {
     attempts.add(attempt);
     liveLogs.watch(attempt);
     watchTimeLimits();
-    if (thread != TaskThread.PLATFORM || !start(attempt, Thread.ofPlatform().daemon())) {
-      start(attempt, Thread.ofVirtual());
-    }
+    threads.start(attempt, thread);
   }
 
   /** The timer runs only while there are attempts, so that an idle worker costs little. */
@@ -391,28 +391,6 @@ public final class ExecuteVerticle extends VerticleBase {
     int processes = assignment.isolation() == null ? 0 : registry.isolatedMax(type);
     return attempts.size(type) < slots(type)
         && (processes == 0 || attempts.isolated(type) < processes);
-  }
-
-  /** Starts an attempt on a new thread. Returns false if the system does not allow more threads. */
-  private boolean start(RunningAttempts.Attempt attempt, Thread.Builder threads) {
-    Thread thread =
-        threads.name(attempt.assignment().type()).unstarted(() -> runOnOwnThread(attempt));
-    attempt.runsOn(thread);
-    try {
-      thread.start();
-      return true;
-    } catch (OutOfMemoryError e) {
-      // The JVM also throws this error at the thread limit of the system or container.
-      return false;
-    }
-  }
-
-  private void runOnOwnThread(RunningAttempts.Attempt attempt) {
-    Command report =
-        agent == null
-            ? runner.run(attempt.assignment(), attempt.log())
-            : agent.run(attempt, runner);
-    context.runOnContext(event -> onReturned(attempt, report));
   }
 
   private void onReturned(RunningAttempts.Attempt attempt, Command report) {

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -23,8 +24,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The task attempts that run on threads of their own, by task. Interrupts them when they are
- * cancelled or exceed their time limit. Confined to the worker's context.
+ * The task attempts that run on threads or wait for a response, by task. Interrupts them when they
+ * are cancelled or exceed their time limit. Confined to the worker's context.
  */
 final class RunningAttempts {
 
@@ -79,6 +80,8 @@ final class RunningAttempts {
     private final long deadlineNanos;
     private final long longInputBytes;
     private @Nullable Thread thread;
+    private @Nullable Future<?> response;
+    private boolean stopped;
     private boolean stuck;
     private boolean abandoned;
     private boolean reported;
@@ -141,6 +144,14 @@ final class RunningAttempts {
 
     void runsOn(Thread runner) {
       thread = runner;
+      if (stopped) {
+        runner.interrupt();
+      }
+    }
+
+    /** Sets the response that an interrupt cancels. */
+    void waitsFor(Future<?> awaitedResponse) {
+      response = awaitedResponse;
     }
   }
 
@@ -270,6 +281,10 @@ final class RunningAttempts {
   private void interrupt(Attempt attempt) {
     if (interrupted.putIfAbsent(attempt.id(), attempt) == null) {
       attempt.interruptedNanos = System.nanoTime();
+    }
+    attempt.stopped = true;
+    if (attempt.response != null) {
+      attempt.response.cancel(false);
     }
     if (attempt.thread != null) {
       attempt.thread.interrupt();

@@ -300,7 +300,7 @@ public final class Node implements RunningNode {
     identity = folder.identity();
     session = WorkerHello.session(identity.nodeId(), UUID.randomUUID().toString());
     key = ApiKey.of(config, folder);
-    tracing = Tracing.open(config.tracing(), identity.nodeId(), ProductVersion.text(), registry);
+    tracing = Tracing.open(config, identity.nodeId(), ProductVersion.text(), registry);
     resources.add("trace collector", tracing);
   }
 

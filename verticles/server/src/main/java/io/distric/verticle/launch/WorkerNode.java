@@ -33,6 +33,7 @@ import io.distric.verticle.link.LinkVerticle;
 import io.distric.verticle.monitoring.WorkerMonitoring;
 import io.distric.verticle.node.ProductVersion;
 import io.distric.verticle.node.RunningMember;
+import io.distric.verticle.outgoing.OutgoingCalls;
 import io.distric.verticle.process.Exemplars;
 import io.distric.verticle.process.IdleHeap;
 import io.distric.verticle.process.OpenResources;
@@ -190,7 +191,8 @@ public final class WorkerNode implements RunningMember {
     tasks.followCommands(resources::add);
     EventLoops loops = EventLoops.start(config.node().eventLoops(), config.http().connectionsMax());
     resources.add("event loops", loops::close);
-    Tracing tracing = Tracing.open(config.tracing(), id, ProductVersion.text(), registry);
+    OutgoingCalls.open(tasks, config, loops.vertx(), resources::add);
+    Tracing tracing = Tracing.open(config, id, ProductVersion.text(), registry);
     resources.add("trace collector", tracing);
     String session = WorkerHello.session(id, newRun(tasks));
     NodeTls tls = NodeTls.open(config).orElse(null);

@@ -77,7 +77,7 @@ public final class Authentication implements Keys, AutoCloseable {
         .flatMap(grant -> Role.confusion(GrantedRole.of(grant.role()).role()).stream())
         .forEach(warning -> LOG.warn("oidc.roles: {}", warning));
     warnOfOpenSettings(oidc);
-    ProviderHttp http = new ProviderHttp(oidc);
+    ProviderHttp http = new ProviderHttp(oidc, config.proxy());
     provider = new Provider(oidc.issuer(), http, clock);
     tokens = oidc.audience().isEmpty() ? null : new AccessTokens(oidc, provider, access, clock);
     URI console = config.console().address().orElse(null);

@@ -3,7 +3,9 @@ package io.distric.verticle.login;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.distric.config.OidcConfig;
+import io.distric.config.ProxyConfig;
 import io.distric.security.ClientTls;
+import io.distric.security.JdkProxy;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.Json;
 import io.vertx.core.json.JsonObject;
@@ -30,14 +32,16 @@ final class ProviderHttp implements AutoCloseable {
   private static final int BODY_BYTES_MAX = 1 << 20;
 
   private final HttpClient client;
+  private final JdkProxy proxy;
 
-  ProviderHttp(OidcConfig config) throws IOException {
+  ProviderHttp(OidcConfig config, ProxyConfig through) throws IOException {
     HttpClient.Builder builder = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1);
     if (!config.authoritiesFile().isEmpty()) {
       builder.sslContext(
           ClientTls.trusting("oidc.authoritiesFile", Path.of(config.authoritiesFile())));
     }
-    client = builder.build();
+    proxy = new JdkProxy(through);
+    client = proxy.build(builder);
   }
 
   /** Returns the JSON object in a response with status 200. */
@@ -47,7 +51,7 @@ final class ProviderHttp implements AutoCloseable {
 
   /** Returns the response to a request, with any status. */
   HttpResponse<String> exchange(HttpRequest.Builder builder) throws SsoException {
-    return await(builder.header("Accept", "application/json").build());
+    return await(proxy.withLogin(builder).header("Accept", "application/json").build());
   }
 
   /** Returns the JSON object in a response. Throws unless it has status 200. */

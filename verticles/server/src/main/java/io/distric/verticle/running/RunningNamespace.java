@@ -40,6 +40,7 @@ import io.distric.verticle.gateway.ClusterTable;
 import io.distric.verticle.gateway.PartitionGateway;
 import io.distric.verticle.gateway.PartitionLog;
 import io.distric.verticle.login.NodeAccess;
+import io.distric.verticle.outgoing.OutgoingCalls;
 import io.distric.verticle.process.NodeWatch;
 import io.distric.verticle.process.OpenResources;
 import io.distric.verticle.route.BlockingReads;
@@ -117,6 +118,7 @@ public final class RunningNamespace {
     tasks = place.tasks();
     resources = place.resources();
     jobs = new Jobs(resources::add);
+    OutgoingCalls.open(tasks, config, loops.vertx(), resources::add);
     reads = new BlockingReads(config.http().readsInflightMax());
 
     LocalMember.Start start = cluster.decideStart();

@@ -1,10 +1,14 @@
 package io.distric.verticle.vertx;
 
+import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelPipeline;
 import io.netty.handler.flush.FlushConsolidationHandler;
+import io.netty.handler.ssl.SslHandler;
 import io.vertx.core.Future;
+import io.vertx.core.http.HttpClientConnection;
 import io.vertx.core.http.HttpConnection;
+import io.vertx.core.http.impl.UnpooledHttpClientConnection;
 import io.vertx.core.internal.net.NetSocketInternal;
 import io.vertx.core.net.NetSocket;
 import io.vertx.core.net.impl.ConnectionBase;
@@ -38,6 +42,23 @@ public final class Connections {
   /** Returns the place of Vert.x's handler in the pipeline of a socket. */
   public static ChannelHandlerContext handlerOf(NetSocket socket) {
     return ((NetSocketInternal) socket).channelHandlerContext();
+  }
+
+  /** Returns the channel of a connection that a client has opened outside of its pool. */
+  public static Channel channelOf(HttpClientConnection connection) {
+    return ((UnpooledHttpClientConnection) connection).unwrap().channelHandlerContext().channel();
+  }
+
+  /** Closes a channel. Vert.x would first wait until the peer has read all that was written. */
+  public static void abort(Channel channel) {
+    ChannelHandlerContext first = channel.pipeline().firstContext();
+    if (first == null || !channel.isOpen()) {
+      return;
+    }
+    if (first.handler() instanceof SslHandler tls) {
+      var _ = tls.closeOutbound();
+    }
+    var _ = first.close();
   }
 
   /** Unlike the close handler, this also completes for a connection that became a WebSocket. */

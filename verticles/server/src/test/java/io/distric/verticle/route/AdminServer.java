@@ -7,8 +7,8 @@ import io.distric.api.ClusterStatus;
 import io.distric.api.LiveEvent;
 import io.distric.api.ProblemCode;
 import io.distric.config.ConfigLoader;
-import io.distric.config.NamespacesConfig;
 import io.distric.config.NodeConfig;
+import io.distric.config.NodeConfig.NamespacesConfig;
 import io.distric.config.Scope;
 import io.distric.config.ServerConfig;
 import io.distric.config.StreamConfig;
@@ -247,6 +247,7 @@ public final class AdminServer implements AutoCloseable {
         plain.coordinate(),
         plain.execute(),
         plain.secrets(),
+        plain.proxy(),
         plain.replica(),
         plain.journal(),
         plain.history(),

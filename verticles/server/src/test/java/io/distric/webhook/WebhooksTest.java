@@ -16,10 +16,10 @@ import io.distric.config.NodeConfig;
 import io.distric.job.Jobs;
 import io.distric.protocol.EventBatch;
 import io.distric.storage.journal.FileJournal;
+import io.distric.task.http.HttpTasks;
 import io.distric.task.run.TaskRegistry;
 import io.distric.task.run.TaskRunner;
 import io.distric.telemetry.Metrics;
-import io.distric.tracing.Tracing;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -91,7 +91,7 @@ final class WebhooksTest {
   }
 
   private Webhooks create(Values values) {
-    TaskRunner tasks = new TaskRunner(TaskRegistry.load(config.execute()), 1 << 20, Tracing.OFF);
+    TaskRunner tasks = HttpTasks.runner(TaskRegistry.load(config.execute()));
     return new Webhooks(
         config.webhook(),
         values,

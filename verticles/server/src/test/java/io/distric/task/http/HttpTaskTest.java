@@ -14,10 +14,8 @@ import io.distric.command.Command.CompleteTask;
 import io.distric.command.Command.FailTask;
 import io.distric.config.ConfigLoader;
 import io.distric.dsl.ast.TaskError;
-import io.distric.task.TestAssignments;
 import io.distric.task.run.TaskRegistry;
 import io.distric.task.run.TaskRunner;
-import io.distric.tracing.Tracing;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -167,8 +165,7 @@ final class HttpTaskTest {
     // when
     Command report =
         runner.run(
-            TestAssignments.of(
-                "http.get", "{\"url\":\"" + url + "/slow\"}", 1, Duration.ofMillis(100)));
+            HttpTasks.of("http.get", "{\"url\":\"" + url + "/slow\"}", 1, Duration.ofMillis(100)));
 
     // then
     assertEquals("timeout", assertInstanceOf(FailTask.class, report).code());
@@ -191,11 +188,9 @@ final class HttpTaskTest {
     // when
     FailTask report =
         assertInstanceOf(
-            FailTask.class,
-            runner.run(TestAssignments.of("http.get", "{\"url\":\"file:///etc\"}")));
+            FailTask.class, runner.run(HttpTasks.of("http.get", "{\"url\":\"file:///etc\"}")));
     FailTask missing =
-        assertInstanceOf(
-            FailTask.class, runner.run(TestAssignments.of("http.get", "{\"url\":null}")));
+        assertInstanceOf(FailTask.class, runner.run(HttpTasks.of("http.get", "{\"url\":null}")));
 
     // then
     assertEquals("bad_input", report.code());
@@ -284,7 +279,7 @@ final class HttpTaskTest {
   }
 
   private FailTask failed(String type, String input) {
-    return assertInstanceOf(FailTask.class, runner.run(TestAssignments.of(type, input)));
+    return assertInstanceOf(FailTask.class, runner.run(HttpTasks.of(type, input)));
   }
 
   private static io.distric.task.api.TaskPlugin plugin() {
@@ -292,12 +287,11 @@ final class HttpTaskTest {
   }
 
   private static TaskRunner runner(Map<String, String> config) {
-    return new TaskRunner(
-        TaskRegistry.load(ConfigLoader.with(config).execute()), 1 << 20, Tracing.OFF);
+    return HttpTasks.runner(TaskRegistry.load(ConfigLoader.with(config).execute()));
   }
 
   private String result(String type, String input) {
-    Command report = runner.run(TestAssignments.of(type, input));
+    Command report = runner.run(HttpTasks.of(type, input));
     String result = new String(assertInstanceOf(CompleteTask.class, report).result(), UTF_8);
     // The headers contain the date. HttpResponseTest checks them.
     return result.replaceFirst(",\"headers\":\\{[^}]*}", "");
@@ -310,7 +304,7 @@ final class HttpTaskTest {
   }
 
   private FailTask failed(String path) {
-    Command report = runner.run(TestAssignments.of("http.get", "{\"url\":\"" + url + path + "\"}"));
+    Command report = runner.run(HttpTasks.of("http.get", "{\"url\":\"" + url + path + "\"}"));
     return assertInstanceOf(FailTask.class, report);
   }
 

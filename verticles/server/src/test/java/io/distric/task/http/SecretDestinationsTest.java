@@ -13,11 +13,8 @@ import io.distric.protocol.Assignment;
 import io.distric.protocol.SecretText;
 import io.distric.protocol.TaskReferences;
 import io.distric.task.PlainJson;
-import io.distric.task.TestAssignments;
 import io.distric.task.http.ScriptedServer.Answer;
 import io.distric.task.run.TaskRegistry;
-import io.distric.task.run.TaskRunner;
-import io.distric.tracing.Tracing;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -198,9 +195,9 @@ final class SecretDestinationsTest {
   }
 
   private Command run(String hosts, String type, Map<String, Object> input, SecretText secret) {
-    Assignment task = TestAssignments.of(type, "{}");
+    Assignment task = HttpTasks.of(type, "{}");
     TaskReferences references = new TaskReferences(List.of(secret), null);
-    return new TaskRunner(registry(hosts), 1 << 20, Tracing.OFF)
+    return HttpTasks.runner(registry(hosts))
         .run(task.with(task.deadline(), PlainJson.write(input), references));
   }
 

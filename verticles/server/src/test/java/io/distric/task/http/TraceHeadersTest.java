@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 
 import com.sun.net.httpserver.Headers;
 import io.distric.command.TraceContext;
-import io.distric.task.TestAssignments;
 import io.distric.tracing.Tracing;
 import io.opentelemetry.api.trace.Span;
 import java.time.Duration;
@@ -52,8 +51,7 @@ final class TraceHeadersTest {
     String client = Tracing.passedOn(TraceContext.of(parent, state), Span.getInvalid());
     String input = "{\"url\":\"%s\",\"headers\":%s}".formatted(server.url(), headers);
     String trace = TraceContext.ofTasks(null, client);
-    ScriptedServer.RUNNER.run(
-        TestAssignments.of("http.get", input, 1, Duration.ofMinutes(1), trace));
+    ScriptedServer.RUNNER.run(HttpTasks.of("http.get", input, 1, Duration.ofMinutes(1), trace));
     return server.last().headers();
   }
 }

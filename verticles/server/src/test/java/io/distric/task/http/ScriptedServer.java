@@ -12,10 +12,8 @@ import io.distric.command.Command.FailTask;
 import io.distric.config.NodeConfig;
 import io.distric.protocol.Assignment;
 import io.distric.task.PlainJson;
-import io.distric.task.TestAssignments;
 import io.distric.task.run.TaskRegistry;
 import io.distric.task.run.TaskRunner;
-import io.distric.tracing.Tracing;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -32,7 +30,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 final class ScriptedServer implements AutoCloseable {
 
   static final TaskRunner RUNNER =
-      new TaskRunner(TaskRegistry.load(NodeConfig.defaults().execute()), 1 << 20, Tracing.OFF);
+      HttpTasks.runner(TaskRegistry.load(NodeConfig.defaults().execute()));
 
   private final Queue<Answer> answers = new ConcurrentLinkedQueue<>();
   private final List<Request> requests = new CopyOnWriteArrayList<>();
@@ -81,7 +79,7 @@ final class ScriptedServer implements AutoCloseable {
   Assignment task(String type, Map<String, Object> parameters) {
     Map<String, Object> input = new HashMap<>(parameters);
     input.putIfAbsent("url", url());
-    return TestAssignments.of(type, new String(PlainJson.write(input), UTF_8));
+    return HttpTasks.of(type, new String(PlainJson.write(input), UTF_8));
   }
 
   Map<String, Object> complete(String type, Map<String, Object> parameters) {

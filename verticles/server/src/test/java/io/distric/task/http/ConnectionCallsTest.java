@@ -18,11 +18,9 @@ import io.distric.protocol.Assignment;
 import io.distric.protocol.SecretText;
 import io.distric.protocol.TaskReferences;
 import io.distric.task.PlainJson;
-import io.distric.task.TestAssignments;
 import io.distric.task.http.ScriptedServer.Answer;
 import io.distric.task.run.TaskRegistry;
 import io.distric.task.run.TaskRunner;
-import io.distric.tracing.Tracing;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -323,7 +321,7 @@ final class ConnectionCallsTest {
 
   private void restrict(String hosts) {
     var config = ConfigLoader.with(Map.of("secrets.dir", dir.toString(), "secrets.hosts", hosts));
-    runner = new TaskRunner(TaskRegistry.load(config), 1 << 20, Tracing.OFF);
+    runner = HttpTasks.runner(TaskRegistry.load(config));
   }
 
   private void issue(String token) {
@@ -353,7 +351,7 @@ final class ConnectionCallsTest {
       Map<String, Object> input,
       List<SecretText> secrets,
       TaskReferences.Connection connection) {
-    Assignment task = TestAssignments.of(type, "{}");
+    Assignment task = HttpTasks.of(type, "{}");
     return runner.run(
         task.with(
             task.deadline(), PlainJson.write(input), new TaskReferences(secrets, connection)));

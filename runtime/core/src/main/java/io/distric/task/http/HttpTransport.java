@@ -1,0 +1,106 @@
+package io.distric.task.http;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.http.HttpHeaders;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.IntPredicate;
+import javax.net.ssl.SSLContext;
+import org.jspecify.annotations.Nullable;
+
+/** Carries single HTTP requests. It resolves no names, and follows no redirects. Thread-safe. */
+public interface HttpTransport {
+
+  /**
+   * Sends a request as soon as its route is known. Never blocks.
+   *
+   * @return fails with a {@link Failure}, or with the exception of the route. Cancelling it aborts
+   *     the request
+   */
+  CompletableFuture<Response> send(CompletableFuture<Route> route, Request request);
+
+  /**
+   * The way to a server. Requests with equal routes can share connections.
+   *
+   * @param host name or IP address in the URL, without brackets
+   * @param server unresolved only if a proxy has to resolve it
+   * @param tls null for {@code http://}
+   * @param proxy null: connect to the server itself
+   */
+  record Route(String host, InetSocketAddress server, @Nullable Tls tls, @Nullable Proxy proxy) {}
+
+  /**
+   * The encryption of a connection.
+   *
+   * @param name host name or IP address that the certificate of the server must have
+   * @param http2 whether the server can choose HTTP/2
+   */
+  record Tls(SSLContext context, String name, boolean http2) {}
+
+  /**
+   * An HTTP proxy.
+   *
+   * @param address is resolved
+   * @param login value of {@code Proxy-Authorization}; can be empty
+   */
+  record Proxy(InetSocketAddress address, String login) {
+    @Override
+    public String toString() {
+      return "the proxy " + address.getHostString() + ":" + address.getPort();
+    }
+  }
+
+  /**
+   * A request.
+   *
+   * @param target path and query
+   * @param headers the transport adds {@code Content-Length}, and a missing {@code Host}
+   * @param timeout until the end of the response
+   * @param bytesMax reading stops when the body of the response is longer
+   * @param redirects the statuses whose body is not read if the response has a {@code Location}
+   */
+  record Request(
+      String method,
+      String target,
+      Map<String, String> headers,
+      byte[] body,
+      Duration timeout,
+      int bytesMax,
+      IntPredicate redirects) {}
+
+  /**
+   * A response.
+   *
+   * @param body as the server has packed it, with at most one byte more than the limit
+   */
+  record Response(int status, HttpHeaders headers, byte[] body) {}
+
+  /** Why a request has no response. Only after the last two can it have had an effect. */
+  enum Reason {
+    FORBIDDEN,
+    UNREACHABLE,
+    CONNECT_TIMEOUT,
+    TUNNEL_REFUSED,
+    TLS_REFUSED,
+    TIMEOUT,
+    CONNECTION_LOST
+  }
+
+  /** A request has ended without a complete response. */
+  final class Failure extends IOException {
+    private static final long serialVersionUID = 1;
+
+    private final Reason reason;
+
+    public Failure(Reason reason, String detail) {
+      super(detail);
+      this.reason = reason;
+    }
+
+    public Reason reason() {
+      return reason;
+    }
+  }
+}

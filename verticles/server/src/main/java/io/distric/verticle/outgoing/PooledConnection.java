@@ -1,0 +1,157 @@
+package io.distric.verticle.outgoing;
+
+import io.distric.verticle.vertx.Connections;
+import io.netty.channel.Channel;
+import io.vertx.core.Future;
+import io.vertx.core.http.HttpClientConnection;
+import io.vertx.core.http.HttpClientRequest;
+import io.vertx.core.http.HttpClientResponse;
+import io.vertx.core.http.HttpHeaders;
+import io.vertx.core.http.HttpVersion;
+import io.vertx.core.http.RequestOptions;
+import java.util.Locale;
+import java.util.SequencedSet;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A connection with places for requests: one with HTTP/1.1, and as many as the server allows with
+ * HTTP/2. Confined to the context of the transport.
+ */
+final class PooledConnection {
+
+  private static final long IDLE_NANOS_MAX =
+      TimeUnit.SECONDS.toNanos(Long.getLong("jdk.httpclient.keepalive.timeout", 30));
+
+  /** A request must not cross the server's end of an idle connection. */
+  private static final long MARGIN_NANOS = TimeUnit.MILLISECONDS.toNanos(750);
+
+  private static final Pattern KEEP_ALIVE = Pattern.compile("(?i)timeout=(\\d{1,6})");
+
+  private final HttpClientConnection connection;
+  private final Channel channel;
+  private final SequencedSet<PooledConnection> free;
+  private int requests;
+  private boolean retired;
+  private long idleSince;
+  private long idleNanosMax = IDLE_NANOS_MAX;
+  private long lastProcessedStream = Long.MAX_VALUE;
+  private @Nullable Throwable fault;
+
+  /**
+   * Takes the first place of a new connection.
+   *
+   * @param free the connection is in this set while it has a free place
+   */
+  PooledConnection(
+      HttpClientConnection connection, SequencedSet<PooledConnection> free, Runnable onClosed) {
+    this.connection = connection;
+    this.channel = Connections.channelOf(connection);
+    this.free = free;
+    if (isHttp2()) {
+      connection.setWindowSize(RouteOptions.WINDOW_BYTES);
+      connection.goAwayHandler(
+          notice -> {
+            lastProcessedStream = notice.getLastStreamId();
+            retire();
+          });
+    } else {
+      Http1Responses.install(channel.pipeline());
+    }
+    connection.exceptionHandler(
+        cause -> {
+          fault = cause;
+          retire();
+        });
+    occupy();
+    var _ =
+        channel
+            .closeFuture()
+            .addListener(
+                _ -> {
+                  retired = true;
+                  free.remove(this);
+                  onClosed.run();
+                });
+  }
+
+  /** Takes a place, if the connection can carry another request. */
+  boolean reuse() {
+    if (isExpired() || requests >= connection.maxActiveStreams()) {
+      retire();
+      return false;
+    }
+    occupy();
+    return true;
+  }
+
+  private void occupy() {
+    requests++;
+    if (requests < connection.maxActiveStreams()) {
+      free.addLast(this);
+    }
+  }
+
+  Future<HttpClientRequest> request(RequestOptions options) {
+    return connection.request(options);
+  }
+
+  /** Reads how long the server keeps the connection open. */
+  void onResponse(HttpClientResponse response) {
+    String wish = String.valueOf(response.getHeader(HttpHeaders.CONNECTION));
+    if (wish.toLowerCase(Locale.ROOT).contains("close")
+        || (response.version() == HttpVersion.HTTP_1_0 && !wish.equalsIgnoreCase("keep-alive"))) {
+      retire();
+    }
+    String limits = response.getHeader(HttpHeaders.KEEP_ALIVE);
+    Matcher timeout = limits == null ? null : KEEP_ALIVE.matcher(limits);
+    if (timeout != null && timeout.find()) {
+      long nanos = TimeUnit.SECONDS.toNanos(Long.parseLong(timeout.group(1)));
+      idleNanosMax = Math.min(IDLE_NANOS_MAX, nanos - MARGIN_NANOS);
+    }
+  }
+
+  /** Gives a place back. */
+  void release() {
+    requests--;
+    idleSince = System.nanoTime();
+    if (retired) {
+      retire();
+    } else {
+      free.addLast(this);
+    }
+  }
+
+  /** Takes no more requests, and closes after the last one. */
+  void retire() {
+    retired = true;
+    free.remove(this);
+    if (isIdle()) {
+      Connections.abort(channel);
+    }
+  }
+
+  boolean isIdle() {
+    return requests == 0;
+  }
+
+  boolean isExpired() {
+    return isIdle() && System.nanoTime() - idleSince >= idleNanosMax;
+  }
+
+  boolean isHttp2() {
+    return connection.protocolVersion() == HttpVersion.HTTP_2;
+  }
+
+  /** Whether the server has declared with GOAWAY that it does not process a request. */
+  boolean hasIgnored(HttpClientRequest request) {
+    return request.streamId() > lastProcessedStream;
+  }
+
+  /** Returns the error of the connection if it has one. It says more than that of a request. */
+  Throwable faultOr(Throwable ofRequest) {
+    return fault == null ? ofRequest : fault;
+  }
+}

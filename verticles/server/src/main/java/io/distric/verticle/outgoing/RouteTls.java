@@ -1,0 +1,82 @@
+package io.distric.verticle.outgoing;
+
+import io.distric.task.http.HttpTransport.Tls;
+import io.netty.handler.ssl.ApplicationProtocolConfig;
+import io.netty.handler.ssl.ClientAuth;
+import io.netty.handler.ssl.DelegatingSslContext;
+import io.netty.handler.ssl.IdentityCipherSuiteFilter;
+import io.netty.handler.ssl.JdkSslContext;
+import io.netty.handler.ssl.SslContext;
+import io.netty.util.NetUtil;
+import io.vertx.core.net.SSLEngineOptions;
+import io.vertx.core.spi.tls.SslContextFactory;
+import java.util.List;
+import javax.net.ssl.SNIHostName;
+import javax.net.ssl.SNIServerName;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLParameters;
+
+/** Lets Vert.x use a TLS context of the JDK, with its certificates, protocols and ciphers. */
+final class RouteTls extends SSLEngineOptions {
+
+  private static final ApplicationProtocolConfig BOTH_VERSIONS =
+      new ApplicationProtocolConfig(
+          ApplicationProtocolConfig.Protocol.ALPN,
+          ApplicationProtocolConfig.SelectorFailureBehavior.NO_ADVERTISE,
+          ApplicationProtocolConfig.SelectedListenerFailureBehavior.ACCEPT,
+          "h2",
+          "http/1.1");
+
+  private final Tls tls;
+
+  RouteTls(Tls tls) {
+    this.tls = tls;
+    // Checking a certificate takes milliseconds, and can download a revocation list.
+    setUseWorkerThread(true);
+  }
+
+  @Override
+  public SSLEngineOptions copy() {
+    return new RouteTls(tls);
+  }
+
+  @Override
+  public SslContextFactory sslContextFactory() {
+    return this::create;
+  }
+
+  private SslContext create() {
+    SSLParameters defaults = tls.context().getDefaultSSLParameters();
+    SslContext jdk =
+        new JdkSslContext(
+            tls.context(),
+            true,
+            List.of(defaults.getCipherSuites()),
+            IdentityCipherSuiteFilter.INSTANCE,
+            tls.http2() ? BOTH_VERSIONS : ApplicationProtocolConfig.DISABLED,
+            ClientAuth.NONE,
+            defaults.getProtocols(),
+            false);
+    return new DelegatingSslContext(jdk) {
+      @Override
+      protected void initEngine(SSLEngine engine) {
+        SSLParameters parameters = engine.getSSLParameters();
+        parameters.setEndpointIdentificationAlgorithm("HTTPS");
+        parameters.setServerNames(serverNames(tls.name()));
+        engine.setSSLParameters(parameters);
+      }
+    };
+  }
+
+  /** By itself, the JDK sends only names that contain a dot. */
+  private static List<SNIServerName> serverNames(String host) {
+    if (NetUtil.isValidIpV4Address(host)) {
+      return List.of();
+    }
+    try {
+      return List.of(new SNIHostName(host.replaceFirst("\\.$", "")));
+    } catch (IllegalArgumentException noHostName) {
+      return List.of();
+    }
+  }
+}

@@ -1,0 +1,160 @@
+package io.distric.verticle.outgoing;
+
+import io.distric.task.http.HttpTransport.Request;
+import io.distric.task.http.HttpTransport.Response;
+import io.distric.task.http.HttpTransport.Route;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpClientRequest;
+import io.vertx.core.http.HttpClientResponse;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.RequestOptions;
+import io.vertx.core.http.StreamResetException;
+import java.net.ProtocolException;
+import java.net.http.HttpHeaders;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes a request to one connection, reads the response, and releases its place in the connection.
+ * Confined to the context of the transport.
+ */
+final class Transmission {
+
+  /** How far a request has come. */
+  enum Progress {
+    /** It was not written, or the server has declared that it ignores the request. */
+    UNPROCESSED,
+    SENT,
+    /** The response has begun. */
+    ANSWERED
+  }
+
+  private static final int NO_CONTENT = 204;
+
+  /** Error code of HTTP/2. */
+  private static final long REFUSED_STREAM = 7;
+
+  private final PooledConnection connection;
+  private final Request request;
+  private final Promise<Response> result = Promise.promise();
+  private final Buffer received = Buffer.buffer();
+  private @Nullable HttpClientRequest stream;
+  private Progress progress = Progress.UNPROCESSED;
+  private boolean written;
+  private boolean ended;
+
+  Transmission(PooledConnection connection, Request request) {
+    this.connection = connection;
+    this.request = request;
+  }
+
+  Future<Response> send(Route route, Buffer body) {
+    connection
+        .request(new RequestOptions().setMethod(HttpMethod.valueOf(request.method())))
+        .compose(opened -> write(opened, route, body))
+        .onComplete(this::read, this::fail);
+    return result.future();
+  }
+
+  Progress progress() {
+    return progress;
+  }
+
+  private Future<HttpClientResponse> write(HttpClientRequest opened, Route route, Buffer body) {
+    if (ended) {
+      return Future.failedFuture("the request was aborted");
+    }
+    stream = opened;
+    opened.exceptionHandler(this::fail);
+    RequestHead.fill(opened, request, route, connection.isHttp2());
+    progress = Progress.SENT;
+    // After a failed write, the server's early answer or the end of the connection follows.
+    (body.length() == 0 ? opened.end() : opened.end(body)).onSuccess(_ -> written = true);
+    return opened.response();
+  }
+
+  private void read(HttpClientResponse response) {
+    progress = Progress.ANSWERED;
+    response.exceptionHandler(this::fail);
+    connection.onResponse(response);
+    int status = response.statusCode();
+    if (status < 200) {
+      fail(new ProtocolException("the server sent the unexpected status " + status));
+    } else if (request.redirects().test(status) && hasLocationAndBody(response)) {
+      complete(response, false);
+    } else {
+      response.handler(chunk -> append(response, chunk));
+      response.endHandler(_ -> complete(response, written));
+    }
+  }
+
+  private static boolean hasLocationAndBody(HttpClientResponse response) {
+    String location = response.getHeader("location");
+    return location != null
+        && !location.isBlank()
+        && !"0".equals(response.getHeader("content-length"));
+  }
+
+  private void append(HttpClientResponse response, Buffer chunk) {
+    if (response.statusCode() == NO_CONTENT) {
+      return;
+    }
+    long room = request.bytesMax() + 1L - received.length();
+    received.appendBuffer(chunk, 0, (int) Math.min(room, chunk.length()));
+    if (received.length() > request.bytesMax()) {
+      complete(response, false);
+    }
+  }
+
+  private void complete(HttpClientResponse response, boolean whole) {
+    if (ended) {
+      return;
+    }
+    Map<String, List<String>> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+    for (Map.Entry<String, String> header : response.headers()) {
+      headers.computeIfAbsent(header.getKey(), _ -> new ArrayList<>(1)).add(header.getValue());
+    }
+    end(whole, whole || connection.isHttp2());
+    result.complete(
+        new Response(
+            response.statusCode(), HttpHeaders.of(headers, (_, _) -> true), received.getBytes()));
+  }
+
+  private void fail(Throwable cause) {
+    if (ended) {
+      return;
+    }
+    boolean refused =
+        (cause instanceof StreamResetException reset && reset.getCode() == REFUSED_STREAM)
+            || (stream != null && connection.hasIgnored(stream));
+    if (refused && progress == Progress.SENT) {
+      progress = Progress.UNPROCESSED;
+    }
+    Throwable reason = connection.faultOr(cause);
+    abort();
+    result.fail(reason);
+  }
+
+  /** Ends without a result. The connection may be dead, so it gets no further requests. */
+  void abort() {
+    if (!ended) {
+      end(false, false);
+    }
+  }
+
+  private void end(boolean whole, boolean reusable) {
+    ended = true;
+    if (!whole && stream != null && connection.isHttp2()) {
+      var _ = stream.cancel();
+    }
+    if (!reusable) {
+      connection.retire();
+    }
+    connection.release();
+  }
+}

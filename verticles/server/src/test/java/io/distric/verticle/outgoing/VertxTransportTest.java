@@ -1,0 +1,186 @@
+package io.distric.verticle.outgoing;
+
+import static io.distric.task.http.HttpTasks.VERTX;
+import static java.util.concurrent.TimeUnit.SECONDS;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import io.distric.task.http.HttpTasks;
+import io.distric.task.http.HttpTransport.Failure;
+import io.distric.task.http.HttpTransport.Reason;
+import io.distric.task.http.HttpTransport.Request;
+import io.distric.task.http.HttpTransport.Response;
+import io.distric.task.http.HttpTransport.Route;
+import io.distric.task.http.HttpTransport.Tls;
+import io.vertx.core.http.HttpConnection;
+import io.vertx.core.http.HttpServer;
+import io.vertx.core.http.HttpServerOptions;
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.net.PfxOptions;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.LinkedBlockingQueue;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests the life of connections, and which requests are sent twice. */
+final class VertxTransportTest {
+
+  private final VertxTransport transport = new VertxTransport(VERTX);
+  private final CompletableFuture<Route> route = new CompletableFuture<>();
+  private final BlockingQueue<HttpServerRequest> requests = new LinkedBlockingQueue<>();
+  private final List<HttpServer> servers = new ArrayList<>();
+
+  @AfterEach
+  void stop() {
+    transport.close();
+    servers.forEach(server -> server.close().await());
+  }
+
+  @Test
+  void shouldRepeatOnlyAReadingRequestWhoseConnectionWasStale() throws Exception {
+    // given
+    listen(new HttpServerOptions(), null);
+    HttpConnection first = answer(send("POST"));
+    assertEquals(first, answer(send("POST")));
+
+    // when
+    CompletableFuture<Response> read = send("GET");
+    next().connection().close();
+    answer(read);
+    CompletableFuture<Response> change = send("POST");
+    next().connection().close();
+
+    // then
+    assertEquals(Reason.CONNECTION_LOST, reason(change));
+    assertNull(requests.peek());
+  }
+
+  @Test
+  void shouldLeaveAConnectionBeforeTheAnnouncedEnd() throws Exception {
+    // given
+    listen(new HttpServerOptions(), null);
+    CompletableFuture<Response> response = send("POST");
+    HttpServerRequest request = next();
+    CompletableFuture<Void> closed = new CompletableFuture<>();
+    request.connection().closeHandler(closed::complete);
+
+    // when
+    request.response().putHeader("Keep-Alive", "timeout=1").end();
+
+    // then
+    closed.get(20, SECONDS);
+    assertEquals(200, response.get().status());
+    assertNotEquals(request.connection(), answer(send("POST")));
+  }
+
+  @Test
+  void shouldCloseTheConnectionOfACancelledRequestWithoutRepeatingIt() throws Exception {
+    // given
+    listen(new HttpServerOptions(), null);
+    CompletableFuture<Response> response = send("GET");
+    CompletableFuture<Void> closed = new CompletableFuture<>();
+    next().connection().closeHandler(closed::complete);
+
+    // when
+    response.cancel(false);
+
+    // then
+    closed.get(20, SECONDS);
+    answer(send("POST"));
+    assertNull(requests.peek());
+  }
+
+  @Test
+  void shouldNotSendARequestWhoseLookupEndsAfterTheDeadline() throws Exception {
+    // given
+    assertEquals(Reason.CONNECT_TIMEOUT, reason(send("POST", 50)));
+
+    // when
+    listen(new HttpServerOptions(), null);
+
+    // then
+    answer(send("GET"));
+    assertNull(requests.peek());
+  }
+
+  @Test
+  @SuppressWarnings("deprecation") // shutdown() cannot name the last stream
+  void shouldRepeatOnlyTheStreamsThatAServerHasNotProcessed(@TempDir Path dir) throws Exception {
+    // given
+    Tls tls = new Tls(HttpTasks.tls(dir, "ip:127.0.0.1"), "127.0.0.1", true);
+    PfxOptions keys = new PfxOptions().setPath(dir + "/keys.p12").setPassword("password");
+    listen(new HttpServerOptions().setSsl(true).setUseAlpn(true).setKeyCertOptions(keys), tls);
+    CompletableFuture<Response> processed = send("POST");
+    HttpServerRequest first = next();
+    CompletableFuture<Response> ignored = send("POST");
+    assertEquals(first.connection(), next().connection());
+
+    // when: the second request gets GOAWAY, and then REFUSED_STREAM
+    first.connection().goAway(0, (int) first.streamId());
+    next().response().reset(7);
+    answer(ignored);
+    first.response().reset(2);
+
+    // then
+    assertEquals(Reason.CONNECTION_LOST, reason(processed));
+    assertNull(requests.peek());
+  }
+
+  private void listen(HttpServerOptions options, @Nullable Tls tls) {
+    HttpServer server =
+        VERTX
+            .createHttpServer(options)
+            .requestHandler(requests::add)
+            .listen(0, "127.0.0.1")
+            .await();
+    servers.add(server);
+    route.complete(
+        new Route(
+            "127.0.0.1",
+            new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), server.actualPort()),
+            tls,
+            null));
+  }
+
+  private CompletableFuture<Response> send(String method) {
+    return send(method, 30_000);
+  }
+
+  private CompletableFuture<Response> send(String method, long millis) {
+    Duration timeout = Duration.ofMillis(millis);
+    return transport.send(
+        route, new Request(method, "/", Map.of(), new byte[0], timeout, 100, _ -> false));
+  }
+
+  /** Answers the next request, which must be that of this response. */
+  private HttpConnection answer(CompletableFuture<Response> response) throws Exception {
+    HttpServerRequest request = next();
+    request.response().end();
+    assertEquals(200, response.get().status());
+    return request.connection();
+  }
+
+  private HttpServerRequest next() throws InterruptedException {
+    return Objects.requireNonNull(requests.poll(30, SECONDS), "no request has arrived");
+  }
+
+  private static Reason reason(CompletableFuture<Response> response) {
+    Throwable cause = assertThrows(ExecutionException.class, response::get).getCause();
+    return assertInstanceOf(Failure.class, cause).reason();
+  }
+}
