@@ -1,5 +1,6 @@
 package io.distric.verticle.outgoing;
 
+import io.distric.task.http.HttpTransport.Route;
 import io.distric.verticle.vertx.Connections;
 import io.netty.channel.Channel;
 import io.vertx.core.Future;
@@ -99,10 +100,14 @@ final class PooledConnection {
   }
 
   /** Reads how long the server keeps the connection open. */
-  void onResponse(HttpClientResponse response) {
+  void onResponse(HttpClientResponse response, Route route) {
+    // Simple proxies close the connection after each response, and do not announce this.
+    boolean closesByDefault =
+        response.version() == HttpVersion.HTTP_1_0
+            || (route.proxy() != null && route.tls() == null);
     String wish = String.valueOf(response.getHeader(HttpHeaders.CONNECTION));
     if (wish.toLowerCase(Locale.ROOT).contains("close")
-        || (response.version() == HttpVersion.HTTP_1_0 && !wish.equalsIgnoreCase("keep-alive"))) {
+        || (closesByDefault && !wish.equalsIgnoreCase("keep-alive"))) {
       retire();
     }
     String limits = response.getHeader(HttpHeaders.KEEP_ALIVE);

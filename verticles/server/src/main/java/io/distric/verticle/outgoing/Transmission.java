@@ -57,7 +57,7 @@ final class Transmission {
     connection
         .request(new RequestOptions().setMethod(HttpMethod.valueOf(request.method())))
         .compose(opened -> write(opened, route, body))
-        .onComplete(this::read, this::fail);
+        .onComplete(response -> read(response, route), this::fail);
     return result.future();
   }
 
@@ -78,10 +78,10 @@ final class Transmission {
     return opened.response();
   }
 
-  private void read(HttpClientResponse response) {
+  private void read(HttpClientResponse response, Route route) {
     progress = Progress.ANSWERED;
     response.exceptionHandler(this::fail);
-    connection.onResponse(response);
+    connection.onResponse(response, route);
     int status = response.statusCode();
     if (status < 200) {
       fail(new ProtocolException("the server sent the unexpected status " + status));

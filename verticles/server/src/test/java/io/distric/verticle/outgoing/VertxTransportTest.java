@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.distric.task.http.HttpTasks;
 import io.distric.task.http.HttpTransport.Failure;
+import io.distric.task.http.HttpTransport.Proxy;
 import io.distric.task.http.HttpTransport.Reason;
 import io.distric.task.http.HttpTransport.Request;
 import io.distric.task.http.HttpTransport.Response;
@@ -86,6 +87,24 @@ final class VertxTransportTest {
     closed.get(20, SECONDS);
     assertEquals(200, response.get().status());
     assertNotEquals(request.connection(), answer(send("POST")));
+  }
+
+  @Test
+  void shouldReuseAConnectionToAProxyOnlyIfItSaysSo() throws Exception {
+    // given
+    listen(new HttpServerOptions(), null);
+    InetSocketAddress server = route.get().server();
+    route.obtrudeValue(new Route("127.0.0.1", server, null, new Proxy(server, "")));
+    CompletableFuture<Response> response = send("POST");
+    HttpServerRequest first = next();
+
+    // when
+    first.response().putHeader("Connection", "keep-alive").end();
+
+    // then
+    assertEquals(200, response.get().status());
+    assertEquals(first.connection(), answer(send("POST")));
+    assertNotEquals(first.connection(), answer(send("POST")));
   }
 
   @Test
