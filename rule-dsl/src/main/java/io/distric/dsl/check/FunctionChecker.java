@@ -17,6 +17,8 @@ record FunctionChecker(ItemDiagnostics diagnostics) {
 
   private static final Set<Builtin> WITH_ZONE =
       Set.of(Builtin.HOUR, Builtin.MINUTE, Builtin.WEEKDAY, Builtin.DATE);
+  private static final Set<Builtin> ADDING =
+      Set.of(Builtin.ADD_MONTHS, Builtin.ADD_DAYS, Builtin.ADD_WORKING_DAYS);
 
   /** Checks a call that is no list expression, and returns the type of its result. */
   Kind check(Expr.Call call, Builtin function, List<Kind> kinds) {
@@ -45,8 +47,8 @@ record FunctionChecker(ItemDiagnostics diagnostics) {
         && kinds.get(1) != Kind.NUMBER) {
       require(call, arguments.get(1), kinds.get(1), Kind.TEXT);
     }
-    if (function == Builtin.ADD_MONTHS && arguments.size() > 2) {
-      checkZone(arguments.get(2));
+    if (ADDING.contains(function) && arguments.size() > 1) {
+      checkAddition(call, function);
     }
     return Kind.of(function);
   }
@@ -118,15 +120,6 @@ record FunctionChecker(ItemDiagnostics diagnostics) {
       (argument instanceof Expr.ListOf list ? list.elements() : List.of(argument))
           .forEach(this::checkNetwork);
     }
-    if (function == Builtin.ADD_MONTHS
-        && argument instanceof Expr.Literal(Value.Num(var months), var at)
-        && months.stripTrailingZeros().scale() > 0) {
-      diagnostics.error(
-          DiagnosticCode.BAD_ARGUMENT,
-          at,
-          "add_months() takes a whole number of months, but this is " + months.toPlainString(),
-          "add the rest as a duration, such as + 15d");
-    }
     if (function == Builtin.CHUNK
         && argument instanceof Expr.Literal(Value.Num size, var at)
         && !Functions.isChunkSize(size)) {
@@ -148,6 +141,44 @@ record FunctionChecker(ItemDiagnostics diagnostics) {
           span,
           "the text to search for has " + text.length() + " characters",
           "write a text of 1 to " + TextFunctions.SEARCH_CHARS_MAX + " characters");
+    }
+  }
+
+  private void checkAddition(Expr.Call call, Builtin function) {
+    List<Expr> arguments = call.arguments();
+    if (arguments.get(1) instanceof Expr.Literal(Value.Num(var count), var at)) {
+      boolean months = function == Builtin.ADD_MONTHS;
+      if (count.stripTrailingZeros().scale() > 0) {
+        diagnostics.error(
+            DiagnosticCode.BAD_ARGUMENT,
+            at,
+            "%s() takes a whole number of %s, but this is %s"
+                .formatted(call.function(), months ? "months" : "days", count.toPlainString()),
+            "add the rest as a duration, such as + " + (months ? "15d" : "12h"));
+      } else if (function == Builtin.ADD_WORKING_DAYS
+          && count.abs().doubleValue() > TimeFunctions.WORKING_DAYS_MAX) {
+        diagnostics.error(
+            DiagnosticCode.BAD_ARGUMENT,
+            at,
+            "add_working_days() counts at most " + TimeFunctions.WORKING_DAYS_MAX + " days",
+            "use add_days() or add_months() for longer times");
+      }
+    }
+    if (arguments.size() > 2) {
+      checkZone(arguments.get(2));
+    }
+    if (arguments.size() > 3 && arguments.get(3) instanceof Expr.ListOf holidays) {
+      holidays.elements().forEach(this::checkHoliday);
+    }
+  }
+
+  private void checkHoliday(Expr holiday) {
+    if (holiday instanceof Expr.Literal(var value, var at) && TimeFunctions.date(value).isEmpty()) {
+      diagnostics.error(
+          DiagnosticCode.BAD_ARGUMENT,
+          at,
+          "the holiday " + ExpressionPrinter.shown(holiday) + " is no date",
+          "write it as @2027-03-26");
     }
   }
 

@@ -67,7 +67,7 @@ enum Kind {
       case SUBSTRING, REPLACE, JOIN, NORMALIZE, DATE, ROW_KEY, ESCAPE_XML -> TEXT;
       case COUNT, HOUR, MINUTE, WEEKDAY, EPOCH_SECONDS, EPOCH_MILLIS, DISTANCE -> NUMBER;
       case FROM_EPOCH_SECONDS, FROM_EPOCH_MILLIS -> TIME;
-      case NOW, TODAY, CLOCK, TIMESTAMP, ADD_MONTHS -> TIME;
+      case NOW, TODAY, CLOCK, TIMESTAMP, ADD_MONTHS, ADD_DAYS, ADD_WORKING_DAYS -> TIME;
       case DURATION -> DURATION;
       case LOWER, UPPER, TRIM, TEXT -> TEXT;
       case ROUND, FLOOR, CEIL, ABS, SQRT, LENGTH, NUMBER -> NUMBER;
@@ -84,7 +84,8 @@ enum Kind {
       case JOIN -> position == 0 ? LIST : TEXT;
       case IN_NETWORK -> position == 0 ? TEXT : ANY;
       case HOUR, MINUTE, WEEKDAY, DATE, EPOCH_SECONDS, EPOCH_MILLIS -> position == 0 ? TIME : TEXT;
-      case ADD_MONTHS -> position == 0 ? TIME : afterTime(position);
+      case ADD_MONTHS, ADD_DAYS -> position == 0 ? TIME : afterTime(position);
+      case ADD_WORKING_DAYS -> position == 3 ? LIST : argumentOf(Builtin.ADD_DAYS, position);
       case CLOCK -> ANY;
       case AVG, FLATTEN, CONCAT, SORT, REVERSE -> LIST;
       case APPEND -> position == 0 ? LIST : ANY;

@@ -18,7 +18,15 @@ import java.util.Set;
 record TimeInputs(Model model, Optional<String> on) {
 
   private static final Set<String> FUNCTIONS =
-      Set.of("now", "today", "timestamp", "add_months", "from_epoch_seconds", "from_epoch_millis");
+      Set.of(
+          "now",
+          "today",
+          "timestamp",
+          "add_months",
+          "add_days",
+          "add_working_days",
+          "from_epoch_seconds",
+          "from_epoch_millis");
 
   /** Returns a value with the function for times, if it has one and needs it. */
   Input typed(Input input) {

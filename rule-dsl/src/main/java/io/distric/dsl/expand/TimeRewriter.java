@@ -31,6 +31,8 @@ public final class TimeRewriter {
           "today",
           "clock",
           "add_months",
+          "add_days",
+          "add_working_days",
           "timestamp",
           "duration",
           "from_epoch_seconds",

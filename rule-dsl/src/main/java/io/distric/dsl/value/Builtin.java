@@ -93,7 +93,9 @@ public enum Builtin {
   MERGE(2, 255, (_, arguments) -> Functions.merge(arguments)),
   PUT(3, 3, (_, arguments) -> Functions.put(arguments[0], arguments[1], arguments[2])),
   REMOVE(2, 2, (_, arguments) -> Functions.remove(arguments[0], arguments[1])),
-  ESCAPE_XML(1, 1, (_, arguments) -> TextFunctions.escapeXml(arguments[0]));
+  ESCAPE_XML(1, 1, (_, arguments) -> TextFunctions.escapeXml(arguments[0])),
+  ADD_DAYS(2, 3, (_, arguments) -> TimeFunctions.addDays(arguments)),
+  ADD_WORKING_DAYS(2, 4, (_, arguments) -> TimeFunctions.addWorkingDays(arguments));
 
   private static final Map<String, Builtin> BY_NAME = new TreeMap<>();
 

@@ -5,11 +5,17 @@ import static io.distric.dsl.value.Value.Missing.MISSING;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.time.DateTimeException;
+import java.time.DayOfWeek;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
+import java.time.temporal.ChronoUnit;
+import java.util.HashSet;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /** The functions that read the calendar and the clock in a time zone, and convert epoch times. */
@@ -20,7 +26,11 @@ public final class TimeFunctions {
 
   private static final BigDecimal SECONDS_END = seconds(Instant.parse("+10000-01-01T00:00:00Z"));
 
-  private static final BigDecimal MONTHS_MAX = BigDecimal.valueOf(12 * 10_000);
+  private static final int MONTHS_MAX = 12 * 10_000;
+  private static final int DAYS_MAX = 366 * 10_000;
+
+  /** Working days are counted one by one, so this limits the time of a call. */
+  public static final int WORKING_DAYS_MAX = 1000;
 
   private TimeFunctions() {}
 
@@ -53,9 +63,64 @@ public final class TimeFunctions {
 
   /** Adds months to a time. The arguments are the time, a whole number and an optional zone. */
   static Value addMonths(Value[] arguments) {
-    if (!(arguments[1] instanceof Value.Num(var months))
-        || months.abs().compareTo(MONTHS_MAX) > 0
-        || months.stripTrailingZeros().scale() > 0) {
+    return add(arguments, MONTHS_MAX, ZonedDateTime::plusMonths);
+  }
+
+  /** Adds days of the calendar, with the arguments of {@link #addMonths}. */
+  static Value addDays(Value[] arguments) {
+    return add(arguments, DAYS_MAX, ZonedDateTime::plusDays);
+  }
+
+  /** Adds days from Monday to Friday. An optional fourth argument lists the holidays. */
+  static Value addWorkingDays(Value[] arguments) {
+    Set<LocalDate> holidays = new HashSet<>();
+    if (arguments.length > 3) {
+      if (!(arguments[3] instanceof Value.Items(var listed))) {
+        return MISSING;
+      }
+      for (Value holiday : listed) {
+        Optional<LocalDate> date = date(holiday);
+        if (date.isEmpty()) {
+          return MISSING;
+        }
+        holidays.add(date.get());
+      }
+    }
+    return add(
+        arguments,
+        WORKING_DAYS_MAX,
+        (time, days) -> time.with(workingDay(time.toLocalDate(), days, holidays)));
+  }
+
+  /** Reads a date, such as {@code "2027-03-26"} or {@code @2027-03-26}, which is midnight (UTC). */
+  public static Optional<LocalDate> date(Value value) {
+    try {
+      return Functions.timestamp(value) instanceof Value.Time(var time)
+              && time.equals(time.truncatedTo(ChronoUnit.DAYS))
+          ? Optional.of(LocalDate.ofInstant(time, ZoneOffset.UTC))
+          : Optional.empty();
+    } catch (DateTimeException e) {
+      return Optional.empty();
+    }
+  }
+
+  private static LocalDate workingDay(LocalDate from, int days, Set<LocalDate> holidays) {
+    LocalDate day = from;
+    int left = Math.abs(days);
+    while (left > 0) {
+      day = day.plusDays(Integer.signum(days));
+      if (day.getDayOfWeek().compareTo(DayOfWeek.FRIDAY) <= 0 && !holidays.contains(day)) {
+        left--;
+      }
+    }
+    return day;
+  }
+
+  private static Value add(
+      Value[] arguments, int countMax, BiFunction<ZonedDateTime, Integer, ZonedDateTime> plus) {
+    if (!(arguments[1] instanceof Value.Num(var count))
+        || count.abs().compareTo(BigDecimal.valueOf(countMax)) > 0
+        || count.stripTrailingZeros().scale() > 0) {
       return MISSING;
     }
     Value[] timeAndZone =
@@ -65,7 +130,7 @@ public final class TimeFunctions {
     return local(
         timeAndZone,
         time ->
-            fromEpoch(new Value.Num(seconds(time.plusMonths(months.longValue()).toInstant())), 0));
+            fromEpoch(new Value.Num(seconds(plus.apply(time, count.intValue()).toInstant())), 0));
   }
 
   /**

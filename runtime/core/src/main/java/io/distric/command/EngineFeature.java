@@ -685,6 +685,9 @@ public enum EngineFeature {
   /** The key of a workflow can have {@code once} or {@code on_running}. */
   KEY_OPTIONS(11),
 
+  /** Expressions can call {@code add_days()} and {@code add_working_days()}. */
+  DAY_FUNCTIONS(11),
+
   /** Workflows can have automatic retries, strict effects, and undos up to a point of no return. */
   SAFE_DEFAULTS(11),
 

@@ -47,6 +47,17 @@ public final class FunctionDocs {
               "add_months(time: timestamp, months: int, zone?: string): timestamp",
               "The same day and time of day in another month, or the last day of a shorter month."
                   + " The default zone is UTC."),
+          doc(
+              Builtin.ADD_DAYS,
+              "add_days(time: timestamp, days: int, zone?: string): timestamp",
+              "The same local time on another day, also after a change of the clocks. The default"
+                  + " zone is UTC."),
+          doc(
+              Builtin.ADD_WORKING_DAYS,
+              "add_working_days(time: timestamp, days: int, zone?: string, holidays?: list):"
+                  + " timestamp",
+              "Adds up to 1000 business days: Monday to Friday, except holidays such as"
+                  + " `[@2027-03-26]`. Keeps the local time. Missing if a holiday is no date."),
           doc(Builtin.TODAY, "today(): timestamp", "Midnight (UTC) of the day of `now()`."),
           doc(
               Builtin.ROUND,

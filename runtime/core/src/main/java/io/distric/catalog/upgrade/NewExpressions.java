@@ -43,6 +43,9 @@ final class NewExpressions {
     if (!available.test(EngineFeature.HTTP_BODIES)) {
       functions.add("escape_xml");
     }
+    if (!available.test(EngineFeature.DAY_FUNCTIONS)) {
+      functions.addAll(List.of("add_days", "add_working_days"));
+    }
     if (!available.test(EngineFeature.CHUNKS)) {
       functions.addAll(List.of("chunk", "flatten"));
     }

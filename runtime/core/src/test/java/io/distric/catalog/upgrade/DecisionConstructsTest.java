@@ -224,6 +224,14 @@ final class DecisionConstructsTest {
   }
 
   @ParameterizedTest
+  @ValueSource(strings = {"add_days", "add_working_days"})
+  void shouldRefuseTheFunctionsForDaysUntilTheUpgradeIsFinished(String name) {
+    String yaml =
+        "rules: [{id: r, when: '%s(at, 1) > now()', actions: [{emit: e}]}]".formatted(name);
+    assertNeedsLevel(11, yaml, "the function " + name);
+  }
+
+  @ParameterizedTest
   @ValueSource(strings = {"chunk(xs, 2)", "flatten(xs)"})
   void shouldRefuseTheFunctionsForListsUntilTheUpgradeIsFinished(String call) {
     String yaml = "rules: [{id: r, when: 'length(%s) > 1', actions: [{emit: e}]}]".formatted(call);

@@ -106,6 +106,40 @@ final class ClockTest {
   }
 
   @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          add_days(@2027-03-27T08:00:00Z, 1) | 2027-03-28T08:00:00Z
+          add_days(@2027-03-27T08:00:00Z, 1, BERLIN) | 2027-03-28T07:00:00Z
+          add_days(@2027-03-27T01:30:00Z, 1, BERLIN) | 2027-03-28T01:30:00Z
+          add_days(@2027-03-27T08:00:00Z, 0.5) | none
+          add_working_days(@2027-01-14T08:00:00Z, 2) | 2027-01-18T08:00:00Z
+          add_working_days(@2027-01-16T08:00:00Z, 1) | 2027-01-18T08:00:00Z
+          add_working_days(@2027-01-16T08:00:00Z, 0) | 2027-01-16T08:00:00Z
+          add_working_days(@2027-01-14T23:30:00Z, 1, BERLIN) | 2027-01-17T23:30:00Z
+          add_working_days(@2027-03-26T01:30:00Z, 1, BERLIN) | 2027-03-29T00:30:00Z
+          add_working_days(@2027-03-25T08:00:00Z, 2, BERLIN, EASTER) | 2027-03-31T07:00:00Z
+          add_working_days(@2027-03-31T07:00:00Z, -2, BERLIN, EASTER) | 2027-03-25T08:00:00Z
+          add_working_days(@2027-03-25T20:00:00Z, 1, "-08:00", EASTER) | 2027-03-30T20:00:00Z
+          add_working_days(@2027-03-25T08:00:00Z, 1, BERLIN, ["26.3.2027"]) | none
+          add_working_days(@2027-03-25T08:00:00Z, 1, BERLIN, input.absent) | none
+          add_working_days(@2027-03-25T08:00:00Z, 1001) | none
+          """)
+  void shouldAddDaysInLocalTime(String call, String expected) {
+    TestWorld world =
+        new TestWorld(
+            "workflow main { task a: t.a  output { t: %s ?? \"none\" } }"
+                .formatted(call)
+                .replace("BERLIN", "\"Europe/Berlin\"")
+                .replace("EASTER", "[\"2027-03-26\", @2027-03-29]"));
+
+    world.start("{}");
+
+    assertEquals("{'t':'" + expected + "'}", world.output());
+  }
+
+  @ParameterizedTest
   @CsvSource({"7, 'every: 1ms,', round 2", "8, '', round 1"})
   void shouldNameARoundAsItsAddressDoes(int level, String every, String round) {
     TestWorld world =
