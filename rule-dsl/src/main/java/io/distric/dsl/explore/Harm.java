@@ -5,7 +5,7 @@ import io.distric.dsl.ast.Rule;
 import io.distric.dsl.ast.Test.Check;
 import io.distric.dsl.ast.Test.Expectation;
 import io.distric.dsl.source.Span;
-import io.distric.dsl.task.TaskDescriptions;
+import io.distric.dsl.task.TaskTraits;
 import io.distric.dsl.testing.TaskFacts;
 import io.distric.dsl.value.Times;
 import io.distric.dsl.value.Value;
@@ -66,7 +66,7 @@ record Harm(
     boolean writes =
         task.owner().undo().isPresent()
             || task.isIdempotent(Value.Missing.MISSING)
-            || task.type().equals(TaskDescriptions.MESSAGE_SEND);
+            || TaskTraits.effect(task.type()) == TaskTraits.Effect.SENDS;
     return writes ? "" : "; if '%s' only reads, give it read_only: true".formatted(task.id());
   }
 

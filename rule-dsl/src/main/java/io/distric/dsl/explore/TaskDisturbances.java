@@ -76,7 +76,7 @@ record TaskDisturbances(Application application, Reach reach, Played played, Rec
     }
   }
 
-  /** A coordinator lists its workers itself, and a task for one host does its work there. */
+  /** Coordinators run some tasks themselves, and a task for one host does its work there. */
   private static boolean connects(TaskFacts task) {
     boolean isLocal =
         task
@@ -88,11 +88,8 @@ record TaskDisturbances(Application application, Reach reach, Played played, Rec
             .anyMatch(label -> !(label.value() instanceof Expr.Literal));
     return task.isHttp()
         || !(isLocal
-            || task.type().equals(TaskDescriptions.WORKERS_LIST)
-            || task.type().startsWith("core.")
-            || task.type().startsWith("table.")
-            || task.type().equals(TaskDescriptions.MESSAGE_SEND)
-            || task.type().equals(TaskDescriptions.DECISION_EVALUATE));
+            || TaskDescriptions.runsOnCoordinators(task.type())
+            || task.type().startsWith("core."));
   }
 
   static String temporaryError(TaskFacts task) {

@@ -6,29 +6,15 @@ import io.distric.dsl.ast.Step;
 import io.distric.dsl.expand.ReadPaths;
 import io.distric.dsl.expand.WorkflowConstants;
 import io.distric.dsl.order.Unnamed;
-import io.distric.dsl.task.TaskDescriptions;
+import io.distric.dsl.task.TaskTraits;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A step with its place in the order of its workflow. Only {@link FlowOrder} changes it. */
 final class FlowStep {
-
-  private static final Set<String> WITHOUT_EFFECT =
-      Set.of(
-          "core.echo",
-          "core.fail",
-          "core.noop",
-          "core.sleep",
-          "http.get",
-          "http.head",
-          "http.options",
-          TaskDescriptions.DECISION_EVALUATE,
-          TaskDescriptions.TABLE_GET,
-          TaskDescriptions.WORKERS_LIST);
 
   final Step source;
 
@@ -115,7 +101,8 @@ final class FlowStep {
   }
 
   static boolean hasEffect(Step.Task task) {
-    return !WITHOUT_EFFECT.contains(task.type()) && !task.options().isSet(Options.READ_ONLY);
+    return TaskTraits.effect(task.type()) != TaskTraits.Effect.NONE
+        && !task.options().isSet(Options.READ_ONLY);
   }
 
   boolean contains(FlowStep other) {

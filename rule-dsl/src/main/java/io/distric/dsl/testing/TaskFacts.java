@@ -6,7 +6,7 @@ import io.distric.dsl.ast.Options;
 import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.TaskConnection;
 import io.distric.dsl.ast.Workflow;
-import io.distric.dsl.task.TaskDescriptions;
+import io.distric.dsl.task.TaskTraits;
 import io.distric.dsl.value.Value;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -29,11 +29,6 @@ public record TaskFacts(
     Options options) {
 
   private static final Set<String> READING_METHODS = Set.of("get", "head", "options");
-  private static final Set<String> READING_TYPES =
-      Set.of(
-          TaskDescriptions.DECISION_EVALUATE,
-          TaskDescriptions.TABLE_GET,
-          TaskDescriptions.WORKERS_LIST);
 
   /** Returns all tasks of a model, by their {@link #name}. */
   public static Map<String, TaskFacts> of(Model model) {
@@ -81,14 +76,13 @@ public record TaskFacts(
     return owner.undo().isPresent()
         || !(type.startsWith("core.")
             || options.isSet(Options.READ_ONLY)
-            || READING_TYPES.contains(type)
+            || TaskTraits.effect(type) == TaskTraits.Effect.NONE
             || READING_METHODS.contains(method(sent)));
   }
 
   /** Returns whether a call sets a state, so that an equal call right after it changes nothing. */
   public boolean isIdempotent(Value sent) {
-    return type.equals(TaskDescriptions.TABLE_PUT)
-        || type.equals(TaskDescriptions.TABLE_DELETE)
+    return TaskTraits.effect(type) == TaskTraits.Effect.SETS
         || Set.of("put", "delete").contains(method(sent));
   }
 

@@ -688,6 +688,9 @@ public enum EngineFeature {
   /** Expressions can call {@code add_days()} and {@code add_working_days()}. */
   DAY_FUNCTIONS(11),
 
+  /** The task {@code smtp.send} is built in, see {@link TaskOwners}. */
+  MAIL_TASK(11),
+
   /** Workflows can have automatic retries, strict effects, and undos up to a point of no return. */
   SAFE_DEFAULTS(11),
 

@@ -1,5 +1,6 @@
 package io.distric.command;
 
+import io.distric.dsl.task.TaskTraits;
 import java.util.List;
 import java.util.Map;
 
@@ -14,31 +15,15 @@ public final class TaskOwners {
    * list for a decision, so types of a higher engine level need a list of their own.
    */
   public static final List<String> TYPES =
-      List.of(
-          "http.delete",
-          "http.head",
-          "http.options",
-          "http.patch",
-          "http.put",
-          "kafka.send",
-          "message.send",
-          "mqtt.send",
-          "sql.transaction",
-          "table.delete",
-          "table.put");
-
-  /** The built-in task types that begin with {@link EngineFeature#READING_TASKS}. */
-  public static final List<String> READING_TYPES = List.of("table.get", "workers.list");
+      TaskTraits.typesOfLevel(EngineFeature.TASK_OWNERS.level());
 
   /** The groups in the order of their levels. Their keys and types must not change. */
   public static final List<Group> GROUPS =
       List.of(
           new Group(EngineFeature.TASK_OWNERS, TYPES, "own-task-types-undecided"),
-          new Group(
-              EngineFeature.DECISION_TASKS,
-              List.of("decision.evaluate"),
-              "own-task-types-undecided-7"),
-          new Group(EngineFeature.READING_TASKS, READING_TYPES, "own-task-types-undecided-9"));
+          Group.of(EngineFeature.DECISION_TASKS),
+          Group.of(EngineFeature.READING_TASKS),
+          Group.of(EngineFeature.MAIL_TASK));
 
   /** All built-in task types whose names users can have. */
   public static final List<String> ALL =
@@ -55,6 +40,12 @@ public final class TaskOwners {
    *     catalog uses
    */
   public record Group(EngineFeature feature, List<String> types, String undecidedKey) {
+
+    private static Group of(EngineFeature feature) {
+      int level = feature.level();
+      return new Group(
+          feature, TaskTraits.typesOfLevel(level), "own-task-types-undecided-" + level);
+    }
 
     /** Returns the command that begins the time in which marks can be missing. */
     public Command.SetValue undecided() {

@@ -5,6 +5,7 @@ import io.distric.command.TaskOwners;
 import io.distric.dsl.ast.Locality;
 import io.distric.dsl.ast.Options;
 import io.distric.dsl.ast.TaskError;
+import io.distric.dsl.task.TaskTraits;
 import io.distric.workflow.decide.draft.EntryContext;
 import io.distric.workflow.decide.draft.InstanceDraft;
 import io.distric.workflow.plan.PlanNode;
@@ -23,18 +24,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Writes the attempts of tasks into the record of their instance, if it has one. */
 public final class Requests {
-
-  /** The built-in task types that only read or compute. */
-  private static final List<String> HARMLESS =
-      List.of(
-          "core.echo",
-          "core.fail",
-          "core.noop",
-          "core.sleep",
-          "decision.evaluate",
-          "http.get",
-          "http.head",
-          "http.options");
 
   /** Final errors with which the receiver has not judged the request, or still works on its key. */
   private static final List<String> NO_VERDICT =
@@ -114,13 +103,15 @@ public final class Requests {
   /** A user's task type with the name of a reading task can have an effect. */
   public static boolean isHarmless(EntryContext context, PlanNode.RunTask task) {
     return isHarmless(task)
-        || (TaskOwners.READING_TYPES.contains(task.type())
+        || (TaskTraits.effect(task.type()) == TaskTraits.Effect.NONE
             && TaskOwners.allowsBuiltIn(task.type(), context.level(), context.values()));
   }
 
   /** Returns whether a task has no effect at any engine level. */
   public static boolean isHarmless(PlanNode.RunTask task) {
-    return HARMLESS.contains(task.type()) || task.options().isSet(Options.READ_ONLY);
+    return (TaskTraits.effect(task.type()) == TaskTraits.Effect.NONE
+            && !EngineFeature.READING_TASKS.isIn(TaskTraits.level(task.type())))
+        || task.options().isSet(Options.READ_ONLY);
   }
 
   private static @Nullable Undo undo(WorkflowPlan plan, PlanNode node) {
