@@ -71,6 +71,24 @@ test('logs in a person who has roles only outside default', async (t) => {
   assert.deepEqual(await page.getByLabel('Namespace').getByRole('option').allInnerTexts(), ['fraud', 'pay']);
 });
 
+test('opens the approval of a link into a namespace after the sign-on', async (t) => {
+  const { node, url, page, signOn } = await openInbox(t, 'pay/viewer=staff,pay/client=staff,pay/finance=staff');
+  await node.call('POST', 'namespaces', { name: 'pay' });
+  await node.in('pay').apply(`workflow bill {
+    foreach lines: line in [4711, 4712] with { parallel: 2 } {
+      wait review: approval("approved") with { roles: ["finance"], show: { line: line } }
+    }
+  }`);
+  const [id] = (await node.in('pay').call('POST', 'workflows/bill/run', {})).instances;
+  await page.goto('about:blank');
+  await page.goto(`${url}#/@pay/inbox/${id}/review?show.line=4712`);
+
+  await signOn.click();
+  await button(page, 'maria').click();
+
+  await see(page.getByRole('group', { name: 'To decide' }), '4712');
+});
+
 test('shows why a sign-on has failed, and returns to the page after a successful one', async (t) => {
   const { node, url, page, signOn } = await openInbox(t, 'viewer=staff,client=accounting,finance=accounting');
 

@@ -2,7 +2,7 @@
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { stringify } from '../shell/json.ts';
 import { useLoad } from '../shell/load.ts';
-import { href, mayDiscard, navigate, parameter, route, setParameters, setPath } from '../shell/router.ts';
+import { href, mayDiscard, navigate, parameter, redirect, route, setParameters, setPath } from '../shell/router.ts';
 import { may } from '../shell/session.ts';
 import { Button } from '../ui/controls.tsx';
 import { Empty, Loaded } from '../ui/feedback.tsx';
@@ -13,6 +13,7 @@ import { loadApprovals, type Approval } from './approvals.ts';
 import { AnswerForm } from './form.tsx';
 import './inbox.css';
 import { InputSummary } from './input.tsx';
+import { resolveLink } from './links.ts';
 import { WaitingProposals } from './proposals.tsx';
 
 const SEARCHED_MAX = 5000;
@@ -70,7 +71,7 @@ function matching(approvals: readonly Approval[], search: string): readonly Appr
 }
 
 /** Returns the approval of the form. It stays while the list changes, so that an answer never goes to another one. */
-function useShown(open: readonly Approval[], found: readonly Approval[], answered: readonly string[]) {
+function useShown(open: readonly Approval[], found: readonly Approval[], answered: readonly string[], typed: string) {
   const last = useRef<{ linked: string; shown?: Approval }>({ linked: '' });
   const linked = linkedKey();
   const stays = last.current.linked === linked && !answered.includes(last.current.shown?.key ?? '');
@@ -79,7 +80,9 @@ function useShown(open: readonly Approval[], found: readonly Approval[], answere
   // It does not stay if the search leaves it out.
   const leftOut = kept !== undefined && matching([kept], parameter('search')).length === 0;
   useLayoutEffect(() => void (linked && leftOut && setPath(['inbox'], 'same')), [linked, leftOut]);
-  const shown = linked || (kept && !leftOut) ? kept : found[0];
+  const chosen = linked || (kept && !leftOut) ? kept : found[0];
+  // A search in a link opens no form, because the one for claim-17 also finds claim-170.
+  const shown = linked || ['', typed].includes(parameter('search')) ? chosen : undefined;
   last.current = { linked, shown };
   return shown;
 }
@@ -88,7 +91,10 @@ function Approvals({ approvals, onAnswer }: { approvals: readonly Approval[]; on
   const [answered, setAnswered] = useState<readonly string[]>([]);
   const open = approvals.filter((it) => !answered.includes(it.key));
   const found = matching(open, parameter('search'));
-  const shown = useShown(open, found, answered);
+  const [typed, setTyped] = useState('');
+  const shown = useShown(open, found, answered, typed);
+  const { fitting, exact } = resolveLink(open, route.value);
+  useLayoutEffect(() => void (exact && redirect(['inbox', ...exact.key.split('/')])), [exact]);
   const opened = linkedKey() !== '';
   // Going back to the list empties the form.
   const [returns, setReturns] = useState(0);
@@ -101,18 +107,22 @@ function Approvals({ approvals, onAnswer }: { approvals: readonly Approval[]; on
     setAnswered([...answered.filter((other) => approvals.some((it) => it.key === other)), key]);
     if (linkedKey() === key) setPath(['inbox'], 'same');
   };
+  function search(text: string): void {
+    setTyped(text);
+    setParameters({ search: text });
+  }
   async function select({ key }: Approval): Promise<void> {
     if (key === shown?.key || (await mayDiscard('Open another approval?'))) setPath(['inbox', ...key.split('/')], 'new');
   }
   return (
     <div class={opened ? 'split inbox opened' : 'split inbox'}>
-      <Cards approvals={found} shown={shown} onSelect={(it) => void select(it)} />
+      <Cards approvals={found} shown={shown} onSelect={(it) => void select(it)} onSearch={search} />
       <div class="inbox-back">
         <Button icon="undo" onClick={() => navigate(['inbox'], { search: parameter('search') })}>
           Back to the list
         </Button>
       </div>
-      {opened && !shown && <NotOpen />}
+      {opened && !shown && !exact && <NotOpen vague={fitting > 0 || route.value.path.length < 3} />}
       {shown && (
         <AnswerForm
           key={`${shown.key} ${returns}`}
@@ -138,12 +148,12 @@ function NothingWaits() {
   );
 }
 
-function NotOpen() {
+function NotOpen({ vague }: { vague: boolean }) {
   return (
     <aside class="card" aria-label="Answer">
-      <Empty title="This approval does not wait for you">
+      <Empty title={vague ? 'This link does not name one approval' : 'This approval does not wait for you'}>
         <p>
-          It has ended, or it needs another role or person.{' '}
+          {vague ? 'Choose the approval from the list.' : 'It has ended or not begun, or it needs another role or person.'}{' '}
           <a href={href(['instances', route.value.path[1] ?? ''])}>Open the instance</a>
         </p>
       </Empty>
@@ -151,8 +161,14 @@ function NotOpen() {
   );
 }
 
-function Cards(props: { approvals: readonly Approval[]; shown?: Approval; onSelect: (approval: Approval) => void }) {
-  const { approvals, shown, onSelect } = props;
+interface CardsProps {
+  approvals: readonly Approval[];
+  shown?: Approval;
+  onSelect: (approval: Approval) => void;
+  onSearch: (text: string) => void;
+}
+
+function Cards({ approvals, shown, onSelect, onSearch }: CardsProps) {
   const [cardsMax, setCardsMax] = useState(CARDS_AT_ONCE);
   return (
     <div class="inbox-list stack">
@@ -161,7 +177,7 @@ function Cards(props: { approvals: readonly Approval[]; shown?: Approval; onSele
         aria-label="Search the approvals"
         placeholder="Search keys, labels, inputs and states"
         value={parameter('search')}
-        onInput={(event) => setParameters({ search: event.currentTarget.value })}
+        onInput={(event) => onSearch(event.currentTarget.value)}
       />
       <div class="inbox-cards" role="group" aria-label="Approvals">
         {approvals.slice(0, cardsMax).map((it) => (

@@ -42,6 +42,11 @@ export function setPath(path: readonly string[], entry: 'new' | 'same'): void {
   show(hash);
 }
 
+/** Replaces the address by another one for the same content, without parameters. */
+export function redirect(path: readonly string[]): void {
+  show(href(path));
+}
+
 /** Returns a parameter of the current page, or an empty text. */
 export function parameter(name: string): string {
   return route.value.query.get(name) ?? '';

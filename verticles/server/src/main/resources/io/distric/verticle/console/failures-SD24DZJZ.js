@@ -1,1 +1,0 @@
-import{r as a,s as b,t as c,u as d}from"./chunk-F3QN4272.js";import"./chunk-CTJ7IYOW.js";import"./chunk-RKRD5BNU.js";import"./chunk-32KATVGP.js";import"./chunk-Z5KXHTOX.js";export{d as CompensatedNotice,a as Failures,b as FailuresPage,c as OptionalNotice};
