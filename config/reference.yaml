@@ -247,7 +247,7 @@ execute:
   grace: 0s
   # Maximum size of a task's result; with a larger one, the task fails.
   resultBytesMax: 1Mi
-  # Whether HTTP tasks can call loopback and private addresses.
+  # Whether HTTP and mail tasks can call loopback and private addresses.
   httpPrivateAllowed: true
   # Labels of this worker, such as `gpu=yes,disk=ssd`, by which tasks choose workers with the
   # option `locality`. The label `zone` is `node.zone`.
@@ -258,7 +258,7 @@ secrets:
   # Folder with one file for each secret; empty: only the variables `DISTRIC_SECRET_NAME`, and
   # stores in plugins.
   dir: ""
-  # Restricts secrets to HTTP requests to some hosts, such as `pay_token=https://pay.example
+  # Restricts secrets to HTTP and SMTP with some hosts, such as `pay_token=https://pay.example
   # https://*.pay.example,mail_key=mail.example:8443`. A host without `https://` also allows HTTP.
   # No task can use a secret whose list is empty.
   hosts: ""

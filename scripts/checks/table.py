@@ -217,7 +217,7 @@ SHARDS = [
     java("ledger", "system", LEDGER, SIMULATED, OF_ENGINE),
     java("server-full", "system", "verticles", f"{FULL} {COVERED}", OF_SERVER, "linux cc make"),
     java("nodes-full", "system", f"qa/system {without(CLUSTERS)} {without(APPLICATIONS)} !{DAMAGE}",
-         f"{TAGGED} {COVERED}", OF_SYSTEM, "linux npm openssl python cc make"),
+         f"{TAGGED} {COVERED}", OF_SYSTEM, "linux npm openssl python cc make mailpit"),
     java("clusters", "system", CLUSTERS, f"{TAGGED} {COVERED}", f"{OF_SYSTEM} {NO_CONSOLE}",
          "linux openssl python"),
     java("applications", "system", APPLICATIONS, FULL, f"{OF_SYSTEM} {NO_CONSOLE}",

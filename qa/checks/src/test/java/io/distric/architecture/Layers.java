@@ -146,6 +146,7 @@ record Layers(String parent, List<Set<String>> layers) {
         root + ".task",
         List.of(
             Set.of("run"),
+            Set.of("mail"),
             Set.of("command", "http", "isolation"),
             Set.of(""),
             Set.of("api", "host")));

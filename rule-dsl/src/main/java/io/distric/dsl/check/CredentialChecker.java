@@ -33,13 +33,16 @@ record CredentialChecker(DeclaredNames declared, ItemDiagnostics diagnostics) {
               + " starts",
           "remove the secret");
     }
+    if (type.equals(TaskDescriptions.SMTP_SEND) && !SecretCalls.names(params).isEmpty()) {
+      TaskConnection.find(params, "server").ifPresent(server -> checkServer(type, server));
+    }
     if (!TaskConnection.isSupportedBy(type) && !type.equals("notify.webhook")) {
       return;
     }
     TaskConnection.find(params, "headers").ifPresent(this::checkHeaders);
     Optional<Expr> url = TaskConnection.find(params, "url");
     if (url.isPresent() && !SecretCalls.names(params).isEmpty()) {
-      checkServer(url.get());
+      checkServer(type, url.get());
     }
     Optional<Expr> connection = TaskConnection.of(type, params);
     if (connection.isPresent()) {
@@ -80,17 +83,18 @@ record CredentialChecker(DeclaredNames declared, ItemDiagnostics diagnostics) {
   }
 
   /** Warns if a value from outside stands before the end of the host. */
-  private void checkServer(Expr url) {
+  private void checkServer(String type, Expr url) {
     StringBuilder before = new StringBuilder();
     for (Expr part : url instanceof Expr.Template text ? text.parts() : List.of(url)) {
       if (part instanceof Expr.Path path && List.of("input", "message").contains(path.head())) {
         if (before.toString().matches("(\\w+://[^/?]*)?")) {
           diagnostics.warning(
-              DiagnosticCode.SECRET_TO_ANY_HOST,
+              TaskDescriptions.warningCode(type, DiagnosticCode.SECRET_TO_ANY_HOST),
               part.span(),
               ExpressionPrinter.path(path)
                   + " chooses the server that gets the secrets of the task",
-              "use a connection or write the host; else restrict the secrets with secrets.hosts");
+              (type.equals(TaskDescriptions.SMTP_SEND) ? "" : "use a connection or ")
+                  + "write the host; else restrict the secrets with secrets.hosts");
         }
         return;
       }

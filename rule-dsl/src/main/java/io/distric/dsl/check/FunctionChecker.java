@@ -178,7 +178,7 @@ record FunctionChecker(ItemDiagnostics diagnostics) {
           DiagnosticCode.BAD_ARGUMENT,
           at,
           "the holiday " + ExpressionPrinter.shown(holiday) + " is no date",
-          "write it as @2027-03-26");
+          "write it as \"2027-03-26\"");
     }
   }
 

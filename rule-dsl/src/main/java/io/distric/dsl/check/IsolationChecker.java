@@ -20,7 +20,7 @@ record IsolationChecker(ItemDiagnostics diagnostics) {
    * @param type type of the task; empty if the options apply to several tasks
    */
   void check(Expr.Entry option, Options options, String type) {
-    if (TaskDescriptions.isBuiltIn(type)) {
+    if (TaskDescriptions.isBuiltIn(type) && !TaskDescriptions.isAddition(type)) {
       diagnostics.warning(
           TaskDescriptions.warningCode(type, DiagnosticCode.WITHOUT_EFFECT),
           option.value().span(),

@@ -114,7 +114,7 @@ record OptionsChecker(ExpressionChecker expressions, ItemDiagnostics diagnostics
               : "use notify.webhook, or remove this option");
     } else if (option.key().equals(TaskSettings.SIGN)) {
       new SignChecker(expressions, diagnostics).check(option.value());
-    } else if (TaskDescriptions.of(type).isPresent()) {
+    } else if (!TaskDescriptions.canBeCommand(type)) {
       expressions.kind(option.value());
     } else if (!(option.value() instanceof Expr.ListOf(List<Expr> codes, _)
         && codes.stream().allMatch(OptionsChecker::isExitCode))) {

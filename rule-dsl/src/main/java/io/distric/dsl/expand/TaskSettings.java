@@ -37,14 +37,13 @@ public final class TaskSettings {
 
   /** Returns whether tasks of a type read an option. */
   public static boolean reads(String type, String option) {
-    return TaskDescriptions.of(type)
-        .map(task -> task.hasOption(option))
-        .orElse(!type.isEmpty() && option.equals(OK));
+    return TaskDescriptions.of(type).filter(task -> task.hasOption(option)).isPresent()
+        || (option.equals(OK) && !type.isEmpty() && TaskDescriptions.canBeCommand(type));
   }
 
   /** Returns whether a task accepts exit codes, and so must be a command. */
   public static boolean acceptsExitCodes(String type, Options options) {
-    return TaskDescriptions.of(type).isEmpty() && !of(type, options).isEmpty();
+    return TaskDescriptions.canBeCommand(type) && !of(type, options).isEmpty();
   }
 
   /** Returns the parameters of a valid task, followed by its settings if it has any. */

@@ -251,7 +251,7 @@ public enum DiagnosticCode {
   CARRY_SUGGESTED("R810", "a loop passes a value on without carry"),
   OTHER_ANSWER_UNREAD("R811", "a task also runs after an answer that is no consent"),
   START_SUGGESTED("R812", "a rule runs and signals a workflow without start"),
-  BAD_READING_TASK("R816", "a task does not fit the built-in table.get or workers.list"),
+  BAD_READING_TASK("R816", "a task does not fit the built-in smtp.send, table.get or workers.list"),
   EARLIER_MEANING("R820", "a stored item keeps the results of an earlier release"),
   FINISH_CUTS_ROUND("R835", "a finish stands between two tasks of a round with carry"),
   STATUS_OF_UNDONE("R836", "the status of a task stays completed after its undo"),

@@ -18,6 +18,7 @@ final class MessageDescriptions {
 
   static List<TaskDescription> all() {
     return List.of(
+        mail(),
         TaskDescription.of(
                 "message.send",
                 COORDINATOR,
@@ -59,5 +60,37 @@ final class MessageDescriptions {
                 BOOLEAN,
                 "`false`",
                 "`true`: the broker keeps the message for later subscribers"));
+  }
+
+  private static TaskDescription mail() {
+    return TaskDescription.of(
+            TaskDescriptions.SMTP_SEND, TaskDescription.Origin.HIDEABLE, "Sends an email.")
+        .required(
+            "server",
+            TEXT,
+            "`smtps://HOST:465` for TLS, or `smtp://HOST:587` for STARTTLS; these ports are the"
+                + " defaults")
+        .required("from", TEXT, "one address, such as `shop@example.com`")
+        .required("to", ANY, "one address, or a list of them")
+        .required("subject", TEXT, "at most 1000 characters; line breaks become spaces")
+        .required("text", TEXT, "the body, as plain text")
+        .optional("html", TEXT, "none", "the same body as HTML; put values into `escape_xml`")
+        .optional("from_name", TEXT, "none", "the name of the sender")
+        .optional("cc", ANY, "none", "like `to`")
+        .optional("bcc", ANY, "none", "like `to`, but hidden from the recipients")
+        .optional("reply_to", TEXT, "none", "one address for replies")
+        .optional("user", TEXT, "no login", "user name for the login")
+        .optional("password", TEXT, "none", "its password, as `secret(\"name\")`")
+        .optional(
+            "authorities",
+            TEXT,
+            "those of the JVM",
+            "certificates that sign that of the server, as PEM")
+        .optional(
+            "tls",
+            BOOLEAN,
+            "`true`",
+            "`false`: no encryption; only with `smtp://`, and without a login")
+        .result("message_id", TEXT, "the header `Message-ID`; all attempts have the same");
   }
 }

@@ -44,6 +44,12 @@ public final class TaskDescriptions {
   /** Type of the task that evaluates a decision. */
   public static final String DECISION_EVALUATE = "decision.evaluate";
 
+  /** Type of the task that sends a mail. */
+  public static final String SMTP_SEND = "smtp.send";
+
+  private static final int LEVEL_OF_PREVIEW_5 = 8;
+  private static final int LEVEL_OF_RELEASE_2 = 10;
+
   /** All descriptions, ordered by type. */
   public static final List<TaskDescription> ALL =
       Stream.of(
@@ -93,7 +99,20 @@ public final class TaskDescriptions {
 
   /** Returns whether a type is built in, although preview 5 has left its name to users. */
   public static boolean isRecent(String type) {
-    return type.equals(TABLE_GET) || type.equals(WORKERS_LIST);
+    return TaskTraits.level(type) > LEVEL_OF_PREVIEW_5;
+  }
+
+  /**
+   * Returns whether a type is built in, although release 2.0.0 has left its name to users. Their
+   * commands and plugins with such a name keep all their options.
+   */
+  public static boolean isAddition(String type) {
+    return TaskTraits.level(type) > LEVEL_OF_RELEASE_2;
+  }
+
+  /** Returns whether tasks of a type can have the options of commands. */
+  public static boolean canBeCommand(String type) {
+    return !BY_TYPE.containsKey(type) || isAddition(type);
   }
 
   /**

@@ -31,7 +31,7 @@ import java.util.Map;
  * @param grace how long the running tasks of {@code distric worker} can finish after SIGTERM; the
  *     others start again on other workers
  * @param resultBytesMax maximum size of a task's result; with a larger one, the task fails
- * @param httpPrivateAllowed whether HTTP tasks can call loopback and private addresses
+ * @param httpPrivateAllowed whether HTTP and mail tasks can call loopback and private addresses
  * @param labels labels of this worker, such as {@code gpu=yes,disk=ssd}, by which tasks choose
  *     workers with the option {@code locality}. The label {@code zone} is {@code node.zone}
  */

@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
  *
  * @param dir folder with one file for each secret; empty: only the variables {@code
  *     DISTRIC_SECRET_NAME}, and stores in plugins
- * @param hosts restricts secrets to HTTP requests to some hosts, such as {@code
+ * @param hosts restricts secrets to HTTP and SMTP with some hosts, such as {@code
  *     pay_token=https://pay.example https://*.pay.example,mail_key=mail.example:8443}. A host
  *     without {@code https://} also allows HTTP. No task can use a secret whose list is empty
  */

@@ -66,4 +66,13 @@ public final class ClientTls {
           e);
     }
   }
+
+  /** Returns the trust in some authorities, whose certificates have the format PEM. */
+  public static TrustManager trust(String authorities) throws IOException {
+    try {
+      return CertificateFiles.trust(PemFile.of("authorities", authorities).certificates());
+    } catch (GeneralSecurityException e) {
+      throw new IOException("the authorities cannot be used: " + e.getMessage(), e);
+    }
+  }
 }

@@ -79,6 +79,24 @@ final class OwnTaskTypesTest {
     }
   }
 
+  @Test
+  void shouldLeaveTheNameOfTheMailTaskToAWorkflowOfAnOlderRelease() throws Exception {
+    // given
+    String catalog = CATALOG.replace("http.put", "smtp.send");
+    LocalNode.start(EngineFeature.MAIL_TASK.level() - 1, dir, catalog).close();
+
+    // when
+    try (LocalNode node = LocalNode.start(dir, catalog);
+        ScriptedWorker worker = new ScriptedWorker("own", "smtp.send", 1)) {
+      String instance = start(node, "put");
+
+      // then
+      assertWaits(node, instance);
+      worker.connect(List.of(node));
+      worker.awaitAttempts(1);
+    }
+  }
+
   /** A workflow that starts later and takes longer ends, and the instance is still open. */
   private static void assertWaits(LocalNode node, String instance) throws Exception {
     assertEquals("completed", node.result("{\"t\":\"echo\"}").getString("status"));

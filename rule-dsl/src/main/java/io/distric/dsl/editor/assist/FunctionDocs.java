@@ -57,7 +57,7 @@ public final class FunctionDocs {
               "add_working_days(time: timestamp, days: int, zone?: string, holidays?: list):"
                   + " timestamp",
               "Adds up to 1000 business days: Monday to Friday, except holidays such as"
-                  + " `[@2027-03-26]`. Keeps the local time. Missing if a holiday is no date."),
+                  + " `[\"2027-03-26\"]`. Keeps the local time. Missing if a holiday is no date."),
           doc(Builtin.TODAY, "today(): timestamp", "Midnight (UTC) of the day of `now()`."),
           doc(
               Builtin.ROUND,

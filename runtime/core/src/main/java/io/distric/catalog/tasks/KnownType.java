@@ -116,10 +116,13 @@ public record KnownType(
 
   /**
    * Describes a type of users for checks and editors. A type without a signature accepts all
-   * parameters, unless a built-in description has its name.
+   * parameters, unless a built-in task of release 2.0.0 has its name.
    */
   public Optional<TaskDescription> description() {
-    if (builtIn || (signature == null && TaskDescriptions.of(type).isPresent())) {
+    if (builtIn
+        || (signature == null
+            && TaskDescriptions.of(type).isPresent()
+            && !TaskDescriptions.isAddition(type))) {
       return Optional.empty();
     }
     TaskSignature known = signature == null ? TaskSignature.of("").acceptingOthers() : signature;

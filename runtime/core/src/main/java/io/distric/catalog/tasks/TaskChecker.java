@@ -108,8 +108,12 @@ public final class TaskChecker {
     // A worker can have a type of its own with this name, and with other parameters.
     boolean certain = onNode && !(plugin instanceof HideableTask) && !isPackaged(type);
     Severity severity = certain ? Severity.ERROR : Severity.WARNING;
+    DiagnosticCode code =
+        plugin instanceof HideableTask
+            ? TaskDescriptions.warningCode(type, DiagnosticCode.BAD_PARAMETERS)
+            : DiagnosticCode.BAD_PARAMETERS;
     for (String fault : faults(plugin, ConstantParams.of(params))) {
-      report(DiagnosticCode.BAD_PARAMETERS, severity, span, type + ": " + fault, "");
+      report(code, severity, span, type + ": " + fault, "");
     }
   }
 

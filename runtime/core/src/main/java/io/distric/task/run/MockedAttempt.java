@@ -6,6 +6,7 @@ import io.distric.dsl.ast.TaskConnection;
 import io.distric.dsl.ast.TaskError;
 import io.distric.dsl.expand.SecretCalls;
 import io.distric.dsl.expand.TaskSettings;
+import io.distric.dsl.task.TaskDescriptions;
 import io.distric.protocol.Assignment;
 import io.distric.protocol.TaskReferences;
 import io.distric.secret.Secrets;
@@ -19,6 +20,7 @@ import io.distric.task.http.HttpCall;
 import io.distric.task.http.HttpStatuses;
 import io.distric.task.http.HttpTask;
 import io.distric.task.http.UnresolvedException;
+import io.distric.task.mail.MailTask;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -141,8 +143,11 @@ public sealed interface MockedAttempt {
     }
   }
 
-  /** Returns why an HTTP task would refuse its input on a node. Empty for other tasks. */
+  /** Returns why an HTTP task or a mail would be refused on a node. Empty for other tasks. */
   default Optional<String> refusalOnNode(Assignment task) {
+    if (task.type().equals(TaskDescriptions.SMTP_SEND)) {
+      return refusalOfMail(task);
+    }
     if (!isHttp(task.type())) {
       return Optional.empty();
     }
@@ -164,6 +169,16 @@ public sealed interface MockedAttempt {
       return Optional.empty();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
+      return Optional.empty();
+    }
+  }
+
+  private static Optional<String> refusalOfMail(Assignment task) {
+    try {
+      Map<String, Object> known = new LinkedHashMap<>(PlainJson.readObject(task.input()));
+      task.references().secrets().forEach(it -> known.remove(it.pointer().split("/", -1)[1]));
+      return MailTask.refusal(known);
+    } catch (IOException e) {
       return Optional.empty();
     }
   }

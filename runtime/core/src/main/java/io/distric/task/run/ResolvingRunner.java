@@ -13,6 +13,8 @@ import io.distric.task.http.ConnectionSettings;
 import io.distric.task.http.HttpAccess;
 import io.distric.task.http.SecretDestinations;
 import io.distric.task.http.UnresolvedException;
+import io.distric.task.mail.MailSecrets;
+import io.distric.task.mail.MailTask;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BiFunction;
@@ -44,8 +46,12 @@ final class ResolvingRunner {
       throws InterruptedException {
     AttemptSecrets used = new AttemptSecrets(secrets);
     try {
-      new SecretDestinations(secrets.hosts(), used)
-          .check(assignment, registry.isHttp(assignment.type()));
+      if (registry.find(assignment.type()) instanceof MailTask) {
+        MailSecrets.check(assignment, secrets.hosts(), used);
+      } else {
+        new SecretDestinations(secrets.hosts(), used)
+            .check(assignment, registry.isHttp(assignment.type()));
+      }
     } catch (UnresolvedException e) {
       // A mask would show whether a text of the author equals a part of a secret.
       return failure(assignment, e);

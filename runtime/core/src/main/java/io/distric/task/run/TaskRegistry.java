@@ -6,6 +6,7 @@ import io.distric.config.NodeConfig;
 import io.distric.config.ProxyConfig;
 import io.distric.config.SecretsConfig;
 import io.distric.dsl.ast.Isolation;
+import io.distric.dsl.task.TaskDescriptions;
 import io.distric.job.Jobs;
 import io.distric.protocol.Assignment;
 import io.distric.protocol.AttemptId;
@@ -26,7 +27,10 @@ import io.distric.task.http.HttpTask;
 import io.distric.task.http.PrivateAddresses;
 import io.distric.task.isolation.IsolatedTask;
 import io.distric.task.isolation.TaskIsolation;
+import io.distric.task.mail.MailTask;
+import io.distric.task.mail.MailTransport;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -130,6 +134,7 @@ public final class TaskRegistry {
       HttpTask task = new HttpTask(kind, config.resultBytesMax(), registry.http);
       builtIn.add(kind.isReserved() ? task : new HttpShortForm(task));
     }
+    builtIn.add(new MailTask(config.httpPrivateAllowed(), InstantSource.system()));
     builtIn.forEach(registry::addBuiltIn);
     more.forEach(plugin -> registry.add(plugin, "the application"));
     if (!config.pluginsDir().isEmpty()) {
@@ -229,6 +234,13 @@ public final class TaskRegistry {
     return null;
   }
 
+  /** Gives the built-in {@code smtp.send} its transport. */
+  public void sendMailWith(MailTransport transport) {
+    if (plugins.get(TaskDescriptions.SMTP_SEND) instanceof MailTask task) {
+      task.use(transport);
+    }
+  }
+
   /** Closes the connections to brokers. */
   public void closeSenders() {
     senders.forEach(SendingTask::close);
@@ -279,6 +291,7 @@ public final class TaskRegistry {
       case InlineTask _ -> TaskThread.EVENT_LOOP;
       case BuiltInTasks.Sleep _ -> TaskThread.WAITING;
       case HttpTask _, HttpShortForm _ -> TaskThread.VIRTUAL;
+      case MailTask _ -> TaskThread.VIRTUAL;
       case null -> TaskThread.EVENT_LOOP; // an unknown type fails at once
       case TaskPlugin _ -> TaskThread.PLATFORM;
     };

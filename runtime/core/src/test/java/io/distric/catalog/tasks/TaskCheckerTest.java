@@ -8,12 +8,15 @@ import io.distric.dsl.read.SourceReader;
 import io.distric.dsl.source.Diagnostic;
 import io.distric.dsl.source.Severity;
 import io.distric.dsl.source.SourceText;
+import io.distric.dsl.task.TaskDescription;
 import io.distric.task.HideableTask;
 import io.distric.task.api.TaskContext;
 import io.distric.task.api.TaskOutcome;
+import io.distric.task.api.TaskPlugin;
 import io.distric.task.run.TaskRegistry;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
 final class TaskCheckerTest {
@@ -71,6 +74,37 @@ final class TaskCheckerTest {
             "http.patch needs the parameter 'url'",
             "http.patch: ok must be a list of statuses from 200 to 599, such as [200, 404]"),
         found.stream().map(Diagnostic::message).toList());
+  }
+
+  @Test
+  void shouldNotApplyTheParametersOfTheMailTaskToAWorkersType() {
+    // given
+    SourceText text =
+        new SourceText(
+            "a.distric", "workflow a { task b: smtp.send { to: \"Ann\", template: 7 } }");
+    Workflow workflow = new SourceReader().read(text).model().workflows().getFirst();
+    TaskRegistry tasks = TaskRegistry.load(NodeConfig.defaults().execute());
+    TaskTypes withWorker =
+        new TaskTypes() {
+          @Override
+          public TaskPlugin find(String type) {
+            return Objects.requireNonNull(tasks.find(type));
+          }
+
+          @Override
+          public List<TaskDescription> described() {
+            return KnownType.of("smtp.send", true, 1, List.of()).description().stream().toList();
+          }
+        };
+
+    // then
+    assertEquals(List.of(), TaskChecker.checkOffline(workflow, withWorker, "a.distric"));
+    assertEquals(
+        List.of("R816"),
+        TaskChecker.checkOffline(workflow, tasks::find, "a.distric").stream()
+            .map(Diagnostic::code)
+            .distinct()
+            .toList());
   }
 
   @Test

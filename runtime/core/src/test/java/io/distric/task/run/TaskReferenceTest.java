@@ -13,6 +13,7 @@ import io.distric.dsl.source.SourceText;
 import io.distric.dsl.task.TaskDescription;
 import io.distric.dsl.task.TaskDescription.Origin;
 import io.distric.dsl.task.TaskDescriptions;
+import io.distric.dsl.task.TaskTraits;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -75,7 +76,33 @@ final class TaskReferenceTest {
   void shouldRememberTheOwnerOfEveryNameThatUsersCanHave() {
     for (TaskDescription task : TaskDescriptions.ALL) {
       assertEquals(task.origin().isHideable(), TaskOwners.ALL.contains(task.type()), task.type());
+      assertTrue(TaskTraits.level(task.type()) > 0, "TaskTraits lacks " + task.type());
     }
+  }
+
+  @Test
+  void shouldKeepTheReleasedGroupsAndTraits() {
+    assertEquals(
+        List.of(
+            "own-task-types-undecided [http.delete, http.head, http.options, http.patch, http.put,"
+                + " kafka.send, message.send, mqtt.send, sql.transaction, table.delete, table.put]",
+            "own-task-types-undecided-7 [decision.evaluate]",
+            "own-task-types-undecided-9 [table.get, workers.list]"),
+        TaskOwners.GROUPS.stream()
+            .limit(3)
+            .map(it -> it.undecidedKey() + " " + it.types())
+            .toList());
+    assertEquals(
+        "[core.echo, core.fail, core.noop, core.sleep, decision.evaluate, http.get, http.head,"
+            + " http.options, table.get, workers.list]",
+        TaskDescriptions.ALL.stream()
+            .map(TaskDescription::type)
+            .filter(
+                it ->
+                    !TaskDescriptions.isAddition(it)
+                        && TaskTraits.effect(it) == TaskTraits.Effect.NONE)
+            .toList()
+            .toString());
   }
 
   @Test

@@ -274,7 +274,8 @@ final class TaskRunnerTest {
             "http.post",
             "http.put",
             "http.request",
-            "notify.webhook"),
+            "notify.webhook",
+            "smtp.send"),
         registry.types());
   }
 

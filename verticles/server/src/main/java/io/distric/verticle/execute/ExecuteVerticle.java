@@ -20,6 +20,7 @@ import io.distric.task.run.TaskRunner;
 import io.distric.task.run.TaskThread;
 import io.distric.telemetry.Metrics;
 import io.distric.tracing.Tracing;
+import io.distric.verticle.execute.mail.VertxMail;
 import io.distric.verticle.process.ResourceSampler;
 import io.distric.verticle.process.SecretAnswer;
 import io.distric.verticle.vertx.Delivery;
@@ -154,6 +155,7 @@ public final class ExecuteVerticle extends VerticleBase {
       reports.whenStored(report -> agent.onStored(report, attempts));
     }
     threads = new AttemptThreads(context, runner, agent, this::onReturned);
+    registry.sendMailWith(new VertxMail(context));
     liveLogs = new LiveLogSender(vertx, context, session, attempts, reports::isRecovering);
     Gauge.builder(Metrics.TASKS_RUNNING, attempts, RunningAttempts::size).register(meters);
     Gauge.builder(Metrics.TASKS_STUCK, attempts, RunningAttempts::stuck).register(meters);

@@ -9,6 +9,7 @@ import io.distric.grpc.v1.Hello;
 import io.distric.grpc.v1.TaskType;
 import io.distric.protocol.WorkerHello;
 import io.distric.security.AgentIdentity;
+import io.distric.verticle.link.wire.WorkerMessages;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -84,7 +85,7 @@ final class WorkerScope {
           hello.getTaskTypesList().stream()
               .filter(type -> !allows(type))
               .limit(LOGGED_TYPES_MAX)
-              .map(type -> VisibleText.of(type.getName()))
+              .map(type -> VisibleText.of(WorkerMessages.typeName(type)))
               .toList(),
           agent == null ? "key" : "certificate",
           agent == null ? scope.taskTypes() : agent.types());
@@ -105,6 +106,7 @@ final class WorkerScope {
   }
 
   private boolean allows(TaskType type) {
-    return agent == null ? scope.taskTypes().allows(type.getName()) : agent.allows(type.getName());
+    String name = WorkerMessages.typeName(type);
+    return agent == null ? scope.taskTypes().allows(name) : agent.allows(name);
   }
 }

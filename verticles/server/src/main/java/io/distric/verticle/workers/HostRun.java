@@ -46,7 +46,7 @@ record HostRun(
   static HostRun of(JsonBody body) {
     Map<String, Value> given = body.fields().fields();
     String command = name(body.text("command"), "command");
-    if (TaskDescriptions.of(command).isPresent()) {
+    if (!TaskDescriptions.canBeCommand(command)) {
       throw RefusedException.badParameter(
           "'%s' is a task of DistriC; name a command of the agents, such as host.uptime"
               .formatted(command),

@@ -8,6 +8,7 @@ import io.distric.api.WorkerFeature;
 import io.distric.command.Command;
 import io.distric.command.TaskOwners;
 import io.distric.command.TraceContext;
+import io.distric.dsl.task.TaskDescriptions;
 import io.distric.grpc.v1.Assignments;
 import io.distric.grpc.v1.AwaitedEnd;
 import io.distric.grpc.v1.Ended;
@@ -47,6 +48,8 @@ public final class WorkerMessages {
   private static final long CERTIFICATE_END_MAX =
       Instant.parse("9999-12-31T23:59:59Z").toEpochMilli();
 
+  private static final String BUILT_IN = "built-in.";
+
   private WorkerMessages() {}
 
   public static Hello encode(WorkerHello hello) {
@@ -70,7 +73,7 @@ public final class WorkerMessages {
     for (WorkerHello.Slots slots : hello.tasks()) {
       encoded.addTaskTypes(
           TaskType.newBuilder()
-              .setName(slots.type())
+              .setName(offeredName(slots))
               .setSlots(slots.capacity())
               .setRunning(slots.running())
               .setStuck(slots.stuck())
@@ -83,6 +86,23 @@ public final class WorkerMessages {
               .setIsolatedSlots(slots.isolatedCapacity()));
     }
     return encoded.build();
+  }
+
+  /**
+   * A leader of release 2.0.0 does not know that users can own a newer built-in type. While their
+   * worker is away, it would give their tasks to the built-in one. The prefix prevents this.
+   */
+  private static String offeredName(WorkerHello.Slots slots) {
+    return slots.hideable() && TaskDescriptions.isAddition(slots.type())
+        ? BUILT_IN + slots.type()
+        : slots.type();
+  }
+
+  /** Returns the name that workflows use for an offered type. */
+  public static String typeName(TaskType offered) {
+    String name = offered.getName();
+    String rest = name.startsWith(BUILT_IN) ? name.substring(BUILT_IN.length()) : name;
+    return offered.getHideable() && TaskDescriptions.isAddition(rest) ? rest : name;
   }
 
   public static String session(Hello hello) {
@@ -104,7 +124,7 @@ public final class WorkerMessages {
     for (TaskType type : hello.getTaskTypesList()) {
       slots.add(
           new WorkerHello.Slots(
-              type.getName(),
+              typeName(type),
               type.getSlots(),
               type.getRunning(),
               type.getHideable(),

@@ -3,7 +3,11 @@ package io.distric.verticle.link.wire;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.distric.grpc.v1.Hello;
+import io.distric.grpc.v1.TaskType;
+import io.distric.protocol.WorkerHello;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests how the heartbeat of a worker is decoded. */
 final class WorkerMessagesTest {
@@ -17,6 +21,29 @@ final class WorkerMessagesTest {
   @Test
   void shouldMakeControlCharactersInAVersionVisible() {
     assertEquals("1\\u000a2", decodedVersion("1\n2"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "smtp.send, true, built-in.smtp.send",
+    "smtp.send, false, smtp.send",
+    "http.put, true, http.put"
+  })
+  void shouldHideOnlyNewBuiltInTypesFromOlderLeaders(String type, boolean builtIn, String offered) {
+    // given
+    Hello hello =
+        Hello.newBuilder()
+            .setWorker("w")
+            .setBoot("b")
+            .addTaskTypes(TaskType.newBuilder().setName(offered).setHideable(builtIn))
+            .build();
+
+    // when
+    WorkerHello decoded = WorkerMessages.decode(hello, "address", "", 0, new StreamSignatures());
+
+    // then
+    assertEquals(type, decoded.tasks().getFirst().type());
+    assertEquals(offered, WorkerMessages.encode(decoded).getTaskTypes(0).getName());
   }
 
   private static String decodedVersion(String version) {

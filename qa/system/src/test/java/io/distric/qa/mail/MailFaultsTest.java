@@ -1,0 +1,149 @@
+package io.distric.qa.mail;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.distric.qa.fixtures.LocalCluster;
+import io.vertx.core.json.JsonObject;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Tests the errors of {@code smtp.send}, their retries and their possible effects. */
+final class MailFaultsTest {
+
+  private static MailNode node;
+
+  @BeforeAll
+  static void start(@TempDir Path dir) throws Exception {
+    node = MailNode.start(dir, "secrets.hosts", "mail=127.0.0.1");
+  }
+
+  @AfterAll
+  static void stop() {
+    node.close();
+  }
+
+  private static JsonObject mail(FaultyMailServer server) {
+    return MailNode.mail(server.url()).put("tls", false);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "greeting, close, connect_failed, 2, false",
+    "greeting, reset, connect_failed, 2, false",
+    "greeting, flood, connect_failed, 2, false",
+    "greeting, 421 busy, connect_failed, 2, false",
+    "EHLO, 250 SIZE 10, bad_input, 1, false",
+    "MAIL, 530 log in first, auth_failed, 2, false",
+    "RCPT, 450 try again, connect_failed, 2, false",
+    "RCPT, 550 unknown, bad_input, 1, false",
+    "DATA, close, connect_failed, 2, false",
+    "., 451 try again, connect_failed, 2, false",
+    "., 554 spam, bad_input, 1, false",
+    "., close, connection_lost, 2, true",
+    "., reset, connection_lost, 2, true",
+    "., nonsense, connection_lost, 2, true",
+    "QUIT, reset, completed, 1, true"
+  })
+  void shouldTellWhetherAMailMayHaveLeft(
+      String point, String fault, String end, int attempts, boolean stands) throws Exception {
+    try (FaultyMailServer server = new FaultyMailServer(point, fault)) {
+      // when
+      JsonObject task = node.send("plain", mail(server));
+
+      // then
+      MailNode.assertEnd(end, task);
+      assertEquals(attempts, task.getInteger("attempt"));
+      assertEquals(stands, task.getBoolean("stands"));
+      assertTrue(
+          server.lines.stream().filter(it -> it.startsWith("Message-ID")).distinct().count() <= 1);
+    }
+  }
+
+  @Tag("all")
+  @ParameterizedTest
+  @CsvSource({"DATA, connect_timeout, false", "., timeout, true"})
+  void shouldCloseTheConnectionToASilentServer(String point, String end, boolean stands)
+      throws Exception {
+    try (FaultyMailServer server = new FaultyMailServer(point, "silence")) {
+      // when
+      JsonObject task = node.send("hurried", mail(server));
+
+      // then
+      MailNode.assertEnd(end, task);
+      assertEquals(stands, task.getBoolean("stands"));
+      LocalCluster.await("the connection ends", () -> server.ended.get() == 1);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "to, 'ann@example.test, eve@example.test'",
+    "cc, 'ann@example.test\nBcc: eve@example.test'",
+    "bcc, Ann <eve@example.test>",
+    "to, eve%other.test@example.test",
+    "from, 'shop@example.test\n'",
+    "reply_to, 'a@example.test\rTo: eve@example.test'",
+    "to,",
+    "text,",
+    "tls, no"
+  })
+  void shouldRefuseInvalidParametersWithoutAConnection(String name, String value) throws Exception {
+    try (FaultyMailServer server = new FaultyMailServer("QUIT", "close")) {
+      MailNode.assertEnd("bad_input", node.send("plain", mail(server).put(name, value)));
+      assertEquals(List.of(), server.lines);
+    }
+  }
+
+  @Test
+  void shouldSendAPasswordOnlyOverTlsToItsHost() throws Exception {
+    try (FaultyMailServer server = new FaultyMailServer("QUIT", "close")) {
+      // given
+      JsonObject login = mail(server).put("user", "shop");
+      String otherHost = server.url().replace("127.0.0.1", "localhost");
+
+      // then
+      MailNode.assertEnd("bad_input", node.send("login", login));
+      MailNode.assertEnd("bad_connection", node.send("login", login.put("tls", true)));
+      MailNode.assertEnd("forbidden", node.send("login", login.put("server", otherHost)));
+      MailNode.assertEnd("forbidden", node.send("telling", mail(server)));
+      assertFalse(server.lines.stream().anyMatch(it -> it.matches("(AUTH|MAIL).*")));
+    }
+  }
+
+  @Test
+  void shouldRefuseAPrivateAddress(@TempDir Path dir) throws Exception {
+    try (FaultyMailServer server = new FaultyMailServer("QUIT", "close");
+        MailNode guarded = MailNode.start(dir, "execute.httpPrivateAllowed", "false")) {
+      MailNode.assertEnd("forbidden", guarded.send("plain", mail(server)));
+      assertEquals(List.of(), server.lines);
+    }
+  }
+
+  @Tag("all")
+  @Test
+  void shouldRunACommandWithTheSameName(@TempDir Path dir, @TempDir Path commands)
+      throws Exception {
+    // given
+    Path script = Files.writeString(commands.resolve("smtp.send"), "#!/bin/sh\necho own\n");
+    Files.setPosixFilePermissions(script, PosixFilePermissions.fromString("rwx------"));
+
+    try (MailNode other = MailNode.start(dir, "execute.commandsDir", commands.toString())) {
+      // when
+      JsonObject task = other.send("plain", new JsonObject());
+
+      // then
+      assertEquals("own", task.getJsonObject("result").getString("stdout").strip());
+    }
+  }
+}

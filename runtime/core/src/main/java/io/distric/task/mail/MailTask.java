@@ -1,0 +1,212 @@
+package io.distric.task.mail;
+
+import io.distric.dsl.ast.TaskError;
+import io.distric.dsl.task.TaskDescription;
+import io.distric.dsl.task.TaskDescriptions;
+import io.distric.security.ClientTls;
+import io.distric.task.HideableTask;
+import io.distric.task.api.TaskContext;
+import io.distric.task.api.TaskOutcome;
+import io.distric.task.http.PrivateAddresses;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
+
+/** The task {@code smtp.send}. Thread-safe. An attempt blocks its thread. */
+public final class MailTask implements HideableTask {
+
+  private static final TaskDescription DESCRIPTION =
+      TaskDescriptions.of(TaskDescriptions.SMTP_SEND).orElseThrow();
+
+  /** Maximum time for all before the last line of a mail. */
+  private static final Duration DIALOGUE_MAX = Duration.ofMinutes(1);
+
+  /** The dialogue ends before the time limit of the attempt, which leaves the effect unknown. */
+  private static final int DIALOGUE_PERCENT = 80;
+
+  private final boolean privateAllowed;
+  private final InstantSource clock;
+  private volatile @Nullable MailTransport transport;
+
+  /**
+   * Creates the task. It can check parameters at once, but needs {@link #use} to run.
+   *
+   * @param privateAllowed whether a server can have a loopback or private address
+   */
+  public MailTask(boolean privateAllowed, InstantSource clock) {
+    this.privateAllowed = privateAllowed;
+    this.clock = clock;
+  }
+
+  /** Sets the transport, which exists only when the event loops run. */
+  public void use(MailTransport started) {
+    transport = started;
+  }
+
+  @Override
+  public String name() {
+    return TaskDescriptions.SMTP_SEND;
+  }
+
+  @Override
+  public List<String> validate(Map<String, Object> constants) {
+    List<String> faults = new ArrayList<>(faults(constants));
+    if (constants.containsKey("password")) {
+      faults.add("every viewer of the catalog can read the password; use secret(\"name\")");
+    }
+    return faults;
+  }
+
+  /**
+   * Returns why a node would refuse some parameters of a mocked task. Empty if they seem to be for
+   * a user's task with the same name.
+   */
+  public static Optional<String> refusal(Map<String, Object> known) {
+    return known.get("server") instanceof String server
+            && server.matches("smtps?://.*")
+            && DESCRIPTION.names().containsAll(known.keySet())
+        ? faults(known).stream().findFirst()
+        : Optional.empty();
+  }
+
+  private static List<String> faults(Map<String, Object> known) {
+    MailParameters given = new MailParameters(known);
+    List<String> faults = new ArrayList<>();
+    for (String name : known.keySet()) {
+      try {
+        Object _ =
+            switch (name) {
+              case "server" -> MailServer.of(given);
+              case "from", "reply_to" -> given.address(name);
+              case "to", "cc", "bcc" -> given.addresses(name);
+              case "subject", "from_name" -> given.line(name);
+              default -> name;
+            };
+      } catch (IllegalArgumentException e) {
+        faults.add(String.valueOf(e.getMessage()));
+      }
+    }
+    return faults;
+  }
+
+  @Override
+  public TaskOutcome execute(TaskContext context) throws InterruptedException, ExecutionException {
+    MailParameters given = new MailParameters(context.input());
+    Mail mail;
+    MailTransport.Access access;
+    try {
+      checkNames(given);
+      mail = Mail.of(given, context.idempotencyKey());
+      MailServer server = MailServer.of(given);
+      Optional<InetAddress> address = resolve(server.host());
+      if (address.isEmpty()) {
+        return failure(
+            TaskError.FORBIDDEN,
+            server + " is a private address, and execute.httpPrivateAllowed is false");
+      }
+      String authorities = given.text("authorities");
+      access =
+          new MailTransport.Access(
+              server,
+              address.get(),
+              given.text("user"),
+              given.text("password"),
+              authorities.isEmpty() ? null : ClientTls.trust(authorities));
+    } catch (IllegalArgumentException e) {
+      return failure(TaskError.BAD_INPUT, String.valueOf(e.getMessage()));
+    } catch (UnknownHostException e) {
+      return failure(TaskError.CONNECT_FAILED, "cannot resolve the mail server: " + e.getMessage());
+    } catch (IOException e) {
+      return failure(TaskError.BAD_CONNECTION, String.valueOf(e.getMessage()));
+    }
+    long millisLeft = context.deadline().toEpochMilli() - clock.millis();
+    return send(
+        access, mail, Math.min(DIALOGUE_MAX.toMillis(), millisLeft / 100 * DIALOGUE_PERCENT));
+  }
+
+  /** A mail cannot be taken back, so it does not leave without a part that its author has meant. */
+  private static void checkNames(MailParameters given) {
+    for (String name : given.values().keySet()) {
+      if (DESCRIPTION.parameter(name).isEmpty()) {
+        throw new IllegalArgumentException(
+            "the built-in smtp.send has no parameter '%s'; it has %s"
+                .formatted(name, String.join(", ", DESCRIPTION.names())));
+      }
+    }
+    DESCRIPTION.parameters().stream()
+        .filter(TaskDescription.Parameter::isRequired)
+        .forEach(it -> given.require(it.name()));
+    if (given.text("user").isEmpty() != given.text("password").isEmpty()) {
+      throw new IllegalArgumentException("a login needs both user and password");
+    }
+  }
+
+  private Optional<InetAddress> resolve(String host) throws UnknownHostException {
+    return privateAllowed
+        ? Optional.of(InetAddress.getAllByName(host)[0])
+        : PrivateAddresses.resolvePublic(host);
+  }
+
+  private TaskOutcome send(MailTransport.Access access, Mail mail, long dialogueMillis)
+      throws InterruptedException, ExecutionException {
+    // The transport takes this permit to end the mail, or this thread takes it to prevent that.
+    AtomicBoolean permit = new AtomicBoolean(true);
+    CompletableFuture<MailTransport.Result> sending =
+        Objects.requireNonNull(transport, "the worker has not started")
+            .send(access, mail, () -> permit.getAndSet(false));
+    try {
+      MailTransport.Result result = sending.get(dialogueMillis, TimeUnit.MILLISECONDS);
+      return outcome(access.server(), mail, result, !permit.getAndSet(false));
+    } catch (TimeoutException e) {
+      if (permit.getAndSet(false)) {
+        return failure(
+            TaskError.CONNECT_TIMEOUT,
+            "the mail was not sent, because %s has not taken it within %d ms; check the port, and whether it needs smtps://"
+                .formatted(access.server(), dialogueMillis));
+      }
+      return outcome(access.server(), mail, sending.get(), true);
+    } finally {
+      permit.set(false);
+      sending.cancel(false);
+    }
+  }
+
+  private static TaskOutcome outcome(
+      MailServer server, Mail mail, MailTransport.Result result, boolean committed) {
+    String notSent = "the mail was not sent to %s: %s".formatted(server, result.reason());
+    return switch (result.end()) {
+      case ACCEPTED -> TaskOutcome.completed(Map.of("message_id", mail.id()));
+      case DEFERRED -> failure(TaskError.CONNECT_FAILED, notSent);
+      case REFUSED -> failure(TaskError.BAD_INPUT, notSent);
+      case LOGIN_FAILED -> failure(TaskError.AUTH_FAILED, notSent + "; check user and password");
+      case INSECURE, BROKEN -> {
+        if (committed) {
+          yield failure(
+              TaskError.CONNECTION_LOST,
+              "%s has not confirmed the mail, but may deliver it: %s"
+                  .formatted(server, result.reason()));
+        }
+        yield result.end() == MailTransport.End.BROKEN
+            ? failure(TaskError.CONNECT_FAILED, notSent)
+            : failure(TaskError.BAD_CONNECTION, notSent + "; check server and authorities");
+      }
+    };
+  }
+
+  private static TaskOutcome failure(TaskError error, String message) {
+    return new TaskOutcome.Failed(error.code(), message, TaskError.isRetryable(error.code()));
+  }
+}
