@@ -6,6 +6,7 @@ import { assertAccessible, button, openConsole, picture, see, startBrowser, star
 const CATALOG = `
 workflow claim {
   wait review: approval("answered") with { roles: ["finance"], payload: { ok: "boolean", amount: "decimal", rate: "decimal" } }
+    while { wait reminder: 2d }
   output { answer: review.result }
 }
 workflow rounds {

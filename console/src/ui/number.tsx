@@ -64,7 +64,7 @@ export function NumberInput({ whole, ...attributes }: NumberProps) {
       </Button>
       {before && (
         <span class="callout warn row" role="alert">
-          Which number is {text.trim()}?
+          <span class="number-question">Which number is {text.trim()}?</span>
           <Button onClick={() => write(`${before}${after}`)}>{`${before}${after}`}</Button>
           <Button onClick={keepDecimals}>{`${before} with the decimals ${after}`}</Button>
         </span>
