@@ -46,6 +46,7 @@ final class WordingTest {
           "/KafkaFaults.java",
           "/KafkaSettings.java",
           "/outgoing/Failures.java",
+          "/VertxMail.java",
           "/Cli.java",
           "/OutOfMemory.java",
           "/StopWarningFilter.java",
