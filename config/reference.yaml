@@ -643,6 +643,10 @@ cluster:
   # replicated logs return to the first zone that has a coordinator that can lead; empty: all zones
   # are equal.
   leaderZones: ""
+  # GRPC addresses of future coordinators that join without `distric cluster add`, separated by
+  # commas. Such a coordinator must answer at its address, and have the same host in
+  # `replica.advertise`.
+  admit: ""
 
 # Mutual TLS between nodes, for gRPC and the replicated logs.
 tls:

@@ -21,6 +21,9 @@ import java.util.regex.Pattern;
  * @param leaderZones values of {@code node.zone} in the order of preference, separated by commas.
  *     The leaders of all replicated logs return to the first zone that has a coordinator that can
  *     lead; empty: all zones are equal
+ * @param admit gRPC addresses of future coordinators that join without {@code distric cluster add},
+ *     separated by commas. Such a coordinator must answer at its address, and have the same host in
+ *     {@code replica.advertise}
  */
 public record ClusterConfig(
     @Default("") String coordinators,
@@ -28,7 +31,8 @@ public record ClusterConfig(
     @Default("false") boolean insecure,
     @Default("30s") Duration balanceDelay,
     @Default("") String namespace,
-    @Default("") String leaderZones) {
+    @Default("") String leaderZones,
+    @Default("") String admit) {
 
   private static final Pattern ADDRESS =
       Pattern.compile("(\\[[0-9a-fA-F:.]+]|[^:\\s]+):[0-9]{1,5}");
@@ -50,7 +54,22 @@ public record ClusterConfig(
                 == ValueParser.list(leaderZones).size(),
             "leaderZones",
             "must name each zone once, e.g. east,west")
+        .require(
+            ValueParser.list(admit).stream().allMatch(it -> isAddress(it) && !it.contains("*")),
+            "admit",
+            "must be host:port without wildcards, separated by commas, e.g. node4:9090,node5:9090")
         .verify();
+  }
+
+  /** Creates settings that admit no further coordinators. */
+  public ClusterConfig(
+      String coordinators,
+      String host,
+      boolean insecure,
+      Duration balanceDelay,
+      String namespace,
+      String leaderZones) {
+    this(coordinators, host, insecure, balanceDelay, namespace, leaderZones, "");
   }
 
   /** Returns whether a text has the form {@code host:port}. */
@@ -61,6 +80,11 @@ public record ClusterConfig(
   /** Returns the addresses in {@code coordinators}. */
   public List<String> addresses() {
     return ValueParser.list(coordinators);
+  }
+
+  /** Returns the addresses in {@code admit}. */
+  public List<String> admitted() {
+    return ValueParser.list(admit);
   }
 
   /** Returns the zones in {@code leaderZones}. */

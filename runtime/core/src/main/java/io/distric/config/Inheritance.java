@@ -37,7 +37,7 @@ enum Inheritance {
       gossip: localHealthMax pauseTolerance partitionShare partitionWindow packetBytesMax
       gossip: stateBytesMax membersMax streamsMax streamTimeout packetRateMax receiveQueueMax
       gossip: loadInterval leaveTimeout compress keys keyringFile
-      cluster: host insecure balanceDelay namespace leaderZones
+      cluster: host insecure balanceDelay namespace leaderZones admit
       tls: certificateFile keyFile authoritiesFile coordinators workers clients
       console: enabled url loginDuration
       oidc: issuer clientId clientSecret name scopes audience tokenScope personClaim

@@ -111,6 +111,7 @@ public final class Cluster {
             InstantSource.system(),
             member);
     member.follow(link::peers);
+    member.newcomers().follow(peer -> link.peerAddresses().getOrDefault(peer, ""));
     Silences silences =
         new Silences(
             config.replica().electionTimeoutMin(),

@@ -19,6 +19,7 @@ import io.distric.verticle.link.LogSeat;
 import io.distric.verticle.link.PeerStatus;
 import io.distric.verticle.link.ReplicaReport;
 import io.distric.verticle.link.Startup;
+import io.distric.verticle.link.names.Newcomers;
 import io.distric.verticle.process.ResourceSampler;
 import java.io.IOException;
 import java.time.Duration;
@@ -28,10 +29,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -61,10 +60,7 @@ final class ClusterMember implements LocalCoordinator {
   private final SharedSettings settings;
   private final OtherClocks clocks = new OtherClocks();
   private final ResourceSampler resources = new ResourceSampler();
-
-  /** Ids of the nodes that an operator has allowed to join. */
-  private final Set<String> allowed = ConcurrentHashMap.newKeySet();
-
+  private final Newcomers newcomers;
   private final List<Supplier<Map<String, String>>> pausing = new CopyOnWriteArrayList<>();
 
   /** When this node caught up after its start, by {@link System#nanoTime}. */
@@ -106,6 +102,7 @@ final class ClusterMember implements LocalCoordinator {
     this.engineLevelMax = engineLevelMax;
     this.onDrain = onDrain;
     this.settings = new SharedSettings(config);
+    this.newcomers = new Newcomers(config.cluster());
     this.hadLogs = folder.hasLogs();
   }
 
@@ -202,6 +199,10 @@ final class ClusterMember implements LocalCoordinator {
   /** The logs with which the node has started are not used. */
   void forgetLogs() {
     hadLogs = false;
+  }
+
+  Newcomers newcomers() {
+    return newcomers;
   }
 
   SharedSettings settings() {
@@ -399,7 +400,7 @@ final class ClusterMember implements LocalCoordinator {
       return !settings.hasOtherPartitions(peer) && placed.wanted().contains(peer.node());
     }
     return !settings.hasOtherPartitions(peer)
-        && (config.cluster().addresses().contains(peer.address()) || allowed.contains(peer.node()));
+        && newcomers.mayJoin(peer.node(), peer.address(), peer.raftAddress());
   }
 
   @Override
@@ -428,7 +429,7 @@ final class ClusterMember implements LocalCoordinator {
     }
     return switch (change.action()) {
       case ADD -> {
-        allowed.add(change.node());
+        newcomers.allow(change.node());
         yield CompletableFuture.completedFuture(null);
       }
       case REMOVE -> {

@@ -1,4 +1,4 @@
-/** Finds host names that have led a stream to the wrong coordinator. */
+/** Checks the host names of coordinators: which lead to the wrong one, and which may join. */
 @NullMarked
 package io.distric.verticle.link.names;
 
