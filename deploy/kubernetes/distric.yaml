@@ -151,6 +151,7 @@ data:
       insecure: false
     execute:
       capacity: 256
+      grace: 20s
       isolationRequired: true
     gossip:
       host: 0.0.0.0
@@ -238,17 +239,18 @@ spec:
         app.kubernetes.io/instance: distric
         app.kubernetes.io/component: worker
       annotations:
-        distric.io/config: 8fcf2dcd5430a47b0467e6449b1f15f9b75ac0cc9049bab068cdd058f268509b
+        # Restarts these pods, one after the other, if their configuration changes.
+        distric.io/config: af17e25c084d3b80e059c463a44e8de44dcc9ca5fd6e08e5af56b66a2c8ab92d
     spec:
       # Variables such as DISTRIC_PORT, which Kubernetes would add for a service named distric, are unknown settings.
       enableServiceLinks: false
       automountServiceAccountToken: false
       securityContext:
-        runAsNonRoot: true
-        runAsUser: 65532
-        runAsGroup: 65532
         fsGroup: 65532
         fsGroupChangePolicy: OnRootMismatch
+        runAsGroup: 65532
+        runAsNonRoot: true
+        runAsUser: 65532
         seccompProfile:
           type: RuntimeDefault
       topologySpreadConstraints:
@@ -268,15 +270,17 @@ spec:
               app.kubernetes.io/name: distric
               app.kubernetes.io/instance: distric
               app.kubernetes.io/component: worker
+      terminationGracePeriodSeconds: 30
       containers:
         - name: distric
           image: distric:2.1.0-SNAPSHOT
           imagePullPolicy: IfNotPresent
           securityContext:
             allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
             capabilities:
-              drop: [ALL]
+              drop:
+              - ALL
+            readOnlyRootFilesystem: true
           resources:
             limits:
               memory: 1Gi
@@ -293,6 +297,10 @@ spec:
             - {name: http, containerPort: 8080}
             - {name: gossip, containerPort: 7946}
             - {name: gossip-udp, containerPort: 7946, protocol: UDP}
+          startupProbe:
+            httpGet: {path: /health/live, port: http}
+            periodSeconds: 2
+            failureThreshold: 150
           livenessProbe:
             httpGet: {path: /health/live, port: http}
             periodSeconds: 10
@@ -359,18 +367,18 @@ spec:
         app.kubernetes.io/instance: distric
         app.kubernetes.io/component: coordinator
       annotations:
-        # Restarts the coordinators, one after the other, if the configuration changes.
-        distric.io/config: 8fcf2dcd5430a47b0467e6449b1f15f9b75ac0cc9049bab068cdd058f268509b
+        # Restarts these pods, one after the other, if their configuration changes.
+        distric.io/config: 1cd437c932c6b33d01254fe12e012c982572775f3b28abf7464dab37e7f98226
     spec:
       # Variables such as DISTRIC_PORT, which Kubernetes would add for a service named distric, are unknown settings.
       enableServiceLinks: false
       automountServiceAccountToken: false
       securityContext:
-        runAsNonRoot: true
-        runAsUser: 65532
-        runAsGroup: 65532
         fsGroup: 65532
         fsGroupChangePolicy: OnRootMismatch
+        runAsGroup: 65532
+        runAsNonRoot: true
+        runAsUser: 65532
         seccompProfile:
           type: RuntimeDefault
       topologySpreadConstraints:
@@ -397,9 +405,10 @@ spec:
           imagePullPolicy: IfNotPresent
           securityContext:
             allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
             capabilities:
-              drop: [ALL]
+              drop:
+              - ALL
+            readOnlyRootFilesystem: true
           resources:
             limits:
               memory: 2Gi
@@ -418,6 +427,9 @@ spec:
               value: $(DISTRIC_NODE_ID).distric-coordinators.distric.svc
             - name: DISTRIC_HTTP_KEY_FILE
               value: /etc/distric/keys/http-key
+            # All names that this StatefulSet can have. Pods of an older release read the ConfigMap too, and would refuse the key.
+            - name: DISTRIC_CLUSTER_ADMIT
+              value: distric-coordinator-0.distric-coordinators.distric.svc:9090,distric-coordinator-1.distric-coordinators.distric.svc:9090,distric-coordinator-2.distric-coordinators.distric.svc:9090,distric-coordinator-3.distric-coordinators.distric.svc:9090,distric-coordinator-4.distric-coordinators.distric.svc:9090,distric-coordinator-5.distric-coordinators.distric.svc:9090,distric-coordinator-6.distric-coordinators.distric.svc:9090
             - name: DISTRIC_JAVA_OPTS
               value: "-XX:MaxRAMPercentage=60"
           ports:

@@ -44,9 +44,16 @@ backup:
 # `workers.config` take precedence.
 config: {}
 
+# Leaves out the ids of the user and the groups (65532), because OpenShift assigns its own.
+openshift: false
+
 coordinators:
-  # 3 or 5. Before you reduce the number, run `distric cluster remove` for those that will be missing.
+  # 1, 3, 5 or 7. Before you reduce the number, run `distric cluster remove`, as docs/operate/kubernetes.md describes.
   replicas: 3
+  # More replicas join without `distric cluster add`. An image of 2.0.0 needs false, unless its tag begins with 2.0.0.
+  autoJoin: true
+  # Seconds in which a coordinator must hand over its work and stop.
+  terminationGracePeriodSeconds: 60
   # Seconds that an upgrade waits after a coordinator is ready: it reaches its full speed only after a minute. Kubernetes
   # 1.34 and older ignore this for coordinators; see docs/operate/kubernetes.md.
   minReadySeconds: 60
@@ -66,6 +73,12 @@ coordinators:
   volumes: []
   volumeMounts: []
   annotations: {}
+  podLabels: {}
+  priorityClassName: ""
+  # Fields that replace or extend the security contexts of the pod and of its container. The chart's own fields fit the
+  # security standard `restricted`.
+  podSecurityContext: {}
+  securityContext: {}
   nodeSelector: {}
   tolerations: []
   affinity: {}
@@ -73,6 +86,10 @@ coordinators:
 workers:
   # Has no effect if autoscaling is enabled.
   replicas: 2
+  # An image for workers alone, for example with the programs of your tasks. Empty fields: as in `image`.
+  image: {repository: "", tag: "", pullPolicy: ""}
+  # Seconds in which a worker must stop. Running tasks get 10 s less to finish, unless `config` sets execute.grace.
+  terminationGracePeriodSeconds: 30
   # Seconds for which a new worker must be ready before an upgrade stops an old one.
   minReadySeconds: 10
   # An existing service account, for example with a role that plugins need. Empty: the default of the namespace.
@@ -91,6 +108,12 @@ workers:
   volumes: []
   volumeMounts: []
   annotations: {}
+  podLabels: {}
+  priorityClassName: ""
+  # Fields that replace or extend the security contexts of the pod and of its container. The chart's own fields fit the
+  # security standard `restricted`.
+  podSecurityContext: {}
+  securityContext: {}
   nodeSelector: {}
   tolerations: []
   affinity: {}

@@ -1,3 +1,7 @@
+{{/*
+An upgrade with --reuse-values has no defaults for values that the installed chart lacks. So the templates repeat them.
+*/}}
+
 {{/* Labels that never change, for selectors and volume claims. */}}
 {{- define "distric.selector" -}}
 app.kubernetes.io/name: distric
@@ -18,11 +22,11 @@ helm.sh/chart: {{ .root.Chart.Name }}-{{ .root.Chart.Version }}
 {{ .Release.Name }}-coordinators.{{ .Release.Namespace }}.svc
 {{- end }}
 
-{{/* Addresses of all coordinators at a port, separated by commas. */}}
+{{/* Addresses of all coordinators, or of `count`, at a port, separated by commas. */}}
 {{- define "distric.addresses" -}}
 {{- $root := .root -}}
 {{- $port := .port -}}
-{{- range $i := until (int $root.Values.coordinators.replicas) -}}
+{{- range $i := until (int (.count | default $root.Values.coordinators.replicas)) -}}
 {{- if $i }},{{ end -}}
 {{ $root.Release.Name }}-coordinator-{{ $i }}.{{ include "distric.domain" $root }}:{{ $port }}
 {{- end -}}
@@ -71,6 +75,70 @@ backup:
 {{- end }}
 {{- end }}
 
+{{/* Tasks can finish until 10 s before Kubernetes kills the worker, which needs this time to return the others. */}}
+{{- define "distric.workerConfig" -}}
+execute:
+  grace: {{ sub (include "distric.workerGrace" .) 10 | max 0 }}s
+{{- end }}
+
+{{- define "distric.workerGrace" -}}
+{{ .Values.workers.terminationGracePeriodSeconds | default 30 | int }}
+{{- end }}
+
+{{/* Not empty if the chart sets cluster.admit. Images before 2.1.0 would refuse the key. */}}
+{{- define "distric.admits" -}}
+{{- $values := .Values.coordinators -}}
+{{- $older := regexMatch "^v?2[.]0[.][0-9]" (.Values.image.tag | default "") -}}
+{{- $own := or (hasKey (dig "cluster" dict .Values.config) "admit") (hasKey (dig "cluster" dict $values.config) "admit") -}}
+{{- if and (dig "autoJoin" true $values) (not $older) (not $own) }}true{{ end -}}
+{{- end }}
+
+{{/* Labels and annotations of pods. */}}
+{{- define "distric.podMetadata" -}}
+{{- $selector := include "distric.selector" . -}}
+{{- $files := (include (print .root.Template.BasePath "/config.yaml") .root | fromYaml).data -}}
+labels:
+  {{- $selector | nindent 2 }}
+  {{- range $name, $value := .values.podLabels }}
+  {{- if hasKey (fromYaml $selector) $name }}
+  {{- fail (printf "%ss.podLabels has '%s', by which the chart selects its pods; choose another label" $.component $name) }}
+  {{- end }}
+  {{ quote $name }}: {{ quote $value }}
+  {{- end }}
+annotations:
+  # Restarts these pods, one after the other, if their configuration changes.
+  distric.io/config: {{ index $files (print .component ".yaml") | sha256sum }}
+  {{- with .values.annotations }}
+  {{- toYaml . | nindent 2 }}
+  {{- end }}
+{{- end }}
+
+{{/* The first map with the fields of the second. Each field is replaced as a whole. */}}
+{{- define "distric.override" -}}
+{{- $result := first . -}}
+{{- range $name, $value := last . }}{{ $_ := set $result $name $value }}{{ end -}}
+{{ toYaml $result }}
+{{- end }}
+
+{{- define "distric.podSecurity" -}}
+runAsNonRoot: true
+{{- if not .Values.openshift }}
+runAsUser: 65532
+runAsGroup: 65532
+fsGroup: 65532
+{{- end }}
+fsGroupChangePolicy: OnRootMismatch
+seccompProfile:
+  type: RuntimeDefault
+{{- end }}
+
+{{- define "distric.containerSecurity" -}}
+allowPrivilegeEscalation: false
+readOnlyRootFilesystem: true
+capabilities:
+  drop: [ALL]
+{{- end }}
+
 {{/* The pod settings that coordinators and workers have in common. */}}
 {{- define "distric.pod" -}}
 {{- $values := .values -}}
@@ -80,14 +148,11 @@ automountServiceAccountToken: false
 {{- with $values.serviceAccountName }}
 serviceAccountName: {{ . | quote }}
 {{- end }}
+{{- with $values.priorityClassName }}
+priorityClassName: {{ . | quote }}
+{{- end }}
 securityContext:
-  runAsNonRoot: true
-  runAsUser: 65532
-  runAsGroup: 65532
-  fsGroup: 65532
-  fsGroupChangePolicy: OnRootMismatch
-  seccompProfile:
-    type: RuntimeDefault
+  {{- include "distric.override" (list (include "distric.podSecurity" .root | fromYaml) $values.podSecurityContext) | nindent 2 }}
 {{- with .root.Values.image.pullSecrets }}
 imagePullSecrets:
 {{- range . }}
@@ -114,13 +179,12 @@ topologySpreadConstraints:
 {{- end }}
 
 {{- define "distric.container" -}}
-image: {{ .root.Values.image.repository }}:{{ .root.Values.image.tag | default .root.Chart.AppVersion }}
-imagePullPolicy: {{ .root.Values.image.pullPolicy }}
+{{- $own := .values.image | default dict -}}
+{{- $image := .root.Values.image -}}
+image: {{ $own.repository | default $image.repository }}:{{ coalesce $own.tag $image.tag .root.Chart.AppVersion }}
+imagePullPolicy: {{ $own.pullPolicy | default $image.pullPolicy }}
 securityContext:
-  allowPrivilegeEscalation: false
-  readOnlyRootFilesystem: true
-  capabilities:
-    drop: [ALL]
+  {{- include "distric.override" (list (include "distric.containerSecurity" . | fromYaml) .values.securityContext) | nindent 2 }}
 resources: {{- toYaml .values.resources | nindent 2 }}
 {{- end }}
 

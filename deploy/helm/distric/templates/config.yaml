@@ -1,5 +1,6 @@
 {{- $common := include "distric.config" . | fromYaml }}
 {{- $coordinator := include "distric.coordinatorConfig" . | fromYaml }}
+{{- $worker := include "distric.workerConfig" . | fromYaml }}
 apiVersion: v1
 kind: ConfigMap
 metadata:
@@ -9,4 +10,4 @@ data:
   coordinator.yaml: |
     {{- mergeOverwrite (dict) (deepCopy $common) $coordinator (deepCopy .Values.config) .Values.coordinators.config | toYaml | nindent 4 }}
   worker.yaml: |
-    {{- mergeOverwrite (dict) (deepCopy $common) (deepCopy .Values.config) .Values.workers.config | toYaml | nindent 4 }}
+    {{- mergeOverwrite (dict) (deepCopy $common) $worker (deepCopy .Values.config) .Values.workers.config | toYaml | nindent 4 }}

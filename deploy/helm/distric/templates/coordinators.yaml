@@ -19,17 +19,10 @@ spec:
   selector:
     matchLabels: {{- include "distric.selector" $part | nindent 6 }}
   template:
-    metadata:
-      labels: {{- include "distric.selector" $part | nindent 8 }}
-      annotations:
-        # Restarts the coordinators, one after the other, if the configuration changes.
-        distric.io/config: {{ (include (print $.Template.BasePath "/config.yaml") . | fromYaml).data | toYaml | sha256sum }}
-        {{- with $values.annotations }}
-        {{- toYaml . | nindent 8 }}
-        {{- end }}
+    metadata: {{- include "distric.podMetadata" $part | nindent 6 }}
     spec:
       {{- include "distric.pod" $part | nindent 6 }}
-      terminationGracePeriodSeconds: 60
+      terminationGracePeriodSeconds: {{ $values.terminationGracePeriodSeconds | default 60 | int }}
       containers:
         - name: distric
           {{- include "distric.container" $part | nindent 10 }}
@@ -45,6 +38,11 @@ spec:
               value: $(DISTRIC_NODE_ID).{{ include "distric.domain" . }}
             - name: DISTRIC_HTTP_KEY_FILE
               value: /etc/distric/keys/http-key
+            {{- if include "distric.admits" . }}
+            # All names that this StatefulSet can have. Pods of an older release read the ConfigMap too, and would refuse the key.
+            - name: DISTRIC_CLUSTER_ADMIT
+              value: {{ include "distric.addresses" (dict "root" . "port" 9090 "count" 7) }}
+            {{- end }}
             {{- if $https }}
             # For commands in the pod, which check the name in the certificate.
             - name: DISTRIC_URL

@@ -16,15 +16,10 @@ spec:
   selector:
     matchLabels: {{- include "distric.selector" $part | nindent 6 }}
   template:
-    metadata:
-      labels: {{- include "distric.selector" $part | nindent 8 }}
-      annotations:
-        distric.io/config: {{ (include (print $.Template.BasePath "/config.yaml") . | fromYaml).data | toYaml | sha256sum }}
-        {{- with $values.annotations }}
-        {{- toYaml . | nindent 8 }}
-        {{- end }}
+    metadata: {{- include "distric.podMetadata" $part | nindent 6 }}
     spec:
       {{- include "distric.pod" $part | nindent 6 }}
+      terminationGracePeriodSeconds: {{ include "distric.workerGrace" . }}
       containers:
         - name: distric
           {{- include "distric.container" $part | nindent 10 }}
@@ -41,6 +36,10 @@ spec:
             - {name: http, containerPort: 8080}
             - {name: gossip, containerPort: 7946}
             - {name: gossip-udp, containerPort: 7946, protocol: UDP}
+          startupProbe:
+            httpGet: {path: /health/live, port: http{{ if $https }}, scheme: HTTPS{{ end }}}
+            periodSeconds: 2
+            failureThreshold: 150
           livenessProbe:
             httpGet: {path: /health/live, port: http{{ if $https }}, scheme: HTTPS{{ end }}}
             periodSeconds: 10
