@@ -62,6 +62,10 @@ OF_SERVER = f"{JAR} {EXAMPLES} {LIBRARIES}"
 OF_SYSTEM = f"{OF_SERVER} .gitattributes verticles qa/fixtures rule-dsl/src/test/resources"
 OF_EXTENSION = "grammar console/src console/*.mjs config/tools scripts/extension LICENSE"
 OF_CLIENTS = f"{JAR} {EXAMPLES} {LIBRARIES} {NO_CONSOLE}"
+OF_CHART = (
+    "deploy docs/operate/kubernetes.md qa/released/releases.txt scripts/checks/releases.py"
+    " scripts/hosts"
+)
 
 # Java tests.
 CORE = "runtime/task-api runtime/core"
@@ -144,6 +148,13 @@ def previous(part: str, needs: str = "") -> Shard:
     return Shard(
         f"previous-{part}", "system", command, inputs, f"linux {needs} build start-up-cache"
     )
+
+
+def pods(name: str, command: str) -> Shard:
+    pages = PAGES.of_files("scripts/hosts/pods/*.py")
+    inputs = f"{JAR} {NO_CONSOLE} {OF_CHART} scripts/pods-test {pages}"
+    needs = "linux root openssl ip kubernetes compose previous-release build start-up-cache"
+    return Shard(name, "packages", command, inputs, needs, exclusive=True)
 
 
 def coverage(lane: str, after: str, modules: str) -> Shard:
@@ -269,8 +280,9 @@ SHARDS = [
     Shard("alerts", "packages", "scripts/check-monitoring",
           "deploy/monitoring scripts/check-monitoring config/tools", "promtool"),
     Shard("chart", "packages", "scripts/chart-test",
-          "pom.xml config deploy docs/operate/kubernetes.md scripts/chart-test",
-          "openssl kubernetes"),
+          f"pom.xml config {OF_CHART} scripts/chart-test", "openssl kubernetes"),
+    pods("pods", "scripts/pods-test"),
+    pods("pods-memory", "scripts/pods-test memory"),
     # The jar has the commit, which can have changed since an earlier build although no file has.
     Shard("release", "packages",
           "config/tools/build; scripts/release --unchecked;"

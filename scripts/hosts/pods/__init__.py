@@ -1,0 +1,7 @@
+"""The test of the Helm chart's procedures and of the compose file. scripts/pods-test runs it."""
+
+from hosts import TOP
+
+LOGS = TOP / "target/pods-logs"
+# The deadline of each step. An idle machine needs less than a fifth of it.
+SECONDS_MAX = 600
