@@ -12,9 +12,9 @@ x-node: &node
   stop_grace_period: 30s
   # The check of the image also passes without a leader.
   healthcheck:
-    test: [CMD-SHELL, "DISTRIC_JAVA_OPTS=-Xmx32m distric health --ready"]
+    test: [CMD-SHELL, "DISTRIC_JAVA_OPTS=-Xmx32m JAVA_TOOL_OPTIONS= JDK_JAVA_OPTIONS= distric health --ready"]
     interval: 15s
-    timeout: 10s
+    timeout: 15s
     start_period: 2m
 
 x-settings: &settings

@@ -3,5 +3,5 @@
 from hosts import TOP
 
 LOGS = TOP / "target/pods-logs"
-# The deadline of each step. An idle machine needs less than a fifth of it.
+# The deadline of each step. It leaves room for a busy machine.
 SECONDS_MAX = 600
