@@ -47,7 +47,7 @@ final class KeyTable {
   KeyTable(WindowShape shape, long evicted) {
     this.shape = shape;
     this.evicted = evicted;
-    resize(CAPACITY_MIN);
+    grow(CAPACITY_MIN);
   }
 
   /** Takes the shape of the latest message, because {@code late} can change without a new id. */
@@ -127,7 +127,7 @@ final class KeyTable {
     checksum += checksum(record);
     if (entry == NONE) {
       if (free == NONE) {
-        resize(2 * buckets.length);
+        grow(2 * buckets.length);
       }
       add(record, (int) KeyRecord.keyLow(record));
       bytes += record.length + KEY_OVERHEAD_BYTES;
@@ -189,14 +189,18 @@ final class KeyTable {
 
   private void add(byte[] record, int hash) {
     int entry = free;
-    int bucket = hash & buckets.length - 1;
     free = links[NUMBERS * entry + CHAIN];
     records.set(entry, record);
     links[NUMBERS * entry + HASH] = hash;
-    links[NUMBERS * entry + CHAIN] = buckets[bucket];
-    buckets[bucket] = entry;
+    addToBucket(entry);
     append(entry);
     size++;
+  }
+
+  private void addToBucket(int entry) {
+    int bucket = links[NUMBERS * entry + HASH] & buckets.length - 1;
+    links[NUMBERS * entry + CHAIN] = buckets[bucket];
+    buckets[bucket] = entry;
   }
 
   private void append(int entry) {
@@ -249,25 +253,34 @@ final class KeyTable {
     free = entry;
     size--;
     if (size < buckets.length / 4 && buckets.length > CAPACITY_MIN) {
-      resize(buckets.length / 2);
+      shrink(buckets.length / 2);
     }
   }
 
-  private void resize(int capacity) {
+  /** Extends a table without free entries. They keep their numbers, so no record is copied. */
+  private void grow(int capacity) {
+    records = records.extended(capacity);
+    links = Arrays.copyOf(links, NUMBERS * capacity);
+    buckets = new int[capacity];
+    Arrays.fill(buckets, NONE);
+    for (int entry = 0; entry < size; entry++) {
+      addToBucket(entry);
+    }
+    for (int entry = size; entry < capacity; entry++) {
+      links[NUMBERS * entry + CHAIN] = entry + 1 < capacity ? entry + 1 : NONE;
+    }
+    free = size;
+  }
+
+  private void shrink(int capacity) {
     RecordPages oldRecords = records;
     int[] oldLinks = links;
     int first = oldest;
-    records = new RecordPages(capacity);
-    links = new int[NUMBERS * capacity];
-    buckets = new int[capacity];
-    Arrays.fill(buckets, NONE);
-    for (int entry = 0; entry < capacity; entry++) {
-      links[NUMBERS * entry + CHAIN] = entry + 1 < capacity ? entry + 1 : NONE;
-    }
-    free = 0;
+    records = new RecordPages(0);
     oldest = NONE;
     newest = NONE;
     size = 0;
+    grow(capacity);
     for (int entry = first; entry != NONE; entry = oldLinks[NUMBERS * entry + NEWER]) {
       add(oldRecords.get(entry), oldLinks[NUMBERS * entry + HASH]);
     }

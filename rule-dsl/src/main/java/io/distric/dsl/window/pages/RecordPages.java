@@ -55,6 +55,15 @@ public final class RecordPages {
     return new RecordPages(pages.clone(), longer.clone());
   }
 
+  /** Moves the records to an object with a higher capacity. Do not use this one afterwards. */
+  public RecordPages extended(int capacity) {
+    RecordPages larger = new RecordPages(capacity);
+    System.arraycopy(pages, 0, larger.pages, 0, pages.length);
+    System.arraycopy(longer, 0, larger.longer, 0, pages.length);
+    System.arraycopy(owned, 0, larger.owned, 0, pages.length);
+    return larger;
+  }
+
   /** Returns a record, which the caller must not change. */
   public byte[] get(int number) {
     byte[] page = pages[number / PAGE_RECORDS];
