@@ -20,8 +20,8 @@ public final class OwnEffects extends AbstractList<Effect> implements RandomAcce
 
   static final OwnEffects NONE = new OwnEffects(ChunkedList.empty(), 0, null);
 
-  /** Up to this size, reading all effects is faster than keeping an index. */
-  private static final int UNINDEXED_MAX = 8;
+  /** An index is not part of {@link #bytes}, and would double the memory of a short list. */
+  private static final int UNINDEXED_MAX = 64;
 
   private static final int TASK_ID_CHARS = 36;
 

@@ -71,6 +71,13 @@ class OwnEffectsTest {
     assertEquals(replaced, replaced.candidatesOfKey(id(7)));
   }
 
+  @Test
+  void shouldKeepNoIndexForAWorkflowOfUsualSize() {
+    OwnEffects own = OwnEffects.of(IntStream.range(0, 50).mapToObj(i -> effect(i, i)).toList());
+
+    assertEquals(own, own.candidatesOfStep("s7"));
+  }
+
   private static void assertFinds(List<Effect> all, List<Effect> found, Predicate<Effect> test) {
     assertEquals(all.stream().filter(test).toList(), found.stream().filter(test).toList());
   }
