@@ -2,10 +2,16 @@ package io.distric.verticle.cli.node;
 
 import com.hazelcast.config.Config;
 import com.hazelcast.config.JoinConfig;
+import com.hazelcast.config.ListenerConfig;
 import com.hazelcast.config.MemcacheProtocolConfig;
 import com.hazelcast.config.NetworkConfig;
 import com.hazelcast.config.RestApiConfig;
+import com.hazelcast.config.TcpIpConfig;
+import com.hazelcast.core.LifecycleEvent.LifecycleState;
+import com.hazelcast.core.LifecycleListener;
+import com.hazelcast.internal.util.AddressUtil;
 import io.distric.config.BusConfig;
+import io.distric.config.HostPort;
 import io.distric.config.NodeConfig;
 import io.distric.security.NodeTls;
 import io.vertx.core.eventbus.EventBus;
@@ -39,6 +45,10 @@ final class EventBusCluster {
   private static final String OWN_CONFIG = "vertx.hazelcast.config";
   private static final int CONNECT_SECONDS = 2;
   private static final int CONNECT_MILLIS = 2000;
+  private static final int PROBE_SECONDS = 1;
+
+  /** After a longer cut, a new connection is faster than the next retransmission of TCP. */
+  private static final int SILENCE_SECONDS_MAX = 15;
 
   private final NodeConfig config;
   private final BusConfig bus;
@@ -111,6 +121,13 @@ final class EventBusCluster {
     }
     options.setTrustAll(false);
     options.setConnectTimeout(CONNECT_MILLIS);
+    if (options.getClusterPingInterval() == EventBusOptions.DEFAULT_CLUSTER_PING_INTERVAL) {
+      options.setClusterPingInterval(PROBE_SECONDS * 1000L);
+    }
+    if (options.getClusterPingReplyInterval()
+        == EventBusOptions.DEFAULT_CLUSTER_PING_REPLY_INTERVAL) {
+      options.setClusterPingReplyInterval(SILENCE_SECONDS_MAX * 1000L);
+    }
     if (tls != null) {
       options
           .setSsl(true)
@@ -176,6 +193,7 @@ final class EventBusCluster {
         .setEnabled(true)
         .setMembers(members.isEmpty() ? List.of(address.getHostAddress()) : members)
         .setConnectionTimeoutSeconds(CONNECT_SECONDS);
+    config.addListenerConfig(new ListenerConfig(fixPortsAfterStart(join.getTcpIpConfig())));
     config.getJetConfig().setEnabled(false);
     config.getMetricsConfig().setEnabled(false);
     config.setProperty("hazelcast.phone.home.enabled", "false");
@@ -185,6 +203,37 @@ final class EventBusCluster {
     config.setProperty("hazelcast.wait.seconds.before.join", "0");
     // The event bus stores little data, so it needs fewer partitions than the default of 271.
     config.setProperty("hazelcast.partition.count", "31");
+    // By default, the parts of a split cluster look for each other only every two minutes.
+    setUnlessGiven(config, "hazelcast.merge.first.run.delay.seconds", PROBE_SECONDS);
+    setUnlessGiven(config, "hazelcast.merge.next.run.delay.seconds", PROBE_SECONDS);
+    setUnlessGiven(config, "hazelcast.heartbeat.interval.seconds", PROBE_SECONDS);
+    setUnlessGiven(config, "hazelcast.max.no.heartbeat.seconds", SILENCE_SECONDS_MAX);
+    setUnlessGiven(config, "hazelcast.socket.connect.timeout.seconds", CONNECT_SECONDS);
     return config;
+  }
+
+  /**
+   * Hazelcast tries three ports of a host that is listed without one. Each closed port delays its
+   * search for the other part of a split cluster by 5 s. It remembers the ports of former members.
+   */
+  private LifecycleListener fixPortsAfterStart(TcpIpConfig members) {
+    return event -> {
+      if (event.getState() == LifecycleState.STARTED) {
+        members.setMembers(members.getMembers().stream().map(this::withPort).toList());
+      }
+    };
+  }
+
+  private String withPort(String member) {
+    return AddressUtil.getAddressHolder(member).getPort() < 0
+        ? HostPort.join(member, bus.port())
+        : member;
+  }
+
+  private static void setUnlessGiven(Config config, String property, int seconds) {
+    // This also finds system properties.
+    if (config.getProperty(property) == null) {
+      config.setProperty(property, Integer.toString(seconds));
+    }
   }
 }
