@@ -2,6 +2,7 @@ package io.distric.secret;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.distric.config.UnreadableFile;
 import io.distric.task.api.SecretStore;
 import java.io.IOException;
 import java.io.InputStream;
@@ -29,7 +30,12 @@ record SecretFolder(Path dir) implements SecretStore {
     } catch (NoSuchFileException e) {
       return Optional.empty();
     } catch (AccessDeniedException e) {
-      throw new IOException("the node has no permission to read the file " + file, e);
+      throw new IOException(
+          "the node has no permission to read the file "
+              + file
+              + ": "
+              + UnreadableFile.ownership(e),
+          e);
     }
     if (bytes.length > Secrets.BYTES_MAX) {
       throw new IOException("the file " + file + " has more than " + Secrets.BYTES_MAX + " bytes");

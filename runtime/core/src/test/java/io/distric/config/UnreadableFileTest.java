@@ -2,11 +2,13 @@ package io.distric.config;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -23,9 +25,35 @@ class UnreadableFileTest {
     assertEquals("does not exist", reason(folder.resolve("missing")));
     assertEquals("cannot be read: Is a directory", reason(folder));
     assertEquals("must be UTF-8", reason(binary));
-    assertEquals(
-        "cannot be read, because this user has no permission",
-        UnreadableFile.reason(new AccessDeniedException("file")));
+  }
+
+  @Test
+  void shouldNameTheUserAndTheOwnerOfTheNearestFolder() throws IOException {
+    // given
+    Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwxr-x---"));
+    AccessDeniedException denied = new AccessDeniedException(folder + "/data/lock");
+
+    // when
+    String text = UnreadableFile.describe(denied);
+
+    // then
+    String user = Files.getOwner(folder).getName();
+    assertTrue(text.startsWith("no permission to read or write " + denied.getFile()), text);
+    assertTrue(text.contains("user %s, and %s belongs to %s:".formatted(user, folder, user)), text);
+    assertTrue(text.contains("rwxr-x---; correct this mode"), text);
+  }
+
+  @Test
+  void shouldExplainACauseOnce() {
+    // given
+    AccessDeniedException denied = new AccessDeniedException(folder.toString());
+    String sentence = UnreadableFile.describe(denied);
+    String explained = "the key " + UnreadableFile.reason(denied);
+
+    // then
+    assertEquals(sentence, UnreadableFile.describe(new IOException(denied)));
+    assertEquals("no log: " + sentence, UnreadableFile.describe(new IOException("no log", denied)));
+    assertEquals(explained, UnreadableFile.describe(new IOException(explained, denied)));
   }
 
   private static String reason(Path file) {

@@ -1,5 +1,6 @@
 package io.distric.backup.store;
 
+import io.distric.config.UnreadableFile;
 import io.distric.storage.DurableFile;
 import java.io.IOException;
 import java.io.InputStream;
@@ -135,7 +136,7 @@ record FolderStore(Path root) implements ObjectStore {
     }
     String message =
         "%s: %s. Check that the target is a folder, that it is mounted, and that this user has access"
-            .formatted(failed.getClass().getSimpleName(), reason);
+            .formatted(failed.getClass().getSimpleName(), UnreadableFile.describe(failed));
     return NO_ANSWER.matcher(reason).find()
         ? new NoAnswerException(message, failed)
         : new IOException(message, failed);

@@ -13,6 +13,7 @@ import io.distric.catalog.change.CatalogOutcome.Waiting;
 import io.distric.catalog.item.Origins;
 import io.distric.catalog.log.Author;
 import io.distric.config.CatalogConfig;
+import io.distric.config.UnreadableFile;
 import io.distric.dsl.source.SourceText;
 import io.distric.job.Jobs;
 import io.distric.job.NextRound;
@@ -196,8 +197,8 @@ public final class CatalogFolder implements AutoCloseable {
     } catch (AccessDeniedException e) {
       retry = true;
       reportFault(
-          "%s cannot be read, so the catalog stays unchanged; correct its permissions"
-              .formatted(e.getFile()));
+          "%s cannot be read, so the catalog stays unchanged; correct its permissions: %s"
+              .formatted(e.getFile(), UnreadableFile.ownership(e)));
       first.complete(false);
     } catch (IOException e) {
       retry = true;

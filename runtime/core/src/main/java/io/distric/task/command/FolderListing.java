@@ -1,6 +1,7 @@
 package io.distric.task.command;
 
 import io.distric.access.VisibleText;
+import io.distric.config.UnreadableFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -63,7 +64,8 @@ record FolderListing(
     } catch (NotDirectoryException e) {
       return unusable(folder, purpose, "it is a file; name the folder that contains the commands");
     } catch (IOException | UncheckedIOException e) {
-      return unusable(folder, purpose, "the worker's user cannot read it: " + e);
+      return unusable(
+          folder, purpose, "the worker's user cannot read it: " + UnreadableFile.describe(e));
     }
   }
 

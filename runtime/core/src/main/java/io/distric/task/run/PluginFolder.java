@@ -1,6 +1,7 @@
 package io.distric.task.run;
 
 import io.distric.config.ExecuteConfig;
+import io.distric.config.UnreadableFile;
 import io.distric.dsl.task.TaskDescription;
 import io.distric.dsl.task.TaskDescriptions;
 import io.distric.packages.OptionalPackage;
@@ -99,7 +100,9 @@ final class PluginFolder {
     try {
       return PluginFiles.files(Path.of(config.pluginsDir()), ending);
     } catch (IOException e) {
-      registry.problem("cannot read the folder of task plugins (execute.pluginsDir): " + e);
+      registry.problem(
+          "cannot read the folder of task plugins (execute.pluginsDir): "
+              + UnreadableFile.describe(e));
       return List.of();
     }
   }

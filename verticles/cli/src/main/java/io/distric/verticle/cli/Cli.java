@@ -4,6 +4,7 @@ import io.distric.api.ProblemCode;
 import io.distric.backup.store.UnusableObjectException;
 import io.distric.client.DistricException;
 import io.distric.config.ConfigException;
+import io.distric.config.UnreadableFile;
 import io.distric.dsl.value.ValueTooLargeException;
 import io.distric.verticle.cli.client.ClientErrors;
 import io.distric.verticle.cli.session.CliCommand;
@@ -18,8 +19,10 @@ import io.distric.verticle.cli.verbs.Verbs;
 import io.distric.verticle.node.NodeLauncher;
 import io.distric.verticle.node.RestoreErasure;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.file.AccessDeniedException;
+import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 import java.util.Arrays;
 import java.util.List;
@@ -163,6 +166,8 @@ public final class Cli {
                 + absent.getFile());
         yield ExitCode.NOT_FOUND;
       }
+      case UncheckedIOException walk when walk.getCause() instanceof AccessDeniedException denied ->
+          report(denied);
       case IOException broken -> {
         terminal.printError(ProblemCode.FILE_UNREADABLE.code() + ": " + describe(broken));
         yield ExitCode.FAILED;
@@ -176,12 +181,9 @@ public final class Cli {
   }
 
   private static String describe(IOException broken) {
-    String message = String.valueOf(broken.getMessage());
+    String message = UnreadableFile.describe(broken);
     return switch (broken) {
-      case AccessDeniedException denied ->
-          "no permission to read or write "
-              + denied.getFile()
-              + "; check the permissions of the file and its folder";
+      case FileSystemException _ -> message;
       case CharacterCodingException _ -> "a given file is not UTF-8 text; save it as UTF-8";
       // The message of the operating system does not name the folder.
       case IOException _ when message.equals("Is a directory") ->

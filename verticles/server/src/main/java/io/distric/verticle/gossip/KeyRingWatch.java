@@ -1,5 +1,6 @@
 package io.distric.verticle.gossip;
 
+import io.distric.config.UnreadableFile;
 import io.distric.membership.packet.KeyRing;
 import io.vertx.core.Vertx;
 import java.io.IOException;
@@ -56,7 +57,8 @@ public final class KeyRingWatch {
       throw new IOException("there is no key ring " + file + "; check gossip.keyringFile", e);
     } catch (IOException e) {
       // Its message may have only the path, or no path.
-      throw new IOException("the key ring " + file + " cannot be read: " + e, e);
+      throw new IOException(
+          "the key ring " + file + " cannot be read: " + UnreadableFile.describe(e), e);
     } catch (IllegalArgumentException e) {
       throw new IOException("the key ring " + file + " is damaged: " + e.getMessage(), e);
     }

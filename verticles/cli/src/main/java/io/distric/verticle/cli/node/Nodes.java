@@ -2,6 +2,7 @@ package io.distric.verticle.cli.node;
 
 import io.distric.api.ProblemCode;
 import io.distric.config.NodeConfig;
+import io.distric.config.UnreadableFile;
 import io.distric.folder.DamagedDataException;
 import io.distric.replica.LostStateException;
 import io.distric.verticle.cli.session.CliException;
@@ -10,6 +11,7 @@ import io.distric.verticle.cli.session.Session;
 import io.distric.verticle.node.RunningMember;
 import io.distric.verticle.node.RunningNode;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -31,11 +33,13 @@ public final class Nodes {
       return session.launcher().launch(config);
     } catch (IOException e) {
       throw startFailed(e);
+    } catch (UncheckedIOException e) {
+      throw startFailed(new IOException(e.getMessage(), e));
     }
   }
 
   private static CliException startFailed(IOException why) {
-    String message = String.valueOf(why.getMessage());
+    String message = UnreadableFile.describe(why);
     return why instanceof DamagedDataException || why instanceof LostStateException
         ? CliException.of(ProblemCode.DATA_DAMAGED, message, ExitCode.DAMAGED)
         : CliException.of(ProblemCode.START_FAILED, message, ExitCode.FAILED);
