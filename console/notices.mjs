@@ -64,3 +64,23 @@ export function addComponents(sbom, text) {
     product?.dependsOn?.push(purl);
   }
 }
+
+/**
+ * Adds the libraries that the notices of the jar list inside of other jars, as dependencies of these jars.
+ * @param {Sbom} sbom
+ * @param {string} text
+ */
+export function addEmbedded(sbom, text) {
+  let host = '';
+  for (const [, kind, group, name, version] of text.matchAll(/^(Jar| {2}Embeds): (\S+):(\S+):(\S+)$/gm)) {
+    const purl = `pkg:maven/${group}/${name}@${version}?type=jar`;
+    if (kind === 'Jar') {
+      host = purl;
+      continue;
+    }
+    const component = { type: 'library', 'bom-ref': purl, group, name, version, purl };
+    if (!sbom.components.some((it) => it.purl === purl)) sbom.components.push(component);
+    const user = sbom.dependencies.find((it) => it.ref === host);
+    if (user) user.dependsOn = [...new Set([...(user.dependsOn ?? []), purl])];
+  }
+}

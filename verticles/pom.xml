@@ -145,6 +145,10 @@
             <configuration>
               <outputFile>${project.build.directory}/distric.jar</outputFile>
               <createDependencyReducedPom>false</createDependencyReducedPom>
+              <extraJars>
+                <!-- The names and versions of all libraries, for scanners. -->
+                <extraJar>${project.build.directory}/notices/versions.zip</extraJar>
+              </extraJars>
               <filters>
                 <filter>
                   <artifact>*:*</artifact>
@@ -169,6 +173,9 @@
                     <exclude>**/THIRD-PARTY.txt</exclude>
                     <!-- Ratis does not use this resolver, which has a header file under a licence of Apple. -->
                     <exclude>META-INF/native/*ratis*_resolver_dns_native_macos_*</exclude>
+                    <!-- Our Ratis uses the TLS of the JDK, and epoll or NIO. -->
+                    <exclude>META-INF/native/*ratis*_tcnative_*</exclude>
+                    <exclude>META-INF/native/*ratis*_kqueue_*</exclude>
                   </excludes>
                 </filter>
                 <filter>
@@ -237,7 +244,7 @@
             <artifactId>exec-maven-plugin</artifactId>
             <executions>
               <execution>
-                <id>sbom-of-console</id>
+                <id>complete-sbom</id>
                 <phase>verify</phase>
                 <goals>
                   <goal>exec</goal>
@@ -247,6 +254,7 @@
                   <arguments>
                     <argument>${maven.multiModuleProjectDirectory}/console/sbom.mjs</argument>
                     <argument>${project.build.directory}/distric-sbom.json</argument>
+                    <argument>${project.build.directory}/notices/THIRD-PARTY-NOTICES.txt</argument>
                   </arguments>
                 </configuration>
               </execution>

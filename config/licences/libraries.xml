@@ -8,6 +8,9 @@
     inside     a jar that has a relocated, native or copied part of it, as GROUP:ARTIFACT
     copyright  a line that these jars lack
     file       a file in texts/ that these jars lack
+  content      corrects the list of libraries that the files pom.properties in one version of a jar give
+    embeds     a further library, as GROUP:ARTIFACT:VERSION
+    dropped    a library that verticles/pom.xml leaves out, as GROUP:ARTIFACT
 -->
 <libraries>
   <licence id="Apache-2.0">
@@ -33,6 +36,31 @@
     <name>The MIT License</name>
   </licence>
 
+  <content jar="com.hazelcast:hazelcast:5.3.8">
+    <embeds>org.jctools:jctools-core:4.0.1</embeds>
+    <embeds>org.objenesis:objenesis:3.3</embeds>
+  </content>
+  <content jar="io.prometheus:prometheus-metrics-exposition-formats:1.10.0">
+    <embeds>com.google.protobuf:protobuf-java:4.36.2</embeds>
+  </content>
+  <content jar="org.apache.ratis:ratis-thirdparty-misc:1.1.0">
+    <embeds>com.google.protobuf:protobuf-java:3.25.9</embeds>
+    <embeds>com.google.protobuf:protobuf-java-util:3.25.9</embeds>
+    <embeds>io.grpc:grpc-api:1.82.1</embeds>
+    <embeds>io.grpc:grpc-context:1.82.1</embeds>
+    <embeds>io.grpc:grpc-core:1.82.1</embeds>
+    <embeds>io.grpc:grpc-netty:1.82.1</embeds>
+    <embeds>io.grpc:grpc-protobuf:1.82.1</embeds>
+    <embeds>io.grpc:grpc-protobuf-lite:1.82.1</embeds>
+    <embeds>io.grpc:grpc-stub:1.82.1</embeds>
+    <embeds>io.grpc:grpc-util:1.82.1</embeds>
+    <embeds>io.perfmark:perfmark-api:0.27.0</embeds>
+    <embeds>org.jspecify:jspecify:1.0.0</embeds>
+    <dropped>io.netty:netty-resolver-dns-native-macos</dropped>
+    <dropped>io.netty:netty-tcnative-boringssl-static</dropped>
+    <dropped>io.netty:netty-transport-native-kqueue</dropped>
+  </content>
+
   <library name="Android annotations" licence="Apache-2.0" source="https://source.android.com">
     <inside>org.apache.ratis:ratis-thirdparty-misc</inside>
   </library>
@@ -45,11 +73,6 @@
   </library>
   <library name="Apache Kafka" licence="Apache-2.0" source="https://github.com/apache/kafka">
     <jars>org.apache.kafka</jars>
-  </library>
-  <library name="Apache Portable Runtime" licence="Apache-2.0" source="https://github.com/apache/apr">
-    <inside>org.apache.ratis:ratis-thirdparty-misc</inside>
-    <file>apr.LICENSE</file>
-    <file>apr.NOTICE</file>
   </library>
   <library name="Apache Ratis" licence="Apache-2.0" source="https://github.com/apache/ratis">
     <jars>org.apache.ratis</jars>
@@ -64,9 +87,6 @@
   <library name="Bitshuffle" licence="MIT" source="https://github.com/kiyo-masui/bitshuffle">
     <inside>org.xerial.snappy:snappy-java</inside>
     <copyright>Copyright (c) 2014 Kiyoshi Masui (kiyo@physics.ubc.ca)</copyright>
-  </library>
-  <library name="BoringSSL" licence="Apache-2.0" source="https://boringssl.googlesource.com/boringssl">
-    <inside>org.apache.ratis:ratis-thirdparty-misc</inside>
   </library>
   <library name="Bouncy Castle" licence="MIT" source="https://github.com/bcgit/bc-java">
     <jars>org.bouncycastle</jars>

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
@@ -20,13 +21,15 @@ import java.util.zip.ZipFile;
  * @param licences the names in its POM, or in the nearest parent that has any
  * @param legalFiles the texts of its licence and notice files, by their paths
  * @param embeds whether it has native or relocated code, whose licence the POM does not give
+ * @param described the libraries that have a {@code pom.properties} in it, often also itself
  */
 record Jar(
     String id,
     String version,
     List<String> licences,
     SortedMap<String, String> legalFiles,
-    boolean embeds) {
+    boolean embeds,
+    List<Artifact> described) {
 
   private static final Pattern LEGAL =
       Pattern.compile("(?i)licen[cs]e|notice|copying|copyright|^about\\.html");
@@ -36,10 +39,14 @@ record Jar(
   static Jar read(Path file) throws IOException {
     SortedMap<String, String> legalFiles = new TreeMap<>();
     boolean embeds = false;
+    List<Artifact> described = new ArrayList<>();
     try (ZipFile zip = new ZipFile(file.toFile())) {
       for (ZipEntry entry : Collections.list(zip.entries())) {
         String name = entry.getName();
         embeds = embeds || EMBEDDED.matcher(name).find();
+        if (name.endsWith("/pom.properties")) {
+          described.add(Artifact.read(zip.getInputStream(entry)));
+        }
         if (!entry.isDirectory() && !name.endsWith(".class") && LEGAL.matcher(name).find()) {
           legalFiles.put(name, decode(zip.getInputStream(entry).readAllBytes()));
         }
@@ -51,7 +58,7 @@ record Jar(
     String group = pom.text(pom.all("groupId").isEmpty() ? "parent/groupId" : "groupId");
     Path repository = file.resolveSibling("../".repeat(group.split("\\.", -1).length + 2));
     List<String> licences = licences(pom, repository.normalize());
-    return new Jar(group + ":" + artifact, version, licences, legalFiles, embeds);
+    return new Jar(group + ":" + artifact, version, licences, legalFiles, embeds, described);
   }
 
   private static String decode(byte[] bytes) {

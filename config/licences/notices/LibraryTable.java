@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,7 +15,11 @@ import java.util.Map;
  * @param licenceIds the id for each name that POMs use
  * @param texts the folder with a text for each accepted licence
  */
-record LibraryTable(List<Library> libraries, Map<String, String> licenceIds, Path texts) {
+record LibraryTable(
+    List<Library> libraries,
+    List<JarContent> contents,
+    Map<String, String> licenceIds,
+    Path texts) {
 
   static LibraryTable read(Path folder) throws IOException {
     Xml table = Xml.read(folder.resolve("libraries.xml"));
@@ -23,11 +28,27 @@ record LibraryTable(List<Library> libraries, Map<String, String> licenceIds, Pat
       licence.texts("name").forEach(name -> ids.put(name, licence.attribute("id")));
     }
     List<Library> libraries = table.all("library").stream().map(Library::of).toList();
-    return new LibraryTable(libraries, ids, folder.resolve("texts"));
+    List<JarContent> contents = table.all("content").stream().map(JarContent::of).toList();
+    return new LibraryTable(libraries, contents, ids, folder.resolve("texts"));
   }
 
   Path licenceFile(Library library) {
     return texts.resolve(library.licence() + ".txt");
+  }
+
+  /** Returns the other libraries inside a jar whose versions are known. */
+  List<Artifact> embedded(Jar jar) {
+    List<Artifact> found = new ArrayList<>(jar.described());
+    found.removeIf(it -> it.id().equals(jar.id()));
+    for (JarContent content : contentsOf(jar)) {
+      found.addAll(content.embeds());
+      found.removeIf(it -> content.dropped().contains(it.id()));
+    }
+    return found.stream().distinct().sorted(Comparator.comparing(Artifact::toString)).toList();
+  }
+
+  private List<JarContent> contentsOf(Jar jar) {
+    return contents.stream().filter(it -> it.jar().id().equals(jar.id())).toList();
   }
 
   /** Returns the reasons why a package must not contain the jar. */
@@ -48,6 +69,9 @@ record LibraryTable(List<Library> libraries, Map<String, String> licenceIds, Pat
     }
     if (jar.embeds() && libraries.stream().noneMatch(it -> it.inside().contains(jar.id()))) {
       problems.add("has native or relocated code, but no <inside> names it");
+    }
+    if (contentsOf(jar).stream().anyMatch(it -> !it.jar().version().equals(jar.version()))) {
+      problems.add("has the version " + jar.version() + ", which its <content> does not describe");
     }
     return problems.stream().map(it -> "'" + jar.id() + "' " + it).toList();
   }

@@ -58,6 +58,7 @@ final class NoticeText {
     }
     for (Jar jar : own) {
       lines.add("Jar: " + jar.id() + ":" + jar.version());
+      table.embedded(jar).forEach(it -> lines.add("  Embeds: " + it));
       jar.legalFiles().forEach((name, text) -> numbers.add(number(name + " of " + jar.id(), text)));
     }
     hosts.forEach(jar -> lines.add("Inside: " + jar.id() + ":" + jar.version()));

@@ -10,7 +10,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Writes {@code LICENSE} and {@code THIRD-PARTY-NOTICES.txt} into folders.
+ * Writes {@code LICENSE} and {@code THIRD-PARTY-NOTICES.txt} into folders. The jar also gets {@link
+ * ScannerFiles}.
  *
  * <pre>
  * java Notices.java TOP CLASS_PATH jar FOLDER           for all libraries, and those of the console
@@ -47,7 +48,12 @@ record Notices(Path top, List<Path> classPath) {
   /** Returns the problems. If there are any, it writes nothing. */
   List<String> writeForJar(Path folder) throws IOException {
     String console = Files.readString(top.resolve(OF_CONSOLE)).replace("\r\n", "\n");
-    return write(folder, classPath.stream().filter(Notices::isLibrary).toList(), "\n" + console);
+    List<Jar> jars = read(classPath.stream().filter(Notices::isLibrary).toList());
+    List<String> problems = write(folder, jars, "\n" + console);
+    if (problems.isEmpty()) {
+      ScannerFiles.write(folder, table(), jars);
+    }
+    return problems;
   }
 
   /** Returns the problems. If there are any, it writes nothing. */
@@ -63,16 +69,24 @@ record Notices(Path top, List<Path> classPath) {
         originals.addAll(found);
       }
     }
-    return write(folder, originals, "");
+    return write(folder, read(originals), "");
   }
 
-  private List<String> write(Path folder, List<Path> files, String appendix) throws IOException {
-    LibraryTable table = LibraryTable.read(top.resolve("config/licences"));
+  private LibraryTable table() throws IOException {
+    return LibraryTable.read(top.resolve("config/licences"));
+  }
+
+  private static List<Jar> read(List<Path> files) throws IOException {
     List<Jar> jars = new ArrayList<>();
     for (Path file : files) {
       jars.add(Jar.read(file));
     }
     jars.sort(Comparator.comparing(Jar::id));
+    return jars;
+  }
+
+  private List<String> write(Path folder, List<Jar> jars, String appendix) throws IOException {
+    LibraryTable table = table();
     List<String> problems = new ArrayList<>(table.problems());
     jars.forEach(jar -> problems.addAll(table.problems(jar)));
     if (problems.isEmpty()) {

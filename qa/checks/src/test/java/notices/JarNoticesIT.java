@@ -2,6 +2,7 @@ package notices;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.file.FileSystem;
@@ -21,7 +22,8 @@ final class JarNoticesIT {
           "The ANTLR Project",
           "The Go Authors",
           "META-INF/NOTICE of com.hazelcast:hazelcast",
-          "== BoringSSL ",
+          "Embeds: io.netty:netty-codec-http2:",
+          "Embeds: io.grpc:grpc-netty:",
           "== preact ",
           "== @codemirror/view ");
 
@@ -35,6 +37,8 @@ final class JarNoticesIT {
       // then
       assertEquals(List.of(), EXPECTED.stream().filter(it -> !notices.contains(it)).toList());
       assertEquals(-1, Files.mismatch(Path.of("../../LICENSE"), jar.getPath("META-INF/LICENSE")));
+      assertFalse(notices.contains("netty-tcnative-boringssl-static:"));
+      assertTrue(Files.exists(jar.getPath("META-INF/maven/io.vertx/vertx-core/pom.properties")));
       assertFalse(Files.exists(jar.getPath("THIRD-PARTY.txt")));
     }
   }

@@ -49,6 +49,21 @@ final class NoticesTest {
   }
 
   @Test
+  void shouldRefuseVersionWhoseContentIsUnknown() throws IOException {
+    // given
+    Path jar = jar("com.hazelcast", "hazelcast", "Apache-2.0", "LICENSE");
+
+    // when
+    List<String> problems = new Notices(TOP, List.of(jar)).writeForJar(folder);
+
+    // then
+    assertEquals(
+        List.of(
+            "'com.hazelcast:hazelcast' has the version 1, which its <content> does not describe"),
+        problems);
+  }
+
+  @Test
   void shouldRefuseLicenceWithoutText() throws IOException {
     // given
     Files.writeString(
