@@ -1,5 +1,6 @@
 package io.distric.task;
 
+import io.distric.security.HostAuthorities;
 import io.distric.task.api.TaskContext;
 import io.distric.task.api.TaskLog;
 import io.distric.task.api.TaskOutcome;
@@ -48,6 +49,7 @@ public final class JarHost implements HostedTasks {
 
   /** Runs the program. */
   public static void main(String[] arguments) throws IOException, InterruptedException {
+    HostAuthorities.install();
     TaskHost.run(() -> new JarHost(arguments[0], Integer.parseInt(arguments[1])));
   }
 

@@ -1,6 +1,7 @@
 package io.distric.verticle.launch;
 
 import io.distric.security.JdkProxy;
+import io.distric.security.HostAuthorities;
 import io.distric.verticle.cli.Cli;
 import io.distric.verticle.erasure.RestoredErasures;
 import io.distric.verticle.process.HttpSelectors;
@@ -21,6 +22,7 @@ public final class Main {
     Utf8Locale.ensure(arguments);
     Utf8Locale.applyToOutput();
     UnsafeWarning.turnOff();
+    HostAuthorities.install();
     NameCaches.shorten();
     // Plugins that use the JDK's HTTP client can set the header Host.
     System.getProperties().putIfAbsent("jdk.httpclient.allowRestrictedHeaders", "host");

@@ -1,6 +1,7 @@
 package io.distric.task.isolation;
 
 import com.fasterxml.jackson.core.JsonFactory;
+import io.distric.security.HostAuthorities;
 import io.distric.task.JarHost;
 import io.distric.task.api.TaskLog;
 import io.distric.task.api.TaskPlugin;
@@ -18,11 +19,13 @@ import java.io.File;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URISyntaxException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
@@ -106,6 +109,8 @@ final class TaskProcess {
     java.add("-Xmx" + limits.heapBytes());
     java.add("-D" + SystemCallFilter.DENY_NETWORK + '=' + limits.denyNetwork());
     java.add("-D" + SystemCallFilter.DENY_PROCESSES + '=' + limits.denyProcesses());
+    Optional<Path> authorities = HostAuthorities.file().filter(Files::isRegularFile);
+    authorities.ifPresent(it -> java.add("-D" + HostAuthorities.PROPERTY + '=' + it));
     java.addAll(List.of("-cp", String.join(File.pathSeparator, classes)));
 
     // The process first runs Sandbox, which sets limits and then replaces itself by the second JVM.
@@ -113,6 +118,7 @@ final class TaskProcess {
     command.addAll(List.of(Sandbox.class.getName(), Long.toString(limits.bytesMax())));
     command.add(home.toString());
     command.addAll(ReadableFiles.of(file));
+    authorities.ifPresent(it -> command.add(it.toString()));
     command.addAll(classes);
     command.add(Sandbox.COMMAND);
     command.addAll(java);

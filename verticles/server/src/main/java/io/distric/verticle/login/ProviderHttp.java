@@ -6,6 +6,7 @@ import io.distric.config.OidcConfig;
 import io.distric.config.ProxyConfig;
 import io.distric.security.ClientTls;
 import io.distric.security.JdkProxy;
+import io.distric.security.HostAuthorities;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.Json;
 import io.vertx.core.json.JsonObject;
@@ -36,7 +37,10 @@ final class ProviderHttp implements AutoCloseable {
 
   ProviderHttp(OidcConfig config, ProxyConfig through) throws IOException {
     HttpClient.Builder builder = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1);
-    if (!config.authoritiesFile().isEmpty()) {
+    if (config.authoritiesFile().isEmpty()) {
+      // The keys of the provider admit people, which no authority of the host may do.
+      builder.sslContext(HostAuthorities.excluded());
+    } else {
       builder.sslContext(
           ClientTls.trusting("oidc.authoritiesFile", Path.of(config.authoritiesFile())));
     }
