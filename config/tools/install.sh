@@ -29,7 +29,7 @@ from_debian() {
 }
 
 # unpack_debian NAME PACKAGE PATH... takes files of a package of Debian or Ubuntu into $cache/NAME. Unlike an installation,
-# this starts no server, and needs no root rights.
+# this starts no server, and needs no root rights. The file control describes the package.
 unpack_debian() {
   command -v apt-get >/dev/null && mkdir -p "$cache" && new=$(mktemp -d -p "$cache") && chmod 755 "$new" || return 1
   link=$cache/$1
@@ -38,6 +38,6 @@ unpack_debian() {
   trap 'rm -rf "$new"' EXIT
   trap 'exit 1' HUP INT TERM
   (cd "$new" && $limit apt-get download -qq -o APT::Sandbox::User="$(id -un)" "$package" &&
-    dpkg-deb --fsys-tarfile ./*.deb | tar -x "$@" && rm ./*.deb) >&2 &&
+    dpkg-deb --fsys-tarfile ./*.deb | tar -x "$@" && dpkg-deb --field ./*.deb >control && rm ./*.deb) >&2 &&
     ln -sfn "$new" "$link" && trap - EXIT || { rm -rf "$new" && false; }
 }

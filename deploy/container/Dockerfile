@@ -5,14 +5,18 @@
 #   docker build -f deploy/container/Dockerfile -t distric target/release
 ARG BASE=debian:bookworm-slim
 FROM ${BASE}
+# A base without apt-get must bring /usr/bin/tini, which reaps the children that commands leave behind.
+RUN [ -x /usr/bin/tini ] || { apt-get update && apt-get install -y --no-install-recommends tini && rm -rf /var/lib/apt/lists/*; }
 ADD distric-*-linux-*.tar.gz /opt/
-RUN mv /opt/distric-* /opt/distric && install -d -o 65532 -g 65532 -m 750 /var/lib/distric
+RUN mv /opt/distric-* /opt/distric && install -d -o 65532 -g 0 -m 770 /var/lib/distric
 ADD distric-*-backup-s3.tar.gz /opt/distric/
-ENV PATH=/opt/distric/bin:/usr/local/bin:/usr/bin:/bin LC_ALL=C.UTF-8 DISTRIC_HTTP_HOST=0.0.0.0 \
+ENV PATH=/opt/distric/bin:/usr/local/bin:/usr/bin:/bin HOME=/var/lib/distric LC_ALL=C.UTF-8 DISTRIC_HTTP_HOST=0.0.0.0 \
     DISTRIC_BACKUP_PACKAGE_DIR=/opt/distric/s3 DISTRIC_JAVA_OPTS=-XX:MaxRAMPercentage=60
 USER 65532:65532
 WORKDIR /var/lib/distric
 VOLUME /var/lib/distric
 EXPOSE 8080 9090 7400
-ENTRYPOINT ["/opt/distric/bin/distric"]
+HEALTHCHECK --interval=30s --timeout=15s --start-period=10m \
+    CMD DISTRIC_JAVA_OPTS=-Xmx32m JAVA_TOOL_OPTIONS= JDK_JAVA_OPTIONS= distric health --optional
+ENTRYPOINT ["/usr/bin/tini", "-s", "--", "/opt/distric/bin/distric"]
 CMD ["dev"]

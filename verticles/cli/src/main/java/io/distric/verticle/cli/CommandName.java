@@ -37,6 +37,7 @@ import io.distric.verticle.cli.demo.DemoCommand;
 import io.distric.verticle.cli.demo.TrainCommand;
 import io.distric.verticle.cli.demo.TrainingNode;
 import io.distric.verticle.cli.doctor.DoctorCommand;
+import io.distric.verticle.cli.doctor.HealthCommand;
 import io.distric.verticle.cli.evaluate.BenchCommand;
 import io.distric.verticle.cli.evaluate.EvalCommand;
 import io.distric.verticle.cli.evaluate.ExplainCommand;
@@ -117,6 +118,7 @@ enum CommandName {
   SCHEDULE("Work", "list schedules, or run one now", ScheduleCommand::verbs),
   DEAD_LETTER("Work", "retry or discard failed workflow instances", DeadLetterCommand::verbs),
   DOCTOR("Cluster", "find problems of a node or cluster", DoctorCommand::new),
+  HEALTH("Cluster", "check the node in this container", HealthCommand::new),
   CLUSTER("Cluster", "set up a cluster, show and change its nodes", CommandName::cluster),
   NAMESPACE("Cluster", "create, place and delete namespaces", NamespaceCommand::verbs),
   EVENT("Cluster", "print events of the cluster as they happen", EventCommand::verbs),
