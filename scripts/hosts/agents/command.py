@@ -16,6 +16,7 @@ _CHECKS = {
     for check in (
         *(jobs.first_command, jobs.services, jobs.files, jobs.package),
         *(root.streams, root.restart, root.cancellation, root.undo, root.time_limit),
+        *(root.patch, root.side_effects),
         *(root.refusals, jobs.upgrade, jobs.reboot, jobs.careless_reboot, jobs.removal),
     )
 }

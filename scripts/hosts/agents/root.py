@@ -85,6 +85,31 @@ def restart() -> None:
     same("begin end begin end", _calls())
 
 
+def patch() -> None:
+    """Replaces the C library as dpkg does, while a root command and a plain one run."""
+    held = _hold()
+    add_command("plain", "echo waiting >&2; until [ -e /srv/go ]; do sleep 0.3; done", PLAIN)
+    plain = start("plain", "with { timeout: 1h }")
+    plain.await_log("waiting")
+    ids = "systemctl show --value -p MainPID nginx distric-agent"
+    nginx, agent = WEB.run(ids).split()
+    script = "cd /usr/lib/*-linux-gnu; cp -p libc.so.6 new; mv new libc.so.6; needrestart -lr a >&2"
+    same("patched\n", run("patch", f"{script}; echo patched", "with { timeout: 5m }"))
+    require(nginx not in WEB.run(ids).split(), "needrestart has not restarted nginx")
+    require(agent in WEB.run(ids).split(), "needrestart has restarted the agent")
+    WEB.run("touch /srv/go")
+    same((1, 1), (held.expect()["attempt"], plain.expect()["attempt"]))
+
+
+def side_effects() -> None:
+    add_command("untidy", "touch .unpacked; nohup sleep 777 & echo $! >/srv/child")
+    instance = start("untidy")
+    instance.expect()
+    instance.await_log(f"the processes [{WEB.run('cat /srv/child').strip()}] get SIGTERM")
+    instance.await_log("has changed while the command ran: .unpacked. Each")
+    WEB.run(f"rm {ROOT}/.unpacked")
+
+
 def cancellation() -> None:
     for action in "is-active", "stop":
         instance = _hold()

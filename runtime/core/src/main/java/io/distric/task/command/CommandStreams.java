@@ -130,6 +130,11 @@ final class CommandStreams {
     }
   }
 
+  /** Logs a warning that is no part of the command's output. */
+  void warn(String text) {
+    log.warn(text);
+  }
+
   /** Returns whether the standard output is within its share of the log. */
   synchronized boolean hasLoggedAllOutput() {
     return loggedOutputBytes <= LOGGED_OUTPUT_BYTES_MAX;

@@ -150,6 +150,7 @@ public final class RootCommands implements CommandRunner {
     try {
       follow(attempt, record, streams);
       boolean complete = record.readRest(streams);
+      record.warnings().forEach(streams::warn);
       long exit = record.exitCode().orElseThrow(() -> stopped(type, context));
       if (!complete) {
         throw new IOException(records + " is full");

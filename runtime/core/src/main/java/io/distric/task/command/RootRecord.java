@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.RandomAccessFile;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.OptionalLong;
 
 /**
@@ -38,6 +39,11 @@ final class RootRecord {
   /** Empty unless the command has exited by itself. */
   OptionalLong exitCode() throws IOException {
     return number("exit");
+  }
+
+  /** Warnings about the effects of a command that has exited. They can contain names of files. */
+  List<String> warnings() throws IOException {
+    return new String(read("warnings"), UTF_8).lines().toList();
   }
 
   /** Passes on the new parts of both outputs. */
