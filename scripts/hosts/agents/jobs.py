@@ -88,6 +88,8 @@ def removal() -> None:
     revoke, purge = guide.blocks(GUIDE, "Remove a host")
     _ask(revoke)
     await_output("revoked", "journalctl -u distric-agent -p err | grep -o revoked | head -n 1")
+    # Between two restarts, the state would be "activating".
+    await_output("failed", "systemctl show --value -p ActiveState distric-agent")
     WEB.run(purge)
     own = " ".join(f"! -path '{folder}/*'" for folder in (ROOT, PLAIN, "/etc/distric/secrets"))
     same("", WEB.run(f"find /etc/distric -type f {own}"))

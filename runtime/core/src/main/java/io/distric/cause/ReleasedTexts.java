@@ -31,6 +31,10 @@ public final class ReleasedTexts {
   public static final String CONFIRMATION =
       "--accept-unrecorded-effects (the parameter accept_unrecorded_effects)";
 
+  // Refusals of workers.
+  public static final String CERTIFICATE_REVOKED =
+      "the certificate was revoked, and renewing it does not help";
+
   // Findings and health checks.
   public static final String LAST_BACKUP = "the last backup ";
   public static final String BACKUP_CHECK = LAST_BACKUP + "check ";
@@ -199,6 +203,11 @@ public final class ReleasedTexts {
   /** Returns whether an audit record creates or revokes keys or certificates. */
   public static boolean changesKeys(String what) {
     return beginsWithAny(what, CREATE_KEY, REVOKE_KEY, REVOKE_CERTIFICATES);
+  }
+
+  /** Returns whether a worker has ended because an admin has revoked its certificate. */
+  public static boolean isRevocation(String error) {
+    return error.contains(CERTIFICATE_REVOKED);
   }
 
   /** Returns whether an audit record creates a namespace. */

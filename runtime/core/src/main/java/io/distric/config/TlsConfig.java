@@ -22,6 +22,8 @@ import java.util.List;
  *     such as {@code finance}, allow to answer waits with this role. A role in another namespace
  *     than {@code default} is written as {@code NAMESPACE/ROLE}. {@code viewer:hide-data} and
  *     {@code operator:hide-data} remove the right to read data
+ * @param disconnectExpiredAgents whether a coordinator closes the connection of an agent when its
+ *     certificate expires. Otherwise, the agent runs commands until it has to connect again
  */
 public record TlsConfig(
     @Default("") String certificateFile,
@@ -29,7 +31,8 @@ public record TlsConfig(
     @Default("") String authoritiesFile,
     @Default("") String coordinators,
     @Default("") String workers,
-    @Default("") String clients) {
+    @Default("") String clients,
+    @Default("false") boolean disconnectExpiredAgents) {
 
   public TlsConfig {
     boolean wanted =

@@ -108,6 +108,13 @@ public final class WorkerCertificates {
             .anyMatch(name -> revocations.includes(plainName(name), issuedAt(session)));
   }
 
+  /** Returns whether {@code tls.disconnectExpiredAgents} shuts out the other side. */
+  public boolean isExpiredAgent(@Nullable SSLSession session, long nowMillis) {
+    return config.disconnectExpiredAgents()
+        && NodeTls.peerCertificateEnd(session) < nowMillis
+        && CertificateNames.isAgent(NodeTls.names(session));
+  }
+
   /** Returns a name as revocations have it: in lower case, and only the host of our own URIs. */
   public static String plainName(String name) {
     String lower = name.strip().toLowerCase(Locale.ROOT);

@@ -45,7 +45,8 @@ final class AgentIdentityTest {
   @Test
   void shouldAdmitAgentsAfterTheStartAndTheUpgrade() {
     // given
-    WorkerCertificates certificates = new WorkerCertificates(new TlsConfig("", "", "", "", "", ""));
+    WorkerCertificates certificates =
+        new WorkerCertificates(new TlsConfig("", "", "", "", "", "", false));
     WorkerCertificate agent = new WorkerCertificate(WorkerCertificate.Kind.AGENT, "web1", 1);
     AtomicBoolean upgraded = new AtomicBoolean();
     assertTrue(certificates.delay(agent).orElseThrow().contains("is starting"));

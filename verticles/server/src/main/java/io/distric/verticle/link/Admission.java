@@ -7,6 +7,7 @@ import io.distric.access.VisibleText;
 import io.distric.access.WorkerCertificate;
 import io.distric.api.Problem;
 import io.distric.api.ProblemCode;
+import io.distric.cause.ReleasedTexts;
 import io.distric.grpc.v1.CoordinatorMessage;
 import io.distric.grpc.v1.WorkerMessage;
 import io.distric.security.AgentIdentity;
@@ -34,8 +35,7 @@ final class Admission {
   private static final Client WITH_CLUSTER_KEY = new Client(Client.WITH_NODE_KEY, Role.all());
 
   private static final String REVOKED =
-      "the certificate was revoked, and renewing it does not help; create a new one, see"
-          + " docs/reference/hosts.md";
+      ReleasedTexts.CERTIFICATE_REVOKED + "; create a new one, see docs/reference/hosts.md";
 
   private final String key;
   private final @Nullable NodeTls tls;
@@ -96,7 +96,7 @@ final class Admission {
           bytesRead,
           new WorkerScope(
               Objects.requireNonNull(client), certificate, NodeTls.agent(session).orElse(null)),
-          () -> isRevoked(request));
+          () -> !closeIfExpired(request) && isRevoked(request));
     } else {
       GrpcResponses.problem(request.response(), refusal);
     }
@@ -116,6 +116,9 @@ final class Admission {
         tls.workers().isRevoked(session)
             ? Optional.of(REVOKED)
             : NodeTls.agent(session).flatMap(agent -> refusalOfAgent(agent, request.headers()));
+    if (refusal.isEmpty() && tls.workers().isExpiredAgent(session, System.currentTimeMillis())) {
+      refusal = Optional.of("the certificate has expired; renew it, see docs/operate/tls.md");
+    }
     refusal.ifPresent(
         why -> GrpcResponses.end(request.response(), GrpcStatus.PERMISSION_DENIED, why));
     return refusal.isEmpty();
@@ -154,6 +157,16 @@ final class Admission {
                 + " worker', and set it as DISTRIC_KEY for a library or as http.key for 'distric"
                 + " worker', or send it in the header authorization: Bearer KEY")
         : client.refusal(Role.WORKERS);
+  }
+
+  /** Gives no refusal: the agent may have renewed files, which only a new connection uses. */
+  private boolean closeIfExpired(GrpcServerRequest<?, ?> request) {
+    SSLSession session = request.connection().sslSession();
+    if (tls == null || !tls.workers().isExpiredAgent(session, System.currentTimeMillis())) {
+      return false;
+    }
+    request.connection().close();
+    return true;
   }
 
   /** Returns whether the key or the certificate of an open stream has become invalid. */

@@ -1,9 +1,13 @@
 package io.distric.verticle.cli.node;
 
+import io.distric.cause.ReleasedTexts;
 import io.distric.config.LoadedConfig;
 import io.distric.verticle.cli.session.CliCommand;
+import io.distric.verticle.cli.session.CliException;
+import io.distric.verticle.cli.session.ExitCode;
 import io.distric.verticle.cli.session.Session;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -38,6 +42,14 @@ public final class AgentCommand implements CliCommand {
   @Override
   public int run(Session session) throws Exception {
     LoadedConfig loaded = set.load(config, Map.of(), DEFAULTS);
-    return Nodes.runMember(() -> session.workers().launch(loaded, true));
+    try {
+      return Nodes.runMember(() -> session.workers().launch(loaded, true));
+    } catch (CliException ended) {
+      // systemd restarts the agent after other refusals, which a coordinator's settings can cause.
+      String error = String.valueOf(ended.getMessage());
+      throw ReleasedTexts.isRevocation(error)
+          ? CliException.withDiagnostics(error, ExitCode.NOT_ALLOWED, List.of())
+          : ended;
+    }
   }
 }

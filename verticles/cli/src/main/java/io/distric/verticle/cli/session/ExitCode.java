@@ -17,8 +17,8 @@ public final class ExitCode {
   public static final int NOT_FOUND = 4;
   public static final int CONFLICT = 5;
 
-  /** The key is missing or not valid. */
-  static final int NOT_ALLOWED = 6;
+  /** The key is missing or not valid, or an agent was revoked. */
+  public static final int NOT_ALLOWED = 6;
 
   /** The node does not answer, or cannot process the request at the moment. */
   public static final int UNAVAILABLE = 7;
