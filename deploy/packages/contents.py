@@ -3,10 +3,14 @@
 contents.py equal JAR JAR               two jars have the same bytes
 contents.py licences FOLDER             the packages without a Java runtime have the legal texts
 contents.py notices FOLDER [COPYRIGHT]  an installed package with a Java runtime has them
+contents.py libraries FOLDER SCAN       a scan in CycloneDX, the SBOM and the notices agree
+contents.py authorities WHEEL PEM       a trust store has exactly the authorities of certifi
 """
 
 import filecmp
 import io
+import json
+import re
 import sys
 import tarfile
 from collections.abc import Iterator
@@ -17,8 +21,8 @@ from zipfile import ZipFile
 LICENCE = (Path(__file__).resolve().parents[2] / "LICENSE").read_text("utf-8").strip()
 NOTICES = "THIRD-PARTY-NOTICES.txt"
 MIT = "Permission is hereby granted"
-# A Java library, one of the console, native code inside of a library, and two texts of licences.
-OF_JAR = ["logback-core", "preact", "BoringSSL", "Eclipse Public License", MIT]
+# A Java library, one of the console, one inside of a library, and two texts of licences.
+OF_JAR = ["logback-core", "preact", "PerfMark", "Eclipse Public License", MIT]
 OPTIONAL = {
     "history-postgresql": "vertx-pg-client",
     "history-rocksdb": "rocksdbjni",
@@ -80,6 +84,30 @@ def notices(folder: Path, *copyrights: Path) -> Iterator[str]:
         yield from lacks(str(file.parent), files, {file.name: texts})
 
 
+def libraries(folder: Path, scan: Path) -> Iterator[str]:
+    (jar,), (sbom,) = folder.glob("*.jar"), folder.glob("*-sbom.json")
+    with ZipFile(jar) as archive:
+        text = archive.read(f"META-INF/{NOTICES}").decode()
+        natives = [it for it in archive.namelist() if fnmatch(it, "META-INF/native/?*")]
+    noticed = set(re.findall(r"^(?:Jar|  Embeds): (\S+):(\S+):(\S+)$", text, re.MULTILINE))
+    for file in scan, sbom:
+        urls = " ".join(it.get("purl", "") for it in json.loads(file.read_bytes())["components"])
+        listed = set(re.findall(r"pkg:maven/(\S+)/(?!distric)(\S+)@([^?\s]+)", urls))
+        yield from (f"{file.name} lacks {':'.join(it)}" for it in sorted(noticed - listed))
+        yield from (f"only {file.name} has {':'.join(it)}" for it in sorted(listed - noticed))
+    yield from (f"nothing uses {it} in the jar" for it in natives if "_epoll_" not in it)
+
+
+def authorities(wheel: Path, trusted: Path) -> Iterator[str]:
+    with ZipFile(wheel) as archive:
+        texts = archive.read("certifi/cacert.pem"), trusted.read_bytes()
+    wanted, found = (
+        set(re.findall(rb"BEGINCERTIFICATE-+([^-]+)", b"".join(it.split()))) for it in texts
+    )
+    if not found or found != wanted:
+        yield f"the runtime and {wheel.name} differ in {len(found ^ wanted)} authorities"
+
+
 def unpack(name: str, content: bytes) -> dict[str, bytes]:
     if name.endswith(".json"):
         return {name: content}
@@ -105,6 +133,10 @@ def check(arguments: list[str]) -> Iterator[str]:
             return equal(Path(one), Path(other))
         case ["licences", folder]:
             return licences(Path(folder))
+        case ["libraries", folder, scan]:
+            return libraries(Path(folder), Path(scan))
+        case ["authorities", wheel, trusted]:
+            return authorities(Path(wheel), Path(trusted))
         case ["notices", folder, *copyrights]:
             return notices(Path(folder), *map(Path, copyrights))
     sys.exit(__doc__)

@@ -84,6 +84,7 @@ ZONES = "qa/faults/*/SitesIT.java"
 ADDRESSES = "qa/faults/*/ReusedAddressesIT.java"
 UPGRADE = "qa/faults/*/UpgradeIT.java"
 DAMAGE = "qa/system/*/DamageMatrixTest.java"
+EVENT_BUS = "qa/faults/*/EventBusCutIT.java"
 PROXY = "qa/faults/*/WorkersBehindNginxTest.java"
 OUTGOING = "qa/faults/*/outgoing"
 # Two cores give a node one event loop. With more, the messages of these tests cross threads.
@@ -247,7 +248,8 @@ SHARDS = [
 
     java("crashes", "faults",
          "qa/faults " + without(f"{NAMESPACES} {GROWTH} {MEMBERS} {LOST_SITE} {ZONES}"
-                                f" {CLUSTER_FAULTS} {UPGRADE} {PROXY} {ADDRESSES} {OUTGOING}"),
+                                f" {CLUSTER_FAULTS} {UPGRADE} {PROXY} {ADDRESSES} {OUTGOING}"
+                                f" {EVENT_BUS}"),
          FULL, NODE, "linux"),
     java("namespace-faults", "faults", NAMESPACES, FULL, NODE, "linux"),
     java("damage", "faults", DAMAGE, FULL, f"{NODE} verticles/cli"),
@@ -258,6 +260,8 @@ SHARDS = [
     replace(java("addresses", "faults", ADDRESSES, FULL, NODE, "linux"), exclusive=True),
     java("mistakes", "faults", CLUSTER_FAULTS, FULL, NODE, "linux"),
     faults("network", "SILENCE,DEAFNESS,PACKET_LOSS,CERTIFICATES"),
+    java("network-bus", "faults", EVENT_BUS, FULL, f"{NODE} verticles/cli",
+         "linux root host-programs"),
     faults("clocks", "CLOCK_AHEAD,CLOCK_BEHIND", "faketime"),
     faults("disks", "FULL_DISK,HANGING_DISK,POWER_FAILURE", "root loop-disks"),
     # After a power failure, the same messages would wait for two stops of the whole cluster.
@@ -288,14 +292,15 @@ SHARDS = [
           "config/tools/build; scripts/release --unchecked;"
           " scripts/package-test --jar verticles/target/distric.jar",
           f"{OF_SERVER} runtime grammar console scripts !scripts/checks docs *.md",
-          "linux npm openssl dpkg-deb python bwrap chromium code-server build"),
+          "linux npm openssl dpkg-deb python bwrap chromium code-server syft tini authorities"
+          " build"),
     Shard("hosts", "packages", "scripts/hosts-test --jar verticles/target/distric.jar",
           f"{OF_CLIENTS} scripts/hosts scripts/hosts-test {PAGES.of_files('scripts/hosts/*.py')}",
-          "linux root dpkg-deb host-programs python build", exclusive=True),
+          "linux root dpkg-deb host-programs python authorities build", exclusive=True),
     Shard("agent", "packages", "scripts/agent-test --jar verticles/target/distric.jar",
           f"{JAR} {NO_CONSOLE} deploy docs/operate/agents.md docs/recipes/reboot.md"
           " qa/released scripts/hosts scripts/agent-test",
-          "linux root dpkg-deb systemd-image python build"),
+          "linux root dpkg-deb systemd-image python authorities build"),
 
     # Optional: tests at full length. Some take hours.
     java("language-long", "long", "rule-dsl", LONG, OF_LANGUAGE),
@@ -305,7 +310,7 @@ SHARDS = [
     java("damage-long", "long", DAMAGE, f"{LONG} -Ddistric.damage=.", f"{NODE} verticles/cli"),
     java("conformance-long", "long", "runtime/clients/conformance", LONG, f"{NODE} {LIBRARIES}",
          "npm python typescript"),
-    java("faults-long", "long", f"qa/faults !{UPGRADE} !{PROXY}", LONG, NODE, "linux"),
+    java("faults-long", "long", f"qa/faults !{UPGRADE} !{PROXY} !{EVENT_BUS}", LONG, NODE, "linux"),
     Shard("outage", "long", "scripts/outage-test", f"{NODE} runtime/history scripts/outage-test",
           "linux postgresql build"),
     Shard("gossip", "long",
