@@ -671,6 +671,9 @@ tls:
   # `default` is written as `NAMESPACE/ROLE`. `viewer:hide-data` and `operator:hide-data` remove
   # the right to read data.
   clients: ""
+  # Whether a coordinator closes the connection of an agent when its certificate expires.
+  # Otherwise, the agent runs commands until it has to connect again.
+  disconnectExpiredAgents: false
 
 # The web console that coordinators serve at `/`.
 console:

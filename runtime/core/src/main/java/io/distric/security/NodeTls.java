@@ -53,7 +53,7 @@ public final class NodeTls {
     this.config = config;
     this.files = files;
     this.clients = clients;
-    this.workers = new WorkerCertificates(config);
+    this.workers = new WorkerCertificates(config, InstantSource.system());
   }
 
   /**

@@ -1,5 +1,6 @@
 package io.distric.security;
 
+import java.time.InstantSource;
 import io.distric.access.Revocations;
 import io.distric.access.WorkerCertificate;
 import io.distric.config.TlsConfig;
@@ -33,6 +34,7 @@ public final class WorkerCertificates {
       Pattern.compile("urn:distric:(?:coordinator|worker|agent):([^?]+).*");
 
   private final TlsConfig config;
+  private final InstantSource clock;
 
   /** The newest certificate of each name that has connected since the start, in any namespace. */
   private final Map<String, WorkerCertificate> seen = new ConcurrentHashMap<>();
@@ -50,8 +52,9 @@ public final class WorkerCertificates {
       BooleanSupplier hasCaughtUp,
       BooleanSupplier allowsAgents) {}
 
-  WorkerCertificates(TlsConfig config) {
+  WorkerCertificates(TlsConfig config, InstantSource clock) {
     this.config = config;
+    this.clock = clock;
   }
 
   /** Begins to use the state of the cluster. Until then, only coordinators are admitted. */
@@ -109,9 +112,9 @@ public final class WorkerCertificates {
   }
 
   /** Returns whether {@code tls.disconnectExpiredAgents} shuts out the other side. */
-  public boolean isExpiredAgent(@Nullable SSLSession session, long nowMillis) {
+  public boolean isExpiredAgent(@Nullable SSLSession session) {
     return config.disconnectExpiredAgents()
-        && NodeTls.peerCertificateEnd(session) < nowMillis
+        && NodeTls.peerCertificateEnd(session) < clock.millis()
         && CertificateNames.isAgent(NodeTls.names(session));
   }
 

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.time.InstantSource;
 import io.distric.access.Revocations;
 import io.distric.access.WorkerCertificate;
 import io.distric.config.TlsConfig;
@@ -46,7 +47,7 @@ final class AgentIdentityTest {
   void shouldAdmitAgentsAfterTheStartAndTheUpgrade() {
     // given
     WorkerCertificates certificates =
-        new WorkerCertificates(new TlsConfig("", "", "", "", "", "", false));
+        new WorkerCertificates(new TlsConfig("", "", "", "", "", "", false), InstantSource.system());
     WorkerCertificate agent = new WorkerCertificate(WorkerCertificate.Kind.AGENT, "web1", 1);
     AtomicBoolean upgraded = new AtomicBoolean();
     assertTrue(certificates.delay(agent).orElseThrow().contains("is starting"));

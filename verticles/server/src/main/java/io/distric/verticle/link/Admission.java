@@ -116,7 +116,7 @@ final class Admission {
         tls.workers().isRevoked(session)
             ? Optional.of(REVOKED)
             : NodeTls.agent(session).flatMap(agent -> refusalOfAgent(agent, request.headers()));
-    if (refusal.isEmpty() && tls.workers().isExpiredAgent(session, System.currentTimeMillis())) {
+    if (refusal.isEmpty() && tls.workers().isExpiredAgent(session)) {
       refusal = Optional.of("the certificate has expired; renew it, see docs/operate/tls.md");
     }
     refusal.ifPresent(
@@ -162,7 +162,7 @@ final class Admission {
   /** Gives no refusal: the agent may have renewed files, which only a new connection uses. */
   private boolean closeIfExpired(GrpcServerRequest<?, ?> request) {
     SSLSession session = request.connection().sslSession();
-    if (tls == null || !tls.workers().isExpiredAgent(session, System.currentTimeMillis())) {
+    if (tls == null || !tls.workers().isExpiredAgent(session)) {
       return false;
     }
     request.connection().close();
