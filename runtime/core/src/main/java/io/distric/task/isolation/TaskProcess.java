@@ -1,6 +1,7 @@
 package io.distric.task.isolation;
 
 import com.fasterxml.jackson.core.JsonFactory;
+import io.distric.dsl.json.JsonIndex;
 import io.distric.security.HostAuthorities;
 import io.distric.task.JarHost;
 import io.distric.task.api.TaskLog;
@@ -100,7 +101,9 @@ final class TaskProcess {
   static TaskProcess start(Path file, ProcessLimits limits, int outputBytesMax) throws IOException {
     boolean jar = file.toString().endsWith(".jar");
     List<String> classes =
-        jar ? classes(JarHost.class, TaskPlugin.class, JsonFactory.class) : classes(TaskHost.class);
+        jar
+            ? classes(JarHost.class, TaskPlugin.class, JsonFactory.class, JsonIndex.class)
+            : classes(TaskHost.class);
     Path home = Path.of(System.getProperty("java.home"));
     File folder = file.resolveSibling(".").normalize().toFile();
     List<String> java = new ArrayList<>();
