@@ -1,7 +1,8 @@
 package io.distric.security;
 
-import java.io.File;
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.InvalidAlgorithmParameterException;
@@ -19,6 +20,7 @@ import javax.net.ssl.KeyManager;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.ManagerFactoryParameters;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLContextSpi;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.TrustManagerFactorySpi;
@@ -80,10 +82,18 @@ public final class HostAuthorities {
 
   /** The client certificate of the default context, which does not reveal its key managers. */
   private static KeyManager[] keysOfJvm() throws IOException, GeneralSecurityException {
-    File store = new File(System.getProperty("javax.net.ssl.keyStore", ""));
+    String store = System.getProperty("javax.net.ssl.keyStore", "");
     char[] password = System.getProperty("javax.net.ssl.keyStorePassword", "").toCharArray();
     KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
-    keys.init(store.isFile() ? KeyStore.getInstance(store, password) : null, password);
+    KeyStore loaded =
+        KeyStore.getInstance(
+            System.getProperty("javax.net.ssl.keyStoreType", KeyStore.getDefaultType()));
+    // A hardware token has no file.
+    try (InputStream in =
+        store.isEmpty() || store.equals("NONE") ? null : Files.newInputStream(Path.of(store))) {
+      loaded.load(in, password.length == 0 ? null : password);
+    }
+    keys.init(loaded, password);
     return keys.getKeyManagers();
   }
 
@@ -98,6 +108,18 @@ public final class HostAuthorities {
     TrustManagerFactory factory = TrustManagerFactory.getInstance(ALGORITHM, standard);
     factory.init((KeyStore) null);
     return (X509TrustManager) factory.getTrustManagers()[0];
+  }
+
+  private SSLContextSpi defaultContext() throws NoSuchAlgorithmException {
+    Provider tls = SSLContext.getInstance("TLS").getProvider();
+    SSLContextSpi context = (SSLContextSpi) tls.getService("SSLContext", "TLS").newInstance(null);
+    try {
+      new SSLContext(context, tls, "TLS") {}.init(keysOfJvm(), null, null);
+      return context;
+    } catch (IOException | GeneralSecurityException e) {
+      throw new NoSuchAlgorithmException(
+          "javax.net.ssl.keyStore cannot be used: " + e.getMessage(), e);
+    }
   }
 
   private synchronized KeyStore merged() throws KeyStoreException {
@@ -130,7 +152,7 @@ public final class HostAuthorities {
     }
   }
 
-  /** Offers {@link Factory} in place of the standard one. */
+  /** Offers {@link Factory} and the default context in place of the standard ones. */
   private static final class HostProvider extends Provider {
     private static final long serialVersionUID = 1L;
 
@@ -141,6 +163,14 @@ public final class HostAuthorities {
             @Override
             public Object newInstance(@Nullable Object unused) throws NoSuchAlgorithmException {
               return host.new Factory();
+            }
+          });
+      // The standard default context passes the JVM's store to the factories of other providers.
+      putService(
+          new Service(this, "SSLContext", "Default", SSLContextSpi.class.getName(), null, null) {
+            @Override
+            public Object newInstance(@Nullable Object unused) throws NoSuchAlgorithmException {
+              return host.defaultContext();
             }
           });
     }

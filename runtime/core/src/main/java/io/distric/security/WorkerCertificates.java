@@ -1,11 +1,11 @@
 package io.distric.security;
 
-import java.time.InstantSource;
 import io.distric.access.Revocations;
 import io.distric.access.WorkerCertificate;
 import io.distric.config.TlsConfig;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;

@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.time.InstantSource;
 import io.distric.access.Revocations;
 import io.distric.access.WorkerCertificate;
 import io.distric.config.TlsConfig;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -47,7 +47,8 @@ final class AgentIdentityTest {
   void shouldAdmitAgentsAfterTheStartAndTheUpgrade() {
     // given
     WorkerCertificates certificates =
-        new WorkerCertificates(new TlsConfig("", "", "", "", "", "", false), InstantSource.system());
+        new WorkerCertificates(
+            new TlsConfig("", "", "", "", "", "", false), InstantSource.system());
     WorkerCertificate agent = new WorkerCertificate(WorkerCertificate.Kind.AGENT, "web1", 1);
     AtomicBoolean upgraded = new AtomicBoolean();
     assertTrue(certificates.delay(agent).orElseThrow().contains("is starting"));

@@ -1,7 +1,7 @@
 package io.distric.verticle.launch;
 
-import io.distric.security.JdkProxy;
 import io.distric.security.HostAuthorities;
+import io.distric.security.JdkProxy;
 import io.distric.verticle.cli.Cli;
 import io.distric.verticle.erasure.RestoredErasures;
 import io.distric.verticle.process.HttpSelectors;

@@ -101,6 +101,7 @@ final class HostTrustIT {
       X509Certificate[] chain = {connect(ClientTls.of("", "", ""), server)};
 
       // then
+      assertEquals(chain[0], connect(SSLContext.getInstance("Default"), server));
       assertThrows(CertificateException.class, () -> ofNode.checkClientTrusted(chain, "EC"));
       assertThrows(CertificateException.class, () -> ofNode.checkServerTrusted(chain, "UNKNOWN"));
       assertThrows(SSLHandshakeException.class, () -> connect(HostAuthorities.excluded(), server));
