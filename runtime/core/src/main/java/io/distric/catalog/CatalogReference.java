@@ -99,7 +99,7 @@ public final class CatalogReference {
   }
 
   /** Notes that the active catalog is the stored one, which can be empty. */
-  void setLoaded() {
+  public void setLoaded() {
     loaded = true;
   }
 }

@@ -54,14 +54,15 @@ final class ConnectionLimits {
       conditions = ConnectionConditions.of(active.model());
       version = active.version();
     }
-    if (version < 0 || !EngineFeature.CONNECTION_LIMITS.isIn(level)) {
+    if (version < 0) {
       return List.of();
     }
-    List<Command> ofResults =
-        EngineFeature.RESULT_CONDITIONS.isIn(level)
-            ? ConnectionConditions.changes(conditions, values.get())
-            : List.of();
-    return Stream.concat(ofResults.stream(), changedLimits().stream()).toList();
+    // The command that raises the level can still be on its way, and the first result can follow
+    // it at once. Only the catalog of an upgraded cluster has conditions.
+    List<Command> ofResults = ConnectionConditions.changes(conditions, values.get());
+    return EngineFeature.CONNECTION_LIMITS.isIn(level)
+        ? Stream.concat(ofResults.stream(), changedLimits().stream()).toList()
+        : ofResults;
   }
 
   private List<Command> changedLimits() {
