@@ -251,7 +251,7 @@ public final class HttpCall {
     Map<String, Object> result = body.result(status);
     // The parser quotes a part of the body.
     result.computeIfPresent("body_error", (_, error) -> access.mask().inMessage(error.toString()));
-    ResponseHeaders.add(result, response.headers(), address);
+    ResponseHeaders.add(result, response.headers(), address, access.mask());
     return TaskOutcome.completed(result);
   }
 

@@ -1,5 +1,6 @@
 package io.distric.task.http;
 
+import io.distric.secret.Mask;
 import java.net.http.HttpHeaders;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -29,6 +30,8 @@ final class ResponseHeaders {
   private static final Pattern RELATION =
       Pattern.compile("(?i);\\s*+rel\\s*+=\\s*+(?:\"([^\"]*+)\"|([^\\s;]++))");
 
+  private static final Pattern OWN_PATH = Pattern.compile("(?i)/|https?://");
+
   private ResponseHeaders() {}
 
   /**
@@ -36,7 +39,7 @@ final class ResponseHeaders {
    *
    * @param address of the request; links can be relative to it
    */
-  static void add(Map<String, Object> result, HttpHeaders headers, HttpAddress address) {
+  static void add(Map<String, Object> result, HttpHeaders headers, HttpAddress address, Mask mask) {
     Map<String, String> kept = new TreeMap<>();
     int room = CHARS_MAX;
     for (Map.Entry<String, List<String>> header : headers.map().entrySet()) {
@@ -51,13 +54,22 @@ final class ResponseHeaders {
     result.put("headers", kept);
     String location = kept.getOrDefault("location", "");
     HttpAddress target = location.isBlank() ? null : address.resolve(location);
-    if (target != null) {
+    if (target != null && !revealsSecret(location, target, mask)) {
       result.put("location", target.withoutUser());
     }
     String link = kept.get("link");
     if (link != null) {
       result.put("links", links(link, address));
     }
+  }
+
+  /** A relative address keeps a part of the request's path, and results hide only whole secrets. */
+  private static boolean revealsSecret(String location, HttpAddress target, Mask mask) {
+    if (mask.isEmpty() || OWN_PATH.matcher(location).lookingAt()) {
+      return false;
+    }
+    String path = mask.inData(target.withoutUser()).replaceFirst("^\\w+://[^/?]*", "");
+    return !mask.inMessage(path).equals(path);
   }
 
   private static Map<String, String> links(String header, HttpAddress address) {
