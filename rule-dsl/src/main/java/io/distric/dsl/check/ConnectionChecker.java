@@ -5,11 +5,13 @@ import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.SettingWord;
 import io.distric.dsl.expand.ConnectionLimit;
 import io.distric.dsl.expand.Connections;
+import io.distric.dsl.expand.ReadPaths;
 import io.distric.dsl.expand.SecretCalls;
 import io.distric.dsl.print.ExpressionPrinter;
 import io.distric.dsl.source.DiagnosticCode;
 import io.distric.dsl.source.Span;
 import io.distric.dsl.source.Suggestion;
+import io.distric.dsl.task.FailIf;
 import io.distric.dsl.value.Value;
 import java.util.List;
 import java.util.Optional;
@@ -145,6 +147,15 @@ final class ConnectionChecker {
     String hint = "in a connection, it reads only result, and constants whose value is a literal";
     OptionsChecker.checkFailIf(
         value, new RuleScope(declared, Optional.empty()), _ -> false, hint, diagnostics);
+    for (Expr.Path path : ReadPaths.of(value)) {
+      // A plan does not know the settings of connections, so its task cannot wait for a worker.
+      if (path.segments().equals(FailIf.LOCATION)) {
+        error(
+            path.span(),
+            "a connection cannot read result.location, because older workers do not report it",
+            "read result.headers.location, or move this case to the task");
+      }
+    }
     if (ExpressionPrinter.print(value).length() > FAIL_IF_CHARS_MAX) {
       error(
           value.span(),

@@ -307,13 +307,14 @@ final class WorkflowChecker {
           .ifPresent(
               map ->
                   diagnostics.warning(
-                      DiagnosticCode.WITHOUT_EFFECT,
+                      DiagnosticCode.NOT_MULTIPART,
                       map.span(),
                       "the header Content-Type does not make parts of this map",
                       "pass the map as the parameter 'multipart'"));
     }
-    for (Fault raw : RawBodyValues.of(type, params, this::isPlain)) {
-      if (workflow.isOrdered() && diagnostics.showsWarnings()) {
+    for (RawBodyValues.Finding found : RawBodyValues.of(type, params, this::isPlain)) {
+      Fault raw = found.fault();
+      if (!found.isSecret() && workflow.isOrdered() && diagnostics.showsWarnings()) {
         diagnostics.error(raw);
       } else {
         diagnostics.doubt(raw.code(), raw.span(), raw.message(), raw.hint());

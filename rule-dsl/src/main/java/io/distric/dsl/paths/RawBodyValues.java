@@ -23,6 +23,13 @@ public final class RawBodyValues {
       Pattern.compile("(?s)\\{\\s*[\"0].*|\\[\\s*[\"{\\[].*|\\[\\s*[-0-9].*]|\".*\"");
   private static final Pattern XML = Pattern.compile("(?s)<[?!\\p{L}_0].*>0*");
 
+  /**
+   * A value that is not escaped.
+   *
+   * @param isSecret no function can escape a secret, but it may be stored in its escaped form
+   */
+  public record Finding(Fault fault, boolean isSecret) {}
+
   private enum Format {
     JSON,
     XML
@@ -30,15 +37,15 @@ public final class RawBodyValues {
 
   private final Format format;
   private final Predicate<Expr> isPlain;
-  private final List<Fault> faults;
+  private final List<Finding> findings;
 
   /** Whether the JSON text so far ends inside a string. */
   private boolean isQuoted;
 
-  private RawBodyValues(Format format, Predicate<Expr> isPlain, List<Fault> faults) {
+  private RawBodyValues(Format format, Predicate<Expr> isPlain, List<Finding> findings) {
     this.format = format;
     this.isPlain = isPlain;
-    this.faults = faults;
+    this.findings = findings;
   }
 
   /**
@@ -46,8 +53,8 @@ public final class RawBodyValues {
    *
    * @param isPlain whether a path or call cannot give a text from outside
    */
-  public static List<Fault> of(String type, List<Expr.Entry> params, Predicate<Expr> isPlain) {
-    List<Fault> faults = new ArrayList<>();
+  public static List<Finding> of(String type, List<Expr.Entry> params, Predicate<Expr> isPlain) {
+    List<Finding> findings = new ArrayList<>();
     Optional<Expr> body =
         TaskConnection.find(params, "body").filter(_ -> TaskConnection.isSupportedBy(type));
     for (Expr text : body.map(TaskConnection::choices).orElse(List.of())) {
@@ -55,10 +62,11 @@ public final class RawBodyValues {
       if (parts.size() > 1 && parts.stream().anyMatch(it -> literal(it).isPresent())) {
         byOutline(parts)
             .or(() -> byHeader(params))
-            .ifPresent(format -> parts.forEach(new RawBodyValues(format, isPlain, faults)::check));
+            .ifPresent(
+                format -> parts.forEach(new RawBodyValues(format, isPlain, findings)::check));
       }
     }
-    return faults;
+    return findings;
   }
 
   private static List<Expr> parts(Expr text) {
@@ -143,23 +151,28 @@ public final class RawBodyValues {
       check(arguments.getLast());
     } else if (function.equals("text") && arguments.size() == 1) {
       check(arguments.getFirst());
-    } else if (!function.equals(SecretCalls.FUNCTION)
-        && !(format == Format.XML && function.equals("escape_xml"))) {
+    } else if (function.equals(SecretCalls.FUNCTION)) {
+      findings.add(new Finding(fault(call, "store the secret in its escaped form"), true));
+    } else if (!(format == Format.XML && function.equals("escape_xml"))) {
       reportUnlessPlain(call);
     }
   }
 
   private void reportUnlessPlain(Expr value) {
     if (!isPlain.test(value)) {
-      faults.add(
-          new Fault(
-              DiagnosticCode.RAW_VALUE_IN_BODY,
-              value.span(),
-              "%s is not escaped in this %s text, so its content can change the request"
-                  .formatted(ExpressionPrinter.shown(value), format),
-              format == Format.JSON
-                  ? "write the body as a map, as in body: { note: input.note }"
-                  : "write escape_xml(%s)".formatted(ExpressionPrinter.print(value))));
+      String hint = "write escape_xml(%s)".formatted(ExpressionPrinter.print(value));
+      findings.add(new Finding(fault(value, hint), false));
     }
+  }
+
+  private Fault fault(Expr value, String hintForXml) {
+    return new Fault(
+        DiagnosticCode.RAW_VALUE_IN_BODY,
+        value.span(),
+        "%s is not escaped in this %s text, so its content can change the request"
+            .formatted(ExpressionPrinter.shown(value), format),
+        format == Format.JSON
+            ? "write the body as a map, as in body: { note: input.note }"
+            : hintForXml);
   }
 }

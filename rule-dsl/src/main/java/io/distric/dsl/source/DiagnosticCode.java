@@ -164,7 +164,6 @@ public enum DiagnosticCode {
   BAD_CARRY("R472", "a carried value has a reserved name, or no first value"),
   RESULT_CAN_BE_MISSING("R480", "a step that is read may have no result"),
   BAD_BLOCK("R481", "on timeout, continue or commit is incomplete or misplaced"),
-  RAW_VALUE_IN_BODY("R485", "a value in a body of JSON or XML text is not escaped"),
   EFFECT_UNTESTED("R482", "a branch on a failure does not test effect_stands"),
   UNDOS_UNDECIDED("R483", "a workflow with carry or while does not choose auto_undo"),
   MESSAGE_UNCHECKED("R484", "a rule passes unchecked messages to a workflow with steps"),
@@ -268,7 +267,9 @@ public enum DiagnosticCode {
   SUM_CAN_BE_MISSING("R863", "a sum reads an optional field of its elements"),
   ROW_FROM_ITSELF("R870", "a workflow writes a live row that is computed from the same row"),
   LATE_ANSWER("R880", "an answer can reach the next instance with its key"),
-  END_BEHIND_POINT("R881", "a fail or cancellation comes behind a point of no return");
+  END_BEHIND_POINT("R881", "a fail or cancellation comes behind a point of no return"),
+  RAW_VALUE_IN_BODY("R885", "a value in a body of JSON or XML text is not escaped"),
+  NOT_MULTIPART("R886", "a map is not sent in the parts that its header names");
 
   private final String code;
   private final String title;

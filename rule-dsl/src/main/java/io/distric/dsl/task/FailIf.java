@@ -20,6 +20,10 @@ public record FailIf(Expr when, Optional<Boolean> retry, boolean effect) {
   /** The name by which a condition reads the result. */
   public static final String RESULT = "result";
 
+  /** The path {@code result.location}, which workers before 2.1.0 do not report. */
+  public static final List<Expr.Segment> LOCATION =
+      List.of(new Expr.Segment.Name(RESULT), new Expr.Segment.Name("location"));
+
   /** The key of the condition, in a case that is written as a map. */
   public static final String WHEN = "when";
 

@@ -143,7 +143,7 @@ public final class CatalogService implements AutoCloseable {
             event -> onActivated(() -> news.accept(event)));
     this.merger = new LayerMerger(language, reference, loader, registry);
     this.proposer = new CatalogProposer(group, config.catalog());
-    UpgradeGate upgrade = new UpgradeGate(available);
+    UpgradeGate upgrade = new UpgradeGate(available, types);
     this.writer =
         new CatalogWriter(
             machine,

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** The parts of HTTP tasks that a workflow uses, and that workers before 2.1.0 lack. Immutable. */
@@ -20,9 +21,6 @@ public final class HttpNeeds {
   /** The features for all these parts. */
   public static final List<WorkerFeature> FEATURES =
       List.of(WorkerFeature.MULTIPART, WorkerFeature.LOCATION);
-
-  private static final List<Expr.Segment> LOCATION =
-      List.of(new Expr.Segment.Name("result"), new Expr.Segment.Name("location"));
 
   /** The ids of the steps whose {@code result.location} is read. */
   private final Set<String> located;
@@ -64,11 +62,13 @@ public final class HttpNeeds {
     return TaskConnection.isSupportedBy(type) || type.equals("notify.webhook");
   }
 
-  /** Returns whether a step or its undo has the parameter {@code multipart}. */
-  public static boolean sendsMultipart(Step step) {
+  /** Returns whether a step or its undo passes {@code multipart} to a built-in task. */
+  public static boolean sendsMultipart(Step step, Predicate<String> isBuiltIn) {
     return step instanceof Step.Task task
-        && (sendsMultipart(task.type(), task.params())
-            || task.undo().filter(it -> sendsMultipart(it.type(), it.params())).isPresent());
+        && ((sendsMultipart(task.type(), task.params()) && isBuiltIn.test(task.type()))
+            || task.undo()
+                .filter(it -> sendsMultipart(it.type(), it.params()) && isBuiltIn.test(it.type()))
+                .isPresent());
   }
 
   private static boolean sendsMultipart(String type, List<Expr.Entry> params) {
@@ -77,6 +77,6 @@ public final class HttpNeeds {
   }
 
   private static int positionOfLocation(Expr.Path path) {
-    return Collections.indexOfSubList(path.segments(), LOCATION);
+    return Collections.indexOfSubList(path.segments(), FailIf.LOCATION);
   }
 }

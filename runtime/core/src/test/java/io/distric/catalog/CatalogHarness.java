@@ -16,6 +16,8 @@ import io.distric.catalog.item.ItemKey;
 import io.distric.catalog.item.ItemKind;
 import io.distric.catalog.log.Author;
 import io.distric.catalog.log.CatalogMachine;
+import io.distric.catalog.tasks.KnownType;
+import io.distric.catalog.tasks.TaskTypes;
 import io.distric.command.EngineFeature;
 import io.distric.config.CatalogConfig;
 import io.distric.config.ConfigLoader;
@@ -54,6 +56,7 @@ public final class CatalogHarness implements AutoCloseable {
 
   final List<LiveEvent> news = new CopyOnWriteArrayList<>();
   final Map<String, TaskPlugin> plugins = new HashMap<>();
+  public final List<KnownType> knownTypes = new CopyOnWriteArrayList<>();
   private final NodeConfig node;
   public final CatalogConfig config;
   final CatalogLanguage language;
@@ -84,7 +87,7 @@ public final class CatalogHarness implements AutoCloseable {
     return new CatalogService(
         over,
         log,
-        plugins::get,
+        new Types(),
         feature -> feature.isIn(level),
         () -> meaning,
         node,
@@ -92,6 +95,18 @@ public final class CatalogHarness implements AutoCloseable {
         news::add,
         registry,
         with);
+  }
+
+  private final class Types implements TaskTypes {
+    @Override
+    public @Nullable TaskPlugin find(String type) {
+      return plugins.get(type);
+    }
+
+    @Override
+    public List<KnownType> known() {
+      return knownTypes;
+    }
   }
 
   private synchronized Instant readClock() {

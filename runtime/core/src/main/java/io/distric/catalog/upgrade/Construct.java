@@ -265,7 +265,6 @@ public record Construct(
               EngineFeature.RESULT_CONDITIONS,
               "the option 'fail_if'",
               (_, options) -> options.find(FailIf.OPTION).isPresent()),
-          step(EngineFeature.HTTP_BODIES, "'multipart'", HttpNeeds::sendsMultipart),
           safeDefault(Options.AUTO_RETRY),
           safeDefault(Options.AUTO_UNDO),
           safeDefault(Options.STRICT_EFFECTS),
@@ -342,6 +341,12 @@ public record Construct(
           item(EngineFeature.COMBINED_STARTS, "\"postpone\"", Rule.class, Construct::postpones),
           runOption(EngineFeature.DELAYED_STARTS, StartOptions.DELAY),
           runOption(EngineFeature.DELAYED_STARTS, StartOptions.START_AT));
+
+  /** Not in {@link #ALL}, because a user's own task type can have this parameter at each level. */
+  static Construct multipart(Predicate<String> isBuiltIn) {
+    return step(
+        EngineFeature.HTTP_BODIES, "'multipart'", it -> HttpNeeds.sendsMultipart(it, isBuiltIn));
+  }
 
   /** A kind of items. */
   private static Construct kind(EngineFeature feature, ItemKind kind) {

@@ -9,6 +9,7 @@ import io.distric.catalog.item.ItemKind;
 import io.distric.catalog.item.ItemLimits;
 import io.distric.catalog.item.RefusedException;
 import io.distric.catalog.log.LargeItems;
+import io.distric.catalog.tasks.TaskTypes;
 import io.distric.command.EngineFeature;
 import io.distric.dsl.expand.WindowDefinition;
 import java.util.HashMap;
@@ -18,6 +19,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Refuses items with a {@link Construct} that coordinators of an older release do not know, until
@@ -28,13 +30,15 @@ public final class UpgradeGate {
   private static final int RETRY_SECONDS = 5;
 
   private final Predicate<EngineFeature> available;
+  private final TaskTypes types;
 
   /**
    * Creates a gate.
    *
    * @param available whether the cluster has a feature, or gets it without an operator
    */
-  public UpgradeGate(Predicate<EngineFeature> available) {
+  public UpgradeGate(Predicate<EngineFeature> available, TaskTypes types) {
+    this.types = types;
     this.available = available;
   }
 
@@ -126,8 +130,14 @@ public final class UpgradeGate {
     if (!available.test(EngineFeature.WINDOW_SENDERS)) {
       refuseSendersInWindows(plan);
     }
+    Construct multipart =
+        Construct.multipart(
+            type ->
+                types.known().stream().noneMatch(it -> it.type().equals(type) && !it.builtIn()));
     List<Construct> missing =
-        Construct.ALL.stream().filter(construct -> !available.test(construct.feature())).toList();
+        Stream.concat(Construct.ALL.stream(), Stream.of(multipart))
+            .filter(construct -> !available.test(construct.feature()))
+            .toList();
     if (missing.isEmpty()) {
       return;
     }

@@ -13,6 +13,7 @@ import io.distric.catalog.item.CatalogLanguage;
 import io.distric.catalog.item.DslLanguage;
 import io.distric.catalog.item.ItemKey;
 import io.distric.catalog.item.ItemKind;
+import io.distric.catalog.tasks.KnownType;
 import io.distric.command.EngineFeature;
 import io.distric.config.NodeConfig;
 import io.distric.dsl.ast.Dialects;
@@ -314,6 +315,21 @@ final class DecisionConstructsTest {
           """)
   void shouldRefuseTheFormsForPartnersUntilTheUpgradeIsFinished(String use, String yaml) {
     assertNeedsLevel(11, yaml, use);
+  }
+
+  @Test
+  void shouldAcceptMultipartForAnOwnTaskTypeDuringTheUpgrade() {
+    // given
+    String yaml = "workflows: [{id: f, tasks: [{id: a, task: %s, params: {multipart: {a: 1}}}]}]";
+    harness.level = 10;
+
+    // when
+    harness.knownTypes.add(KnownType.of("http.put", true, 1, List.of()));
+    harness.knownTypes.add(KnownType.of("http.patch", false, 1, List.of()));
+
+    // then
+    assertEquals(1, harness.done(bundle(yaml.formatted("http.put"))).changes().size());
+    assertNeedsLevel(11, yaml.formatted("http.patch"), "multipart");
   }
 
   private void assertNeedsLevel7(String yaml, String use) {

@@ -168,7 +168,7 @@ final class FailIfTest {
           "<a>${join(map([input.s], s => "<b>${s}</b>"), "")}</a>" | true
           "a ${input.s}", headers: { "content-type": "text/xml" } | true
           "<a>${join(map([input.s], s => "<b>${escape_xml(s)}</b>"), "")}</a>" | false
-          "<a n='${input.n}'>${escape_xml(input.s)}${secret("key")}</a>" | false
+          "<a n='${input.n}'>${escape_xml(input.s)}</a>" | false
           "{\\"a\\": ${input.n * 2}, \\"b\\": ${[input.s]}}" | false
           "[alert] ${input.s}" | false
           { a: "<${input.s}>" } | false
@@ -179,12 +179,12 @@ final class FailIfTest {
     String task = "task t: http.post { url: \"https://a.example\", body: " + body + " }";
 
     // when
-    String graph = expect(0, "check", head + task + " }");
+    String graph = expect(0, "check --strict", head + task + " }");
     String steps = expect(isRaw ? 1 : 0, "check", head + "steps { " + task + " } }");
 
     // then
-    assertEquals(isRaw, graph.contains("warning R485"), graph);
-    assertEquals(isRaw, steps.contains("error R485"), steps);
+    assertEquals(isRaw, graph.contains("warning R885"), graph);
+    assertEquals(isRaw, steps.contains("error R885"), steps);
   }
 
   @ParameterizedTest
@@ -208,7 +208,6 @@ final class FailIfTest {
       delimiter = '|',
       textBlock =
           """
-          form: { a: 1 }, headers: { "Content-Type": "multipart/form-data" } | false | the parameter 'multipart'
           body: 1 | { when: result.body.busy, retry: true } | only one attempt
           body: 1 | not result.ok | 'ok'
           """)
@@ -218,6 +217,28 @@ final class FailIfTest {
             .formatted(params, failIf);
     String output = expect(0, "check", text);
     assertTrue(output.contains(message), output);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          body: "<key>${secret("key")}</key>" | store the secret in its escaped form
+          body: "{\\"key\\": \\"${secret("key")}\\"}" | write the body as a map
+          form: { a: 1 }, headers: { "Content-Type": "multipart/form-data" } | the parameter 'multipart'
+          """)
+  void shouldWarnOfABodyWithoutFailingAStrictCheck(String params, String hint) throws IOException {
+    String task = "task t: http.post { url: \"https://a.example\", " + params + " }";
+    String output = expect(0, "check --strict", "workflow w { steps { " + task + " } }");
+    assertTrue(output.contains(hint), output);
+  }
+
+  @Test
+  void shouldRefuseTheLocationInAConnection() throws IOException {
+    String shared = "fail_if [{ when: result.location is present }]";
+    String output = expect(1, "check", ORDER.formatted(shared, "retry: 1", "{}", 5, "failed"));
+    assertTrue(output.contains("read result.headers.location"), output);
   }
 
   @Test
