@@ -106,7 +106,9 @@ public enum JsonStyle {
       out.raw("\"\\bfnrt".charAt(known));
     } else {
       out.raw('u');
-      out.raw(HEX.toHexDigits(character).getBytes(StandardCharsets.US_ASCII));
+      for (int shift = 12; shift >= 0; shift -= 4) {
+        out.raw(HEX.toLowHexDigit(character >> shift));
+      }
     }
   }
 }

@@ -1,5 +1,7 @@
 package io.distric.dsl.value;
 
+import java.util.HexFormat;
+
 /** Reads escape sequences in JSON texts. Unpaired surrogates are rejected. */
 final class JsonEscapes {
 
@@ -37,8 +39,7 @@ final class JsonEscapes {
     int unit = 0;
     for (int i = 2; i < 6; i++) {
       byte b = bytes[at + i];
-      // Character.digit accepts digits of other scripts, but none of them is a single byte.
-      int digit = b < 0 ? -1 : Character.digit(b, 16);
+      int digit = HexFormat.isHexDigit(b) ? HexFormat.fromHexDigit(b) : -1;
       if (digit < 0) {
         return -1;
       }

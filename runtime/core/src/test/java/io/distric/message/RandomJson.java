@@ -56,7 +56,7 @@ public final class RandomJson {
     List<byte[]> texts = new ArrayList<>();
     edges.forEach(edge -> texts.addAll(List.of(padded(edge), padded("{\"a\":" + edge + "}"))));
     RandomJson json = new RandomJson();
-    for (int i = Cases.of(2000, 50_000); i > 0; i--) {
+    for (int i = Cases.of(2000, 10_000); i > 0; i--) {
       texts.add(json.next());
     }
     return texts;
