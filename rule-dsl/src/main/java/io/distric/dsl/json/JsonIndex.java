@@ -110,7 +110,7 @@ public final class JsonIndex {
   }
 
   /** Returns the number of fields or elements. */
-  int size(int container) {
+  public int size(int container) {
     return (int) (entries[container + 1] >>> Integer.SIZE);
   }
 

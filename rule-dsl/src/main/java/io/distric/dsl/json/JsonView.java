@@ -21,9 +21,4 @@ public sealed interface JsonView extends Json.Encoded permits ObjectView, ListVi
   default void writeTo(JsonWriter out) {
     JsonStyle.EXPRESSIONS.write(index(), token(), out);
   }
-
-  @Override
-  default long budgetBytes(long max) {
-    return LazyJson.budgetBytes(index(), token(), max);
-  }
 }

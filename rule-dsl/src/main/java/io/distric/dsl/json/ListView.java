@@ -30,6 +30,11 @@ public final class ListView<V extends @Nullable Object> extends AbstractList<V>
   }
 
   @Override
+  public long budgetBytes(long max) {
+    return members.budgetBytes(max);
+  }
+
+  @Override
   public V get(int position) {
     return members.get(position);
   }

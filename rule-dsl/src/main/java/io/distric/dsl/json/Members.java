@@ -14,6 +14,9 @@ final class Members<V extends @Nullable Object> {
   private final int[] tokens;
   private final @Nullable Object[] decoded;
 
+  /** 0 until it is known. Each element of a loop can measure the same value. */
+  private int budgetBytes;
+
   Members(JsonIndex index, int container, JsonView.Decoder<V> decoder) {
     this.index = index;
     this.container = container;
@@ -30,6 +33,15 @@ final class Members<V extends @Nullable Object> {
 
   int size() {
     return tokens.length;
+  }
+
+  long budgetBytes(long max) {
+    int known = budgetBytes;
+    long bytes = known > 0 ? known : LazyJson.budgetBytes(index, container, max);
+    if (bytes <= Math.min(max, Integer.MAX_VALUE)) {
+      budgetBytes = (int) bytes;
+    }
+    return bytes;
   }
 
   /** Returns the token of a field's key. */

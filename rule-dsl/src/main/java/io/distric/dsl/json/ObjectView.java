@@ -39,6 +39,11 @@ public final class ObjectView<V extends @Nullable Object> extends AbstractMap<St
   }
 
   @Override
+  public long budgetBytes(long max) {
+    return members.budgetBytes(max);
+  }
+
+  @Override
   public int size() {
     return members.size();
   }

@@ -68,9 +68,12 @@ final class IndexedJsonTest {
       } finally {
         budget.end(begun);
       }
-      assertEquals(
-          Math.min(max + 1, ValueBudget.sizeOf(tree, max)),
-          Math.min(max + 1, ValueBudget.sizeOf(LazyJson.trusted(json), max)));
+      Value lazy = LazyJson.trusted(json);
+      for (long limit : new long[] {max, Integer.MAX_VALUE, max}) {
+        assertEquals(
+            Math.min(limit + 1, ValueBudget.sizeOf(tree, limit)),
+            Math.min(limit + 1, ValueBudget.sizeOf(lazy, limit)));
+      }
     }
   }
 

@@ -21,6 +21,9 @@ final class TypeCheck {
 
   private static final int VIOLATIONS_MAX = 20;
 
+  /** The fields of a larger object are found through the hash table of its view. */
+  private static final int SEARCHED_KEYS_MAX = 32;
+
   /** After this number of characters in pointers, no more violations are collected. */
   private static final int POINTERS_MAX = 10_000;
 
@@ -85,7 +88,7 @@ final class TypeCheck {
     }
   }
 
-  /** Checks indexed JSON without building its objects and lists. */
+  /** Checks indexed JSON without building its objects and lists. False can also mean unknown. */
   private static boolean tokenFits(JsonIndex index, int token, Schema.Type type) {
     char kind = index.kind(token);
     return switch (type) {
@@ -120,6 +123,9 @@ final class TypeCheck {
     for (Schema.Field field : declared) {
       // Fields usually come in the order of their declaration.
       boolean isNext = key < index.next(object) && index.isText(key, field.name());
+      if (!isNext && index.size(object) > SEARCHED_KEYS_MAX) {
+        return false;
+      }
       int found = isNext ? key + 1 : index.field(object, field.name());
       boolean missing = found == JsonIndex.NONE;
       key = missing ? key : index.next(found);

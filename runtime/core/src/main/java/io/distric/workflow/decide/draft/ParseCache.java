@@ -5,7 +5,7 @@ import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.value.Value;
 import io.distric.workflow.plan.WorkflowLanguage;
 import io.distric.workflow.plan.WorkflowPlan;
-import java.lang.ref.SoftReference;
+import java.lang.ref.WeakReference;
 import java.util.LinkedHashMap;
 import java.util.function.Supplier;
 
@@ -25,8 +25,8 @@ public final class ParseCache implements WorkflowLanguage {
 
   private final WorkflowLanguage language;
 
-  /** Released when memory is short. */
-  private SoftReference<Recent> recent = new SoftReference<>(new Recent());
+  /** Weak, because no budget counts it, and indexing a text again is cheap. */
+  private WeakReference<Recent> recent = new WeakReference<>(new Recent());
 
   private static final class Recent {
 
@@ -58,7 +58,7 @@ public final class ParseCache implements WorkflowLanguage {
     Recent known = recent.get();
     if (known == null) {
       known = new Recent();
-      recent = new SoftReference<>(known);
+      recent = new WeakReference<>(known);
     }
     Value value = known.values.get(json);
     if (value == null) {
