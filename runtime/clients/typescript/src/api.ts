@@ -3536,7 +3536,7 @@ export interface components {
             /** Format: int64 */
             workflow_version: number;
             steps: components["schemas"]["GraphStep"][];
-            /** @description flow chart of the whole workflow, without undo tasks; absent for the graph form */
+            /** @description flow chart of the whole workflow */
             chart?: components["schemas"]["ChartNode"][];
             /** @description the steps inside of other steps, at any depth, by the id of the outer step */
             bodies: {
@@ -3553,11 +3553,11 @@ export interface components {
         };
         InstanceGraph: {
             steps: components["schemas"]["GraphStep"][];
-            /** @description flow chart of the whole workflow, without undo tasks; absent for the graph form */
+            /** @description flow chart of the whole workflow */
             chart?: components["schemas"]["ChartNode"][];
         };
         ChartNode: {
-            /** @description step, if, branch, timeout, parallel, commit, on_failure or end; a release can add kinds */
+            /** @description step, if, branch, timeout, deadline, undo, parallel, commit, on_failure or end; a release can add kinds */
             kind: string;
             /** @description id of a step; for the other kinds, a text for people */
             label: string;
@@ -3565,6 +3565,15 @@ export interface components {
             after: number[];
             /** @description id of the loop or while block that contains the node */
             parent?: string;
+            /**
+             * Format: int32
+             * @description position of the label of the innermost branch that contains the node
+             */
+            within?: number;
+            /** @description what a step does, for people */
+            detail?: string;
+            /** @description whether the workflow goes on if the step fails */
+            optional?: boolean;
         };
         GraphStep: {
             task_definition_id: string;

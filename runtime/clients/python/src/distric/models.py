@@ -109,6 +109,9 @@ class ChartNode(TypedDict):
     label: str
     after: list[int]
     parent: NotRequired[str]
+    within: NotRequired[int]
+    detail: NotRequired[str]
+    optional: NotRequired[bool]
 
 
 class ConditionFault(TypedDict):

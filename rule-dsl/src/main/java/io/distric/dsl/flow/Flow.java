@@ -11,6 +11,7 @@ import io.distric.dsl.print.ExpressionPrinter;
 import io.distric.dsl.source.Span;
 import io.distric.dsl.value.Value;
 import java.util.BitSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -59,6 +60,16 @@ public final class Flow {
           it -> it.outcomes.forEach(one -> implied[one.number()] = start.given(one)));
     }
     steps.forEach(step -> analyse(step, step.owner == null ? start : running(step.owner)));
+  }
+
+  /**
+   * Returns the ids of the steps of a graph form in a possible order, each with the steps that end
+   * directly before it. Empty if the workflow is too large, or has a cycle or equal ids.
+   */
+  public static Map<String, List<String>> order(Workflow workflow) {
+    Map<String, List<String>> before = new LinkedHashMap<>();
+    new FlowOrder(workflow).sorted.forEach(it -> before.put(it.id(), FlowOrder.directlyBefore(it)));
+    return before;
   }
 
   /**

@@ -8,6 +8,7 @@ import io.distric.dsl.expand.ReadPaths;
 import io.distric.dsl.expand.WorkflowConstants;
 import io.distric.dsl.task.SchedulingOptions;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -56,6 +57,22 @@ final class FlowOrder {
 
   List<FlowStep> inside(FlowStep step) {
     return steps.subList(step.index + 1, step.end);
+  }
+
+  /** Returns the awaited steps, without those that others imply and the switches around it. */
+  static List<String> directlyBefore(FlowStep step) {
+    BitSet implied = new BitSet();
+    for (FlowStep first : step.awaited) {
+      BitSet ended = (BitSet) first.before.clone();
+      for (FlowStep outer = first.parent; outer != null; outer = outer.parent) {
+        ended.clear(outer.index);
+      }
+      implied.or(ended);
+    }
+    return step.awaited.stream()
+        .filter(it -> !implied.get(it.index) && !it.contains(step))
+        .map(FlowStep::id)
+        .toList();
   }
 
   private void add(List<Step> list, @Nullable FlowStep parent, int branch, boolean onFailure) {

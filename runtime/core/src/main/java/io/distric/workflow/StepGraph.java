@@ -1,8 +1,8 @@
 package io.distric.workflow;
 
 import io.distric.dsl.ast.Workflow;
-import io.distric.dsl.order.ChartNode;
-import io.distric.dsl.order.FlowChart;
+import io.distric.dsl.chart.ChartNode;
+import io.distric.dsl.chart.FlowChart;
 import io.distric.workflow.plan.StepConditions;
 import io.distric.workflow.state.DeepStack;
 import java.util.List;
@@ -16,7 +16,7 @@ import java.util.Map;
  */
 public record StepGraph(List<GraphStep> steps, StepConditions conditions, Workflow written) {
 
-  /** Returns the flow chart of the whole workflow; empty for the graph form. */
+  /** Returns the flow chart of the whole workflow. */
   public List<ChartNode> chart() {
     return DeepStack.get(() -> FlowChart.of(written));
   }

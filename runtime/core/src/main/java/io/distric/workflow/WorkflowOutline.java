@@ -2,9 +2,9 @@ package io.distric.workflow;
 
 import io.distric.command.EngineFeature;
 import io.distric.command.Entry;
+import io.distric.dsl.chart.ChartNode;
+import io.distric.dsl.chart.FlowChart;
 import io.distric.dsl.flow.FlowText;
-import io.distric.dsl.order.ChartNode;
-import io.distric.dsl.order.FlowChart;
 import io.distric.dsl.print.ModelPrinter;
 import io.distric.workflow.decide.DryRuns;
 import io.distric.workflow.plan.PlanBuilder;
@@ -23,7 +23,7 @@ import java.util.TreeMap;
  * The steps and inputs of a workflow, without an instance.
  *
  * @param bodies the steps in each step that contains others, at any depth, by the id of this step
- * @param chart the flow chart; empty for the graph form
+ * @param chart the flow chart
  * @param inputs the declared inputs as JSON, in the form of YAML files
  * @param inputDefaults a JSON object with the values of the inputs that have a default
  */

@@ -1,7 +1,7 @@
 package io.distric.verticle.instances;
 
 import io.distric.codec.JsonText;
-import io.distric.dsl.order.ChartNode;
+import io.distric.dsl.chart.ChartNode;
 import io.distric.workflow.GraphStep;
 import java.util.List;
 
@@ -31,6 +31,14 @@ final class GraphJson {
       }
       out.endList();
       out.optional("parent", node.parent());
+      Integer within = node.within();
+      if (within != null) {
+        out.name("within").number(within);
+      }
+      out.optional("detail", node.detail());
+      if (node.optional()) {
+        out.name("optional").bool(true);
+      }
       out.endObject();
     }
     out.endList();

@@ -55,7 +55,7 @@ public interface ViewRequests {
    * The steps of a workflow at all depths.
    *
    * @param workflow its name is empty if no workflow was found
-   * @param chart the flow chart; empty for the graph form
+   * @param chart the flow chart
    * @param problem the error because of which there are no steps
    */
   record WorkflowGraph(
@@ -69,8 +69,15 @@ public interface ViewRequests {
     }
   }
 
-  /** A {@link io.distric.dsl.order.ChartNode} in the form that the HTTP API gives it. */
-  record ChartEntry(String kind, String label, List<Integer> after, @Nullable String parent) {}
+  /** A {@link io.distric.dsl.chart.ChartNode} in the form that the HTTP API gives it. */
+  record ChartEntry(
+      String kind,
+      String label,
+      List<Integer> after,
+      @Nullable String parent,
+      @Nullable Integer within,
+      @Nullable String detail,
+      boolean optional) {}
 
   /**
    * A {@link io.distric.workflow.GraphStep} with its place in the source.

@@ -3,11 +3,11 @@ package io.distric.verticle.cli.lsp;
 import io.distric.command.Entry;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.Workflow;
+import io.distric.dsl.chart.FlowChart;
 import io.distric.dsl.editor.Symbol;
 import io.distric.dsl.editor.TextLines;
 import io.distric.dsl.editor.TextRange;
 import io.distric.dsl.expand.WorkflowConstants;
-import io.distric.dsl.order.FlowChart;
 import io.distric.dsl.read.ReadResult;
 import io.distric.dsl.source.Diagnostic;
 import io.distric.dsl.source.Severity;
@@ -90,7 +90,16 @@ record WorkflowSource(
 
   private static List<ChartEntry> chart(Workflow workflow) {
     return FlowChart.of(workflow).stream()
-        .map(it -> new ChartEntry(it.kind().word(), it.label(), it.after(), it.parent()))
+        .map(
+            it ->
+                new ChartEntry(
+                    it.kind().word(),
+                    it.label(),
+                    it.after(),
+                    it.parent(),
+                    it.within(),
+                    it.detail(),
+                    it.optional()))
         .toList();
   }
 

@@ -1,4 +1,4 @@
-package io.distric.dsl.order;
+package io.distric.dsl.chart;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -23,7 +23,7 @@ final class FlowChartTest {
         [if input.b] yes
         [yes] note
         [if input.b] no
-        [note, no] commit
+        [note, no] commit: point of no return
         """,
         chart(
             """
@@ -40,8 +40,8 @@ final class FlowChartTest {
         """
         [] paid
         [paid] in time
-        [paid] on timeout
-        [on timeout] if input.trusted
+        [paid] time-out after 1d
+        [time-out after 1d] if input.trusted
         [if input.trusted] yes
         [if input.trusted] no
         [no] unpaid
@@ -84,8 +84,71 @@ final class FlowChartTest {
   }
 
   @Test
-  void shouldHaveNoNodesForTheGraphForm() {
-    assertEquals("", chart("task a: core.noop"));
+  void shouldLeadAroundAStepWithAConditionInTheGraphForm() {
+    assertEquals(
+        """
+        [] score
+        [score] if score.result.high
+        [if score.result.high] no
+        [if score.result.high] yes
+        [yes] fraud
+        [no] charge
+        [charge] undo
+        [undo] refund
+        [charge] end
+        """,
+        chart(
+            """
+            task charge: core.noop after fraud, score undo { task refund: core.noop }
+            task score: core.noop
+            fail fraud: "fraud" if score.result.high
+            """));
+  }
+
+  @Test
+  void shouldJoinOnlyTheCasesThatGoOnInTheGraphForm() {
+    assertEquals(
+        """
+        [] way
+        [way] case 1
+        [way] case 2
+        [way] else
+        [case 1] note
+        [note] stop
+        [case 2] pack
+        [else, pack] last
+        """,
+        chart(
+            """
+            switch way: input.a {
+              case 1 { task note: core.noop  fail stop: "no" after note }
+              case 2 { task pack: core.noop }
+            }
+            task last: core.noop after way
+            """));
+  }
+
+  @Test
+  void shouldGoOnOnlyAfterTheTimeoutOfAnOptionalWait() {
+    assertEquals(
+        """
+        [] a
+        [a] time-out after 1d: fails
+        [a] b
+        [b] in time
+        [b] time-out at input.due
+        [in time, time-out at input.due] end
+        """,
+        chart(
+            """
+            wait a: signal("a") with { timeout: 1d }
+            wait b: signal("b") after a with { until: input.due, optional: true }
+            """));
+  }
+
+  @Test
+  void shouldHaveNoNodesForStepsThatWaitForEachOther() {
+    assertEquals("", chart("task a: core.noop after b  task b: core.noop after a"));
   }
 
   /** Returns a line for each node, with the labels of the nodes before it. */
