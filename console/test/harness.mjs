@@ -10,7 +10,7 @@ import { setTimeout as pause } from 'node:timers/promises';
 import axe from 'axe-core';
 import { chromium } from 'playwright-core';
 
-const ROOT = join(import.meta.dirname, '../..');
+export const ROOT = join(import.meta.dirname, '../..');
 const JAR = process.env.DISTRIC_JAR ?? join(ROOT, 'verticles/target/distric.jar');
 const DEADLINE_MILLIS = 60_000;
 const JVM_FLAGS = ['-XX:TieredStopAtLevel=1', '-XX:+UseSerialGC', '-Xss2m', '-Xmx768m'];
@@ -57,19 +57,21 @@ function requestsTo(url, sender) {
   };
 }
 
+/** Starts a command of the jar, which ends with the tests at the latest. */
+export function startJar(command) {
+  // A node reads the variables DISTRIC_… as its configuration.
+  const env = Object.fromEntries(Object.entries(process.env).filter(([name]) => !name.startsWith('DISTRIC_')));
+  const child = spawn(tool('find-jdk'), [...JVM_FLAGS, ...CACHE_FLAGS, '-jar', JAR, ...command], { env });
+  process.on('exit', () => child.kill('SIGKILL'));
+  return child;
+}
+
 /** Starts `distric dev` with further flags, or with `demo: true` the living demo. */
 export async function startNode({ flags = [], demo = false, port = 0 } = {}) {
   const folder = await mkdtemp(join(tmpdir(), 'distric-console-'));
   const command = demo ? ['demo', '--stay'] : ['dev', '--data', folder, ...FREE_PORTS];
-  // A node reads the variables DISTRIC_… as its configuration.
-  const env = Object.fromEntries(Object.entries(process.env).filter(([name]) => !name.startsWith('DISTRIC_')));
-  const child = spawn(
-    tool('find-jdk'),
-    [...JVM_FLAGS, ...CACHE_FLAGS, '-jar', JAR, ...command, '--http-port', String(port), ...flags],
-    { env },
-  );
+  const child = startJar([...command, '--http-port', String(port), ...flags]);
   const exited = once(child, 'exit');
-  process.on('exit', () => child.kill('SIGKILL'));
   let output = '';
   for (const stream of [child.stdout, child.stderr]) stream.on('data', (text) => (output += text));
   const [url, key] = await until('the node prints its console and its key', () => {

@@ -1,6 +1,7 @@
 // Tests the overview and a failed order, with the living system of `distric demo --stay`.
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
+import { flaws } from './drawing.mjs';
 import { assertAccessible, openConsole, picture, see, startBrowser, startNode, until } from './harness.mjs';
 
 let node;
@@ -35,9 +36,13 @@ test('shows an order whose payment provider is down', async (t) => {
   const failed = async () => (await node.call('GET', 'instances?business_key=order-3&status=failed')).instances[0];
   const order = await until('the third order has failed', failed);
 
-  const page = await openConsole(t, browser, `${node.url}#/instances/${order.workflow_instance_id}`, node.key);
+  const page = await openConsole(t, browser, `${node.url}#/instances/${order.workflow_instance_id}`, node.key, {
+    viewport: { width: 1366, height: 900 },
+  });
 
   await see(page.getByRole('complementary', { name: 'Step charge' }), 'down for maintenance');
+  await see(page, 'showing stock[');
+  assert.deepEqual(await flaws(page), []);
   await picture(page, 'instance', { docs: 'light' });
 });
 

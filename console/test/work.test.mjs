@@ -84,6 +84,7 @@ test('draws every status of a step and every kind of nesting', async (t) => {
   ]) {
     await step(page, outer).click();
     await link(page, nested).click();
+    await page.getByRole('heading', { level: 1, name: nested }).waitFor();
   }
   await step(page, 'pack').waitFor();
   await link(page, 'Open the parent').click();
@@ -104,6 +105,7 @@ test('draws instances that wait for their start, undo their tasks or were cancel
     await visit(page, `instances/${id}`);
     await shows(page, status);
     await page.locator(`.graph-node[title="${title}"]`).waitFor();
+    if (status === 'pending') assert.equal(await page.locator('.graph-node.taken').count(), 0);
   }
   await picture(page, 'compensated');
   await visit(page, 'instances');
@@ -137,7 +139,7 @@ test('leads from a worker to its running task, and shows new log lines', async (
   await until('a new line is shown', async () => (await lastRound()) > shown);
 });
 
-test('folds a loop, and is usable by keyboard', async (t) => {
+test('counts the elements of a loop, and is usable by keyboard', async (t) => {
   const page = await open(t, `instances/${await run('long_loop', { numbers: numbers(800) })}`);
   await see(step(page, 'each'), '37 of 800');
   await link(page, 'each[37]').press('Enter');

@@ -1,6 +1,7 @@
 // Tests the pages for workflows, pauses and schedules, and the inbox on a phone.
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
+import { flaws, labels } from './drawing.mjs';
 import {
   assertAccessible,
   button,
@@ -75,21 +76,18 @@ async function confirm(page, action) {
   await dialog(page).waitFor({ state: 'detached' });
 }
 
-test('shows the deciding words of each condition above its step', async (t) => {
+test('draws the conditions of the graph form as branches', async (t) => {
   const id = await run('dispatch', { host: 'web1' });
   await node.call('POST', `instances/${id}/signals`, { name: 'rejected' });
   await reaches(id, 'failed');
 
   const page = await open(t, `instances/${id}?step=charge`);
 
-  const caption = (step) => page.locator(`.graph-node[title^="${step} "] .graph-condition`);
   await see(page.getByRole('complementary'), 'only if refused does not end the workflow');
   await picture(page, 'conditions');
-  assert.equal(await caption('charge').innerText(), 'unless refused ends the workflow');
-  for (const [step, text] of Object.entries({ first: 'case "web1"', second: 'case "web2", "web3"', other: 'else' })) {
-    assert.equal(await caption(step).innerText(), text);
-    assert.ok(await caption(step).evaluate((it) => it.scrollWidth <= it.clientWidth), `${text} is cut off`);
-  }
+  assert.deepEqual(await labels(page, '[data-kind="branch"]'), ['no', 'yes', 'case "web1"', 'case "web2", "web3"', 'else']);
+  assert.deepEqual(await labels(page, '.taken'), ['review', 'if review.signal == "rejected"', 'yes', 'refused']);
+  assert.deepEqual(await flaws(page), []);
 });
 
 test('draws a workflow before any run, starts it with a form, and draws the block of its instance', async (t) => {

@@ -18,10 +18,10 @@ import { Status } from '../ui/status.tsx';
 import { Who } from '../ui/who.tsx';
 import { Actions } from './actions.tsx';
 import { useBlocks } from './blocks.ts';
-import { withHandledTimeouts, type Chart } from './chart.ts';
+import { withHandledTimeouts, type Chart } from '../graph/chart.ts';
 import { ClockNotice } from './clock.tsx';
 import { EffectsNote, StandingEffects, UncountedNote } from './effects.tsx';
-import { Graph } from './graph.tsx';
+import { Graph } from '../graph/graph.tsx';
 import { Labels } from './labels.tsx';
 import {
   isDeadLetter,
@@ -31,6 +31,7 @@ import {
   millisOf,
   mostTelling,
   stepsOf,
+  withBlockSteps,
   withInnerSteps,
   type Instance,
   type Step,
@@ -228,7 +229,7 @@ function Data({ instance }: { instance: Instance }) {
 function Views(props: { instance: Instance; steps: readonly Step[]; chart?: Chart; tree: RunTree; onChange: () => void }) {
   const { instance, tree, onChange } = props;
   const { steps, error } = useBlocks(props.steps, tree);
-  const all = withInnerSteps(steps);
+  const all = withBlockSteps(steps);
   const loops = all.filter(isLoop);
   const attempted = all.filter((step) => step.task?.attempt);
   const views = {
@@ -242,7 +243,7 @@ function Views(props: { instance: Instance; steps: readonly Step[]; chart?: Char
   };
   const view = (Object.keys(views) as (keyof typeof views)[]).find((it) => it === parameter('view')) ?? 'graph';
   const named = all.find((step) => step.id === parameter('step'));
-  const selected = named ?? mostTelling(steps) ?? steps[0];
+  const selected = withInnerSteps(steps).find((step) => step.id === parameter('step')) ?? mostTelling(steps) ?? steps[0];
   const shown = { steps, selected, onSelect: (step: Step) => setParameters({ step: step.id, attempt: '' }) };
   return (
     <>
@@ -261,7 +262,12 @@ function Views(props: { instance: Instance; steps: readonly Step[]; chart?: Char
             {view === 'timeline' && <Timeline instance={instance} tree={tree} {...shown} />}
             {view === 'table' && <StepTable {...shown} />}
             {selected && (
-              <StepPanel key={selected.id} instance={selected.block ?? instance} step={selected} onChange={onChange} />
+              <StepPanel
+                key={`${selected.id} ${selected.block?.workflow_instance_id}`}
+                instance={selected.block ?? instance}
+                step={selected}
+                onChange={onChange}
+              />
             )}
           </div>
         )}

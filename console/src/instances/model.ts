@@ -4,7 +4,7 @@ import type { Schema } from '../shell/api.ts';
 import { hidesFailure, type Run, type Step } from './steps.ts';
 
 export { isOpen, isPart } from './nested.ts';
-export { runsNested, withInnerSteps, type Step } from './steps.ts';
+export { runsNested, withBlockSteps, withInnerSteps, type Step } from './steps.ts';
 
 export type Instance = Schema<'Instance'>;
 export type Task = Schema<'Task'>;
@@ -72,6 +72,7 @@ export function stepsOf(instance: Instance, graph: readonly GraphStep[], tree: R
         id,
         type: step.task_type,
         waits,
+        beforeStart: instance.status === 'pending',
         status: waits && task?.status === 'pending' ? 'waiting' : (task?.status ?? ''),
         part: step.part,
         after: step.after.length > 0 ? step.after : cause,

@@ -12,7 +12,7 @@ import { Facts } from '../ui/page.tsx';
 import { Status } from '../ui/status.tsx';
 import { Who } from '../ui/who.tsx';
 import { RetryFrom } from './actions.tsx';
-import { Conditions } from './graph.tsx';
+import { Conditions } from '../graph/graph.tsx';
 import { millisOf, runsNested, type Instance, type Step, type Task } from './model.ts';
 import { Repairs } from './repair.tsx';
 import { durationOf } from './step-tables.tsx';

@@ -2,7 +2,7 @@
 import { formatDuration, Time } from '../ui/format.tsx';
 import { Status } from '../ui/status.tsx';
 import { Table, type Column } from '../ui/table.tsx';
-import type { StepsProps } from './graph.tsx';
+import type { StepsProps } from '../graph/graph.tsx';
 import { millisOf, type Step, type Task } from './model.ts';
 
 export function StepName({ step, onSelect }: { step: Step; onSelect: (step: Step) => void }) {

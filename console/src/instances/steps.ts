@@ -1,4 +1,4 @@
-// The steps of a graph. The extension for VS Code draws them too, so this file and graph.tsx make no requests.
+// The steps of a graph. The extension for VS Code draws them too, so this file and the folder graph make no requests.
 import type { Schema } from '../shell/request.ts';
 
 export interface Step {
@@ -8,6 +8,8 @@ export interface Step {
   readonly status: string;
   /** Whether its task waits for something else than another step. */
   readonly waits?: boolean;
+  /** Whether its instance has not started. Then the first steps of all branches wait. */
+  readonly beforeStart?: boolean;
   readonly part: Schema<'GraphStep'>['part'];
   readonly after: readonly string[];
   /** When the step runs. Each text continues the words "it runs". */
@@ -20,7 +22,7 @@ export interface Step {
   readonly progress: string;
   /** The steps that the graph draws inside of this one. */
   readonly body?: readonly Step[];
-  /** The instance of the `while` block that has the step, if the page shows the instance around it. */
+  /** The element, round or `while` block that has the step, if the page shows the instance around it. */
   readonly block?: Schema<'Instance'>;
 }
 
@@ -68,6 +70,11 @@ export function withInnerSteps(steps: readonly Step[]): Step[] {
   return steps.flatMap((step) => [step, ...withInnerSteps(step.body ?? [])]);
 }
 
+/** Like `withInnerSteps`, but without the steps in loops, which belong to only one element or round. */
+export function withBlockSteps(steps: readonly Step[]): Step[] {
+  return steps.flatMap((step) => [step, ...(step.type === 'while' ? withBlockSteps(step.body ?? []) : [])]);
+}
+
 /** Returns the steps of a workflow that has not run. */
 export function plannedSteps(level: readonly Schema<'GraphStep'>[], bodies: Schema<'WorkflowGraph'>['bodies']): Step[] {
   const undone = new Map(level.map((step) => [step.undo, step.task_definition_id]));
@@ -82,6 +89,6 @@ export function plannedSteps(level: readonly Schema<'GraphStep'>[], bodies: Sche
     task: undefined,
     pastAttempts: [],
     nested: [],
-    progress: part === 'main' ? '' : part.replace('_', ' '),
+    progress: '',
   }));
 }

@@ -1,6 +1,6 @@
 // The steps of an instance over time. Loops and child workflows unfold.
 import { useMemo, useState } from 'preact/hooks';
-import type { StepsProps } from '../instances/graph.tsx';
+import type { StepsProps } from '../graph/graph.tsx';
 import type { Instance } from '../instances/model.ts';
 import { StepName } from '../instances/step-tables.tsx';
 import { hidesFailure, type Period, type Step } from '../instances/steps.ts';

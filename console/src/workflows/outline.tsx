@@ -1,7 +1,7 @@
 // The graph and the inputs of a workflow, before any run.
 import { useMemo } from 'preact/hooks';
 import { describeType } from '../instances/fields.tsx';
-import { Conditions, Graph } from '../instances/graph.tsx';
+import { Conditions, Graph } from '../graph/graph.tsx';
 import { plannedSteps, withInnerSteps } from '../instances/steps.ts';
 import { api, type Schema } from '../shell/api.ts';
 import { stringify } from '../shell/json.ts';

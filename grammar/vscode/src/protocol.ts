@@ -1,6 +1,6 @@
 // The requests of ViewRequests.java, and the messages between the extension and its webview.
 import type { Range, TextDocumentPositionParams } from 'vscode-languageclient';
-import type { Chart } from '../../../console/src/instances/chart.ts';
+import type { Chart } from '../../../console/src/graph/chart.ts';
 
 /** The parameters and the result of each request. */
 export interface Requests {

@@ -2,7 +2,7 @@
 import '../../../../console/src/ui/tokens.css';
 import '../../../../console/src/ui/ui.css';
 import { render } from 'preact';
-import { Conditions, Graph } from '../../../../console/src/instances/graph.tsx';
+import { Conditions, Graph } from '../../../../console/src/graph/graph.tsx';
 import { plannedSteps, withInnerSteps, type Step } from '../../../../console/src/instances/steps.ts';
 import type { GraphNode, Picture, WebviewMessage } from '../protocol.ts';
 import './graph.css';
@@ -24,8 +24,10 @@ function Page({ picture }: { picture: Picture }) {
     editor.postMessage({ kind: 'select', step: step.id, byKeyboard: document.querySelector(':focus-visible') !== null });
   return (
     <main>
+      <h1 class="unseen">Graph of the workflow</h1>
       {selected && <Graph steps={steps} chart={picture.chart} selected={selected} onSelect={select} />}
       <footer>
+        <h2 class="unseen">Details</h2>
         {selected && <Conditions of={selected} />}
         {picture.notice && (
           <p class="callout warn" role="status">

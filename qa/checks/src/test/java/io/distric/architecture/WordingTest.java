@@ -62,7 +62,6 @@ final class WordingTest {
           "/DeadLetterSelection.java",
           "/ExplanationText.java",
           // They only shorten or join a text for display.
-          "/instances/graph.tsx",
           "/DiagnosticCode.java",
           "/Bundle.java",
           // The text is a keyword, a code, the label of a button or a mark in a format.

@@ -1,1 +1,0 @@
-import{r as a,s as b,t as c,u as d}from"./chunk-WBBDFPI4.js";import"./chunk-WCTD7F5L.js";import"./chunk-Q3R3ECGS.js";import"./chunk-K4T2DIOH.js";import"./chunk-YKZSL44N.js";export{d as CompensatedNotice,a as Failures,b as FailuresPage,c as OptionalNotice};
