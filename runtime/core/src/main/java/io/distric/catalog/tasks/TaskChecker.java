@@ -2,6 +2,8 @@ package io.distric.catalog.tasks;
 
 import io.distric.api.TaskDemand;
 import io.distric.dsl.ast.Expr;
+import io.distric.dsl.ast.Isolation;
+import io.distric.dsl.ast.Options;
 import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.TaskConnection;
 import io.distric.dsl.ast.Workflow;
@@ -70,14 +72,15 @@ public final class TaskChecker {
   private List<Diagnostic> check(Workflow workflow) {
     for (Step step : workflow.allSteps()) {
       if (step instanceof Step.Task task) {
-        task(task.type(), task.params(), task.span());
-        task.undo().ifPresent(undo -> task(undo.type(), undo.params(), task.span()));
+        task(task.type(), task.params(), task.options(), task.span());
+        task.undo()
+            .ifPresent(undo -> task(undo.type(), undo.params(), undo.options(), task.span()));
       }
     }
     return diagnostics;
   }
 
-  private void task(String type, List<Expr.Entry> params, Span span) {
+  private void task(String type, List<Expr.Entry> params, Options options, Span span) {
     if (!isChecked.test(type)) {
       return;
     }
@@ -105,6 +108,9 @@ public final class TaskChecker {
       }
       return;
     }
+    if (plugin instanceof HideableTask) {
+      checkIsolation(type, options, span);
+    }
     // A worker can have a type of its own with this name, and with other parameters.
     boolean certain = onNode && !(plugin instanceof HideableTask) && !isPackaged(type);
     Severity severity = certain ? Severity.ERROR : Severity.WARNING;
@@ -114,6 +120,18 @@ public final class TaskChecker {
             : DiagnosticCode.BAD_PARAMETERS;
     for (String fault : faults(plugin, ConstantParams.of(params))) {
       report(code, severity, span, type + ": " + fault, "");
+    }
+  }
+
+  /** The language warns of the other built-in tasks. It cannot know who provides an addition. */
+  private void checkIsolation(String type, Options options, Span span) {
+    if (TaskDescriptions.isAddition(type) && Isolation.isWanted(options).orElse(false)) {
+      report(
+          TaskDescriptions.warningCode(type, DiagnosticCode.WITHOUT_EFFECT),
+          Severity.WARNING,
+          span,
+          "the options 'isolation' and 'limits' have no effect on the built-in task " + type,
+          "remove them; only plugins run in processes of their own");
     }
   }
 

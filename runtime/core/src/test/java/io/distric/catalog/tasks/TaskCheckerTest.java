@@ -81,7 +81,9 @@ final class TaskCheckerTest {
     // given
     SourceText text =
         new SourceText(
-            "a.distric", "workflow a { task b: smtp.send { to: \"Ann\", template: 7 } }");
+            "a.distric",
+            "workflow a { task b: smtp.send { to: \"Ann\", template: 7 } with { isolation:"
+                + " \"process\" } }");
     Workflow workflow = new SourceReader().read(text).model().workflows().getFirst();
     TaskRegistry tasks = TaskRegistry.load(NodeConfig.defaults().execute());
     TaskTypes withWorker =
@@ -99,6 +101,11 @@ final class TaskCheckerTest {
 
     // then
     assertEquals(List.of(), TaskChecker.checkOffline(workflow, withWorker, "a.distric"));
+    assertEquals(
+        1,
+        TaskChecker.checkOffline(workflow, tasks::find, "a.distric").stream()
+            .filter(it -> it.message().contains("'isolation'"))
+            .count());
     assertEquals(
         List.of("R816"),
         TaskChecker.checkOffline(workflow, tasks::find, "a.distric").stream()
