@@ -8,6 +8,7 @@ import java.net.InetSocketAddress;
 import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -96,9 +97,13 @@ public record ProxyConfig(
    * Returns the names of the variables that give other programs a proxy, if this section has none.
    */
   public List<String> ignoredVariables() {
+    return ignoredVariables(System.getenv());
+  }
+
+  List<String> ignoredVariables(Map<String, String> environment) {
     return Stream.of("HTTP_PROXY", "HTTPS_PROXY", "ALL_PROXY")
         .flatMap(name -> Stream.of(name, name.toLowerCase(Locale.ROOT)))
-        .filter(name -> !enabled() && !System.getenv().getOrDefault(name, "").isEmpty())
+        .filter(name -> !enabled() && !environment.getOrDefault(name, "").isEmpty())
         .toList();
   }
 

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,6 +29,17 @@ final class ProxyConfigTest {
   })
   void shouldCallOnlyTheExceptionsDirectly(String except, String host, boolean proxied) {
     assertEquals(proxied, new ProxyConfig(URL, "", "", except).isUsedFor(host));
+  }
+
+  @Test
+  void shouldNameTheVariablesOfOtherProgramsOnlyWithoutAProxy() {
+    // given
+    String url = "http://127.0.0.1:3128";
+    Map<String, String> environment = Map.of("https_proxy", url, "HTTP_PROXY", "");
+
+    // then
+    assertEquals(List.of("https_proxy"), ProxyConfig.NONE.ignoredVariables(environment));
+    assertEquals(List.of(), new ProxyConfig(url, "", "", "").ignoredVariables(environment));
   }
 
   @Test

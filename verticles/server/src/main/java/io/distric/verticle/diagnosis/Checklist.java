@@ -162,6 +162,10 @@ public final class Checklist {
         config.gossip().enabled() && config.gossip().insecure(),
         node + " allows gossip without keys",
         "set gossip.keys, and remove gossip.insecure");
+    hintOfNames(
+        config.proxy().ignoredVariables(),
+        node + " ignores these variables in HTTP tasks and webhooks",
+        "set proxy.url to use a proxy, or remove the variables");
   }
 
   private void checkAuthors(String node, NodeConfig config) {
