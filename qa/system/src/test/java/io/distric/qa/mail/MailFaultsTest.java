@@ -53,6 +53,8 @@ final class MailFaultsTest {
     "., close, connection_lost, 2, true",
     "., reset, connection_lost, 2, true",
     "., nonsense, connection_lost, 2, true",
+    "QUIT, silence, completed, 1, true",
+    "QUIT, close, completed, 1, true",
     "QUIT, reset, completed, 1, true"
   })
   void shouldTellWhetherAMailMayHaveLeft(

@@ -16,6 +16,7 @@ import io.distric.task.http.HttpTransport.Request;
 import io.distric.task.http.HttpTransport.Response;
 import io.distric.task.http.HttpTransport.Route;
 import io.distric.task.http.HttpTransport.Tls;
+import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerOptions;
@@ -125,6 +126,35 @@ final class VertxTransportTest {
   }
 
   @Test
+  void shouldEndAWaitingRequestWhenItCloses() throws Exception {
+    // given
+    listen(new HttpServerOptions(), null);
+    CompletableFuture<Response> response = send("POST");
+    next();
+
+    // when
+    transport.close();
+
+    // then
+    assertEquals(Reason.CONNECTION_LOST, reason(response));
+    assertEquals(Reason.UNREACHABLE, reason(send("POST")));
+  }
+
+  @Test
+  void shouldNotRepeatARequestAfterAnInvalidFrame(@TempDir Path dir) throws Exception {
+    // given
+    listenWithHttp2(dir);
+    CompletableFuture<Response> response = send("POST");
+
+    // when: a stream cannot have SETTINGS, so the client itself sends GOAWAY
+    next().response().writeCustomFrame(4, 0, Buffer.buffer());
+
+    // then
+    assertEquals(Reason.CONNECTION_LOST, reason(response));
+    assertNull(requests.peek());
+  }
+
+  @Test
   void shouldNotSendARequestWhoseLookupEndsAfterTheDeadline() throws Exception {
     // given
     assertEquals(Reason.CONNECT_TIMEOUT, reason(send("POST", 50)));
@@ -141,9 +171,7 @@ final class VertxTransportTest {
   @SuppressWarnings("deprecation") // shutdown() cannot name the last stream
   void shouldRepeatOnlyTheStreamsThatAServerHasNotProcessed(@TempDir Path dir) throws Exception {
     // given
-    Tls tls = new Tls(HttpTasks.tls(dir, "ip:127.0.0.1"), "127.0.0.1", true);
-    PfxOptions keys = new PfxOptions().setPath(dir + "/keys.p12").setPassword("password");
-    listen(new HttpServerOptions().setSsl(true).setUseAlpn(true).setKeyCertOptions(keys), tls);
+    listenWithHttp2(dir);
     CompletableFuture<Response> processed = send("POST");
     HttpServerRequest first = next();
     CompletableFuture<Response> ignored = send("POST");
@@ -158,6 +186,12 @@ final class VertxTransportTest {
     // then
     assertEquals(Reason.CONNECTION_LOST, reason(processed));
     assertNull(requests.peek());
+  }
+
+  private void listenWithHttp2(Path dir) throws Exception {
+    Tls tls = new Tls(HttpTasks.tls(dir, "ip:127.0.0.1"), "127.0.0.1", true);
+    PfxOptions keys = new PfxOptions().setPath(dir + "/keys.p12").setPassword("password");
+    listen(new HttpServerOptions().setSsl(true).setUseAlpn(true).setKeyCertOptions(keys), tls);
   }
 
   private void listen(HttpServerOptions options, @Nullable Tls tls) {
