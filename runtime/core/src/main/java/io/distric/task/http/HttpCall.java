@@ -1,5 +1,7 @@
 package io.distric.task.http;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import io.distric.dsl.ast.TaskError;
 import io.distric.job.RetryAfter;
 import io.distric.task.api.TaskContext;
@@ -24,6 +26,7 @@ public final class HttpCall {
   /** Maximum size of an input or a response that an event loop converts itself. */
   public static final int QUICK_BYTES_MAX = 8 << 10;
 
+  private static final String KEY_HEADER = "Idempotency-Key";
   private static final int REDIRECTS_MAX = 5;
   private static final Set<Integer> REDIRECTS = Set.of(301, 302, 303, 307, 308);
 
@@ -91,6 +94,7 @@ public final class HttpCall {
 
   /** Sends the requests that remain, and waits for their responses. */
   public TaskOutcome run() throws InterruptedException {
+    warnOfChangedKey();
     TaskOutcome outcome;
     try {
       outcome = follow();
@@ -104,6 +108,19 @@ public final class HttpCall {
       return new TaskOutcome.Failed(failed.code(), message, failed.retryable());
     }
     return outcome;
+  }
+
+  /** An encoding would give a retry another key than the attempt of an earlier release had. */
+  private void warnOfChangedKey() {
+    if (context.idempotencyKey().chars().anyMatch(c -> c >= 0x80 && c <= 0xff)
+        && !content.hasHeader(KEY_HEADER)) {
+      context
+          .log()
+          .warn(
+              "The idempotency key has characters outside ASCII. HTTP/1.1 sends each as '?', so the"
+                  + " server can take another task for a repetition. Set an idempotency_key in"
+                  + " ASCII");
+    }
   }
 
   private TaskOutcome follow() throws Failure, InterruptedException {
@@ -181,7 +198,7 @@ public final class HttpCall {
   private CompletableFuture<Response> send(HttpSpan span) throws Failure {
     SSLContext tls = access.tlsFor(first, address);
     RequestHeaders headers = new RequestHeaders();
-    headers.setHeader("Idempotency-Key", context.idempotencyKey());
+    headers.setHeader(KEY_HEADER, context.idempotencyKey());
     byte[] body = content.body();
     if (body != null) {
       headers.setHeader("Content-Type", content.type());
@@ -248,7 +265,8 @@ public final class HttpCall {
       return TaskOutcome.rejected(
           "io_error", address + " answered " + status + ", but " + body.fault());
     }
-    Map<String, Object> result = body.result(status);
+    // With ok, the error page of a proxy can become a result.
+    Map<String, Object> result = (status < 400 ? body : withoutLogin(body)).result(status);
     // The parser quotes a part of the body.
     result.computeIfPresent("body_error", (_, error) -> access.mask().inMessage(error.toString()));
     ResponseHeaders.add(result, response.headers(), address, access.mask());
@@ -269,6 +287,11 @@ public final class HttpCall {
     return ok.listed().isEmpty()
         ? null
         : TaskOutcome.rejected("unexpected_status", answered + ", but ok is " + ok.listed());
+  }
+
+  private HttpBody withoutLogin(HttpBody body) {
+    String hidden = connections.hideLogin(new String(body.bytes(), ISO_8859_1));
+    return new HttpBody(body.contentType(), hidden.getBytes(ISO_8859_1), body.fault());
   }
 
   /** Removes credentials from a text that others have written, before it is shortened. */

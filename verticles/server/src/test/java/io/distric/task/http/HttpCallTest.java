@@ -1,5 +1,6 @@
 package io.distric.task.http;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -8,11 +9,17 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.distric.command.Command;
 import io.distric.command.Command.CompleteTask;
 import io.distric.command.Command.FailTask;
+import io.distric.config.ConfigLoader;
+import io.distric.config.NodeConfig;
 import io.distric.dsl.ast.TaskError;
 import io.distric.task.http.ScriptedServer.Answer;
+import io.distric.task.run.AttemptLog;
+import io.distric.task.run.TaskRegistry;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -47,6 +54,50 @@ final class HttpCallTest {
     // then
     assertEquals(code, failed.code());
     assertEquals(undone, TaskError.leavesEffectUnknown(failed.exactCode()), failed::toString);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"Zoe, Zoe, false", "Zoë, Zo?, true"})
+  void shouldWarnOfAKeyThatTheServerGetsChanged(String key, String sent, boolean warns) {
+    // given
+    String input = "{\"url\":\"" + server.url() + "\"}";
+    var task = HttpTasks.of("http.post", input, 1, Duration.ofMinutes(1), null, key);
+    AttemptLog log = new AttemptLog();
+
+    // when
+    Command report = Objects.requireNonNull(ScriptedServer.RUNNER.begin(task, log)).rest().get();
+
+    // then
+    assertInstanceOf(CompleteTask.class, report);
+    assertEquals(sent, server.last().headers().getFirst("Idempotency-Key"));
+    assertEquals(warns, log.written() > 0);
+  }
+
+  @Test
+  void shouldHideTheLoginInAnAcceptedErrorPageOfTheProxy() {
+    // given
+    NodeConfig config =
+        ConfigLoader.with(
+            Map.of(
+                "proxy.url",
+                server.url(),
+                "proxy.user",
+                "shop",
+                "proxy.password",
+                "pass",
+                "proxy.except",
+                "other.test"));
+    server.answer(Answer.of(503, "Gerät: " + config.proxy().login()));
+
+    // when
+    Command report =
+        HttpTasks.runner(TaskRegistry.load(config))
+            .run(server.task("http.get", Map.of("ok", List.of(503))));
+
+    // then
+    assertEquals(config.proxy().login(), server.last().headers().getFirst("Proxy-Authorization"));
+    String result = new String(assertInstanceOf(CompleteTask.class, report).result(), UTF_8);
+    assertTrue(result.contains("Gerät: Basic ***"), result);
   }
 
   @Test

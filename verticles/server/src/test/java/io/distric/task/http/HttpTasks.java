@@ -48,6 +48,16 @@ public final class HttpTasks {
 
   public static Assignment of(
       String type, String input, int attempt, Duration timeout, @Nullable String trace) {
+    return of(type, input, attempt, timeout, trace, "key-1");
+  }
+
+  static Assignment of(
+      String type,
+      String input,
+      int attempt,
+      Duration timeout,
+      @Nullable String trace,
+      String key) {
     return new Assignment(
         0,
         TASK,
@@ -58,7 +68,7 @@ public final class HttpTasks {
         "node",
         "node/1",
         System.currentTimeMillis() + timeout.toMillis(),
-        "key-1",
+        key,
         input.getBytes(UTF_8),
         false,
         false,
