@@ -39,6 +39,7 @@ enum Inheritance {
       gossip: loadInterval leaveTimeout compress keys keyringFile
       cluster: host insecure balanceDelay namespace leaderZones admit
       tls: certificateFile keyFile authoritiesFile coordinators workers clients
+      tls: disconnectExpiredAgents
       console: enabled url loginDuration
       oidc: issuer clientId clientSecret name scopes audience tokenScope personClaim
       oidc: tokenPersonClaim groupsClaim roles authoritiesFile
