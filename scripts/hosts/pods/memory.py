@@ -36,15 +36,16 @@ def check(machine: Machine, cleanup: ExitStack) -> None:
     ]
     # The command fails if the cluster refuses messages, which full load can cause.
     subprocess.run(command, timeout=SECONDS_MAX, check=False)
-    chart.kubelet.check()
     tasks = chart.clients.discarded_calls()
     say(f"  the worker has run {tasks} tasks")
     over = []
     for pod in chart.kubelet.pods():
+        pod.container.check()
         used, limit = pod.container.resident_bytes_max(), memory_limit(pod.spec)
         say(f"  {pod.container.name} had at most {used >> 20} of {limit >> 20} MiB")
         if used >= limit:
             over.append(pod.container.name)
+    chart.kubelet.check()
     if over:
         raise HostsError(f"Kubernetes would have killed {over}")
     if tasks < _TASKS_MIN:
