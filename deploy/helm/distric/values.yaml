@@ -17,6 +17,7 @@ keys:
 
 tls:
   # Without TLS, everyone who can read the network traffic of the pods can read messages and the API key.
+  # A worker with this key can then also pose as a coordinator.
   enabled: true
   # Secrets with `tls.crt`, `tls.key` and `ca.crt`, as cert-manager creates them. The certificate of the coordinators has
   # the name *.RELEASE-coordinators.NAMESPACE.svc, that of the workers RELEASE-workers.NAMESPACE.svc. If `config` sets
