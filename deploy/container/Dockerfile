@@ -4,9 +4,14 @@
 #   scripts/release --unchecked
 #   docker build -f deploy/container/Dockerfile -t distric target/release
 ARG BASE=debian:bookworm-slim
+
+# tini reaps the children that commands leave behind. Its static form runs on any base.
+FROM debian:bookworm-slim AS init
+RUN apt-get update && apt-get install -y --no-install-recommends tini
+
 FROM ${BASE}
-# A base without apt-get must bring /usr/bin/tini, which reaps the children that commands leave behind.
-RUN [ -x /usr/bin/tini ] || { apt-get update && apt-get install -y --no-install-recommends tini && rm -rf /var/lib/apt/lists/*; }
+COPY --from=init /usr/bin/tini-static /usr/bin/tini
+COPY --from=init /usr/share/doc/tini/copyright /usr/share/doc/tini/copyright
 ADD distric-*-linux-*.tar.gz /opt/
 RUN mv /opt/distric-* /opt/distric && install -d -o 65532 -g 0 -m 770 /var/lib/distric
 ADD distric-*-backup-s3.tar.gz /opt/distric/
