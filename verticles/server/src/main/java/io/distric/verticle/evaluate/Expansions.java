@@ -170,7 +170,7 @@ final class Expansions {
     /** The senders of the messages without a reply, by the correlations. */
     private final Map<Long, Sender> missing;
 
-    private long timer;
+    private long timer = -1;
 
     Reservation(String address, String server, Map<Long, Sender> messages, long bytes) {
       this.consumer = vertx.eventBus().localConsumer(address);

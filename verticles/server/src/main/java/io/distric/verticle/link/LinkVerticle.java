@@ -81,7 +81,7 @@ public final class LinkVerticle extends VerticleBase implements Relay {
   private WorkerClients workerClients;
   private WorkerStreams workerStreams;
   private NamespaceStreams streams;
-  private long timer;
+  private long timer = -1;
   private volatile @Nullable GrpcPort grpcPort;
 
   /**

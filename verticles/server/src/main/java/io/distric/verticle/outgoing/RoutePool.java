@@ -6,7 +6,6 @@ import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpClientAgent;
 import io.vertx.core.http.HttpClientConnection;
 import io.vertx.core.http.HttpConnectOptions;
-import io.vertx.core.http.PoolOptions;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.SequencedSet;
@@ -27,8 +26,8 @@ final class RoutePool {
 
   RoutePool(Vertx vertx, Route route) {
     server = RouteOptions.server(route);
-    client =
-        vertx.createHttpClient(RouteOptions.client(route), new PoolOptions().setCleanerPeriod(0));
+    // Its own pool is unused. But without that pool's cleaner, closing it would cancel timer 0.
+    client = vertx.createHttpClient(RouteOptions.client(route));
   }
 
   /** Takes a place in an open connection. Returns null if there is none. */

@@ -27,7 +27,7 @@ final class EventResponse implements EventFeed.Connection {
   private final HttpServerResponse response;
   private final StreamHub hub;
   private final EventFeed feed;
-  private long heartbeatTimer;
+  private long heartbeatTimer = -1;
 
   EventResponse(Vertx vertx, HttpServerRequest request, BooleanSupplier allowed, StreamHub hub) {
     this.vertx = vertx;

@@ -35,7 +35,7 @@ final class StreamSocket implements EventFeed.Connection {
   private final StreamHub hub;
   private final EventFeed feed;
   private String lastCursor = "";
-  private long pingTimer;
+  private long pingTimer = -1;
 
   StreamSocket(
       Vertx vertx,

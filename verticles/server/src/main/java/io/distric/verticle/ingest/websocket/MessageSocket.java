@@ -59,7 +59,7 @@ final class MessageSocket {
   private final Set<ResultsAnswer> results = new HashSet<>();
 
   private Buffer message = Buffer.buffer();
-  private long pingTimer;
+  private long pingTimer = -1;
   private boolean paused;
 
   /** Whether the node shuts down. The received frames still get their answers. */
