@@ -9,7 +9,10 @@ import io.distric.verticle.cli.verbs.Verbs;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.ArgSpec;
@@ -35,11 +38,13 @@ final class CommandReferenceTest {
       """;
 
   private static final String TABLE = "\n| argument | meaning |\n|---|---|\n";
-  private static final String COMMON = "[common options](#common-options)";
+  private static final String COMMON = "[Common options](#common-options)";
 
   private final List<CommandName> listed =
       Arrays.stream(CommandName.values()).filter(name -> !name.group().isEmpty()).toList();
   private final StringBuilder page = new StringBuilder(HEAD);
+  private final List<OptionSpec> commonOptions = new ArrayList<>();
+  private final Map<String, String> firstCommandByRow = new HashMap<>();
 
   @Test
   void shouldKeepTheReferenceUpToDate() throws IOException {
@@ -50,8 +55,9 @@ final class CommandReferenceTest {
     }
     page.append("\n## Common options\n").append(TABLE);
     for (Object options : List.of(new NodeOption(), new OutputOption())) {
-      new CommandLine(options).getCommandSpec().options().forEach(this::addArgument);
+      commonOptions.addAll(new CommandLine(options).getCommandSpec().options());
     }
+    commonOptions.forEach(option -> page.append(rowOf(option)));
     listed.forEach(name -> addCommand(Verbs.expand(name.line()).getCommandSpec(), "##"));
 
     // then
@@ -108,20 +114,44 @@ final class CommandReferenceTest {
     List<ArgSpec> own = new ArrayList<>(command.positionalParameters());
     command.options().stream().filter(option -> !option.usageHelp()).forEach(own::add);
     own.removeIf(argument -> argument.hidden() || common.contains(argument));
-    if (!own.isEmpty() || !common.isEmpty()) {
-      page.append(TABLE);
-    }
-    own.forEach(this::addArgument);
-    if (!common.isEmpty()) {
-      List<String> names = common.stream().map(it -> "`" + it.longestName() + "`").toList();
-      page.append(row(String.join(", ", names), "See " + COMMON + "."));
+    addOwnArguments(command, own);
+    List<String> names = common.stream().map(it -> "`" + it.longestName() + "`").toList();
+    if (!names.isEmpty()) {
+      String taken = names.size() == commonOptions.size() ? "all" : String.join(", ", names);
+      page.append("\n%s: %s.\n".formatted(COMMON, taken));
     }
   }
 
-  private void addArgument(ArgSpec argument) {
+  /** Links to an earlier command in place of the options that its table already explains. */
+  private void addOwnArguments(CommandSpec command, List<ArgSpec> arguments) {
+    Map<String, List<ArgSpec>> byFirstCommand = new LinkedHashMap<>();
+    for (ArgSpec argument : arguments) {
+      String first = firstCommandByRow.putIfAbsent(rowOf(argument), command.qualifiedName());
+      if (first != null && argument.isOption() && !argument.required()) {
+        byFirstCommand.computeIfAbsent(first, _ -> new ArrayList<>()).add(argument);
+      }
+    }
+    byFirstCommand.values().removeIf(shared -> shared.size() == 1);
+    List<ArgSpec> explained = new ArrayList<>(arguments);
+    byFirstCommand.values().forEach(explained::removeAll);
+    if (!arguments.isEmpty()) {
+      page.append(TABLE);
+    }
+    explained.forEach(argument -> page.append(rowOf(argument)));
+    byFirstCommand.forEach(this::addSharedOptions);
+  }
+
+  private void addSharedOptions(String command, List<ArgSpec> options) {
+    List<String> names =
+        options.stream().map(it -> "`" + ((OptionSpec) it).longestName() + "`").toList();
+    String link = "See [`%s`](#%s).".formatted(command, command.replace(' ', '-'));
+    page.append(row(String.join(", ", names), link));
+  }
+
+  private static String rowOf(ArgSpec argument) {
     String meaning = String.join(" ", argument.description()).replaceAll("\\s+", " ");
     boolean required = argument.isOption() && argument.required() && argument.group() == null;
-    page.append(row("`" + usage(argument) + "`", escape(meaning) + (required ? " Required." : "")));
+    return row("`" + usage(argument) + "`", escape(meaning) + (required ? " Required." : ""));
   }
 
   private static String usage(ArgSpec argument) {
