@@ -12,6 +12,16 @@ const RESULTS_READ = 3;
 
 /** Each query, and the guide that answers it. */
 const GUIDES = {
+  throughput: 'operate/sizing',
+  scalability: 'operate/sizing',
+  RPO: 'operate/backups',
+  SDK: 'connect/workers',
+  'load shedding': 'operate/overload',
+  'tumbling window': 'rules/windows',
+  'data directory': 'reference/nodes',
+  iteration: 'workflows/loops',
+  orchestration: 'workflows/workflows',
+  semaphore: 'workflows/starts',
   GDPR: 'operate/erasure',
   'right to be forgotten': 'operate/erasure',
   'exactly once': 'workflows/running-tasks',

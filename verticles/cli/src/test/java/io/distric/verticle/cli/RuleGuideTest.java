@@ -104,6 +104,42 @@ final class RuleGuideTest {
     assertEquals(Files.readString(file), actual.toString());
   }
 
+  /** The pages whose files stand alone. Tests with a node run those of the other pages. */
+  static List<Path> pagesWithWholeFiles() throws IOException {
+    try (Stream<Path> files = Files.walk(DOCS)) {
+      return files
+          .filter(it -> it.toString().endsWith(".md") && !it.endsWith("workflows/apis.md"))
+          .filter(it -> !it.getFileName().toString().startsWith("tutorial-"))
+          .sorted()
+          .toList();
+    }
+  }
+
+  @Test
+  @Tag("slow")
+  void shouldPassTheTestsWhoseOutputNoPageShows() throws IOException {
+    // given
+    List<String> outputs = new ArrayList<>();
+
+    // when
+    for (Path file : pagesWithWholeFiles()) {
+      String page = Files.readString(file);
+      Matcher block = BLOCK.matcher(page);
+      while (block.find()) {
+        String name = block.group(2);
+        String command = "$ distric test -f " + name;
+        if (name != null && block.group(3).contains("\ntest \"") && !page.contains(command)) {
+          take(name, block.group(3));
+          outputs.add(file + ": " + run(command));
+        }
+      }
+    }
+
+    // then
+    assertTrue(outputs.size() > 20, outputs::toString);
+    assertEquals(List.of(), outputs.stream().filter(it -> !it.endsWith(" 0 failed\n")).toList());
+  }
+
   @Test
   void shouldDenyTheSixthPaymentInTheFirstExampleOfTheReadme() throws IOException {
     // given
