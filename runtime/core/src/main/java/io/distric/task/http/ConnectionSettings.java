@@ -127,7 +127,11 @@ public record ConnectionSettings(
     boolean whole = written.startsWith(root);
     String[] path = split(whole ? written.substring(root.length()) : written);
     if (!path[0].isEmpty() && !path[0].startsWith("/")) {
-      throw badPath("must begin with / or with the url of connection '" + name + "'");
+      // The report masks the secrets that are left in the address.
+      HttpAddress other = HttpAddress.parse(shown);
+      throw badPath(
+          "must begin with / or with the url of connection '%s'%s"
+              .formatted(name, other == null ? "" : ", but is " + other));
     }
     if (!DotSegment.in(path[0]).isEmpty()) {
       throw badPath("has a segment . or .., which would lead to another address");

@@ -278,8 +278,10 @@ public final class HttpCall {
     String answered = address + " answered " + status;
     if (status >= 400) {
       String code = status < 600 ? "http_" + status : "http_5xx";
+      String advice =
+          status == 407 ? "; a proxy wants a login: check proxy.user and proxy.password" : "";
       return new TaskOutcome.Failed(
-          code, answered + body.excerpt(this::hide), TaskError.isRetryable(code));
+          code, answered + body.excerpt(this::hide) + advice, TaskError.isRetryable(code));
     }
     if (status >= 300 && !READING.contains(method)) {
       return TaskOutcome.rejected("http_3xx", answered + ", which does not confirm the request");

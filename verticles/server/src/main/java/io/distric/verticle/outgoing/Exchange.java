@@ -88,8 +88,8 @@ final class Exchange {
     Failure failure =
         switch (progress) {
           case UNPROCESSED -> Failures.beforeSending(cause, route);
-          case SENT -> Failures.afterSending(cause);
-          case ANSWERED -> Failures.lost(cause);
+          case SENT -> Failures.afterSending(cause, route);
+          case ANSWERED -> Failures.lost(cause, route);
         };
     boolean reads = request.method().equals("GET") || request.method().equals("HEAD");
     if (progress == Transmission.Progress.SENT && reads && !readAgain) {

@@ -18,6 +18,7 @@ import javax.net.ssl.SSLHandshakeException;
 final class Failures {
 
   private static final int CAUSES_MAX = 16;
+  private static final String CHECK_LOGIN = "check proxy.url, proxy.user and proxy.password";
 
   /** Netty has the answer to CONNECT only in the message of its exception. */
   private static final Pattern TUNNEL_STATUS = Pattern.compile("status: (\\d{3})");
@@ -46,26 +47,30 @@ final class Failures {
     }
     String advice =
         status.group(1).matches("40[17]")
-            ? "check proxy.url, proxy.user and proxy.password"
+            ? CHECK_LOGIN
             : "check its log, or add the host to proxy.except";
     return new Failure(
         Reason.TUNNEL_REFUSED, proxy + " answered " + status.group(1) + "; " + advice);
   }
 
   /** Returns the failure of a request that was sent, and has no response. */
-  static Failure afterSending(Throwable cause) {
+  static Failure afterSending(Throwable cause, Route route) {
     // With TLS 1.3, a server refuses the certificate of a client after the client has begun to
     // send.
     return causes(cause).stream()
         .filter(SSLHandshakeException.class::isInstance)
         .findFirst()
         .map(refusal -> new Failure(Reason.TLS_REFUSED, refusal.toString()))
-        .orElseGet(() -> lost(cause));
+        .orElseGet(() -> lost(cause, route));
   }
 
-  static Failure lost(Throwable cause) {
-    return new Failure(
-        Reason.CONNECTION_LOST, Objects.requireNonNullElse(cause.getMessage(), cause.toString()));
+  static Failure lost(Throwable cause, Route route) {
+    String detail = Objects.requireNonNullElse(cause.getMessage(), cause.toString());
+    // With TLS, the proxy has accepted the login before it opened the tunnel.
+    if (route.proxy() != null && route.tls() == null) {
+      detail += "; %s may have refused the login: %s".formatted(route.proxy(), CHECK_LOGIN);
+    }
+    return new Failure(Reason.CONNECTION_LOST, detail);
   }
 
   private static List<Throwable> causes(Throwable failure) {

@@ -35,6 +35,7 @@ final class Transmission {
   }
 
   private static final int NO_CONTENT = 204;
+  private static final int PROXY_LOGIN_NEEDED = 407;
 
   /** Error code of HTTP/2. */
   private static final long REFUSED_STREAM = 7;
@@ -47,6 +48,9 @@ final class Transmission {
   private Progress progress = Progress.UNPROCESSED;
   private boolean written;
   private boolean ended;
+
+  /** The refusal of a login counts also if the proxy resets the connection within its page. */
+  private @Nullable HttpClientResponse refusal;
 
   Transmission(PooledConnection connection, Request request) {
     this.connection = connection;
@@ -80,9 +84,12 @@ final class Transmission {
 
   private void read(HttpClientResponse response, Route route) {
     progress = Progress.ANSWERED;
+    int status = response.statusCode();
+    if (status == PROXY_LOGIN_NEEDED && route.proxy() != null && route.tls() == null) {
+      refusal = response;
+    }
     response.exceptionHandler(this::fail);
     connection.onResponse(response, route);
-    int status = response.statusCode();
     if (status < 200) {
       fail(new ProtocolException("the server sent the unexpected status " + status));
     } else if (request.redirects().test(status) && hasLocationAndBody(response)) {
@@ -127,6 +134,10 @@ final class Transmission {
 
   private void fail(Throwable cause) {
     if (ended) {
+      return;
+    }
+    if (refusal != null) {
+      complete(refusal, false);
       return;
     }
     boolean refused =

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.task.http.HttpTasks;
 import io.distric.task.http.HttpTransport.Failure;
@@ -51,6 +52,29 @@ final class VertxTransportTest {
   void stop() {
     transport.close();
     servers.forEach(server -> server.close().await());
+  }
+
+  @Test
+  void shouldNameAProxyThatHangsUpAndKeepItsRefusal() throws Exception {
+    // given
+    listen(new HttpServerOptions(), null);
+    InetSocketAddress server = route.get().server();
+    Proxy proxy = new Proxy(server, "Basic eDp5");
+    route.obtrudeValue(new Route("127.0.0.1", server, null, proxy));
+
+    // when
+    CompletableFuture<Response> silent = send("POST");
+    next().connection().close();
+    String message = assertThrows(ExecutionException.class, silent::get).toString();
+    CompletableFuture<Response> refused = send("POST");
+    HttpServerRequest request = next();
+    request.response().setStatusCode(407).putHeader("Content-Length", "99").write("cut").await();
+    request.connection().close();
+
+    // then
+    assertEquals(Reason.CONNECTION_LOST, reason(silent));
+    assertTrue(message.contains(proxy + " may have refused the login"), message);
+    assertEquals(407, refused.get().status());
   }
 
   @Test
