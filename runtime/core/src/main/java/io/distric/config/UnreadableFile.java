@@ -104,14 +104,21 @@ public final class UnreadableFile {
     }
     String change =
         visible
-            ? "run 'chown %s %s'".formatted(user, file)
+            ? "run '%s'".formatted(chown(user, file))
             : "give the folder to this user with 'chown -R %s FOLDER' if only DistriC uses it"
                 .formatted(user);
     return change + ", or give a group of the user access (in Kubernetes: fsGroup)";
   }
 
-  /** In a container, the user often has only a number. */
-  private static String user() {
+  /** The lock is only the first file of a data folder that a node opens. */
+  static String chown(String user, Path file) {
+    return file.endsWith("lock") && Files.exists(file.resolveSibling("identity"))
+        ? "chown -R %s %s".formatted(user, file.getParent())
+        : "chown %s %s".formatted(user, file);
+  }
+
+  /** Returns the user of this process. In a container, it often has only a number. */
+  public static String user() {
     String name = System.getProperty("user.name");
     try {
       return name.equals("?") ? Files.getOwner(Path.of("/proc/self")).getName() : name;

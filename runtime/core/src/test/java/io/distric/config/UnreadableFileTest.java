@@ -17,6 +17,15 @@ class UnreadableFileTest {
   @TempDir Path folder;
 
   @Test
+  void shouldGiveAWholeFolderAwayOnlyIfItHasTheDataOfANode() throws IOException {
+    Path lock = folder.resolve("lock");
+    assertEquals("chown ann " + lock, UnreadableFile.chown("ann", lock));
+
+    Files.createFile(folder.resolve("identity"));
+    assertEquals("chown -R ann " + folder, UnreadableFile.chown("ann", lock));
+  }
+
+  @Test
   void shouldNameTheReason() throws IOException {
     // given
     Path binary = Files.write(folder.resolve("binary"), new byte[] {-1});

@@ -1,6 +1,7 @@
 package io.distric.verticle.cli.doctor;
 
 import io.distric.api.ProblemCode;
+import io.distric.config.UnreadableFile;
 import io.distric.verticle.cli.session.CliCommand;
 import io.distric.verticle.cli.session.CliException;
 import io.distric.verticle.cli.session.ExitCode;
@@ -11,6 +12,7 @@ import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.Proxy;
 import java.net.URI;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -80,9 +82,20 @@ public final class HealthCommand implements CliCommand {
     try {
       return new JsonObject(Files.readString(file));
     } catch (NoSuchFileException | DecodeException e) {
+      if (Files.exists(data.resolve("lock"))) {
+        throw unhealthy(
+            "the node with the data folder %s has stopped, or is still starting; read its log"
+                .formatted(data));
+      }
       throw unhealthy(
           "the node has not started: %s is missing or invalid; read its log, or correct --data"
               .formatted(file));
+    } catch (AccessDeniedException e) {
+      Path visible = Files.exists(file) ? file : data;
+      String owner = Files.exists(visible) ? ", the user " + Files.getOwner(visible).getName() : "";
+      throw unhealthy(
+          "the user %s may not read %s; run this command as its owner%s"
+              .formatted(UnreadableFile.user(), file, owner));
     }
   }
 
