@@ -89,7 +89,7 @@ workers:
   replicas: 2
   # An image for workers alone, for example with the programs of your tasks. Empty fields: as in `image`.
   image: {repository: "", tag: "", pullPolicy: ""}
-  # Seconds in which a worker must stop. Running tasks get 10 s less to finish, unless `config` sets execute.grace.
+  # Seconds in which a worker must stop. Running tasks get 10 s less to finish. A longer execute.grace in `config` prolongs it.
   terminationGracePeriodSeconds: 30
   # Seconds for which a new worker must be ready before an upgrade stops an old one.
   minReadySeconds: 10

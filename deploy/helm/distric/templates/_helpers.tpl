@@ -85,6 +85,19 @@ execute:
 {{ .Values.workers.terminationGracePeriodSeconds | default 30 | int }}
 {{- end }}
 
+{{/* Seconds until Kubernetes kills a worker. An execute.grace in the values can only prolong them. */}}
+{{- define "distric.workerTermination" -}}
+{{- $config := mergeOverwrite (dict) (deepCopy .Values.config) (deepCopy .Values.workers.config) -}}
+{{- $units := dict "ms" 1 "s" 1000 "m" 60000 "h" 3600000 "d" 86400000 -}}
+{{- $seconds := include "distric.workerGrace" . -}}
+{{- $millis := 0 -}}
+{{- range regexFindAll "[0-9]+(ms|[smhd])" (get ($config.execute | default dict) "grace" | toString) -1 -}}
+{{- $millis = add $millis (mul (regexFind "[0-9]+" . | atoi) (get $units (regexFind "[a-z]+" .))) -}}
+{{- $seconds = max $seconds (add (div $millis 1000) 10) -}}
+{{- end -}}
+{{ $seconds }}
+{{- end }}
+
 {{/* Not empty if the chart sets cluster.admit. Images before 2.1.0 would refuse the key. */}}
 {{- define "distric.admits" -}}
 {{- $values := .Values.coordinators -}}
@@ -181,6 +194,9 @@ topologySpreadConstraints:
 {{- define "distric.container" -}}
 {{- $own := .values.image | default dict -}}
 {{- $image := .root.Values.image -}}
+{{- if regexMatch ":[^/]*$" ($own.repository | default "") -}}
+{{- fail (printf "workers.image.repository '%s' has a tag; move it to workers.image.tag" $own.repository) -}}
+{{- end -}}
 image: {{ $own.repository | default $image.repository }}:{{ coalesce $own.tag $image.tag .root.Chart.AppVersion }}
 imagePullPolicy: {{ $own.pullPolicy | default $image.pullPolicy }}
 securityContext:

@@ -19,7 +19,7 @@ spec:
     metadata: {{- include "distric.podMetadata" $part | nindent 6 }}
     spec:
       {{- include "distric.pod" $part | nindent 6 }}
-      terminationGracePeriodSeconds: {{ include "distric.workerGrace" . }}
+      terminationGracePeriodSeconds: {{ include "distric.workerTermination" . }}
       containers:
         - name: distric
           {{- include "distric.container" $part | nindent 10 }}
