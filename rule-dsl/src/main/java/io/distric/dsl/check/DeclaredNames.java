@@ -1,6 +1,7 @@
 package io.distric.dsl.check;
 
 import io.distric.dsl.ast.CompactRows;
+import io.distric.dsl.ast.Configured;
 import io.distric.dsl.ast.DeclarationKind;
 import io.distric.dsl.ast.Dialects;
 import io.distric.dsl.ast.Expr;
@@ -44,7 +45,8 @@ final class DeclaredNames {
   private final Map<String, Workflow> workflows = new TreeMap<>();
 
   private final Set<String> compensated = new HashSet<>();
-  private final Set<String> connections = new TreeSet<>();
+  private final Map<String, Configured> connections = new TreeMap<>();
+  private final Map<String, Expr> definitions = new HashMap<>();
   private final Set<String> decisions = new HashSet<>();
   private final Set<String> models = new HashSet<>();
   private final Dialects dialects;
@@ -53,11 +55,13 @@ final class DeclaredNames {
   DeclaredNames(Model model, Dialects dialects) {
     this.dialects = dialects;
     for (Expr.Entry entry : model.constants()) {
+      definitions.put(entry.key(), entry.value());
       constants.put(
           entry.key(),
           entry.value() instanceof Expr.Literal literal ? Kind.of(literal.value()) : Kind.ANY);
     }
     model.lists().forEach(e -> lists.add(e.key()));
+    model.lists().forEach(e -> definitions.put(e.key(), e.value()));
     lists.forEach(name -> constants.put(name, Kind.LIST));
     model.tables().forEach(table -> tables.put(table.name(), columns(table)));
     for (DeclarationKind kind : DeclarationKind.in(DeclarationKind.Namespace.VALUES)) {
@@ -73,7 +77,7 @@ final class DeclaredNames {
         .filter(decision -> decision.dmn().isPresent())
         .forEach(decision -> constants.put(decision.name(), Kind.ANY));
     model.models().forEach(trained -> models.add(trained.name()));
-    model.connections().forEach(connection -> connections.add(connection.name()));
+    model.connections().forEach(it -> connections.put(it.name(), it));
     model.windows().forEach(it -> windows.put(it.name(), WindowDefinition.of(it, model)));
     macros = new Macros(model.macros());
     model.endpoints().forEach(endpoint -> endpoints.add(endpoint.name()));
@@ -195,7 +199,19 @@ final class DeclaredNames {
   }
 
   Set<String> connectionNames() {
-    return connections;
+    return connections.keySet();
+  }
+
+  List<Expr.Entry> connectionSettings(String name) {
+    return Optional.ofNullable(connections.get(name)).stream()
+        .flatMap(it -> it.settings().stream())
+        .map(it -> new Expr.Entry(it.word().word(), it.value()))
+        .toList();
+  }
+
+  /** The expression of a constant or list. */
+  Optional<Expr> definition(String name) {
+    return Optional.ofNullable(definitions.get(name));
   }
 
   Set<String> listNames() {

@@ -314,7 +314,7 @@ final class ExpressionChecker {
     if (found.get() == Builtin.CLOCK) {
       ClockChecker.checkCall(call, scope, diagnostics);
     }
-    Kind result = new FunctionChecker(diagnostics).check(call, found.get(), arguments);
+    Kind result = new FunctionChecker(diagnostics).check(call, found.get(), arguments, scope);
     if (found.get() == Builtin.FROM_ENDPOINT) {
       EndpointChecker.checkCall(call, scope, diagnostics);
     } else if (found.get().readsSender()) {

@@ -3,12 +3,16 @@ package io.distric.dsl.check;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.print.ExpressionPrinter;
 import io.distric.dsl.source.DiagnosticCode;
+import io.distric.dsl.source.Span;
 import io.distric.dsl.value.Builtin;
 import io.distric.dsl.value.Functions;
 import io.distric.dsl.value.Network;
 import io.distric.dsl.value.TextFunctions;
 import io.distric.dsl.value.TimeFunctions;
 import io.distric.dsl.value.Value;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
@@ -21,7 +25,7 @@ record FunctionChecker(ItemDiagnostics diagnostics) {
       Set.of(Builtin.ADD_MONTHS, Builtin.ADD_DAYS, Builtin.ADD_WORKING_DAYS);
 
   /** Checks a call that is no list expression, and returns the type of its result. */
-  Kind check(Expr.Call call, Builtin function, List<Kind> kinds) {
+  Kind check(Expr.Call call, Builtin function, List<Kind> kinds, Scope scope) {
     List<Expr> arguments = call.arguments();
     if (arguments.stream().anyMatch(Expr.Lambda.class::isInstance)) {
       // The lambda has its own error.
@@ -49,6 +53,9 @@ record FunctionChecker(ItemDiagnostics diagnostics) {
     }
     if (ADDING.contains(function) && arguments.size() > 1) {
       checkAddition(call, function);
+    }
+    if (function == Builtin.ADD_WORKING_DAYS && arguments.size() > 3) {
+      checkHolidays(arguments.get(3), scope);
     }
     return Kind.of(function);
   }
@@ -167,13 +174,26 @@ record FunctionChecker(ItemDiagnostics diagnostics) {
     if (arguments.size() > 2) {
       checkZone(arguments.get(2));
     }
-    if (arguments.size() > 3 && arguments.get(3) instanceof Expr.ListOf holidays) {
-      holidays.elements().forEach(this::checkHoliday);
+  }
+
+  /** Follows constants. They can be in other files, so errors stand at the argument. */
+  private void checkHolidays(Expr argument, Scope scope) {
+    Set<String> followed = new HashSet<>();
+    Deque<Expr> pending = new ArrayDeque<>(List.of(argument));
+    while (!pending.isEmpty()) {
+      switch (pending.removeFirst()) {
+        case Expr.ListOf list -> pending.addAll(list.elements());
+        case Expr.Call call when call.function().equals("concat") ->
+            pending.addAll(call.arguments());
+        case Expr.Path path when path.segments().size() == 1 && followed.add(path.head()) ->
+            scope.definition(path.head()).ifPresent(pending::add);
+        case Expr other -> checkHoliday(other, argument.span());
+      }
     }
   }
 
-  private void checkHoliday(Expr holiday) {
-    if (holiday instanceof Expr.Literal(var value, var at) && TimeFunctions.date(value).isEmpty()) {
+  private void checkHoliday(Expr holiday, Span at) {
+    if (holiday instanceof Expr.Literal(var value, _) && TimeFunctions.date(value).isEmpty()) {
       diagnostics.error(
           DiagnosticCode.BAD_ARGUMENT,
           at,

@@ -50,6 +50,11 @@ record RuleScope(
   }
 
   @Override
+  public Optional<Expr> definition(String name) {
+    return declared.definition(name).filter(_ -> !lets.containsKey(name));
+  }
+
+  @Override
   public Kind kind(Expr.Path path) {
     String head = path.head();
     Optional<Kind> named = named(head);

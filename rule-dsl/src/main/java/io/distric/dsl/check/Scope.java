@@ -20,6 +20,11 @@ interface Scope {
     return type(path).isPresent();
   }
 
+  /** The expression of a constant or list; empty if the name means something else. */
+  default Optional<Expr> definition(String name) {
+    return Optional.empty();
+  }
+
   /** The list whose name is similar to an undeclared name after {@code in}. */
   default Optional<String> meantList(Expr.Path path) {
     return Optional.empty();

@@ -6,7 +6,6 @@ import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Locality;
 import io.distric.dsl.ast.Options;
 import io.distric.dsl.ast.Step;
-import io.distric.dsl.ast.TaskConnection;
 import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.expand.Calls;
 import io.distric.dsl.expand.ElementNames;
@@ -15,6 +14,7 @@ import io.distric.dsl.expand.ResultReads;
 import io.distric.dsl.flow.Accounts;
 import io.distric.dsl.order.GraphForm;
 import io.distric.dsl.order.Unnamed;
+import io.distric.dsl.paths.BodyFormats;
 import io.distric.dsl.paths.Fault;
 import io.distric.dsl.paths.PathErrors;
 import io.distric.dsl.paths.RawBodyValues;
@@ -300,21 +300,12 @@ final class WorkflowChecker {
   private void parameters(String type, List<Expr.Entry> params, Span at) {
     new SecretChecker(expressions, diagnostics).params(params);
     new CredentialChecker(declared, diagnostics).check(type, params, at);
-    if (TaskConnection.isSupportedBy(type)
-        && RawBodyValues.contentType(params).startsWith("multipart/")) {
-      TaskConnection.find(params, "form")
-          .or(() -> TaskConnection.find(params, "body").filter(Expr.MapOf.class::isInstance))
-          .ifPresent(
-              map ->
-                  diagnostics.warning(
-                      DiagnosticCode.NOT_MULTIPART,
-                      map.span(),
-                      "the header Content-Type does not make parts of this map",
-                      "pass the map as the parameter 'multipart'"));
+    for (Fault fault : BodyFormats.of(type, params, declared::connectionSettings)) {
+      diagnostics.doubt(fault.code(), fault.span(), fault.message(), fault.hint());
     }
     for (RawBodyValues.Finding found : RawBodyValues.of(type, params, this::isPlain)) {
       Fault raw = found.fault();
-      if (!found.isSecret() && workflow.isOrdered() && diagnostics.showsWarnings()) {
+      if (!found.mayBeMeant() && workflow.isOrdered() && diagnostics.showsWarnings()) {
         diagnostics.error(raw);
       } else {
         diagnostics.doubt(raw.code(), raw.span(), raw.message(), raw.hint());

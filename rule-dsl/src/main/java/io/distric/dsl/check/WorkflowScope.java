@@ -82,6 +82,11 @@ final class WorkflowScope implements Scope {
   }
 
   @Override
+  public Optional<Expr> definition(String name) {
+    return declared.definition(name).filter(_ -> isConstant(name) && !isConfiguration(name));
+  }
+
+  @Override
   public boolean hasClock() {
     return hasClock;
   }

@@ -8,7 +8,6 @@ import io.distric.dsl.source.DiagnosticCode;
 import io.distric.dsl.value.Value;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -26,13 +25,14 @@ public final class RawBodyValues {
   /**
    * A value that is not escaped.
    *
-   * @param isSecret no function can escape a secret, but it may be stored in its escaped form
+   * @param mayBeMeant for example, a secret may be stored in its escaped form
    */
-  public record Finding(Fault fault, boolean isSecret) {}
+  public record Finding(Fault fault, boolean mayBeMeant) {}
 
   private enum Format {
     JSON,
-    XML
+    XML,
+    HTML
   }
 
   private final Format format;
@@ -42,6 +42,9 @@ public final class RawBodyValues {
   /** Whether the JSON text so far ends inside a string. */
   private boolean isQuoted;
 
+  /** Whether the XML text so far ends inside a CDATA section. */
+  private boolean isInCdata;
+
   private RawBodyValues(Format format, Predicate<Expr> isPlain, List<Finding> findings) {
     this.format = format;
     this.isPlain = isPlain;
@@ -49,18 +52,21 @@ public final class RawBodyValues {
   }
 
   /**
-   * Checks the body of an HTTP task.
+   * Checks the body of an HTTP task, or the HTML of a mail.
    *
    * @param isPlain whether a path or call cannot give a text from outside
    */
   public static List<Finding> of(String type, List<Expr.Entry> params, Predicate<Expr> isPlain) {
     List<Finding> findings = new ArrayList<>();
+    boolean isMail = type.equals("smtp.send");
     Optional<Expr> body =
-        TaskConnection.find(params, "body").filter(_ -> TaskConnection.isSupportedBy(type));
+        isMail
+            ? TaskConnection.find(params, "html")
+            : TaskConnection.find(params, "body").filter(_ -> TaskConnection.isSupportedBy(type));
     for (Expr text : body.map(TaskConnection::choices).orElse(List.of())) {
       List<Expr> parts = parts(text);
       if (parts.size() > 1 && parts.stream().anyMatch(it -> literal(it).isPresent())) {
-        byOutline(parts)
+        (isMail ? Optional.of(Format.HTML) : byOutline(parts))
             .or(() -> byHeader(params))
             .ifPresent(
                 format -> parts.forEach(new RawBodyValues(format, isPlain, findings)::check));
@@ -78,7 +84,7 @@ public final class RawBodyValues {
     };
   }
 
-  private static Optional<String> literal(Expr part) {
+  static Optional<String> literal(Expr part) {
     return part instanceof Expr.Literal(Value.Text(String text), _)
         ? Optional.of(text)
         : Optional.empty();
@@ -97,20 +103,13 @@ public final class RawBodyValues {
     return XML.matcher(outline).matches() ? Optional.of(Format.XML) : Optional.empty();
   }
 
-  /** Returns the written header {@code Content-Type} in lower case, or an empty text. */
-  public static String contentType(List<Expr.Entry> params) {
-    if (!(TaskConnection.find(params, "headers").orElse(null) instanceof Expr.MapOf headers)) {
-      return "";
-    }
-    return headers.entries().stream()
-        .filter(it -> it.key().equalsIgnoreCase("Content-Type"))
-        .flatMap(it -> literal(it.value()).stream())
-        .collect(Collectors.joining())
-        .toLowerCase(Locale.ROOT);
+  static boolean isXml(Expr body) {
+    return TaskConnection.choices(body).stream()
+        .anyMatch(text -> byOutline(parts(text)).equals(Optional.of(Format.XML)));
   }
 
   private static Optional<Format> byHeader(List<Expr.Entry> params) {
-    String type = contentType(params);
+    String type = BodyFormats.header(params).orElse("");
     if (type.contains("json")) {
       return Optional.of(Format.JSON);
     }
@@ -119,7 +118,7 @@ public final class RawBodyValues {
 
   private void check(Expr part) {
     switch (part) {
-      case Expr.Literal _ -> literal(part).ifPresent(this::followQuotes);
+      case Expr.Literal _ -> literal(part).ifPresent(this::follow);
       case Expr.Template text -> text.parts().forEach(this::check);
       case Expr.Conditional _ -> TaskConnection.choices(part).forEach(this::check);
       case Expr.Binary(var operator, var left, var right, _)
@@ -134,7 +133,10 @@ public final class RawBodyValues {
     }
   }
 
-  private void followQuotes(String text) {
+  private void follow(String text) {
+    int opened = text.lastIndexOf("<![CDATA[");
+    int closed = text.lastIndexOf("]]>");
+    isInCdata = opened > closed || (isInCdata && closed < 0);
     isQuoted ^= text.replaceAll("(?s)\\\\.", "").chars().filter(c -> c == '"').count() % 2 == 1;
   }
 
@@ -153,15 +155,25 @@ public final class RawBodyValues {
       check(arguments.getFirst());
     } else if (function.equals(SecretCalls.FUNCTION)) {
       findings.add(new Finding(fault(call, "store the secret in its escaped form"), true));
-    } else if (!(format == Format.XML && function.equals("escape_xml"))) {
+    } else if (format == Format.JSON || !function.equals("escape_xml")) {
       reportUnlessPlain(call);
+    } else if (isInCdata) {
+      Fault twice =
+          new Fault(
+              DiagnosticCode.BODY_FORMAT,
+              call.span(),
+              "inside CDATA, the receiver reads an escaped & as &amp;",
+              "keep escape_xml(), and remove <![CDATA[ and ]]> around it");
+      findings.add(new Finding(twice, true));
     }
   }
 
   private void reportUnlessPlain(Expr value) {
     if (!isPlain.test(value)) {
       String hint = "write escape_xml(%s)".formatted(ExpressionPrinter.print(value));
-      findings.add(new Finding(fault(value, hint), false));
+      findings.add(
+          new Finding(
+              fault(value, isInCdata ? hint + " outside CDATA" : hint), format == Format.HTML));
     }
   }
 
@@ -169,8 +181,9 @@ public final class RawBodyValues {
     return new Fault(
         DiagnosticCode.RAW_VALUE_IN_BODY,
         value.span(),
-        "%s is not escaped in this %s text, so its content can change the request"
-            .formatted(ExpressionPrinter.shown(value), format),
+        "%s is not escaped in this %s text, so its content can change the %s"
+            .formatted(
+                ExpressionPrinter.shown(value), format, format == Format.HTML ? "mail" : "request"),
         format == Format.JSON
             ? "write the body as a map, as in body: { note: input.note }"
             : hintForXml);

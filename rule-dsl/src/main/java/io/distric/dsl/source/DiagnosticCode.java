@@ -269,7 +269,7 @@ public enum DiagnosticCode {
   LATE_ANSWER("R880", "an answer can reach the next instance with its key"),
   END_BEHIND_POINT("R881", "a fail or cancellation comes behind a point of no return"),
   RAW_VALUE_IN_BODY("R885", "a value in a body of JSON or XML text is not escaped"),
-  NOT_MULTIPART("R886", "a map is not sent in the parts that its header names");
+  BODY_FORMAT("R886", "a body does not fit its format");
 
   private final String code;
   private final String title;

@@ -14,6 +14,7 @@ import io.distric.dsl.source.DiagnosticCode;
 import io.distric.dsl.source.Severity;
 import io.distric.dsl.source.Span;
 import io.distric.dsl.source.Suggestion;
+import io.distric.dsl.task.FailIf;
 import io.distric.dsl.task.TaskDescription;
 import io.distric.dsl.task.TaskDescription.Shape;
 import io.distric.dsl.task.TaskDescriptions;
@@ -191,7 +192,9 @@ public final class TaskChecker {
             Severity.WARNING,
             param.value().span(),
             "%s has no parameter '%s'".formatted(type, param.key()),
-            Suggestion.hint(param.key(), known.names()));
+            param.key().equals(FailIf.OPTION)
+                ? "it is an option: move it into with { … } after the parameters"
+                : Suggestion.hint(param.key(), known.names()));
       }
     }
     for (TaskDescription.Parameter parameter : known.parameters()) {

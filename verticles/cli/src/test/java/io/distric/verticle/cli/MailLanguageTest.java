@@ -40,6 +40,16 @@ final class MailLanguageTest {
   }
 
   @Test
+  void shouldNameABadHolidayInAConstant() throws IOException {
+    String source = "const FREE = [\"%s\"]\n" + MAIL.replace("[@2027-03-26]", "FREE");
+
+    run(0, "check --pedantic", source.formatted("2027-03-26"));
+    String report = run(1, "check", source.formatted("26.03.2027"));
+
+    assertTrue(report.contains("26.03.2027") && report.contains("is no date"), report);
+  }
+
+  @Test
   void shouldKeepTheFilesOfUsersWithTheSameNamesWorking() throws IOException {
     String source =
         """
@@ -78,6 +88,7 @@ final class MailLanguageTest {
           @2027-03-26 | "26.3." | is no date
           , 2, | , 2.5, | a whole number of days
           , 2, | , 2000, | at most 1000 days
+          text: | html: "Hi ${input.to}", text: | not escaped in this HTML text
           UTC | Berlin | no time zone
           """)
   void shouldNameAMistake(String right, String wrong, String expected) throws IOException {

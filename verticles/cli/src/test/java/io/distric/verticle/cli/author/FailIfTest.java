@@ -210,6 +210,7 @@ final class FailIfTest {
           """
           body: 1 | { when: result.body.busy, retry: true } | only one attempt
           body: 1 | not result.ok | 'ok'
+          fail_if: true | false | move it into with
           """)
   void shouldWarnOfLikelyMistakes(String params, String failIf, String message) throws IOException {
     String text =
