@@ -1,6 +1,5 @@
 package io.distric.verticle.execute;
 
-import io.distric.dsl.value.ValueBudget;
 import io.distric.protocol.Assignment;
 import io.distric.protocol.AttemptId;
 import io.distric.task.run.AttemptLog;
@@ -55,7 +54,7 @@ final class RunningAttempts {
   private final AtomicInteger stuck = new AtomicInteger();
   private final AtomicInteger attached = new AtomicInteger();
   private final Consumer<Attempt> onAbandoned;
-  private long longInputBytes;
+  private final InputMemory<Attempt> longInputs = new InputMemory<>();
 
   /** Creates an empty set for tasks that log nothing. */
   RunningAttempts() {
@@ -78,7 +77,6 @@ final class RunningAttempts {
     private final TaskSpan span = TaskSpan.open();
     private final AttemptLog log = new AttemptLog();
     private final long deadlineNanos;
-    private final long longInputBytes;
     private @Nullable Thread thread;
     private @Nullable Future<?> response;
     private boolean stopped;
@@ -97,8 +95,6 @@ final class RunningAttempts {
     Attempt(Assignment assignment, long deadlineNanos) {
       this.assignment = assignment;
       this.deadlineNanos = deadlineNanos;
-      byte[] input = assignment.input();
-      this.longInputBytes = input.length > SHORT_INPUT_BYTES ? ValueBudget.sizeOf(input, 0) : 0;
     }
 
     Assignment assignment() {
@@ -176,7 +172,8 @@ final class RunningAttempts {
 
   /** Whether the input of another attempt fits. It does while the others are below a maximum. */
   boolean hasRoomFor(Assignment assignment, LongSupplier bytesMax) {
-    return assignment.input().length <= SHORT_INPUT_BYTES || longInputBytes < bytesMax.getAsLong();
+    return assignment.input().length <= SHORT_INPUT_BYTES
+        || longInputs.isBelow(bytesMax.getAsLong());
   }
 
   /** Number of attempts that ignore interrupts after their time limit. Any thread. */
@@ -250,7 +247,11 @@ final class RunningAttempts {
     Assignment assignment = attempt.assignment;
     attached.addAndGet(attempt.detached ? 0 : change);
     byType.merge(assignment.type(), change, Integer::sum);
-    longInputBytes += change * attempt.longInputBytes;
+    if (change < 0) {
+      longInputs.remove(attempt);
+    } else if (assignment.input().length > SHORT_INPUT_BYTES) {
+      longInputs.add(attempt, assignment.input());
+    }
     if (assignment.isolation() != null) {
       isolatedByType.merge(assignment.type(), change, Integer::sum);
     }
