@@ -217,6 +217,8 @@ record HttpAddress(URI uri, String host) {
         encoded.append('%').append(HEX.toHexDigits(octet));
       }
     }
-    return LONE_PERCENT.matcher(encoded).replaceAll("%25");
+    return text.indexOf('%') < 0
+        ? encoded.toString()
+        : LONE_PERCENT.matcher(encoded).replaceAll("%25");
   }
 }

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 public final class HttpCall {
 
   /** Maximum size of an input or a response that an event loop converts itself. */
-  public static final int QUICK_BYTES_MAX = 8 << 10;
+  public static final int QUICK_BYTES_MAX = 32 << 10;
 
   private static final String KEY_HEADER = "Idempotency-Key";
   private static final int REDIRECTS_MAX = 5;

@@ -91,8 +91,9 @@ record HttpContent(Map<String, List<String>> headers, byte @Nullable [] body, St
   }
 
   private static boolean namesForm(Map<String, List<String>> headers) {
-    return contentTypes(headers)
-        .anyMatch(type -> type.toLowerCase(Locale.ROOT).startsWith(HttpForm.CONTENT_TYPE));
+    return !headers.isEmpty()
+        && contentTypes(headers)
+            .anyMatch(type -> type.toLowerCase(Locale.ROOT).startsWith(HttpForm.CONTENT_TYPE));
   }
 
   private static Stream<String> contentTypes(Map<String, List<String>> headers) {

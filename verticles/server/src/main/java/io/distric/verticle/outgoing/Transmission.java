@@ -14,6 +14,7 @@ import io.vertx.core.http.StreamResetException;
 import java.net.ProtocolException;
 import java.net.http.HttpHeaders;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -43,7 +44,8 @@ final class Transmission {
   private final PooledConnection connection;
   private final Request request;
   private final Promise<Response> result = Promise.promise();
-  private final Buffer received = Buffer.buffer();
+  private byte[] received = {};
+  private int size;
   private @Nullable HttpClientRequest stream;
   private Progress progress = Progress.UNPROCESSED;
   private boolean written;
@@ -111,9 +113,14 @@ final class Transmission {
     if (response.statusCode() == NO_CONTENT) {
       return;
     }
-    long room = request.bytesMax() + 1L - received.length();
-    received.appendBuffer(chunk, 0, (int) Math.min(room, chunk.length()));
-    if (received.length() > request.bytesMax()) {
+    int taken = (int) Math.min(request.bytesMax() + 1L - size, chunk.length());
+    if (size + taken > received.length) {
+      // Most bodies are one chunk, which then fills the array and needs no further copy.
+      received = Arrays.copyOf(received, Math.max(size + taken, size + size / 2));
+    }
+    chunk.getBytes(0, taken, received, size);
+    size += taken;
+    if (size > request.bytesMax()) {
       complete(response, false);
     }
   }
@@ -126,10 +133,10 @@ final class Transmission {
     for (Map.Entry<String, String> header : response.headers()) {
       headers.computeIfAbsent(header.getKey(), _ -> new ArrayList<>(1)).add(header.getValue());
     }
+    byte[] body = size == received.length ? received : Arrays.copyOf(received, size);
     end(whole, whole || connection.isHttp2());
     result.complete(
-        new Response(
-            response.statusCode(), HttpHeaders.of(headers, (_, _) -> true), received.getBytes()));
+        new Response(response.statusCode(), HttpHeaders.of(headers, (_, _) -> true), body));
   }
 
   private void fail(Throwable cause) {

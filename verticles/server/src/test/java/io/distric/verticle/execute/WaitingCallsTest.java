@@ -13,6 +13,7 @@ import io.distric.protocol.AssignmentBatch;
 import io.distric.protocol.AttemptId;
 import io.distric.protocol.ReportBatch;
 import io.distric.protocol.TaskReferences;
+import io.distric.task.http.HttpCall;
 import io.distric.task.http.HttpTasks;
 import io.distric.task.run.TaskRegistry;
 import io.distric.tracing.Tracing;
@@ -143,6 +144,22 @@ final class WaitingCallsTest {
     assertEquals("GET /result", second.method() + " " + second.uri());
     second.response().end();
     assertInstanceOf(Command.CompleteTask.class, next(reports));
+  }
+
+  @Test
+  void shouldReturnALongResponseWithAndWithoutAThread() throws Exception {
+    for (int excess = 0; excess <= 1; excess++) {
+      // given
+      String body = "x".repeat(HttpCall.QUICK_BYTES_MAX + excess);
+      assign("http.get", excess, 1);
+
+      // when
+      next(requests).response().end(body);
+
+      // then
+      byte[] result = assertInstanceOf(Command.CompleteTask.class, next(reports)).result();
+      assertTrue(new String(result, UTF_8).contains('"' + body + '"'));
+    }
   }
 
   /** Returns the most CPU time between two timers. Other processes do not lengthen it. */

@@ -212,6 +212,27 @@ final class VertxTransportTest {
     assertNull(requests.peek());
   }
 
+  @Test
+  void shouldJoinChunksUpToOneByteAboveTheLimit() throws Exception {
+    listen(new HttpServerOptions(), null);
+    for (int chunks : new int[] {1, 4, 11}) {
+      // given
+      CompletableFuture<Response> response = send("GET");
+      var answer = next().response().setChunked(true);
+
+      // when
+      for (int i = 0; i < chunks; i++) {
+        answer.write("0123456789");
+      }
+      answer.end();
+
+      // then
+      assertEquals(
+          "0123456789".repeat(chunks).substring(0, Math.min(101, 10 * chunks)),
+          Buffer.buffer(response.get().body()).toString());
+    }
+  }
+
   private void listenWithHttp2(Path dir) throws Exception {
     Tls tls = new Tls(HttpTasks.tls(dir, "ip:127.0.0.1"), "127.0.0.1", true);
     PfxOptions keys = new PfxOptions().setPath(dir + "/keys.p12").setPassword("password");
