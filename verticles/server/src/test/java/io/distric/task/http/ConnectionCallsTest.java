@@ -299,6 +299,7 @@ final class ConnectionCallsTest {
           new FutureTask<>(
               () -> {
                 Socket client = server.accept();
+                var _ = client.getInputStream().read();
                 client
                     .getOutputStream()
                     .write("HTTP/1.1 200 OK\r\nContent-Length: 9\r\n\r\na".getBytes(UTF_8));
