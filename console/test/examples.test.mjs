@@ -29,7 +29,7 @@ function copySources() {
   const sources = paths.filter((path) => /\.(distric|yaml|dmn|csv)$|^docs.*\.md$/.test(path));
   return sources.flatMap((path) => {
     const whole = readFileSync(join(ROOT, path), 'utf8');
-    const isPage = path.endsWith('.md');
+    const isPage = path.startsWith('docs/recipes/');
     const text = isPage ? [...whole.matchAll(/^```distric.*\n([^]*?)^```/gm)].map((it) => it[1]).join('\n') : whole;
     const copy = join(folder, isPage ? `${path}/catalog/recipe.distric` : path);
     mkdirSync(dirname(copy), { recursive: true });

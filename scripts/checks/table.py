@@ -210,7 +210,7 @@ SHARDS = [
     java("examples", "clients", "examples", f"{FULL} {COVERED}", f"{OF_CLIENTS} runtime/history",
          "npm python typescript postgresql alertmanager"),
     Shard("console", "clients", "console/verify test",
-          f"{JAR} console examples qa/system docs/recipes grammar/vscode/src "
+          f"{JAR} console examples qa/system docs/recipes/*.md grammar/vscode/src "
           f"{PAGES.of_files('console/test/*.mjs')}",
           "npm chromium build"),
     java("extension-package", "clients", "grammar", TAGGED,
