@@ -45,6 +45,7 @@ record Place(String request, String pointer) {
   private static final Pattern GROWING =
       any(
           "/(warnings|diagnostics|notes|checks|findings|operations|task_types|completion/proposals)$",
+          "/task_types/\\d+/signature/(parameters|results)$",
           "/stored-messages /answer/items$");
 
   /** The mock of the recorder is another program than that of the test. */
