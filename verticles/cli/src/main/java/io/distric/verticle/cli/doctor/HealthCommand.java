@@ -47,7 +47,9 @@ public final class HealthCommand implements CliCommand {
   @Option(names = "--ready", description = "Ask /health/ready instead of /health/live.")
   private boolean ready;
 
-  @Option(names = "--optional", description = "Also succeed if no node has used the data folder.")
+  @Option(
+      names = "--optional",
+      description = "Also succeed if the data folder has no started node.")
   private boolean optional;
 
   @Override
@@ -57,8 +59,9 @@ public final class HealthCommand implements CliCommand {
   }
 
   private String check() throws CliException, IOException, GeneralSecurityException {
-    if (optional && Files.notExists(data.resolve("lock"))) {
-      return "not checked: no node has used the data folder " + data;
+    // A coordinator starts only with its peers, and Docker Swarm resolves only healthy containers.
+    if (optional && Files.notExists(data.resolve("node.json"))) {
+      return "not checked: the data folder " + data + " has no started node";
     }
     JsonObject node = nodeFile();
     JsonObject listen = node.getJsonObject("listen", new JsonObject());

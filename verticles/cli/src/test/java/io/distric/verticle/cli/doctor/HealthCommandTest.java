@@ -22,4 +22,20 @@ final class HealthCommandTest {
     assertEquals(1, console.run("health --data " + data));
     assertTrue(console.err().contains("has stopped"), console.err());
   }
+
+  @Test
+  void shouldPassAnOptionalCheckOnlyUntilTheNodeHasStarted(@TempDir Path data) throws IOException {
+    // given: a node that waits for its peers
+    Console console = new Console();
+    String check = "health --optional --data " + data;
+    Files.createFile(data.resolve("lock"));
+    assertEquals(0, console.run(check), console.err());
+
+    // when: it has started, and its process is gone
+    Files.writeString(data.resolve("node.json"), "{\"pid\": %d}".formatted(Integer.MAX_VALUE));
+
+    // then
+    assertEquals(1, console.run(check));
+    assertTrue(console.err().contains("has ended"), console.err());
+  }
 }
