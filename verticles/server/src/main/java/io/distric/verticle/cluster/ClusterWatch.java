@@ -83,7 +83,13 @@ final class ClusterWatch {
           Health.Result.down(
               "%d of %d coordinators have joined the new cluster; it accepts messages when %d have"
                   .formatted(joined(), coordinators(), majority()));
-      case JOINING -> Health.Result.down("the leader has not added this node to all logs yet");
+      case JOINING ->
+          Health.Result.down(
+              "the leader has not added this node to all logs yet"
+                  + (placement == null
+                      ? "; if the leader's cluster.coordinators lacks it, run 'distric cluster add %s'"
+                          .formatted(folder.identity().nodeId())
+                      : ""));
       case REMOVED -> Health.Result.down(REMOVED);
       case FOUNDER, JOINED -> {
         if (clocks.differTooMuch()) {
