@@ -97,6 +97,13 @@ public final class UnreadableFile {
     return "check the permissions of the file and its folder for the user " + user;
   }
 
+  /** Returns a colon and the {@link #ownership} of a refused file; empty if it does not exist. */
+  public static String ownershipSuffix(Path file) {
+    return file.toString().isEmpty() || Files.notExists(file)
+        ? ""
+        : ": " + ownership(new AccessDeniedException(file.toString()));
+  }
+
   /** Gives no command for a folder above the file, which could be one of the system. */
   private static String cure(String user, PosixFileAttributes found, boolean visible, Path file) {
     if (found.owner().getName().equals(user)) {

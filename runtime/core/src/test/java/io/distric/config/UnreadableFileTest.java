@@ -26,6 +26,15 @@ class UnreadableFileTest {
   }
 
   @Test
+  void shouldAppendTheOwnerOnlyForAFileThatExists() {
+    String text = UnreadableFile.ownershipSuffix(folder);
+
+    assertTrue(text.startsWith(": ") && text.contains(folder + " belongs to "), text);
+    assertEquals("", UnreadableFile.ownershipSuffix(folder.resolve("missing")));
+    assertEquals("", UnreadableFile.ownershipSuffix(Path.of("")));
+  }
+
+  @Test
   void shouldNameTheReason() throws IOException {
     // given
     Path binary = Files.write(folder.resolve("binary"), new byte[] {-1});

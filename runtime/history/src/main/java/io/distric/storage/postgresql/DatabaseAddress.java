@@ -1,6 +1,7 @@
 package io.distric.storage.postgresql;
 
 import io.distric.config.HistoryConfig;
+import io.distric.config.UnreadableFile;
 import io.vertx.core.net.ClientSSLOptions;
 import io.vertx.core.net.PemTrustOptions;
 import io.vertx.pgclient.PgConnectOptions;
@@ -119,8 +120,10 @@ final class DatabaseAddress {
     if (!Files.isReadable(Path.of(config.authoritiesFile()))
         || config.authoritiesFile().isEmpty()) {
       throw new IOException(
-          "to check the certificate of the database server, history.authoritiesFile must be a readable file, not '%s'"
-              .formatted(config.authoritiesFile()));
+          "to check the certificate of the database server, history.authoritiesFile must be a readable file, not '%s'%s"
+              .formatted(
+                  config.authoritiesFile(),
+                  UnreadableFile.ownershipSuffix(Path.of(config.authoritiesFile()))));
     }
     return tls.setTrustOptions(new PemTrustOptions().addCertPath(config.authoritiesFile()));
   }

@@ -3,6 +3,7 @@ package io.distric.source.mqtt;
 import io.distric.access.Sha256;
 import io.distric.config.MqttConfig;
 import io.distric.config.Scope;
+import io.distric.config.UnreadableFile;
 import io.vertx.core.net.PemTrustOptions;
 import io.vertx.mqtt.MqttClientOptions;
 import java.io.IOException;
@@ -47,7 +48,9 @@ record MqttSettings(
   static MqttSettings of(MqttConfig config) throws IOException {
     String file = config.authoritiesFile();
     if (!file.isEmpty() && !Files.isReadable(Path.of(file))) {
-      throw new IOException("mqtt.authoritiesFile = '%s' is not a readable file".formatted(file));
+      throw new IOException(
+          "mqtt.authoritiesFile = '%s' is not a readable file%s"
+              .formatted(file, UnreadableFile.ownershipSuffix(Path.of(file))));
     }
     URI url = URI.create(config.url());
     boolean tls = url.getScheme().equals("mqtts");

@@ -1,5 +1,6 @@
 package io.distric.verticle.cli.hosts;
 
+import io.distric.config.UnreadableFile;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -45,9 +46,11 @@ final class Draft implements AutoCloseable {
 
   /** Prepares a new text for a file. */
   void replace(Path file, String text) throws IOException {
-    if (!Files.isWritable(Objects.requireNonNull(file.getParent()))) {
+    Path folder = Objects.requireNonNull(file.getParent());
+    if (!Files.isWritable(folder)) {
       throw new IOException(
-          "no permission to replace '%s'; check the permissions of its folder".formatted(file));
+          "no permission to replace '%s'%s"
+              .formatted(file, UnreadableFile.ownershipSuffix(folder)));
     }
     write(next(file), text);
   }
