@@ -83,7 +83,7 @@
     <drools.version>10.2.0</drools.version>
     <event-ruler.version>1.8.1</event-ruler.version>
     <lucene.version>10.3.0</lucene.version>
-    <mvel.version>2.5.2.Final</mvel.version>
+    <mvel.version>2.6.0.Final</mvel.version>
     <picocli.version>4.7.7</picocli.version>
     <ratis.version>3.3.0</ratis.version>
     <ratis-thirdparty.version>1.1.0</ratis-thirdparty.version>
