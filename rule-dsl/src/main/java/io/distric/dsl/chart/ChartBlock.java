@@ -6,6 +6,7 @@ import io.distric.dsl.chart.ChartNode.Kind;
 import io.distric.dsl.print.ExpressionPrinter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -84,13 +85,13 @@ record ChartBlock(List<ChartNode> nodes, @Nullable String parent, @Nullable Inte
 
   /** Returns whether a branch would lead nowhere, or a time-out or undo be the only way on. */
   boolean needsEnd(List<Integer> ends) {
-    return ends.stream()
-        .anyMatch(
-            end -> is(end, Kind.BRANCH) || is(end + 1, Kind.DEADLINE) || is(end + 1, Kind.UNDO));
-  }
-
-  private boolean is(int position, Kind kind) {
-    return position < nodes.size() && nodes.get(position).kind() == kind;
+    int first = ends.stream().min(Integer::compare).orElse(nodes.size());
+    // The steps of a while block stand between their wait and its deadline.
+    return ends.stream().anyMatch(end -> nodes.get(end).kind() == Kind.BRANCH)
+        || nodes.subList(first, nodes.size()).stream()
+            .filter(node -> node.kind() == Kind.DEADLINE || node.kind() == Kind.UNDO)
+            .map(node -> node.after().getFirst())
+            .anyMatch(Set.copyOf(ends)::contains);
   }
 
   void end(List<Integer> ends) {

@@ -147,6 +147,23 @@ final class FlowChartTest {
   }
 
   @Test
+  void shouldShowThatALastWaitWithStepsCanEndInTime() {
+    // given
+    String wait = "wait a: signal(\"a\") with { timeout: 1d } while { task remind: core.noop }";
+    String expected =
+        """
+        [] a
+        [] remind in a[while]
+        [a] time-out after 1d: fails
+        [a] end
+        """;
+
+    // then
+    assertEquals(expected, chart(wait));
+    assertEquals(expected, chart("steps { " + wait + " }"));
+  }
+
+  @Test
   void shouldHaveNoNodesForStepsThatWaitForEachOther() {
     assertEquals("", chart("task a: core.noop after b  task b: core.noop after a"));
   }
