@@ -8,11 +8,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** Finds nodes that run different versions, or different commits of one version. */
-final class ReleaseFindings {
+/** Finds nodes that run different versions or commits, and workers that are too old. */
+public final class ReleaseFindings {
 
   /** All previews report this version. */
   private static final String PREVIEW = "2.0.0-SNAPSHOT";
+
+  private static final String PYTHON_PREVIEW = "2.0.0.dev0";
 
   private static final int NAMES_MAX = 3;
 
@@ -38,6 +40,34 @@ final class ReleaseFindings {
             "upgrade the older ones, see docs/operate/upgrade.md"));
   }
 
+  /** Names the workers whose version does not send {@code Released.progress}. */
+  public static Optional<Finding> ofOldWorkers(List<JsonObject> nodes) {
+    List<String> ids =
+        nodes.stream()
+            .filter(ReleaseFindings::isWorkerOfPreview)
+            .map(node -> node.getString("node_id"))
+            .toList();
+    if (ids.isEmpty()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        new Finding(
+            false,
+            "these workers run a preview of 2.0.0: "
+                + names(ids)
+                + ". They do not report whether a task that they hand back has begun, so a task"
+                + " that never ran can be undone",
+            "upgrade these workers or their library, see"
+                + " docs/reference/upgrades.md#stopped-workers-and-commands"));
+  }
+
+  private static boolean isWorkerOfPreview(JsonObject node) {
+    String version = node.getString("version");
+    return "worker".equals(node.getString("node_type"))
+        && "active".equals(node.getString("status"))
+        && (PREVIEW.equals(version) || PYTHON_PREVIEW.equals(version));
+  }
+
   /** Applications choose the versions of their libraries, which have no address and no commit. */
   private static boolean canBeLibrary(JsonObject node, String version) {
     return "".equals(node.getString("address")) && !hasCommit(version) && !version.equals(PREVIEW);
@@ -54,8 +84,12 @@ final class ReleaseFindings {
   }
 
   private static String describe(String version, List<String> ids) {
+    return version + (version.equals(PREVIEW) ? " (a preview)" : "") + " on " + names(ids);
+  }
+
+  private static String names(List<String> ids) {
     String names = String.join(", ", ids.stream().limit(NAMES_MAX).toList());
     String more = ids.size() > NAMES_MAX ? " and " + (ids.size() - NAMES_MAX) + " more" : "";
-    return version + (version.equals(PREVIEW) ? " (a preview)" : "") + " on " + names + more;
+    return names + more;
   }
 }

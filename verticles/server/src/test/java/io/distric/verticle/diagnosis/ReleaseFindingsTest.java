@@ -50,6 +50,23 @@ final class ReleaseFindingsTest {
         finding.what());
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "2.0.0.dev0, active, true",
+    "2.0.0-SNAPSHOT, active, true",
+    "2.0.0-SNAPSHOT, failed, false",
+    "2.0.0, active, false",
+    "2.1.0.dev0, active, false",
+    "'', active, false"
+  })
+  void shouldNameWorkersThatReportNoProgress(String version, String status, boolean named) {
+    // given
+    JsonObject worker = node("w", "", version).put("node_type", "worker").put("status", status);
+
+    // then
+    assertEquals(named, ReleaseFindings.ofOldWorkers(List.of(coordinator, worker)).isPresent());
+  }
+
   private static JsonObject node(String id, String address, String version) {
     return JsonObject.of("node_id", id, "address", address, "version", version);
   }
