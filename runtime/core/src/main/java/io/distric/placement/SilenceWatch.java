@@ -28,6 +28,12 @@ public final class SilenceWatch {
   /** A worker stays in the list for this time after its lease, which a new leader can extend. */
   private static final Duration KEPT_AFTER_LEASE = Duration.ofMinutes(1);
 
+  /** Workers replace a stream after 3 s of silence, which can begin 1 s before a stall. */
+  private static final long STALL_NANOS_MIN = TimeUnit.SECONDS.toNanos(2);
+
+  /** Time after a stall in which the thread finds the streams that workers have ended. */
+  private static final long CATCH_UP_NANOS = TimeUnit.SECONDS.toNanos(3);
+
   private final Duration limit;
   private final long forgottenNanos;
 
@@ -37,6 +43,7 @@ public final class SilenceWatch {
   private Set<String> silent = Set.of();
   private long countedNanos;
   private long checkedAt;
+  private long caughtUpAt;
 
   /**
    * Creates a watch without workers.
@@ -48,6 +55,7 @@ public final class SilenceWatch {
     this.limit = limit;
     this.forgottenNanos = lease.plus(KEPT_AFTER_LEASE).toNanos();
     this.checkedAt = nanos;
+    this.caughtUpAt = nanos;
   }
 
   /**
@@ -70,6 +78,9 @@ public final class SilenceWatch {
 
   /** Returns the silent workers if they have changed. Call it several times a second. */
   public Optional<SilentWorkers> check(long nanos) {
+    if (nanos - checkedAt > STALL_NANOS_MIN) {
+      caughtUpAt = nanos + CATCH_UP_NANOS;
+    }
     countedNanos = counted(nanos);
     checkedAt = nanos;
     heardAt.values().removeIf(at -> countedNanos - at > forgottenNanos);
@@ -86,6 +97,11 @@ public final class SilenceWatch {
     logChanges(found);
     silent = found;
     return Optional.of(new SilentWorkers(found));
+  }
+
+  /** Returns whether this thread has just been silent for so long that workers reconnect. */
+  public boolean hasStalled(long nanos) {
+    return nanos - checkedAt > STALL_NANOS_MIN || nanos - caughtUpAt < 0;
   }
 
   private long counted(long nanos) {

@@ -1,6 +1,8 @@
 package io.distric.placement;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -32,6 +34,23 @@ final class SilenceWatchTest {
     watch.heartbeat("w", true, nanos);
     run(CHECK_MILLIS);
     assertEquals(List.of(Set.of("w"), Set.of()), changes);
+  }
+
+  @Test
+  void shouldKnowOfItsOwnStallUntilItHasCaughtUp() {
+    // given
+    run(1000);
+    assertFalse(watch.hasStalled(nanos));
+
+    // when
+    nanos += TimeUnit.SECONDS.toNanos(4);
+
+    // then
+    assertTrue(watch.hasStalled(nanos));
+    run(1000);
+    assertTrue(watch.hasStalled(nanos));
+    run(3000);
+    assertFalse(watch.hasStalled(nanos));
   }
 
   @Test

@@ -52,9 +52,11 @@ final class ReconnectFindings {
       default ->
           new Finding(
               false,
-              start + ". Its streams end irregularly, so the network is the probable cause",
+              start
+                  + ". Its streams end irregularly, so the probable cause is the network"
+                  + " or an overloaded machine",
               "check the network and the proxies between the worker and the coordinators, and"
-                  + " whether the worker's machine is overloaded");
+                  + " the load of their machines");
     };
   }
 }

@@ -158,7 +158,7 @@ final class WorkerServer {
   }
 
   private void publishBreak(long bytes) {
-    if (works) {
+    if (works && !watch.hasStalled(System.nanoTime())) {
       Duration age = Duration.ofNanos(System.nanoTime() - openedAt);
       vertx
           .eventBus()
