@@ -32,6 +32,8 @@ final class ResponseHeaders {
 
   private static final Pattern OWN_PATH = Pattern.compile("(?i)/|https?://");
 
+  private static final Pattern ORIGIN_AND_PATH = Pattern.compile("^(\\w+://[^/?]*)([^?]*)");
+
   private ResponseHeaders() {}
 
   /**
@@ -59,7 +61,7 @@ final class ResponseHeaders {
     }
     String link = kept.get("link");
     if (link != null) {
-      result.put("links", links(link, address));
+      result.put("links", links(link, address, mask));
     }
   }
 
@@ -72,7 +74,7 @@ final class ResponseHeaders {
     return !mask.inMessage(path).equals(path);
   }
 
-  private static Map<String, String> links(String header, HttpAddress address) {
+  private static Map<String, String> links(String header, HttpAddress address, Mask mask) {
     Map<String, String> links = new LinkedHashMap<>();
     int room = CHARS_MAX;
     Matcher link = LINK.matcher(header);
@@ -83,6 +85,9 @@ final class ResponseHeaders {
         continue;
       }
       String url = target.withoutUser();
+      if (!mask.isEmpty() && !OWN_PATH.matcher(link.group(1)).lookingAt()) {
+        url = hideInheritedPath(url, address.withoutUser(), mask);
+      }
       String names = relation.group(1) == null ? relation.group(2) : relation.group(1);
       for (String name : names.strip().toLowerCase(Locale.ROOT).split("\\s+", -1)) {
         room -= url.length();
@@ -92,5 +97,18 @@ final class ResponseHeaders {
       }
     }
     return links;
+  }
+
+  /**
+   * Hides the part of a secret that a relative link takes from the path of its request. The link
+   * stays, because a loop takes a missing {@code next} for the last page.
+   */
+  private static String hideInheritedPath(String link, String request, Mask mask) {
+    if (mask.inData(request).equals(request)) {
+      return link;
+    }
+    return ORIGIN_AND_PATH
+        .matcher(mask.inData(link))
+        .replaceFirst(it -> Matcher.quoteReplacement(it.group(1) + mask.inMessage(it.group(2))));
   }
 }

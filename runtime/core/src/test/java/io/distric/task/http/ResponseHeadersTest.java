@@ -11,7 +11,7 @@ import java.util.Objects;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests the field {@code location} of a request whose address has a secret. */
+/** Tests the fields {@code location} and {@code links} of a request whose address has a secret. */
 final class ResponseHeadersTest {
   private static final String URL = "https://hooks.test/k7Qw2xLp9ZrT4m/send";
 
@@ -33,5 +33,27 @@ final class ResponseHeadersTest {
 
     // then
     assertEquals(shown, mask.inData(result.getOrDefault("location", "missing").toString()));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    URL + ", more?page=2, https://hooks.test***more?page=2",
+    URL + ", send/7, ***/7",
+    URL + ", /jobs/7, https://hooks.test/jobs/7",
+    "k7Qw2xLp9ZrT4m, more, https://hooks.test/***/more",
+    "key-of-all-customers, ../all-customers, https://hooks.test/all-customers"
+  })
+  void shouldHideThePartOfASecretPathInALink(String secret, String link, String shown) {
+    // given
+    Mask mask = Mask.NONE.with(secret);
+    var headers =
+        HttpHeaders.of(Map.of("Link", List.of("<" + link + ">; rel=next")), (_, _) -> true);
+    Map<String, Object> result = new HashMap<>();
+
+    // when
+    ResponseHeaders.add(result, headers, Objects.requireNonNull(HttpAddress.parse(URL)), mask);
+
+    // then
+    assertEquals(Map.of("next", shown), result.get("links"));
   }
 }
