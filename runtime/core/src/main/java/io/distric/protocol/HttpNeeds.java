@@ -7,11 +7,16 @@ import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.TaskConnection;
 import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.expand.ReadPaths;
+import io.distric.dsl.expand.SubExpressions;
 import io.distric.dsl.expand.WorkflowConstants;
 import io.distric.dsl.task.FailIf;
+import io.distric.dsl.value.Value;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -31,12 +36,19 @@ public final class HttpNeeds {
 
   /** Returns the needs of a workflow. */
   public static HttpNeeds of(Workflow workflow) {
-    return new HttpNeeds(
-        WorkflowConstants.expressions(workflow).stream()
-            .flatMap(it -> ReadPaths.of(it).stream())
-            .filter(path -> positionOfLocation(path) == 1)
-            .map(Expr.Path::head)
-            .collect(Collectors.toUnmodifiableSet()));
+    LocationReads reads =
+        new LocationReads(
+            workflow.allSteps().stream()
+                .filter(Step.Foreach.class::isInstance)
+                .map(Step::id)
+                .collect(Collectors.toUnmodifiableSet()),
+            new HashSet<>());
+    for (Expr expr : WorkflowConstants.expressions(workflow)) {
+      // Only this list has the paths in MVEL texts.
+      ReadPaths.of(expr).forEach(reads::visit);
+      reads.visit(expr, Map.of());
+    }
+    return new HttpNeeds(Set.copyOf(reads.located));
   }
 
   /** Returns the features that a worker needs for a task or undo of the workflow. */
@@ -78,5 +90,68 @@ public final class HttpNeeds {
 
   private static int positionOfLocation(Expr.Path path) {
     return Collections.indexOfSubList(path.segments(), FailIf.LOCATION);
+  }
+
+  /**
+   * Follows results through an expression. Each method returns the steps whose result a value can
+   * be. A result that is passed on whole does not count, so that workflows of 2.0.0 keep their
+   * workers.
+   *
+   * @param loops the steps whose result has the results of the steps inside
+   * @param located gets the steps whose location is read
+   */
+  private record LocationReads(Set<String> loops, Set<String> located) {
+
+    Set<String> visit(Expr expr, Map<String, Set<String>> elements) {
+      return switch (expr) {
+        case Expr.Path path -> visit(path);
+        case Expr.Element element -> elements.getOrDefault(element.name(), Set.of());
+        case Expr.Member member -> field(visit(member.target(), elements), member.name());
+        case Expr.At(Expr target, Expr.Literal(Value.Text(String name), _), _) ->
+            field(visit(target, elements), name);
+        default -> visitParts(expr, elements);
+      };
+    }
+
+    Set<String> visit(Expr.Path path) {
+      List<Expr.Segment> segments = path.segments();
+      if (segments.size() < 2 || !segments.get(1).equals(FailIf.LOCATION.getFirst())) {
+        return Set.of();
+      }
+      Set<String> steps = Set.of(path.head());
+      for (Expr.Segment segment : segments.subList(2, segments.size())) {
+        if (segment instanceof Expr.Segment.Name(String name)) {
+          steps = field(steps, name);
+        }
+      }
+      return steps;
+    }
+
+    private Set<String> visitParts(Expr expr, Map<String, Set<String>> elements) {
+      Set<String> steps = new HashSet<>();
+      for (Expr part : SubExpressions.of(expr)) {
+        if (part instanceof Expr.Lambda lambda) {
+          Map<String, Set<String>> inner = new HashMap<>(elements);
+          inner.put(lambda.name(), Set.copyOf(steps));
+          Set<String> ofBody = visit(lambda.body(), inner);
+          if (expr instanceof Expr.Call call && call.function().equals("map")) {
+            return ofBody;
+          }
+        } else {
+          steps.addAll(visit(part, elements));
+        }
+      }
+      return switch (expr) {
+        case Expr.At _, Expr.Call _, Expr.ListOf _, Expr.Conditional _, Expr.Binary _ -> steps;
+        default -> Set.of();
+      };
+    }
+
+    private Set<String> field(Set<String> steps, String name) {
+      if (name.equals("location")) {
+        located.addAll(steps);
+      }
+      return Collections.disjoint(loops, steps) ? Set.of() : Set.of(name);
+    }
   }
 }
