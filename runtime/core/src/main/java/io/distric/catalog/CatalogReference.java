@@ -52,7 +52,8 @@ public final class CatalogReference {
     return behind.getAsBoolean();
   }
 
-  void setBehind(BooleanSupplier test) {
+  /** Sets the source of {@link #isBehind}. */
+  public void setBehind(BooleanSupplier test) {
     behind = test;
   }
 

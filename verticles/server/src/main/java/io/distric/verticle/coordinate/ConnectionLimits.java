@@ -7,6 +7,7 @@ import io.distric.command.Command;
 import io.distric.command.EngineFeature;
 import io.distric.command.TaskLimit;
 import io.distric.protocol.ConnectionConditions;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -30,6 +31,9 @@ final class ConnectionLimits {
   private Map<String, TaskLimit> wanted = Map.of();
   private long version = -1;
 
+  /** Whether changes of {@code fail_if} wait until the catalog of this node has caught up. */
+  private boolean postponed;
+
   ConnectionLimits(
       CatalogReference catalogs,
       Supplier<Map<String, TaskLimit>> stored,
@@ -41,13 +45,18 @@ final class ConnectionLimits {
     this.partitions = partitions;
   }
 
-  /** Returns whether the catalog has changed since the last call of {@link #changes}. */
+  /**
+   * Returns whether the catalog has changed or caught up since the last call of {@link #changes}.
+   */
   boolean isOutdated() {
-    return catalogs.isLoaded() && catalogs.get().version() != version;
+    return catalogs.isLoaded()
+        && (catalogs.get().version() != version || (postponed && !catalogs.isBehind()));
   }
 
   /** Returns the commands that bring the state in line with the catalog. */
   List<Command> changes(int level) {
+    // Read before the catalog, which can catch up at any time.
+    boolean behind = catalogs.isBehind();
     if (isOutdated()) {
       ActiveCatalog active = catalogs.get();
       wanted = ActiveConnections.limits(active.model());
@@ -59,10 +68,21 @@ final class ConnectionLimits {
     }
     // The command that raises the level can still be on its way, and the first result can follow
     // it at once. Only the catalog of an upgraded cluster has conditions.
-    List<Command> ofResults = ConnectionConditions.changes(conditions, values.get());
+    List<Command> ofResults = changedConditions(behind);
     return EngineFeature.CONNECTION_LIMITS.isIn(level)
         ? Stream.concat(ofResults.stream(), changedLimits().stream()).toList()
         : ofResults;
+  }
+
+  /** A lagging catalog only adds conditions: the stored ones can be from a newer version. */
+  private List<Command> changedConditions(boolean behind) {
+    SortedMap<String, byte[]> current = values.get();
+    List<Command> changes = new ArrayList<>(ConnectionConditions.changes(conditions, current));
+    postponed =
+        behind
+            && changes.removeIf(
+                it -> it instanceof Command.SetValue set && current.containsKey(set.key()));
+    return changes;
   }
 
   private List<Command> changedLimits() {

@@ -1,6 +1,9 @@
 package io.distric.verticle.coordinate;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.catalog.ActiveCatalog;
 import io.distric.catalog.CatalogReference;
@@ -13,7 +16,9 @@ import io.distric.dsl.source.SourceText;
 import io.distric.protocol.ConnectionConditions;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedMap;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -26,11 +31,7 @@ final class ConnectionLimitsTest {
   @ValueSource(ints = {1, 10})
   void shouldStoreAConditionWhileTheLevelIsBeingRaised(int level) {
     // given
-    Model model = new SourceReader().read(new SourceText("a.yaml", CATALOG)).model();
-    var matcher = new MatcherCompiler(DecoderLimits.STANDARD).compile(model, 1);
-    var catalog =
-        new CatalogReference(new ActiveCatalog(1, matcher, model, Map.of(), 0, List.of()));
-    catalog.setLoaded();
+    CatalogReference catalog = loaded();
 
     // when
     List<Command> changes = new ConnectionLimits(catalog, Map::of, TreeMap::new, 1).changes(level);
@@ -39,5 +40,35 @@ final class ConnectionLimitsTest {
     assertEquals(
         List.of(ConnectionConditions.key("c")),
         changes.stream().map(it -> ((Command.SetValue) it).key()).toList());
+  }
+
+  @Test
+  void shouldKeepStoredConditionsUntilTheCatalogHasCaughtUp() {
+    // given
+    CatalogReference catalog = loaded();
+    SortedMap<String, byte[]> stored = new TreeMap<>();
+    stored.put(ConnectionConditions.key("c"), "result.body.worse".getBytes(UTF_8));
+    stored.put(ConnectionConditions.key("added"), "result.body.bad".getBytes(UTF_8));
+    var limits = new ConnectionLimits(catalog, Map::of, () -> stored, 1);
+
+    // when
+    catalog.setBehind(() -> true);
+
+    // then
+    assertEquals(List.of(), limits.changes(11));
+    assertFalse(limits.isOutdated());
+    catalog.setBehind(() -> false);
+    assertTrue(limits.isOutdated());
+    assertEquals(2, limits.changes(11).size());
+    assertFalse(limits.isOutdated());
+  }
+
+  private static CatalogReference loaded() {
+    Model model = new SourceReader().read(new SourceText("a.yaml", CATALOG)).model();
+    var matcher = new MatcherCompiler(DecoderLimits.STANDARD).compile(model, 1);
+    var catalog =
+        new CatalogReference(new ActiveCatalog(1, matcher, model, Map.of(), 0, List.of()));
+    catalog.setLoaded();
+    return catalog;
   }
 }
