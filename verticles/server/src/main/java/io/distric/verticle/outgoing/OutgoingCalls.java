@@ -4,6 +4,7 @@ import io.distric.config.NodeConfig;
 import io.distric.task.run.TaskRegistry;
 import io.vertx.core.Vertx;
 import java.util.List;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -12,6 +13,9 @@ import org.slf4j.LoggerFactory;
 public final class OutgoingCalls {
 
   private static final Logger LOG = LoggerFactory.getLogger(OutgoingCalls.class);
+
+  private static final Set<String> APPLIED_PROPERTIES =
+      Set.of("jdk.httpclient.allowRestrictedHeaders", "jdk.httpclient.keepalive.timeout");
 
   private OutgoingCalls() {}
 
@@ -25,14 +29,36 @@ public final class OutgoingCalls {
       NodeConfig config,
       Vertx vertx,
       BiConsumer<String, AutoCloseable> resources) {
-    List<String> ignored = config.proxy().ignoredVariables();
-    if (!ignored.isEmpty() && config.scope().isDefault() && tasks.rootCommands().isEmpty()) {
-      LOG.info(
-          "HTTP tasks ignore the variables {}. To use a proxy, set proxy.url",
-          String.join(", ", ignored));
+    if (config.scope().isDefault() && tasks.rootCommands().isEmpty()) {
+      logIgnoredSettings(config);
     }
     VertxTransport transport = new VertxTransport(vertx);
     tasks.http().use(transport);
     resources.accept("connections of HTTP tasks", transport);
+  }
+
+  private static void logIgnoredSettings(NodeConfig config) {
+    List<String> ignored = config.proxy().ignoredVariables();
+    if (!ignored.isEmpty()) {
+      LOG.info(
+          "HTTP tasks ignore the variables {}. To use a proxy, set proxy.url",
+          String.join(", ", ignored));
+    }
+    List<String> properties = ignoredProperties(System.getProperties().stringPropertyNames());
+    if (!properties.isEmpty()) {
+      LOG.warn(
+          "HTTP tasks ignore the system properties {}, because they do not use the JDK's client."
+              + " For their settings, see docs/reference/tasks.md",
+          String.join(", ", properties));
+    }
+  }
+
+  /** Returns the properties of the JDK's HTTP client that have no effect on tasks. */
+  static List<String> ignoredProperties(Set<String> names) {
+    return names.stream()
+        .filter(it -> it.startsWith("jdk.httpclient.") || it.startsWith("jdk.internal.httpclient."))
+        .filter(it -> !APPLIED_PROPERTIES.contains(it))
+        .sorted()
+        .toList();
   }
 }
