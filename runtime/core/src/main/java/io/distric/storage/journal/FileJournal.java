@@ -99,7 +99,7 @@ public final class FileJournal implements EventJournal {
     maintenance = new SegmentMaintenance("journal-" + partition, folder, this::failed);
     segments = new SegmentList(folder, maintenance);
     segments.open(Long.MAX_VALUE);
-    hidden = new HiddenIds(folder.erased());
+    hidden = new HiddenIds(folder.erased(), folder.damage);
     found = Retention.shownBy(parts(segments()));
     repair = new JournalRepair(this, folder, segments);
     replay = new GapReplay(this, clock);

@@ -2,6 +2,7 @@ package io.distric.storage.journal;
 
 import io.distric.api.ErasedIds;
 import io.distric.storage.DurableFile;
+import io.distric.storage.EventJournal.Gap;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -9,8 +10,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The erased ids of a journal. They are also in a file, so that they stay hidden while a restarted
@@ -18,7 +17,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class HiddenIds {
 
-  private static final Logger LOG = LoggerFactory.getLogger(HiddenIds.class);
   private static final int ID_BYTES = 16;
   private static final int OTHER_BYTES = Long.BYTES + Integer.BYTES;
 
@@ -37,9 +35,9 @@ public final class HiddenIds {
 
   private record Change(long index, ErasedIds ids) {}
 
-  HiddenIds(Path file) throws IOException {
+  HiddenIds(Path file, JournalDamage damage) throws IOException {
     this.file = file;
-    latest = read(file);
+    latest = read(file, damage);
     stored = latest;
     ids = latest.ids();
   }
@@ -91,7 +89,7 @@ public final class HiddenIds {
     stored = change;
   }
 
-  private static Change read(Path file) throws IOException {
+  private static Change read(Path file, JournalDamage damage) throws IOException {
     Change none = new Change(0, ErasedIds.NONE);
     if (!Files.exists(file)) {
       return none;
@@ -100,7 +98,9 @@ public final class HiddenIds {
     int end = in.limit() - Integer.BYTES;
     if (in.limit() % ID_BYTES != OTHER_BYTES
         || in.getInt(end) != SegmentIndexFile.crc(in.duplicate().limit(end))) {
-      LOG.warn("The file '{}' is damaged. Its erased ids come back from the replicated log", file);
+      // The ids come back from the replicated log. Without any, nothing would replace the file.
+      damage.found(file, "damaged", new Gap(0, 0));
+      Files.delete(file);
       return none;
     }
     long index = in.getLong();

@@ -122,6 +122,24 @@ final class JournalRepairTest {
   }
 
   @Test
+  void shouldReportADamagedListOfErasedIdsUntilTheNextStart() throws IOException {
+    // given
+    filled(dir()).close();
+    Files.write(dir().resolve("erased"), new byte[28]);
+
+    // when
+    try (FileJournal journal = open(dir())) {
+      // then
+      Damage damage = journal.repair().damage().getFirst();
+      assertTrue(damage.what().contains("erased' was damaged"), damage.what());
+      assertFalse(hasProblem(journal));
+    }
+    try (FileJournal journal = open(dir())) {
+      assertEquals(List.of(), journal.repair().damage());
+    }
+  }
+
+  @Test
   void shouldTakeNeitherRetentionNorASnapshotForDamage() throws IOException {
     // given
     try (FileJournal journal = filled(dir())) {
