@@ -273,6 +273,7 @@ final class DamagedBackupTest {
 
       // when
       assertContains(GAP, run(0, create));
+      assertContains(".whole'. Erasures do not change it", run(0, create));
     }
 
     // then

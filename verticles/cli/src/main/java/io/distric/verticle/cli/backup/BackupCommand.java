@@ -307,6 +307,7 @@ public final class BackupCommand implements CliCommand {
       Files.move(part, target, StandardCopyOption.ATOMIC_MOVE);
       print(terminal, BackupFile.at(file), "was written", written.info());
       new BackupGaps(terminal).print(written);
+      new BackupGaps(terminal).printKept(target);
     } finally {
       Files.deleteIfExists(part);
     }

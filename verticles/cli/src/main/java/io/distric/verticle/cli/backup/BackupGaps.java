@@ -39,10 +39,22 @@ record BackupGaps(Terminal terminal) {
   /** Renames a file if it is a backup with all its namespaces and history. */
   void keepIfWhole(Path file) throws IOException {
     if (isWhole(file)) {
-      Path kept = file.resolveSibling(file.getFileName() + ".whole");
-      Files.move(file, kept, StandardCopyOption.ATOMIC_MOVE);
-      terminal.printError("warning: the earlier backup has no gap, so it stays as '" + kept + "'");
+      Files.move(file, keptFor(file), StandardCopyOption.ATOMIC_MOVE);
     }
+  }
+
+  /** Names the backup that this or an earlier run has kept. No node knows of this file. */
+  void printKept(Path file) {
+    if (Files.exists(keptFor(file))) {
+      terminal.printError(
+          "warning: an earlier backup without gaps stays as '"
+              + keptFor(file)
+              + "'. Erasures do not change it, so delete it when you do not need it");
+    }
+  }
+
+  private static Path keptFor(Path file) {
+    return file.resolveSibling(file.getFileName() + ".whole");
   }
 
   private static boolean isWhole(Path file) {
