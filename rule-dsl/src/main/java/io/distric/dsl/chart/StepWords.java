@@ -2,8 +2,10 @@ package io.distric.dsl.chart;
 
 import static io.distric.dsl.print.ExpressionPrinter.print;
 
+import io.distric.dsl.ast.ComputedTimes;
 import io.distric.dsl.ast.Control;
 import io.distric.dsl.ast.Expr;
+import io.distric.dsl.ast.Options;
 import io.distric.dsl.ast.Step;
 import io.distric.dsl.value.Times;
 import java.util.List;
@@ -22,7 +24,7 @@ final class StepWords {
 
   static String of(Step step) {
     return switch (step) {
-      case Step.Task task -> task(task.type(), task.params());
+      case Step.Task task -> task(task.type(), task.params()) + attemptLimit(task.options());
       case Step.Switch choice -> "switch on " + print(choice.on());
       case Step.Foreach loop -> "for each " + loop.as() + " in " + print(loop.in());
       case Step.Repeat loop -> "repeats until " + print(loop.until());
@@ -46,6 +48,16 @@ final class StepWords {
         .filter(it -> PARTNERS.contains(it.key()) && it.value() instanceof Expr.Literal)
         .map(it -> " " + print(it.value()))
         .collect(Collectors.joining("", type, ""));
+  }
+
+  /** A task's time-out has no edge, because it only fails an attempt, like any other error. */
+  private static String attemptLimit(Options options) {
+    return options
+        .timeout()
+        .map(Times::spell)
+        .or(() -> options.find(ComputedTimes.TIMEOUT).map(it -> print(it)))
+        .map(limit -> "\nan attempt times out after " + limit)
+        .orElse("");
   }
 
   static String timeout(Step.Wait pause) {

@@ -168,12 +168,26 @@ final class FlowChartTest {
     assertEquals("", chart("task a: core.noop after b  task b: core.noop after a"));
   }
 
-  /** Returns a line for each node, with the labels of the nodes before it. */
-  private static String chart(String body) {
+  @Test
+  void shouldNameTheTimeoutOfATask() {
+    assertEquals(
+        "core.noop\nan attempt times out after 10s",
+        nodes("task a: core.noop with { timeout: 10s }").getFirst().detail());
+    assertEquals(
+        "core.noop\nan attempt times out after input.limit",
+        nodes("task a: core.noop with { timeout: input.limit }").getFirst().detail());
+  }
+
+  private static List<ChartNode> nodes(String body) {
     ReadResult read =
         new SourceReader().read(new SourceText("a.distric", "workflow w {" + body + "}"));
     assertEquals(List.of(), read.diagnostics());
-    List<ChartNode> nodes = FlowChart.of(read.model().workflows().getFirst());
+    return FlowChart.of(read.model().workflows().getFirst());
+  }
+
+  /** Returns a line for each node, with the labels of the nodes before it. */
+  private static String chart(String body) {
+    List<ChartNode> nodes = nodes(body);
     return nodes.stream()
         .map(
             node ->
