@@ -2585,6 +2585,20 @@ export interface components {
                 points: number;
                 total: number;
             }[];
+            /** @description empty if the rule has none; present together with clauses */
+            title?: string;
+            /** @description whether a match has no effects; present together with clauses */
+            shadow?: boolean;
+            /** @description the lines of the condition as it was; only for up to 100 rules of a stored message whose catalog version is stored */
+            clauses?: {
+                /** @description the pieces of the line, for people; an operand has its value if that is known */
+                parts: {
+                    text: string;
+                    value?: string;
+                }[];
+                /** @description whether the line prevents a match */
+                prevents: boolean;
+            }[];
             /** Format: int32 */
             conditions_held: number;
             /** Format: int32 */

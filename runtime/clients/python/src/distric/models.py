@@ -455,10 +455,23 @@ class RuleExplanation(TypedDict):
     values: dict[str, Any]
     missing: NotRequired[list[str]]
     shares: NotRequired[list[RuleExplanationSharesItem]]
+    title: NotRequired[str]
+    shadow: NotRequired[bool]
+    clauses: NotRequired[list[RuleExplanationClausesItem]]
     conditions_held: int
     conditions_failed: int
     line: NotRequired[int]
     column: NotRequired[int]
+
+
+class RuleExplanationClausesItem(TypedDict):
+    parts: list[RuleExplanationClausesItemPartsItem]
+    prevents: bool
+
+
+class RuleExplanationClausesItemPartsItem(TypedDict):
+    text: str
+    value: NotRequired[str]
 
 
 class RuleExplanationSharesItem(TypedDict):

@@ -28,6 +28,7 @@ import io.distric.dsl.value.Truth;
 import io.distric.dsl.value.Value;
 import io.distric.dsl.value.Value.Fields;
 import io.distric.dsl.value.ValueBudget;
+import io.distric.dsl.value.ValueTooLargeException;
 import io.distric.dsl.window.Facts;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -37,7 +38,9 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -135,7 +138,7 @@ public final class Explainer {
   /** Explains all rules with the values of windows and the rows of live tables. */
   public List<Explanation> all(byte[] json, long now, @Nullable String type, Facts facts)
       throws MalformedMessage {
-    return explain(json, now, type, facts, Set.of());
+    return explain(json, now, type, facts, Set.of(), (_, _) -> {});
   }
 
   /** Explains one rule, which must exist. See {@link #all}. */
@@ -147,7 +150,47 @@ public final class Explainer {
   /** Explains one rule with the values of windows and the rows of live tables. */
   public Explanation one(String ruleId, byte[] json, long now, @Nullable String type, Facts facts)
       throws MalformedMessage {
-    return explain(json, now, type, facts, Set.of(ruleId)).getFirst();
+    return explain(json, now, type, facts, Set.of(ruleId), (_, _) -> {}).getFirst();
+  }
+
+  /**
+   * Returns the details of explained rules by their ids. The rules must exist. Clauses have values
+   * only if their explanation has counted a condition. See {@link #all} for the other parameters.
+   */
+  public Map<String, RuleDetails> details(
+      List<Explanation> explained, byte[] json, long now, @Nullable String type, Facts facts)
+      throws MalformedMessage {
+    Set<String> evaluated =
+        explained.stream()
+            .filter(it -> it.held() + it.failed() > 0)
+            .map(Explanation::ruleId)
+            .collect(Collectors.toSet());
+    Map<String, RuleVariables> seen = new HashMap<>();
+    if (!evaluated.isEmpty()) {
+      explain(json, now, type, facts, evaluated, seen::put);
+    }
+    Map<String, RuleDetails> details = new HashMap<>();
+    for (Explanation each : explained) {
+      Rule rule = Objects.requireNonNull(rules.get(each.ruleId()), each.ruleId());
+      List<RuleDetails.Clause> clauses = clauses(rule, seen.get(rule.id()), json.length);
+      details.put(rule.id(), new RuleDetails(rule.title(), rule.shadow(), clauses));
+    }
+    return details;
+  }
+
+  private List<RuleDetails.Clause> clauses(
+      Rule rule, @Nullable RuleVariables names, int messageBytes) {
+    if (names == null) {
+      return ClauseWriter.of(rule, _ -> null);
+    }
+    try {
+      return ValueBudget.call(
+          2 * ValueBudget.bytesMax(messageBytes),
+          () -> ClauseWriter.of(rule, lets -> new Evaluator(inRule(rule.withLets(lets), names))));
+    } catch (ValueTooLargeException _) {
+      // Clauses also compute the operands that the rule has skipped.
+      return ClauseWriter.of(rule, _ -> null);
+    }
   }
 
   /** Returns the rules that a single condition prevented from matching, the closest first. */
@@ -159,8 +202,14 @@ public final class Explainer {
         .toList();
   }
 
+  /** Gives {@code observer} the id of each explained rule, and the names that the rule sees. */
   private List<Explanation> explain(
-      byte[] json, long now, @Nullable String type, Facts facts, Set<String> requested)
+      byte[] json,
+      long now,
+      @Nullable String type,
+      Facts facts,
+      Set<String> requested,
+      BiConsumer<String, RuleVariables> observer)
       throws MalformedMessage {
     MessageView view = matcher.newView();
     view.readData(json, 0, json.length, now, type);
@@ -189,6 +238,7 @@ public final class Explainer {
     for (Rule rule : requested.isEmpty() ? order : matchedAnd(requested, matched)) {
       if (requested.isEmpty() || requested.contains(rule.id())) {
         RuleVariables seen = names;
+        observer.accept(rule.id(), seen);
         explained.add(
             stopped == null || !stops(stopped, rule, view)
                 ? ValueBudget.call(bytesMax, () -> explain(rule, seen, view))

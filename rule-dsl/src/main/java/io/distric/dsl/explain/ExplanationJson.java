@@ -11,6 +11,8 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** Explanations as JSON. */
 public final class ExplanationJson {
@@ -23,14 +25,27 @@ public final class ExplanationJson {
    * @param nearMax maximum number of near misses
    */
   public static String brief(List<Explanation> explained, int nearMax) {
+    return brief(explained, nearMax, Map.of());
+  }
+
+  /** Writes matching rules and near misses with their {@link Explainer#details details}. */
+  public static String brief(
+      List<Explanation> explained, int nearMax, Map<String, RuleDetails> details) {
     List<Explanation> near = Explainer.nearMisses(explained).stream().limit(nearMax).toList();
-    return text(explained.stream().filter(e -> e.matched() || near.contains(e)).toList());
+    return text(explained.stream().filter(e -> e.matched() || near.contains(e)).toList(), details);
   }
 
   /** Writes all explanations in their order, and the ids of near misses. */
   public static String text(List<Explanation> explained) {
+    return text(explained, Map.of());
+  }
+
+  /** Writes all explanations with their {@link Explainer#details details}. */
+  public static String text(List<Explanation> explained, Map<String, RuleDetails> details) {
     LinkedHashMap<String, Value> whole = new LinkedHashMap<>();
-    whole.put("rules", new Items(explained.stream().<Value>map(ExplanationJson::of).toList()));
+    whole.put(
+        "rules",
+        new Items(explained.stream().<Value>map(e -> of(e, details.get(e.ruleId()))).toList()));
     whole.put(
         "near_misses",
         new Items(
@@ -40,7 +55,7 @@ public final class ExplanationJson {
     return Json.text(new Fields(whole));
   }
 
-  private static Fields of(Explanation explanation) {
+  private static Fields of(Explanation explanation, @Nullable RuleDetails details) {
     LinkedHashMap<String, Value> fields = new LinkedHashMap<>();
     fields.put("rule_id", new Text(explanation.ruleId()));
     fields.put("matched", Value.Bool.of(explanation.matched()));
@@ -71,6 +86,28 @@ public final class ExplanationJson {
     if (explanation.span().line() > 0) {
       fields.put("line", Num.of(explanation.span().line()));
       fields.put("column", Num.of(explanation.span().column()));
+    }
+    if (details != null) {
+      fields.put("title", new Text(details.title()));
+      fields.put("shadow", Value.Bool.of(details.shadow()));
+      fields.put(
+          "clauses", new Items(details.clauses().stream().map(ExplanationJson::of).toList()));
+    }
+    return new Fields(fields);
+  }
+
+  private static Value of(RuleDetails.Clause clause) {
+    LinkedHashMap<String, Value> fields = new LinkedHashMap<>();
+    fields.put("parts", new Items(clause.parts().stream().map(ExplanationJson::of).toList()));
+    fields.put("prevents", Value.Bool.of(clause.prevents()));
+    return new Fields(fields);
+  }
+
+  private static Value of(RuleDetails.Part part) {
+    LinkedHashMap<String, Value> fields = new LinkedHashMap<>();
+    fields.put("text", new Text(part.text()));
+    if (part.value() != null) {
+      fields.put("value", new Text(part.value()));
     }
     return new Fields(fields);
   }

@@ -9,6 +9,7 @@ import io.distric.dsl.ast.Rule;
 import io.distric.dsl.ast.Sender;
 import io.distric.dsl.explain.Explainer;
 import io.distric.dsl.explain.Explanation;
+import io.distric.dsl.explain.RuleDetails;
 import io.distric.dsl.match.MalformedMessage;
 import io.distric.dsl.match.Matcher;
 import io.distric.dsl.match.MessageView;
@@ -22,6 +23,7 @@ import java.lang.ref.SoftReference;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.locks.ReentrantLock;
@@ -35,6 +37,8 @@ import org.jspecify.annotations.Nullable;
  * compilation.
  */
 public final class MessageExplainer {
+
+  private static final int DETAILED_RULES_MAX = 100;
 
   private static final String WITHOUT_VALUES =
       "the values of windows and live tables are not stored for this message, so only the original"
@@ -148,6 +152,34 @@ public final class MessageExplainer {
               .toList();
       return new Explained(
           used.version, asThen, shown, agrees, !agrees, notes(accepted, kept, used.version));
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /**
+   * Returns the details of the rules in a result of {@link #explain}. Matches and near misses come
+   * first within the limit. Empty if the rules of that time are not stored.
+   */
+  public Map<String, RuleDetails> details(
+      Event.MessageAccepted accepted, Event.KeptMessage kept, Facts facts, List<Explanation> rules)
+      throws MalformedMessage {
+    lock.lock();
+    try {
+      VersionExplainer used = explainerFor(accepted.catalogVersion());
+      if (used.version != accepted.catalogVersion()) {
+        return Map.of();
+      }
+      used.explainer.setSender(new Sender(accepted.client(), kept.roles()));
+      used.explainer.excuse(kept.changes().lost());
+      List<Explanation> matches = rules.stream().filter(Explanation::matched).toList();
+      List<Explanation> first =
+          Stream.of(matches, Explainer.nearMisses(rules), rules)
+              .flatMap(List::stream)
+              .distinct()
+              .limit(DETAILED_RULES_MAX)
+              .toList();
+      return used.explainer.details(first, asSent(kept), kept.receivedAt(), kept.type(), facts);
     } finally {
       lock.unlock();
     }

@@ -103,16 +103,50 @@ final class PastMessagesTest {
 
       // then
       assertEquals("all conditions hold", reason(explained(node, "m-1", ""), "large"));
+      assertFalse(explained(node, "m-1", "").encode().contains("clauses"));
 
       // when it lacks a rule that matched
       Console console = new Console();
-      assertEquals(
-          2, node.request("DELETE", "/api/v1/rules/large", new byte[0]).statusCode() / 100);
+      assertTrue(node.request("DELETE", "/api/v1/rules/large", new byte[0]).statusCode() < 300);
 
       // then
       assertEquals(reason(now, "large"), reason(explained(node, "m-1", "?rule=large"), "large"));
       assertEquals(0, console.run("explain --message-id m-1 --url " + node.node().url()));
       assertTrue(console.out().contains("only the original result"), console::out);
+    }
+  }
+
+  @Test
+  void shouldPrintConditionsAsTheyWereAndShadowRulesApart() throws Exception {
+    try (LocalNode node = LocalNode.start(dir, CATALOG)) {
+      // given
+      String rules =
+          """
+          rule trial { priority 2  shadow true  when amount > 5  emit "seen" }
+          rule large "A large payment" { when amount > 50  emit "big" }
+          """;
+      assertEquals(
+          200, node.post("/api/v1/catalog", "text/x-distric", rules.getBytes(UTF_8)).statusCode());
+      assertEquals(202, node.send(MESSAGE.formatted("1")).statusCode());
+      apply(node, 1000);
+      Console console = new Console();
+
+      // when
+      int exit = console.run("explain --message-id m-1 --url " + node.node().url());
+
+      // then
+      String expected =
+          """
+          rules that matched:
+            large: A large payment
+              when amount (= 60) > 50
+
+          shadow rules that matched, without effect:
+            trial
+              when amount (= 60) > 5
+          """;
+      assertEquals(0, exit, console::err);
+      assertTrue(console.out().contains(expected), console::out);
     }
   }
 

@@ -9,6 +9,7 @@ import io.distric.codec.JsonText;
 import io.distric.config.NodeConfig;
 import io.distric.dsl.explain.Explainer;
 import io.distric.dsl.explain.ExplanationJson;
+import io.distric.dsl.explain.RuleDetails;
 import io.distric.dsl.match.MalformedMessage;
 import io.distric.dsl.value.Json;
 import io.distric.dsl.window.Facts;
@@ -30,6 +31,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
@@ -193,7 +195,11 @@ final class MessageRoutes implements Routes {
                 "catalog version %d has no rule '%s'"
                     .formatted(explained.catalogVersion(), rule.get())));
       }
-      JsonText out = json(accepted, kept, explained, all || rule.isPresent());
+      Map<String, RuleDetails> details =
+          explained.asThen()
+              ? explainer.details(accepted, kept, used.orElse(Facts.NONE), explained.rules())
+              : Map.of();
+      JsonText out = json(accepted, kept, explained, details, all || rule.isPresent());
       out.name("notes").texts(Stream.concat(explained.notes().stream(), loss.stream()).toList());
       out.name("complete_since").timeOrNothing(reach.completeSince());
       decision.ifPresent(it -> add(out, it));
@@ -204,7 +210,11 @@ final class MessageRoutes implements Routes {
   }
 
   private static JsonText json(
-      Event.MessageAccepted accepted, Event.KeptMessage kept, Explained explained, boolean all) {
+      Event.MessageAccepted accepted,
+      Event.KeptMessage kept,
+      Explained explained,
+      Map<String, RuleDetails> details,
+      boolean all) {
     JsonText out = new JsonText(4096).object();
     out.name("message_id").text(accepted.messageId());
     out.name("client").text(accepted.client());
@@ -223,8 +233,8 @@ final class MessageRoutes implements Routes {
     out.name("values_missing").bool(explained.valuesMissing());
     String explanation =
         all
-            ? ExplanationJson.text(explained.rules())
-            : ExplanationJson.brief(explained.rules(), NEAR_MISSES_MAX);
+            ? ExplanationJson.text(explained.rules(), details)
+            : ExplanationJson.brief(explained.rules(), NEAR_MISSES_MAX, details);
     long unmatched = explained.rules().stream().filter(it -> !it.matched()).count();
     int near = Math.min(NEAR_MISSES_MAX, Explainer.nearMisses(explained.rules()).size());
     out.name("rules_omitted").number(all ? 0 : unmatched - near);

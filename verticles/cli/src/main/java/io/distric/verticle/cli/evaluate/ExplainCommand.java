@@ -269,6 +269,7 @@ public final class ExplainCommand implements CliCommand {
         .getJsonArray("notes", new JsonArray())
         .forEach(note -> terminal.print("note: " + note));
     terminal.print("");
+    MatchedClauses.print(terminal, explained.getJsonObject("explain"));
     ExplanationText.of(explained.getJsonObject("explain")).print(terminal, rule == null);
     printLimits(terminal, explained);
     return ExitCode.OK;
