@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 
 /** Finds the slips in the flow of the workflows of a model without errors. Not thread-safe. */
 public final class FlowWarnings {
@@ -54,7 +55,9 @@ public final class FlowWarnings {
     new EffectSlips(flow, reads, surroundings, slips).find(early);
     LastingEffects lasting = new LastingEffects(flow, surroundings);
     lasting.find(slips);
-    lasting.findInChildren(slips, id -> keptByChild.computeIfAbsent(id, this::keptIn));
+    Function<String, Optional<String>> keptIn = id -> keptByChild.computeIfAbsent(id, this::keptIn);
+    lasting.findInChildren(slips, keptIn);
+    lasting.findInLoops(slips, reads, keptIn);
     new StartSlips(flow, reads, surroundings, slips).find();
     new RoundSlips(flow, slips).find();
     new BalanceSlips(flow, slips).find();
@@ -64,7 +67,7 @@ public final class FlowWarnings {
 
   private Optional<String> keptIn(String child) {
     return workflows.stream()
-        .filter(it -> it.isOrdered() && it.id().equals(child))
+        .filter(it -> it.id().equals(child) && Flow.undoesOnFailure(it))
         .findFirst()
         .flatMap(
             it -> new LastingEffects(new Flow(constants.bind(it)), surroundings).keptUnreported());

@@ -100,12 +100,51 @@ public final class LastingEffects {
                     slips.add(
                         DiagnosticCode.END_BEHIND_POINT,
                         step,
-                        "'%s' is optional, so a failure behind its point of no return keeps the effect of '%s' without a dead letter"
-                            .formatted(step.id(), kept),
+                        unseen(step, kept),
                         "remove 'optional', write detached: true instead, or report the failure in an 'on failure' of workflow '%s'"
                             .formatted(child.workflow())));
       }
     }
+  }
+
+  /** Does the same for optional loops, unless the workflow reads how the loop has ended. */
+  void findInLoops(Slips slips, Reads reads, Function<String, Optional<String>> keptIn) {
+    for (FlowStep loop : flow.steps) {
+      boolean isLoop = loop.source instanceof Step.Foreach || loop.source instanceof Step.Repeat;
+      if (isLoop && loop.source.optional() && !isEndRead(loop, reads)) {
+        List<FlowStep> body = flow.steps.stream().filter(loop::contains).toList();
+        String remedy =
+            "remove 'optional', or report the failure behind the loop if %s.status == \"failed\""
+                .formatted(loop.id());
+        keptAmong(body)
+            .or(() -> requiredChildren(body).flatMap(id -> keptIn.apply(id).stream()).findFirst())
+            .ifPresent(
+                kept ->
+                    slips.add(DiagnosticCode.END_BEHIND_POINT, loop, unseen(loop, kept), remedy));
+      }
+    }
+  }
+
+  private static boolean isEndRead(FlowStep loop, Reads reads) {
+    return reads.of(loop.id()).stream()
+        .anyMatch(
+            read ->
+                Stream.of("status", "error", "effect_stands")
+                    .anyMatch(field -> Reads.isField(read.path(), loop.id(), field)));
+  }
+
+  private static Stream<String> requiredChildren(List<FlowStep> steps) {
+    return steps.stream()
+        .flatMap(
+            it ->
+                it.source instanceof Step.Child child && !child.optional()
+                    ? Stream.of(child.workflow())
+                    : Stream.empty());
+  }
+
+  private static String unseen(FlowStep optional, String kept) {
+    return "'%s' is optional, so a failure behind its point of no return keeps the effect of '%s' without a dead letter"
+        .formatted(optional.id(), kept);
   }
 
   /** Names a step whose undo a point can prevent; empty if {@code on failure} can report this. */
@@ -113,17 +152,22 @@ public final class LastingEffects {
     if (flow.steps.stream().anyMatch(it -> it.onFailure && it.hasEffect())) {
       return Optional.empty();
     }
-    Stream<FlowStep> committed =
-        flow.steps.stream().filter(flow::isUndone).filter(this::isCommittedBeforeTheEnd);
-    return Stream.concat(main.stream().flatMap(it -> keptBy(it).stream()), committed)
-        .map(FlowStep::id)
-        .findFirst();
+    return keptAmong(flow.steps);
   }
 
-  private boolean isCommittedBeforeTheEnd(FlowStep task) {
-    return flow.steps.stream()
+  /** Names one of some steps whose undo a point among them can prevent. */
+  private Optional<String> keptAmong(List<FlowStep> steps) {
+    Stream<FlowStep> kept =
+        steps.stream().flatMap(it -> keptBy(it).stream()).filter(steps::contains);
+    Stream<FlowStep> committed =
+        steps.stream().filter(flow::isUndone).filter(it -> isCommittedBeforeTheEnd(it, steps));
+    return Stream.concat(kept, committed).map(FlowStep::id).findFirst();
+  }
+
+  private static boolean isCommittedBeforeTheEnd(FlowStep task, List<FlowStep> steps) {
+    return steps.stream()
         .filter(it -> Unnamed.COMMIT.marks(it.source) && it.follows(task))
-        .anyMatch(commit -> flow.steps.stream().anyMatch(it -> it.follows(commit)));
+        .anyMatch(commit -> steps.stream().anyMatch(it -> it.follows(commit)));
   }
 
   private boolean isPlannedEnd(FlowStep step) {

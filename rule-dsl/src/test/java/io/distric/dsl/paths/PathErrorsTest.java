@@ -276,12 +276,39 @@ final class PathErrorsTest {
           optional | steps { UNDOABLE task m: x.y } on failure { compensate } | false
           optional | steps { UNDOABLE task m: x.y } on failure { task alert: x.y } | false
           optional | UNDOABLE task m: x.y after d on failure { compensate } | false
+          optional | defaults { auto_undo: true } UNDOABLE task m: x.y after d | true
           detached | steps { UNDOABLE task m: x.y } | false
           """)
   void shouldWarnOfAChildThatKeepsEffectsUnseen(String option, String child, boolean warns) {
     String text =
         Checked.workflow("workflow c: part {} with { " + option + ": true }")
             + " workflow part { %s }".formatted(child);
+
+    List<String> codes =
+        Checked.diagnostics(text).stream().map(it -> String.valueOf(it.code())).toList();
+
+    assertEquals(warns ? List.of("R881") : List.of(), codes);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          LOOP { UNDOABLE task m: x.y } | true
+          LOOP { UNDOABLE commit wait p: 1h } } on failure { compensate | true
+          LOOP { workflow c: part {} } } } workflow part { steps { UNDOABLE task m: x.y | true
+          repeat l: until m.result.ok with { every: 1m, max: 3, optional: true } { UNDOABLE task m: x.y } | true
+          LOOP { UNDOABLE task m: x.y } if l.status == "failed" { task alert: x.y } | false
+          LOOP { UNDOABLE task m: x.y with { optional: true } } | false
+          LOOP { UNDOABLE commit } task m: x.y | false
+          LOOP { UNDOABLE } task m: x.y | false
+          UNDOABLE LOOP { task m: x.y } | false
+          foreach l: i in [1] { UNDOABLE task m: x.y } | false
+          """)
+  void shouldWarnOfALoopThatKeepsEffectsUnseen(String steps, boolean warns) {
+    String text =
+        Checked.workflow(steps.replace("LOOP", "foreach l: i in [1] with { optional: true }"));
 
     List<String> codes =
         Checked.diagnostics(text).stream().map(it -> String.valueOf(it.code())).toList();
