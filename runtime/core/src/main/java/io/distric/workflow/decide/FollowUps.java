@@ -75,8 +75,8 @@ final class FollowUps {
         Blocks.advance(decision.draft(target), step.ordinal());
       }
       case FollowUp.Fail fail -> fail(decision.draft(target), fail);
-      case FollowUp.Queue _ -> Starts.startOrWait(decision.draft(target), state.keys);
-      case FollowUp.StartNext _ -> Starts.startWaiting(decision.draft(target), turn);
+      case FollowUp.Queue _ -> Starts.startOrWait(decision.draft(target), state);
+      case FollowUp.StartNext _ -> Starts.leaveQueue(decision.draft(target), state, turn);
       case FollowUp.TakeSignal step ->
           SignalDelivery.takeKept(state, decision.draft(target), step.ordinal());
       case FollowUp.TakeKept _ -> RuleSignals.handOver(decision, target, state);

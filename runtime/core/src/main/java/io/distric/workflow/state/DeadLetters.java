@@ -268,11 +268,24 @@ public final class DeadLetters implements StatePart<DeadLetters.Change> {
 
   /** Returns the dead letters with a business key, by their ids. */
   public Stream<UUID> withKey(String workflow, String key) {
-    return index
-        .candidates(workflow, key)
+    return withKey(index.candidates(workflow, key), workflow, key);
+  }
+
+  private Stream<UUID> withKey(Stream<Entry> candidates, String workflow, String key) {
+    return candidates
         .map(this::letter)
         .filter(it -> it.workflow().equals(workflow) && key.equals(it.businessKey()))
         .map(DeadLetter::instance);
+  }
+
+  /**
+   * Returns the dead letters with a business key and an error code that no step has caused. Reads
+   * no others from the disk. A dry run searches the real state.
+   */
+  public Stream<UUID> withKeyAndError(String workflow, String key, String code) {
+    return state.original == null
+        ? withKey(index.candidates(workflow, key, code), workflow, key)
+        : state.original.deadLetters.withKeyAndError(workflow, key, code);
   }
 
   /** See {@link DeadLetterIndex#mayHave}. Any thread. */

@@ -38,6 +38,9 @@ public final class Causes {
   /** A cancellation has left effects with an undo, about which an operator has to decide. */
   public static final String POINT_OF_NO_RETURN = "point_of_no_return";
 
+  /** Another instance with the same business key prevents a start. */
+  public static final String ALREADY_RUNNING = "already_running";
+
   public static final Event.Failure DEADLINE =
       new Event.Failure("deadline", ReleasedTexts.DEADLINE);
 

@@ -9,6 +9,7 @@ import io.distric.workflow.decide.draft.InstanceDraft;
 import io.distric.workflow.decide.draft.Turn;
 import io.distric.workflow.decide.guards.Guards;
 import io.distric.workflow.decide.values.InputChecks;
+import io.distric.workflow.state.EngineState;
 import io.distric.workflow.state.instance.InstanceHeader;
 import io.distric.workflow.state.instance.InstanceState;
 import io.distric.workflow.state.instance.Lineage;
@@ -23,7 +24,7 @@ import java.util.Objects;
  *
  * <p>A new instance enters at {@link #begin}, and a retried one at {@link #retry}. One with a delay
  * or a key limit then waits, and a follow-up calls {@link #startOrWait}. When an instance ends,
- * {@link #startNext} plans the follow-up that calls {@link #startWaiting} for the next one with its
+ * {@link #startNext} plans the follow-up that calls {@link #leaveQueue} for the next one with its
  * key.
  */
 public final class Starts {
@@ -77,7 +78,8 @@ public final class Starts {
   }
 
   /** Starts an instance, or lets it wait for its time or for others with its business key. */
-  public static void startOrWait(InstanceDraft instance, BusinessKeys keys) {
+  public static void startOrWait(InstanceDraft instance, EngineState state) {
+    BusinessKeys keys = state.keys;
     boolean delayed = instance.phase() == Phase.DELAYED;
     String reason = "instance " + instance.id() + " with the same business key replaces it";
     // During its delay, the instance replaces only others that have not started.
@@ -86,16 +88,23 @@ public final class Starts {
         instance.follow(new FollowUp.Cancel(other.id(), reason));
       }
     }
-    if (!delayed && keys.mayStart(instance.header())) {
-      start(instance);
-    } else {
+    if (delayed || !keys.mayStart(instance.header())) {
       instance.publish(Status.PENDING);
+    } else if (!Replacements.failIfBlocked(instance, state)) {
+      start(instance);
     }
   }
 
   private static boolean mayReplace(Decision decision, InstanceHeader other) {
     InstanceState open = Objects.requireNonNull(decision.instances.get(other.id()));
     return new Guards(decision.context()).mayReplace(Lineage.of(open, decision.instances::get));
+  }
+
+  /** Continues with a queued instance whose business key has become free. */
+  public static void leaveQueue(InstanceDraft instance, EngineState state, Turn turn) {
+    if (!Replacements.failIfBlocked(instance, state)) {
+      startWaiting(instance, turn);
+    }
   }
 
   /** Starts an instance that has waited. The next one with the same key may start too. */

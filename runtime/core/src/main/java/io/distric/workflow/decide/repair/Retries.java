@@ -12,6 +12,7 @@ import io.distric.workflow.decide.draft.EffectRules;
 import io.distric.workflow.decide.draft.EntryContext;
 import io.distric.workflow.decide.draft.InstanceDraft;
 import io.distric.workflow.decide.effects.Resets;
+import io.distric.workflow.decide.flow.Replacements;
 import io.distric.workflow.decide.flow.SignalWork;
 import io.distric.workflow.decide.flow.Starts;
 import io.distric.workflow.decide.guards.ApprovedValues;
@@ -179,7 +180,8 @@ public final class Retries {
     if (inUse != null) {
       return inUse;
     }
-    String why = failed.rules().retryObstacle(failed, anew);
+    String why = Replacements.obstacleOfRetry(failed.toState(), state);
+    why = why == null ? failed.rules().retryObstacle(failed, anew) : why;
     if (why == null) {
       failed.rules().doubtRetry(failed, anew, doubts);
       why = doubts.settle();

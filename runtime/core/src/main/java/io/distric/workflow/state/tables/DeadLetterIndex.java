@@ -10,6 +10,7 @@ import io.distric.workflow.state.views.DeadLetterFilter;
 import io.distric.workflow.state.views.FailureKind;
 import io.distric.workflow.state.views.InstanceCounts;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
@@ -116,6 +117,17 @@ public final class DeadLetterIndex {
     Entry start = new Entry(Long.MIN_VALUE, Long.MIN_VALUE, 0, 0, FailureKind.ERROR, 0, hash);
     Iterable<Entry> rest = () -> byKey.after(start);
     return StreamSupport.stream(rest.spliterator(), false).takeWhile(it -> it.keyHash == hash);
+  }
+
+  /** Returns only those that have failed with an error code, and without a failed step. */
+  public Stream<Entry> candidates(String workflow, String key, String code) {
+    DeadLetter.Cause first = new DeadLetter.Cause(workflow, List.of(""), code, "");
+    DeadLetter.Cause end = new DeadLetter.Cause(workflow, List.of(""), code + '\0', "");
+    Collection<SortedList<Entry>> kinds = byCause.subMap(first, end).values();
+    return kinds.isEmpty()
+        ? Stream.empty()
+        : candidates(workflow, key)
+            .filter(entry -> kinds.stream().anyMatch(it -> it.find(entry) != null));
   }
 
   /** Returns false if no dead letter has a business key. Any thread. */

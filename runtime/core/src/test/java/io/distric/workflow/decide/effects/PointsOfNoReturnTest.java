@@ -10,8 +10,6 @@ import io.distric.workflow.TestWorld;
 import io.distric.workflow.decide.MoveRig;
 import io.distric.workflow.outcome.Outcome;
 import java.util.List;
-import java.util.Objects;
-import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -147,26 +145,6 @@ final class PointsOfNoReturnTest {
     // then
     assertEquals("cancelled cancelled", world.status());
     assertEquals("a b s unb una", String.join(" ", world.effects));
-  }
-
-  @Test
-  void shouldLeaveAReplacedInstanceBehindThePointToAnOperator() {
-    // given
-    TestWorld world =
-        failAt("", "key \"k\" with { on_running: \"replace\" } steps { +a !s +b wait w: 1d }");
-    UUID first = world.instance();
-
-    // when
-    world.start("{}");
-
-    // then
-    assertEquals("point_of_no_return", Objects.requireNonNull(world.record(first).error()).code());
-    assertEquals("a s b unb a s b", String.join(" ", world.effects));
-    world.run(new Command.RetryInstance(first, new Retry.UndoOnly(false)));
-    world.advance(86_400_000);
-    assertEquals("cancelled", world.record(first).status().word());
-    assertEquals("completed", world.status());
-    assertEquals("a s b unb a s b una", String.join(" ", world.effects));
   }
 
   @ParameterizedTest
