@@ -226,6 +226,12 @@ public final class EngineState {
     return original != null;
   }
 
+  /** Returns an open instance with a business key, or null. */
+  public @Nullable UUID openWithKey(String workflow, String key) {
+    UUID open = keys.find(workflow, key);
+    return open == null && original != null ? original.openWithKey(workflow, key) : open;
+  }
+
   /** Returns an open instance with a business key, or else a dead letter with it, or null. */
   public @Nullable UUID openOrFailedWithKey(String workflow, String key) {
     UUID open = keys.find(workflow, key);

@@ -202,6 +202,20 @@ public final class DetachedStarts {
         : null;
   }
 
+  /**
+   * Returns whether {@code on_running} also counts a dead letter. It always does at the step. At
+   * the key, it does only if the workflow has {@code carry}: a second instance would lose these
+   * values.
+   */
+  private static boolean ownsKey(InstanceDraft outer, PlanNode node, WorkflowPlan plan) {
+    if (onRunning(outer, node, plan) == null || DeclaredKey.isOnce(plan)) {
+      return false;
+    }
+    return ((PlanNode.Detach) node.work()).onRunning() != null
+        || plan.source.allSteps().stream()
+            .anyMatch(it -> it instanceof Step.Repeat loop && !loop.values().isEmpty());
+  }
+
   private static void begin(InstanceDraft outer, InstanceHeader header, Lineage lineage) {
     outer.decision().growth.requireRoom(outer, 0);
     outer.decision().growth.keep(outer, header.input.length);
@@ -244,7 +258,7 @@ public final class DetachedStarts {
     long limit = plan.deadlineMillis(Options.NONE, start);
     String key = DeclaredKey.of(plan, context.level(), context.language(), start);
     UUID id = NestedSteps.newId(outer, node.ordinal(), 0);
-    boolean isOwner = onRunning(outer, node, plan) != null && !DeclaredKey.isOnce(plan);
+    boolean isOwner = ownsKey(outer, node, plan);
     KeyLimit ofKey = isOwner ? ONLY_ONE : DeclaredKey.limit(plan);
     return new InstanceHeader(
         id,

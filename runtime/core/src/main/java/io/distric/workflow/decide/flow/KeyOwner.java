@@ -4,6 +4,7 @@ import io.distric.api.Event;
 import io.distric.command.KeyLimit;
 import io.distric.command.TaggedFields.Field;
 import io.distric.dsl.ast.Step;
+import io.distric.workflow.decide.draft.Causes;
 import io.distric.workflow.decide.draft.Failures;
 import io.distric.workflow.plan.DeclaredKey;
 import io.distric.workflow.state.EngineState;
@@ -30,7 +31,10 @@ record KeyOwner(InstanceHeader started, @Nullable String id, boolean isCertain) 
   /** Maximum length of a key in a message. */
   private static final int KEY_LENGTH_MAX = 100;
 
-  /** Searches the partition of the outermost instance that runs the step. */
+  /**
+   * Searches the partition of the outermost instance that runs the step. A dead letter counts only
+   * with {@code once} or {@link Field#KEY_OWNER}.
+   */
   static KeyOwner find(EngineState state, InstanceHeader started, InstanceHeader starter) {
     String key = started.start.key();
     if (key == null) {
@@ -48,7 +52,9 @@ record KeyOwner(InstanceHeader started, @Nullable String id, boolean isCertain) 
 
   private static @Nullable UUID owner(EngineState state, InstanceHeader started, String key) {
     if (!DeclaredKey.isOnce(started.plan)) {
-      return state.openOrFailedWithKey(started.plan.workflow, key);
+      return started.fields.text(Field.KEY_OWNER) == null
+          ? state.openWithKey(started.plan.workflow, key)
+          : state.openOrFailedWithKey(started.plan.workflow, key);
     }
     UsedKey used = state.usedKey(started, started.id());
     return used == null ? null : used.instance();
@@ -76,6 +82,6 @@ record KeyOwner(InstanceHeader started, @Nullable String id, boolean isCertain) 
       return null;
     }
     String why = "instance " + id + " has " + named + ", and is open or waits for its retry";
-    return new Event.Failure("already_running", head + why);
+    return new Event.Failure(Causes.ALREADY_RUNNING, head + why);
   }
 }

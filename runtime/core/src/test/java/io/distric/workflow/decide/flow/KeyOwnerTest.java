@@ -21,6 +21,7 @@ import java.util.Objects;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A detached start with {@code on_running} opens only one instance for a business key. */
@@ -95,6 +96,37 @@ final class KeyOwnerTest {
     // then
     assertEquals(first, second);
     assertNotEquals(first, world.output());
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          on_running: "skip" | wait w: 1d | 1
+          on_running: "skip" | repeat r: until r.n > 9 with { max: 9 } { carry n: 0 then r.n + 1 wait w: 1d } | 0
+          once: 1d | wait w: 1d | 0
+          """)
+  void shouldLetTheKeyDecideWhetherADeadLetterCounts(String option, String step, int opened) {
+    // given
+    TestWorld world =
+        new TestWorld(
+            """
+            workflow main { workflow life: account {} with { detached: true } }
+            workflow account { key "L1" with { %s }  task open: t.open  %s }
+            """
+                .formatted(option, step));
+    world.failing.put("open", "no_luck");
+    world.start("{}");
+    world.failing.clear();
+
+    // when
+    world.start("{}");
+    world.start("{}");
+
+    // then
+    assertEquals("completed", world.status());
+    assertEquals(opened, opened(world));
   }
 
   @ParameterizedTest
