@@ -124,13 +124,16 @@ final class KeyLimits {
     return warnings;
   }
 
-  /** Returns the warnings for detached steps and schedules. */
+  /** Returns the warnings for detached steps, direct starts and schedules. */
   private static List<Diagnostic> ofOtherStarts(
       ChangePlan plan, int partitions, PartitionFields fields) {
     List<Diagnostic> warnings = new ArrayList<>();
     Set<String> limited = withKeyOptions(plan.model());
     for (Workflow workflow : plan.model().workflows()) {
       warnings.addAll(ofDetachedStarts(workflow, plan, partitions));
+      if (fields.isEmpty()) {
+        warnings.addAll(ofDirectStarts(workflow, plan));
+      }
       ItemKey key = new ItemKey(ItemKind.WORKFLOW, workflow.id());
       for (Step step : limited.isEmpty() ? List.<Step>of() : workflow.allSteps()) {
         if (step instanceof Step.Detached start
@@ -169,6 +172,22 @@ final class KeyLimits {
             "%s starts %s, whose key limits its instances, but each partition knows only its own keys"
                 .formatted(caller, started),
             hint));
+  }
+
+  /** Returns a warning for {@code once}, unless a rule that runs the workflow gets one. */
+  private static List<Diagnostic> ofDirectStarts(Workflow workflow, ChangePlan plan) {
+    ItemKey key = new ItemKey(ItemKind.WORKFLOW, workflow.id());
+    if (workflow.keyOptions().once().isEmpty()
+        || !plan.edits().containsKey(key)
+        || plan.model().rules().stream().anyMatch(it -> runsAny(it, Set.of(workflow.id())))) {
+      return List.of();
+    }
+    return List.of(
+        CatalogFault.LIMIT_PER_PARTITION.at(
+            plan.files().getOrDefault(key, "catalog"),
+            workflow.span(),
+            key + " has once, but a start with another partition key can run a business key again",
+            "send each direct start with its business key as header Message-Key"));
   }
 
   private static List<Diagnostic> ofDetachedStarts(

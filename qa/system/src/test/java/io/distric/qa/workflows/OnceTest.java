@@ -10,6 +10,7 @@ import io.distric.grpc.v1.MessageReceipt;
 import io.distric.grpc.v1.SendRequest;
 import io.distric.qa.fixtures.FrameClient;
 import io.distric.qa.fixtures.GrpcClient;
+import io.distric.qa.fixtures.LocalCluster;
 import io.distric.qa.fixtures.LocalNode;
 import io.distric.qa.fixtures.SocketAnswers;
 import io.distric.verticle.cli.Console;
@@ -20,14 +21,21 @@ import java.net.http.HttpResponse;
 import java.net.http.WebSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A key with {@code once}, on a node with two partitions. */
+/** A key with {@code once}, on a node and a cluster with two partitions. */
 final class OnceTest {
 
   private static final String PARTITIONS = "coordinate.partitions";
@@ -106,7 +114,40 @@ final class OnceTest {
     assertHas(
         tryOtherStarts(node),
         "R509: schedule 'weekly' starts workflow 'order'",
-        "R509: workflow 'opening' starts workflow 'order'");
+        "R509: workflow 'opening' starts workflow 'order'",
+        "R509: workflow 'fee' has once");
+  }
+
+  @Test
+  void shouldStartOnceInEachPartitionThatTheSenderChooses() throws Exception {
+    Set<String> instances = new HashSet<>();
+    for (int key = 0; key < 12; key++) {
+      instances.add(instance(post(node, "workflows/order/run", "k" + key, order("twin", 1))));
+    }
+
+    assertEquals(2, instances.size());
+  }
+
+  @Test
+  @Tag("all")
+  void shouldStartOnceThroughAllNodesAndAfterAFailover() throws Exception {
+    try (LocalCluster cluster = LocalCluster.start(dir, RULES, PARTITIONS, "2");
+        ExecutorService senders = Executors.newVirtualThreadPerTaskExecutor()) {
+      cluster.awaitMembers(0, 3);
+      List<Callable<List<String>>> races = new ArrayList<>();
+      cluster.nodes().forEach(at -> races.add(() -> startAll(at)));
+      Set<List<String>> answers = new HashSet<>();
+      for (Future<List<String>> race : senders.invokeAll(races)) {
+        answers.add(race.get());
+      }
+      assertEquals(1, answers.size(), answers::toString);
+
+      cluster.stop(cluster.leader());
+
+      for (LocalNode survivor : cluster.nodes()) {
+        assertEquals(answers, Set.of(startAll(survivor)));
+      }
+    }
   }
 
   @Test
@@ -123,7 +164,8 @@ final class OnceTest {
             first, instance(by.post("/api/v1/workflows/order/run", "application/json", input)));
       }
       assertHas(output(by, "schedule run daily -o json"), "\"skipped\"");
-      assertFalse(tryOtherStarts(by).contains("R509: schedule"));
+      String warnings = tryOtherStarts(by);
+      assertFalse(warnings.contains("R509: schedule") || warnings.contains("has once"), warnings);
     }
   }
 
@@ -199,8 +241,25 @@ final class OnceTest {
         """
         schedule weekly "0 3 * * 1" run order { id: day }
         workflow opening { workflow o: order { id: input.id } with { detached: true } }
+        workflow fee { key input.id with { once: 1d }  task pay: core.echo }
         """;
     return output(at, "apply --dry-run -f " + Files.writeString(dir.resolve("a.distric"), text));
+  }
+
+  /** Returns an ended and an open instance for each of several keys. Repeats refused requests. */
+  private static List<String> startAll(LocalNode at) {
+    List<String> instances = new ArrayList<>();
+    for (String id : List.of("a", "b", "c", "d")) {
+      for (String path : List.of("workflows/order/run?wait=result", "workflows/claim/run")) {
+        LocalCluster.await(
+            "a receipt of " + path,
+            () -> {
+              HttpResponse<String> receipt = post(at, path, id, order(id, 1));
+              return receipt.statusCode() / 100 == 2 && instances.add(instance(receipt));
+            });
+      }
+    }
+    return instances;
   }
 
   private static String order(String id, int n) {
