@@ -176,7 +176,10 @@ record FunctionChecker(ItemDiagnostics diagnostics) {
     }
   }
 
-  /** Follows constants. They can be in other files, so errors stand at the argument. */
+  /**
+   * Checks that each literal holiday is a date, also in the constants that the argument uses.
+   * Reports errors at the argument, because a constant can be declared in another file.
+   */
   private void checkHolidays(Expr argument, Scope scope) {
     Set<String> followed = new HashSet<>();
     Deque<Expr> pending = new ArrayDeque<>(List.of(argument));
