@@ -708,6 +708,9 @@ public enum EngineFeature {
   /** Later rounds get new keys after an {@code undo_on}, also if a compensation follows it. */
   LATER_ROUND_KEYS(11),
 
+  /** A {@code switch} in a stopped run keeps its case if a move changes the order of the cases. */
+  MOVED_CASES(11),
+
   /** Workflows can have the block {@code steps}. */
   WRITTEN_ORDER(11);
 

@@ -52,11 +52,19 @@ public record PlanNode(
   /** The {@link #kind} of an {@code if} block and of a block {@code on timeout}. */
   public static final String UNNAMED_CHOICE = "'(choice)'";
 
+  /** The {@link #kind} of a {@code commit}. */
+  public static final String COMMIT = "'(commit)'";
+
   /** Returns the kind of a step without a name. Lists and events leave such steps out. */
   public @Nullable Unnamed unnamed() {
     return work instanceof Choose choice && choice.written() != null
         ? choice.written().kind()
         : null;
+  }
+
+  /** Returns the id for messages, without the number that the plan gives a commit. */
+  public String shownId() {
+    return unnamed() == Unnamed.COMMIT ? "commit" : id;
   }
 
   /** Returns whether the node is an {@code if} block or a block {@code on timeout}. */
@@ -152,7 +160,7 @@ public record PlanNode(
       case Finish _ -> "'finish'";
       case Detach _ -> "'detached'";
       case Choose _ when isUnnamedChoice() -> UNNAMED_CHOICE;
-      case Choose _ -> unnamed() == null ? "'switch'" : "'(commit)'";
+      case Choose _ -> unnamed() == null ? "'switch'" : COMMIT;
     };
   }
 

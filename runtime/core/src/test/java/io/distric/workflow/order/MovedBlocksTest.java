@@ -55,6 +55,62 @@ final class MovedBlocksTest {
     }
   }
 
+  /** Level 10 keeps the wrong result, because its replicas must agree with older releases. */
+  @ParameterizedTest
+  @CsvSource({
+    "11, foreach each: n in [1] { %s }, B",
+    "11, workflow c: c {} } workflow c { %s, B",
+    "10, foreach each: n in [1] { %s }, ''"
+  })
+  void shouldKeepTheCaseOfAStoppedRunInTheGraphForm(int level, String around, String effects) {
+    // given
+    String graph = "workflow main { " + around.formatted("switch s: 1 + 1 { %s %s }") + " }";
+    String other = "case 1 { task A: x.y }";
+    String chosen = "case 2 { task B: x.y }";
+    MoveRig rig = MoveRig.failing(graph.formatted(other, chosen), INPUT, level, "B");
+    rig.world.failing.clear();
+
+    // when
+    String preview = rig.moveAndRetry(graph.formatted(chosen, other));
+
+    // then
+    assertEquals("completed", rig.world.status(), preview);
+    assertEquals(effects, String.join("", rig.world.effects));
+  }
+
+  @Test
+  void shouldKeepTheCaseOfARunThatOpensAgainForAnUndo() {
+    // given
+    String graph =
+        """
+        workflow main { foreach each: n in [1] { switch s: 1 + 1 { %s %s } } }
+        workflow c { task C: x.y undo { task U: x.y } task B: x.y after C on failure { compensate } }
+        """;
+    String other = "case 1 { task A: x.y }";
+    String chosen = "case 2 { task D: x.y workflow c: c {} after D }";
+    MoveRig rig = MoveRig.failing(graph.formatted(other, chosen), INPUT, "B", "U");
+    rig.world.failing.clear();
+
+    // when
+    rig.moveAndRetry(graph.formatted(chosen, other));
+    rig.world.retry(null);
+
+    // then
+    assertEquals("DCUCB", String.join("", rig.world.effects));
+  }
+
+  @Test
+  void shouldQuoteACommitAsItIsWritten() {
+    // given
+    MoveRig rig = new MoveRig(tasks("parallel { wait w: 1h A } commit"), INPUT);
+
+    // when
+    String outcome = rig.move(tasks("wait w: 1h A commit"));
+
+    // then
+    assertRefused(NOT_POSSIBLE, "step 'commit' would not wait for 'w'", outcome);
+  }
+
   @Test
   void shouldMoveADeadLetterFromTheGraphForm() {
     // given
@@ -122,6 +178,18 @@ final class MovedBlocksTest {
 
     // when
     String outcome = rig.move(tasks("A wait w: 1h commit B"));
+
+    // then
+    assertRefused(NOT_POSSIBLE, "it has passed a 'commit'", outcome);
+  }
+
+  @Test
+  void shouldRefuseToDropACommitThatAStoppedRunHasPassed() {
+    // given
+    MoveRig rig = MoveRig.failing(tasks(LOOP.formatted("A commit B")), INPUT, "B");
+
+    // when
+    String outcome = rig.move(tasks(LOOP.formatted("A B")));
 
     // then
     assertRefused(NOT_POSSIBLE, "it has passed a 'commit'", outcome);

@@ -42,6 +42,9 @@ public final class MoveRefusals {
     for (StoppedRun.Step step : run.steps()) {
       TaskState task = step.task();
       if (task != null && hasStarted(step, task) && !names.contains(step.name())) {
+        if (step.isCommit()) {
+          return LOST_COMMIT;
+        }
         return "step '"
             + step.id()
             + "'"

@@ -27,7 +27,7 @@ final class StepOrder {
   static @Nullable String lostFollower(WorkflowPlan before, PlanNode gate, WorkflowPlan after) {
     PlanNode same = after.counterpart(gate);
     if (same == null || (gate.endsWorkflow() && !same.kind().equals(gate.kind()))) {
-      return "it removes or replaces step '" + gate.id() + "'";
+      return "it removes or replaces step '" + gate.shownId() + "'";
     }
     BitSet waiting = after.followers(same.ordinal());
     return before.followers(gate.ordinal()).stream()
@@ -35,7 +35,7 @@ final class StepOrder {
         .flatMap(follower -> successors(before, follower, after))
         .filter(node -> !waiting.get(node.ordinal()))
         .findFirst()
-        .map(node -> "step '" + node.id() + "' does not wait for '" + gate.id() + "'")
+        .map(node -> "step '" + node.shownId() + "' does not wait for '" + gate.shownId() + "'")
         .orElse(null);
   }
 

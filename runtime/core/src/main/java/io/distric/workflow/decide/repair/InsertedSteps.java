@@ -201,13 +201,13 @@ final class InsertedSteps {
       PlanNode early = getsReachedFollower ? overtaking(node) : null;
       if (early != null) {
         return "step '"
-            + early.id()
+            + early.shownId()
             + "' would not wait for '"
-            + node.id()
+            + node.shownId()
             + "', because the instance has passed a step between them; "
             + (plan.isOrdered
-                ? "move it when '" + node.id() + "' has ended"
-                : "add 'after " + node.id() + "' to it");
+                ? "move it when '" + node.shownId() + "' has ended"
+                : "add 'after " + node.shownId() + "' to it");
       }
     }
     return null;

@@ -101,7 +101,20 @@ final class MovedFamily {
 
     obstacle =
         obstacle == null ? decision.rules(instance).move(decision, members, doubts) : obstacle;
+    if (obstacle == null && decision.has(EngineFeature.MOVED_CASES)) {
+      // This comes last, because the rules read the stored steps with the old version.
+      members.replaceAll(it -> new OpenInstances.Moved(it.before(), withRenamedRecord(it)));
+    }
     return obstacle == null ? doubts.finalRefusal() : obstacle;
+  }
+
+  private InstanceState withRenamedRecord(OpenInstances.Moved member) {
+    InstanceState old = member.before();
+    InstanceState moved = member.after();
+    return moved.effects == null
+        ? moved
+        : moved.with(
+            blocks(old, moved).renamedIn(moved.effects, old.header.plan, moved.header.plan));
   }
 
   /** Adds an instance with its nested ones. The header has the new plan, input and place. */
@@ -221,8 +234,7 @@ final class MovedFamily {
     for (PlanNode node : own.plan.nodes) {
       own.added.set(node.ordinal(), old.header.plan.counterpart(node) == null);
     }
-    new MovedBlocks(decision.view(old).scope(), next.view(moved).scope())
-        .renameIn(old.header.plan, own);
+    blocks(old, moved).renameIn(old.header.plan, own);
     List<String> run = move.command().options().run();
     own.edit(
         next.view(moved).scope(),
@@ -238,6 +250,13 @@ final class MovedFamily {
       new InsertedSteps(own, Part.ON_FAILURE, true).skip(run, decision.now(), inserted);
     }
     return own.writtenTo(moved);
+  }
+
+  private MovedBlocks blocks(InstanceState old, InstanceState moved) {
+    return new MovedBlocks(
+        decision.view(old).scope(),
+        next.view(moved).scope(),
+        decision.has(EngineFeature.MOVED_CASES));
   }
 
   private void updateSteps(InstanceDraft old, InstanceDraft moved) {

@@ -65,6 +65,10 @@ public record StoppedRun(
       return name.endsWith(" " + PlanNode.UNNAMED_CHOICE + " " + id());
     }
 
+    public boolean isCommit() {
+      return name.endsWith(" " + PlanNode.COMMIT + " " + id());
+    }
+
     public boolean isIn(PlanNode.Part part) {
       return name.contains(" " + part + " '");
     }
