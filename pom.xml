@@ -72,7 +72,7 @@
     <opentelemetry-proto.version>1.5.0-alpha</opentelemetry-proto.version>
     <openapi-generator.version>7.27.0</openapi-generator.version>
     <jspecify.version>1.0.0</jspecify.version>
-    <junit.version>6.0.0</junit.version>
+    <junit.version>6.1.3</junit.version>
     <kafka.version>4.4.0</kafka.version>
     <lsp4j.version>1.0.0</lsp4j.version>
     <logback.version>1.6.10</logback.version>
