@@ -5,8 +5,8 @@ from dataclasses import dataclass
 
 from benchmarks.results import Result, rounded
 
-WIDTH = 750
-LABEL_WIDTH = 160
+WIDTH = 760
+LABEL_WIDTH = 180
 BAR_WIDTH_MAX = 490
 BAR_HEIGHT = 16
 LINE_HEIGHT = 24
@@ -32,31 +32,20 @@ class Panel:
             yield label, 1e6 / figure.median if figure.unit == "µs" else figure.median
 
 
-# The products of a panel have the same job, warm-up and CPU time or cores.
+# The products of a panel do the same job on the same cores.
 PANELS = (
     Panel(
-        "decisions",
-        "Replies with two windows, per CPU second: a node with HTTP and disk, Drools in memory",
-        {"DistriC": "batch_cpu", "Drools": "drools_cpu"},
-    ),
-    Panel(
-        "workflows",
-        "Durable workflows of three steps, with each product's client and worker for Node.js",
-        {
-            "DistriC, warm": "typescript_rate",
-            "DistriC, first minute": "typescript_first",
-            "Restate, warm": "restate-best_rate",
-            "Restate, first minute": "restate-best_first",
-        },
-    ),
-    Panel(
         "engines",
-        "Messages matched against 1 000 rules, on one thread",
+        "Messages matched against 1 000 rules in memory, per CPU second of one thread",
+        {"DistriC": "distric_cpu", "Drools": "drools_cpu"},
+    ),
+    Panel(
+        "real-work",
+        "Durable workflows that post an order of 5 KB to an API three times",
         {
-            "DistriC": "distric_cpu",
-            "Drools": "drools_cpu",
-            "event-ruler": "event-ruler_cpu",
-            "Lucene Monitor": "lucene_cpu",
+            "DistriC": "order_rate",
+            "Restate service, best": "restate-service_rate",
+            "Restate workflow, best": "restate-workflow_rate",
         },
     ),
 )

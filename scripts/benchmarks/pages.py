@@ -6,22 +6,35 @@ from pathlib import Path
 
 from benchmarks import ROOT, BenchmarkError, chart
 from benchmarks.goals import GOALS
-from benchmarks.parts import PARTS
+from benchmarks.parts import PARTS, matching
 from benchmarks.requirements import REQUIREMENTS
-from benchmarks.results import Figures, Result, names, shown
+from benchmarks.results import Figure, Figures, Result, names, shown
 
 Results = Mapping[str, Result]
 
 PAGE = ROOT / "docs/internals/benchmarks.md"
 README = ROOT / "README.md"
 CHART = ROOT / "docs/internals/benchmarks.svg"
+# A range spans the medians of one measurement with different inputs.
+RANGES = {
+    **{
+        f"corpora_{percentile}": [
+            f"{shape}_{rules}_{percentile}"
+            for shape, rules, _ in matching.CORPORA
+            if rules == 10_000
+        ]
+        for percentile in ("p50", "p99")
+    },
+    "calls_rates": ["post_rate", "order_rate", "post-large_rate", "get-large_rate"],
+    "replies_rates": ["fraud_rate", "replies_rate"],
+}
 # Each headline has its part, its measurement, the number of nodes and the result.
 HEADLINES = (
     (
         "matching",
-        "matching 10 000 rules on one thread",
+        "matching 10 000 rules on one thread, five rule sets",
         "none",
-        "{payments_10000_p50} (median), {payments_10000_p99} (p99)",
+        "median {corpora_p50:range}, p99 {corpora_p99:range}",
     ),
     (
         "messages",
@@ -29,26 +42,20 @@ HEADLINES = (
         "1",
         "{stored_single_rate:median}, or {stored_batch_rate:median} in batches of 100",
     ),
+    ("real-work", "replies in batches of 500, two rule sets", "1", "{replies_rates:range}"),
     (
         "decisions",
         "a reply with two windows and a live table, at 2 000/s",
         "1",
-        "{single_p50:median} (median), {single_p99:median} (p99)",
+        "median {single_p50:median}, p99 {single_p99}",
     ),
     (
         "cluster-decisions",
         "the same",
         "3",
-        "{single_p50:median} (median), {single_p99:median} (p99)",
+        "median {single_p50:median}, p99 {single_p99}",
     ),
-    ("workflows", "a workflow of three tasks, in Java", "1 + worker", "{java_p50} (median)"),
-    ("rule-changes", "changing one rule among 100 000", "1", "{edit_p50} (median)"),
-    (
-        "availability",
-        "receipts within one second, with a fault every few minutes",
-        "3 + worker",
-        "{prompt:floor} in {minutes:exact}",
-    ),
+    ("real-work", "workflows of three HTTP calls, up to 20 KB each", "1", "{calls_rates:range}"),
 )
 _BLOCK = re.compile(r"(<!-- figures: ([\w-]+) -->\n).*?(<!-- end -->)", re.S)
 
@@ -91,12 +98,21 @@ def runs(results: Results) -> str:
     return table("| part | commit | date | machine | load average before |", rows)
 
 
+def with_ranges(figures: Figures) -> Figures:
+    """Adds each range whose inputs are all measured."""
+    return dict(figures) | {
+        name: Figure.of((figures[it].median for it in inputs), figures[inputs[0]].unit)
+        for name, inputs in RANGES.items()
+        if set(inputs) <= set(figures)
+    }
+
+
 def headlines(results: Results) -> str:
     rows = [
-        f"| {question} | {nodes} | {shown(result, figures_of(part, results))} |"
+        f"| {question} | {nodes} | {shown(result, with_ranges(figures_of(part, results)))} |"
         for part, question, nodes, result in HEADLINES
     ]
-    image = "![DistriC beside other products](docs/internals/benchmarks.svg)"
+    image = "![DistriC beside Drools and Restate](docs/internals/benchmarks.svg)"
     blocks = image if chart.svg(results) else "", table("| measurement | nodes | result |", rows)
     return "\n\n".join(filter(None, blocks))
 

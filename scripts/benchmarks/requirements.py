@@ -21,7 +21,7 @@ REQUIREMENTS = (
     Goal(
         "matching",
         "REQ-PERF-002: evaluation of rules",
-        "p99 {payments_10000_p99:median} with 10 000 rules",
+        "p99 {payments_10000_p99:median} with 10 000 payment rules",
         "p99 below 10 ms",
         lambda it: it["payments_10000_p99"].median < 10_000,
     ),

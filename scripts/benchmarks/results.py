@@ -35,16 +35,18 @@ class Figure:
         return Figure(round(statistics.median(turns), 4), min(turns), max(turns), len(turns), unit)
 
     def __format__(self, form: str) -> str:
-        """The default adds the spread to the form `median`. `floor` has two decimals."""
+        """The default combines the forms `median` and `range`. `floor` has two decimals."""
         if form == "floor":
             return self._with_unit(f"{math.floor(round(self.median * 100, 2)) / 100:g}")
         if form == "exact":
             return self._with_unit(grouped(f"{self.median:,.4f}".rstrip("0").rstrip(".")))
         if form == "median":
             return self._with_unit(rounded(self.median))
+        low, high = rounded(self.low), rounded(self.high)
+        if form == "range":
+            return self._with_unit(low if low == high else f"{low} to {high}")
         if form:
             raise ValueError(f"a figure has no form '{form}'")
-        low, high = rounded(self.low), rounded(self.high)
         return f"{self:median}" + ("" if low == high else f" ({low} to {high})")
 
     def _with_unit(self, number: str) -> str:

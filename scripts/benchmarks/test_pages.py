@@ -81,6 +81,13 @@ def test_headlines_name_their_nodes_and_put_the_cluster_beside_one_node() -> Non
     assert parts[parts.index("decisions") + 1] == "cluster-decisions"
 
 
+def test_range_spans_the_medians_of_all_its_inputs() -> None:
+    one = {"fraud_rate": Figure.of([100, 200, 900], "/s")}
+    both = one | {"replies_rate": Figure.of([500], "/s")}
+    assert f"{pages.with_ranges(both)['replies_rates']:range}" == "200 to 500/s"
+    assert pages.with_ranges(one) == one
+
+
 def test_missed_goal_is_printed() -> None:
     assert pages.goals({"lost-worker": LOST_WORKER}).endswith(
         "2.5 times | at most twice | **no** |"
@@ -113,34 +120,34 @@ def test_result_is_read_as_it_was_saved(tmp_path: Path) -> None:
 
 def test_headlines_and_chart_use_figures_of_the_tables() -> None:
     for part, _, _, result in pages.HEADLINES:
-        assert names(result) <= names(PARTS[part].table)
+        inputs = {it for name in names(result) for it in pages.RANGES.get(name, [name])}
+        assert inputs <= names(PARTS[part].table)
     for panel in chart.PANELS:
         assert set(panel.bars.values()) <= names(PARTS[panel.part].table)
     assert {goal.part for goal in GOALS} <= set(PARTS)
 
 
 def test_bars_are_as_long_as_their_rates() -> None:
-    figures = {"batch_cpu": Figure.of([10], "µs"), "drools_cpu": Figure.of([100], "µs")}
-    image = ElementTree.fromstring(chart.svg({"decisions": replace(LOST_WORKER, figures=figures)}))
+    figures = {"distric_cpu": Figure.of([10], "µs"), "drools_cpu": Figure.of([100], "µs")}
+    image = ElementTree.fromstring(chart.svg({"engines": replace(LOST_WORKER, figures=figures)}))
     assert [bar.get("width") for bar in image.findall("{*}rect")] == ["490", "49"]
     assert "100 000/s" in image.itertext()
 
 
 def test_chart_leaves_out_a_panel_without_its_peer() -> None:
-    alone = replace(LOST_WORKER, figures={"batch_cpu": Figure.of([10], "µs")})
-    assert chart.svg({"decisions": alone}) == ""
+    alone = replace(LOST_WORKER, figures={"distric_cpu": Figure.of([10], "µs")})
+    assert chart.svg({"engines": alone}) == ""
 
 
-def test_chart_shows_the_fastest_applications_of_restate() -> None:
+def test_fastest_application_of_restate_counts_in_each_period() -> None:
     rates = {"typescript": (700, 900), "restate-steps": (200, 300), "restate-tuned": (100, 400)}
     figures = {
         f"{name}_{kind}": Figure.of([rate], "/s")
         for name, both in rates.items()
         for kind, rate in zip(("first", "rate"), both, strict=True)
     }
-    figures.update(workflows.best_of_restate(figures))
-    image = chart.svg({"workflows": replace(LOST_WORKER, figures=figures)})
-    assert re.findall(r"(\d+)/s<", image) == ["900", "700", "400", "200"]
+    best = {name: it.median for name, it in workflows.best_of_restate(figures).items()}
+    assert best == {"restate-best_first": 200, "restate-best_rate": 400}
 
 
 def test_slow_end_does_not_count_against_restate() -> None:

@@ -194,15 +194,15 @@ GENERATORS = {"load": "DistriC", "restate-load": "Restate with steps"}
 TABLES = (
     table("application", APPLICATIONS, ("server", "worker", "client")),
     """\
-| application | in the first minute | warm |
+| application | in the first minute | best rate afterwards |
 |---|---|---|
 | the fastest one of Restate | {restate-best_first} | {restate-best_rate} |
 """,
     table("load generator", GENERATORS, ("server", "worker")),
     """\
-| rate | compared with the warm rate of | ratio |
+| rate | compared with | ratio |
 |---|---|---|
-| DistriC's application in Node.js, warm | Restate's fastest application | {application_ratio} |
+| DistriC's application in Node.js, warm | Restate's best application | {application_ratio} |
 | DistriC's load generator, warm | the load generator for Restate | {load_ratio} |
 | the application in Java, warm | DistriC's load generator | {java_share} |
 | the same in the 15 s after its first minute | DistriC's load generator | {java_after_share} |

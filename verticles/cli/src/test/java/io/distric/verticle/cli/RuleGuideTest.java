@@ -148,7 +148,7 @@ final class RuleGuideTest {
         test "five" { repeat 5 given { card: "1" }  expect no match }
         test "six" { repeat 6 given { card: "1" }  expect reply { decision: "deny" } }
         """;
-    take("readme.distric", readmeExamples(false) + tests);
+    take("readme.distric", readmeBlock("distric") + tests);
 
     // when
     String output = run("$ distric test -f readme.distric");
@@ -184,39 +184,32 @@ final class RuleGuideTest {
           given { card: "1", amount: 9000 }
           expect reply { decision: "deny" }
         }
-        test "shipped" {
-          given { type: "placed", id: "o" }
-          after 2d given { type: "shipped", id: "o" }
-          mock http.post => {}
-          expect workflow order completed with { ran: ["charge"], not_run: ["refund"] }
-        }
-        test "shipped too late" {
-          given { type: "placed", id: "o" }
-          after 4d given { type: "shipped", id: "o" }
-          mock http.post => {}
-          expect workflow order compensated with { ran: ["charge", "refund"] }
-        }
         """;
-    take("readme.distric", readmeExamples(true) + tests);
+    take("readme.distric", readmeBlock("distric rules/fraud.distric") + tests);
 
     // when
     String output = run("$ distric test -f readme.distric");
 
     // then
-    assertTrue(output.endsWith("10 tests, 0 failed\n"), output);
+    assertTrue(output.endsWith("8 tests, 0 failed\n"), output);
   }
 
   @Test
-  void shouldChargeTheOrderOfTheReadmeOnceAndRefundADoubtfulCharge() throws IOException {
+  void shouldRefundALateOrderAndADoubtfulChargeAsTheReadmeSays() throws IOException {
     // given
     String tests =
         """
-        test "repeated" {
-          repeat 2 given { type: "placed", id: "o" }
-          after 1d given { type: "shipped", id: "o" }
-          after 28d given { type: "placed", id: "o" }
+        test "shipped in time" {
+          given { type: "placed", id: "o" }
           mock http.post => {}
-          expect task order.charge with { times: 1 }
+          mock shipped => {} with { takes: 71h }
+          expect workflow order completed with { ran: ["charge"], not_run: ["refund"] }
+        }
+        test "shipped too late" {
+          given { type: "placed", id: "o" }
+          mock http.post => {}
+          mock shipped => {} with { takes: 73h }
+          expect workflow order compensated with { ran: ["charge", "refund"] }
         }
         test "the gateway times out" {
           given { type: "placed", id: "o" }
@@ -226,23 +219,58 @@ final class RuleGuideTest {
           expect workflow order compensated with { error: "http_5xx", ran: ["refund"] }
         }
         """;
-    take("readme.distric", readmeExamples(true) + tests);
+    take("readme.distric", readmeBlock("distric order.distric") + tests);
 
     // when
     String output = run("$ distric test -f readme.distric");
 
     // then
-    assertTrue(output.endsWith("2 tests, 0 failed\n"), output);
+    assertTrue(output.endsWith("4 tests, 0 failed\n"), output);
   }
 
-  /** Returns the examples that have a file name, or those without one. */
-  private static String readmeExamples(boolean named) throws IOException {
+  @Test
+  void shouldPrintTheFindingOfTheReadme() throws IOException {
+    // given
+    take("order.distric", readmeBlock("distric order.distric"));
+    String excerpt = readmeExploration();
+
+    // when
+    String output = run(excerpt);
+
+    // then
+    String pattern =
+        Stream.of(excerpt.split("…", -1)).map(Pattern::quote).collect(Collectors.joining(".*"));
+    assertTrue(output.matches("(?s)" + pattern), output);
+  }
+
+  @Test
+  void shouldFindNothingAfterTheCureOfTheReadme() throws IOException {
+    // given
+    Matcher cure = Pattern.compile("write '(key [^']+)'").matcher(readmeExploration());
+    assertTrue(cure.find());
+    String order = readmeBlock("distric order.distric");
+    take("order.distric", order.replaceFirst("key .*", cure.group(1)));
+
+    // when
+    String output = run(readmeExploration());
+
+    // then
+    assertTrue(output.contains("1 tests, 0 failed\n0 findings in "), output);
+  }
+
+  private static String readmeExploration() throws IOException {
+    return readmeBlock("console").replace("$ ./distric ", "$ distric ");
+  }
+
+  /** Returns the first block whose opening fence has this language and file name. */
+  private static String readmeBlock(String head) throws IOException {
     return BLOCK
         .matcher(Files.readString(DOCS.resolveSibling("README.md")))
         .results()
-        .filter(block -> block.group(1).equals("distric") && (block.group(2) != null) == named)
-        .map(block -> block.group(3))
-        .collect(Collectors.joining());
+        .filter(block -> block.group().startsWith("```" + head + "\n"))
+        .findFirst()
+        .orElseThrow(() -> new AssertionError("the README has no block '" + head + "'"))
+        .group(3);
   }
 
   private void take(String name, String content) throws IOException {
