@@ -49,6 +49,9 @@ public final class TestWorld {
   /** All requests, also repeated and failed ones. */
   public final List<String> requests = new ArrayList<>();
 
+  /** The task id and the number of the attempt of each request. */
+  public final List<String> attempts = new ArrayList<>();
+
   /** The idempotency key of the last request with a name. */
   public final Map<String, String> keys = new HashMap<>();
 
@@ -187,6 +190,7 @@ public final class TestWorld {
     String values = EngineRig.text(task.input()).replaceAll("\"\\w+\":|[{}\"]", "");
     String request = (task.step() + " " + values.replace(',', ' ')).strip();
     requests.add(request);
+    attempts.add(task.task() + " " + task.attempt());
     keys.put(request, task.idempotencyKey());
     String code = failing.get(request);
     if (!reads.containsKey(request)

@@ -52,7 +52,35 @@ final class MovedBlocksTest {
       assertEquals("completed", rig.world.status(), preview);
       assertEquals(effects, String.join("", rig.world.effects), around);
       assertTrue(!preview.contains("if ") && !preview.contains("commit"), preview);
+      assertDistinctAttempts(rig);
     }
+  }
+
+  @Test
+  void shouldContinueTheAttemptsOfUndosAfterMovesThatRemoveBlocks() {
+    // given
+    String steps = "%s B undo { U } C undo { V } D";
+    String child = ordered("workflow c: c {}") + tasks(steps).replace("main", "c");
+    String block = "if input.absent ?? true { task %s: x.y } ";
+    String first = child.formatted(block.formatted("A") + block.formatted("E"));
+    MoveRig rig = MoveRig.failing(first, INPUT, "D", "V");
+    rig.world.failing.clear();
+
+    // when
+    rig.move(child.formatted("task A: x.y " + block.formatted("E")));
+    String preview = rig.moveAndRetry(child.formatted("task A: x.y task E: x.y"));
+
+    // then
+    assertEquals(
+        List.of("A", "B", "C", "E", "U", "V"),
+        rig.world.effects.stream().sorted().toList(),
+        preview);
+    assertDistinctAttempts(rig);
+  }
+
+  /** A worker ignores an attempt that it knows, and a late result would end the wrong task. */
+  private static void assertDistinctAttempts(MoveRig rig) {
+    assertEquals(rig.world.attempts.stream().distinct().toList(), rig.world.attempts);
   }
 
   /** Level 10 keeps the wrong result, because its replicas must agree with older releases. */
