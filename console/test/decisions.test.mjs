@@ -18,7 +18,7 @@ const CATALOG = `
   window per_card { key card  over 1h  sum spent: amount }
   window per_pair { key [card, shop]  over 1h }
   rule hide { priority 3  when pin is present  remove pin }
-  rule deny { priority 2  when per_card.spent > 1000  reply { decision: "deny" }  stop }
+  rule deny "Over the limit" { priority 2  when per_card.spent > 1000  reply { decision: "deny" }  stop }
   rule often { priority 1  when per_pair.count > 1000  emit "often" }
   workflow noted { task note: core.echo { text: "x" } }
   rule watch { priority 5  shadow true  when order is present  emit "seen" }
@@ -54,6 +54,7 @@ async function filter(page, label, text) {
 test('finds a denied payment, and shows its reply and payload before the reasons', async (t) => {
   const page = await open(t, 'decisions', await node.newKey('vera', 'viewer'));
   await listed(page, 100);
+  await see(table(page).locator('.badge.good'), 'allow');
   await assertAccessible(page);
   await picture(page, 'decisions');
   await page.getByRole('group', { name: 'Messages' }).evaluate((it) => it.scrollTo(0, it.scrollHeight));
@@ -65,12 +66,15 @@ test('finds a denied payment, and shows its reply and payload before the reasons
   await button(page, 'Clear').click();
   await filter(page, 'Reply contains', 'deny');
   await listed(page, 1);
+  await see(table(page).locator('.badge.bad'), 'deny');
+  await see(table(page), 'card card-4200 shop s amount 1500');
   await link(page, '<b>a/1').click();
 
   await see(page.getByRole('group', { name: 'Reply' }), 'deny');
   await see(page.getByRole('group', { name: 'Payload' }), 'card-4200');
   await see(page, 'is not stored: /pin');
-  await see(page, 'per_card.spent = 1500');
+  await see(page, 'when per_card.spent = 1500 > 1000');
+  await see(page, 'Over the limit');
   assert.equal(await page.getByText('pin-secret').count(), 0);
   assert.deepEqual((await page.locator('main h2').allTextContents()).slice(0, 3), ['Reply', 'Payload', 'Why']);
   await assertAccessible(page);
@@ -164,8 +168,23 @@ test('opens the right one of three messages with the same id', async (t) => {
     await follow(link(page, 'twice').nth(row), text);
   }
   await see(page, 'No reply is stored');
+  const card = (name) => page.locator('.card', { has: page.getByRole('heading', { name }) });
+  await see(card('Shadow rules'), 'would match');
+  assert.deepEqual(await card('Shadow rules').getByRole('link').allInnerTexts(), ['watch']);
+  assert.equal(await link(card('Why'), 'watch').count(), 0);
+  await assertAccessible(page);
   await link(page, '1 instance').click();
   await follow(link(page, 'twice'), 'first-order');
   await visit(page, 'rules/watch?tab=matches');
   await follow(link(page, 'twice'), 'first-order');
+});
+
+test('lists the short fields of a long message first, with all their digits', async (t) => {
+  const fields = '"at":"2026-01-31T08:00:00Z","payer":{"name":"A, \\"B}"},"n":9007199254740993,"type":"gift"';
+  await node.call('POST', 'messages', `{"message_id":"long",${fields},"rest":[{"note":"${'x,'.repeat(200)}"}]}`);
+  await until('it is stored', async () => (await node.call('GET', 'decisions?id=long')).items.length === 1);
+
+  const page = await open(t, 'decisions?id=long');
+
+  await see(table(page), 'type gift payer.name A, "B} n 9007199254740993 at 2026-01-31T08:00:00Z …');
 });

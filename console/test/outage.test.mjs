@@ -12,9 +12,10 @@ const CAUSES = [
   { status: 402, count: 30, kind: '402 card declined', text: (n) => `card 4556${n} of ${CUSTOMERS[n % 3]} declined` },
 ];
 
+let recovered = false;
 const bank = createServer((request, response) => {
   const [status, n] = request.url.split('/').slice(-2).map(Number);
-  response.writeHead(status, { 'Content-Type': 'application/json' });
+  response.writeHead(recovered ? 200 : status, { 'Content-Type': 'application/json' });
   response.end(JSON.stringify({ error: CAUSES.find((it) => it.status === status).text(n) }));
 });
 
@@ -67,18 +68,51 @@ test('shows each cause with its beginning on the first page, and lists the cases
   }
   assert.match(await causes(page).filter({ hasText: 'sale · step reserve' }).innerText(), /40 compensated/);
   assert.equal(await causes(page).count(), 4);
+  await see(page, /Recently: .*this API is retired/);
+  await picture(page, 'outage', { docs: 'light' });
   await button(page, '1 hour').click();
+  await see(page, 'Failures in the last hour');
   await page.getByTitle('The catalog changed').first().waitFor();
   const bar = page.getByRole('group', { name: '410 api retired over time' }).getByRole('link').last();
   const [, count] = /(\d+) failed$/.exec(await bar.getAttribute('title'));
   await assertAccessible(page);
-  await see(page, /Recently: .*this API is retired/);
-  await picture(page, 'outage', { docs: 'light' });
   await bar.click();
 
   await see(page, new RegExp(`^${count} instances?$`));
   assert.equal(await page.getByRole('row', { name: /order-410-/ }).count(), Number(count));
   await picture(page, 'outage-cases');
+});
+
+test('begins the charts with the first counts, and draws the bars to their scale', async (t) => {
+  const page = await open(t, '');
+  const chart = page.locator('.count-chart', { hasText: '240 matched' });
+
+  await see(page, /Failures in the last (\d+ )?minute/);
+  const { empty, scale, title, percent } = await chart.evaluate((it) => ({
+    empty: [...it.querySelector('.count-bars').children].findIndex((bar) => bar.title),
+    scale: [...it.querySelectorAll('.count-scale span')].map((label) => Number(label.textContent)),
+    title: it.querySelector('.count-bars a').title,
+    percent: parseFloat(it.querySelector('.count-bars i').style.height),
+  }));
+
+  assert.ok(empty <= 3, `${empty} empty bars come first`);
+  assert.deepEqual(scale.slice(1), [scale[0] / 2, 0]);
+  assert.ok(title.endsWith(`: ${Math.round((scale[0] * percent) / 100)} matched`), title);
+});
+
+test('looks further back after a day without counts', async (t) => {
+  const page = await open(t, 'versions');
+  await page.route(/counts\?.*minutes=(1440|43200)&/, (route) => {
+    const bar_minutes = Number(new URL(route.request().url()).searchParams.get('bar_minutes'));
+    const totals = bar_minutes === 60 ? { failed: [0, 1, ...Array(60).fill(0)] } : {};
+    return route.fulfill({ json: { bar_minutes, totals } });
+  });
+
+  await visit(page, 'failures');
+
+  await see(page, 'Failures in the last 3 days');
+  await see(page, 'per 3 hours');
+  await picture(page, 'outage-days');
 });
 
 test('separates the dead letters of one error code, and acts only on the chosen cause', async (t) => {
@@ -159,4 +193,19 @@ test('shows a limited key only its workflows, without the kinds of messages', as
   for (const path of ['counts?of=matches', 'instances?error_kind=other', 'dead-letters?by_kind=true']) {
     assert.equal((await fetch(`${node.url}api/v1/${path}`, { headers: { 'X-API-Key': key } })).status, 403, path);
   }
+});
+
+test('says why a cause has no instances after their retry', async (t) => {
+  const page = await open(t, 'failures?workflow=order');
+  recovered = true;
+  for (const it of await instances('search=order-402')) await node.call('POST', `instances/${it.workflow_instance_id}/retry`, {});
+  await reach(30, 'workflow=order&status=completed');
+
+  await link(page, '402 card declined').click();
+
+  await see(page, 'An instance leaves its cause when it is retried');
+  await assertAccessible(page);
+  await picture(page, 'outage-retried');
+  await link(page, 'All instances of order').click();
+  await page.getByRole('row', { name: /order-402-.*completed/ }).first().waitFor();
 });

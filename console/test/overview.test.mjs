@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { flaws } from './drawing.mjs';
-import { assertAccessible, openConsole, picture, see, startBrowser, startNode, until } from './harness.mjs';
+import { assertAccessible, button, openConsole, picture, see, startBrowser, startNode, until } from './harness.mjs';
 
 let node;
 let browser;
@@ -42,8 +42,18 @@ test('shows an order whose payment provider is down', async (t) => {
 
   await see(page.getByRole('complementary', { name: 'Step charge' }), 'down for maintenance');
   await see(page, 'showing stock[');
+  await see(page.getByTitle('charge failed'), 'answered 503');
   assert.deepEqual(await flaws(page), []);
   await picture(page, 'instance', { docs: 'light' });
+
+  await page.getByRole('tab', { name: 'Timeline' }).click();
+  await button(page, 'charge').click();
+  await see(page.getByRole('complementary', { name: 'Step charge' }), 'down for maintenance');
+  await button(page, 'Hide the details').click();
+  await button(page, 'Unfold stock').click();
+  assert.ok((await page.locator('.bars').first().boundingBox()).width > 640);
+  await assertAccessible(page);
+  await picture(page, 'timeline');
 });
 
 test('shows 1 000 workers without scrolling, and moves between them with the arrow keys', async (t) => {

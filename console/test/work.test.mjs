@@ -290,7 +290,7 @@ test('shows times in local time or UTC, also on the axis and in reasons', async 
   ]) {
     await button(page, zone).click();
     await see(page.locator('.facts.across'), minute(created, hours));
-    await see(page.locator('thead'), minute(created, hours));
+    await see(page.locator('.timeline-legend'), minute(created, hours));
     await see(page.locator('.callout'), minute(new Date(end).toISOString(), hours));
   }
 });

@@ -4,6 +4,7 @@ import { formatCount, formatTime } from '../ui/format.tsx';
 import type { Tone } from '../ui/status.tsx';
 import './counts.css';
 import { sum, type Counts } from './period.tsx';
+import { HOUR, lengthText, scaleTop } from './scale.ts';
 
 export interface Layer {
   readonly title: string;
@@ -36,10 +37,10 @@ function moveFocus(event: KeyboardEvent & { currentTarget: HTMLElement }): void 
   if (step) links[links.findIndex((it) => it === event.target) + step]?.focus();
 }
 
-export function Bars(props: BarsProps) {
+export function Bars(props: BarsProps & { top?: number }) {
   const { label, of, layers, link } = props;
   const all = heights(props);
-  const top = Math.max(...all);
+  const top = props.top ?? Math.max(...all);
   const last = all.findLastIndex(Boolean);
   function draw(height: number, bar: number) {
     const [since, before] = [startOf(of, bar), startOf(of, bar + 1)];
@@ -89,30 +90,51 @@ function Versions({ of }: { of: Counts }) {
   return <>{marks}</>;
 }
 
+const TIMES_MAX = 5;
+
+/** Labels the beginnings of some bars. */
+function Times({ of }: { of: Counts }) {
+  const bars = placeOf(of, of.before);
+  const withDate = of.bar_minutes >= HOUR;
+  const step = Math.ceil(bars / (withDate ? TIMES_MAX - 2 : TIMES_MAX));
+  const labelled = Array.from({ length: Math.floor(bars / step + 0.25) }, (_, index) => index * step);
+  return (
+    <div class="count-times muted">
+      {labelled.map((bar) => (
+        <span key={bar} style={{ left: `${(100 * bar) / bars}%` }}>
+          {minute(startOf(of, bar)).slice(withDate ? 5 : 11)}
+        </span>
+      ))}
+    </div>
+  );
+}
+
 /** Bars with their sums, their axes and the versions of the catalog. */
 export function BarChart(props: BarsProps) {
   const { label, of, layers } = props;
-  const width = of.bar_minutes < 60 ? `${of.bar_minutes} min` : `${of.bar_minutes / 60} h`;
+  const top = scaleTop(Math.max(...heights(props)));
   return (
     <section class="card count-chart">
       <div class="row">
-        <h2 class="grow">{label}</h2>
+        <h2>{label}</h2>
+        <span class="grow muted small">per {lengthText(of.bar_minutes).replace(/^1 /, '')}</span>
         {layers.map((it) => (
           <span key={it.title} class={`legend ${it.tone}`}>
             <strong>{formatCount(sum(it.counts))}</strong> {it.title}
           </span>
         ))}
       </div>
-      <div class="count-plot">
-        <Versions of={of} />
-        <Bars {...props} />
-      </div>
-      <div class="row spread muted small">
-        <span>{minute(of.since).slice(5)}</span>
-        <span>
-          up to {formatCount(Math.max(...heights(props)))} in {width}
-        </span>
-        <span>{minute(of.before).slice(5)}</span>
+      <div class="count-axes">
+        <div class="count-scale muted">
+          {[top, top / 2, 0].map((count) => (
+            <span key={count}>{formatCount(count)}</span>
+          ))}
+        </div>
+        <div class="count-plot">
+          <Versions of={of} />
+          <Bars {...props} top={top} />
+        </div>
+        <Times of={of} />
       </div>
       <Gaps of={of} />
     </section>

@@ -12,6 +12,7 @@ import './decisions.css';
 import { Explanation } from './explanation.tsx';
 
 type Explained = Schema<'ExplainedMessage'>;
+type Rule = Schema<'RuleExplanation'>;
 
 const RULES_SHOWN_MAX = 500;
 
@@ -90,6 +91,9 @@ function Why({ of, all }: { of: Explained; all: boolean }) {
   const rules = (of.explain.rules ?? [])
     .filter((it) => of.explained_by.as_then || it.matched === of.matched.includes(it.rule_id))
     .toSorted((a, b) => Number(b.matched) - Number(a.matched));
+  const shown = rules.slice(0, RULES_SHOWN_MAX);
+  const isShadow = (it: Rule) => it.shadow ?? (it.matched && !of.matched.includes(it.rule_id));
+  const explain = (it: Rule) => <Explanation key={it.rule_id} of={it} shadow={isShadow(it)} />;
   const isExact = of.agrees && of.explained_by.as_then && !of.values_missing;
   const choice = (
     <Choice
@@ -100,21 +104,25 @@ function Why({ of, all }: { of: Explained; all: boolean }) {
     />
   );
   return (
-    <Card title="Why" actions={choice}>
-      {[...of.notes, of.explain.error].filter(Boolean).map((note) => (
-        <p key={note} class={isExact ? 'muted small' : 'callout warn'}>
-          Note: {formatTimesIn(note ?? '')}.
-        </p>
-      ))}
-      {rules.length + of.matched.length === 0 && <p class="muted">No rule matched, or nearly matched.</p>}
-      {rules.slice(0, RULES_SHOWN_MAX).map((rule) => (
-        <Explanation key={rule.rule_id} of={rule} />
-      ))}
-      {rules.length > RULES_SHOWN_MAX && (
-        <p class="muted">
-          These are the first {RULES_SHOWN_MAX} of {formatCount(rules.length, 'rule')}.
-        </p>
-      )}
-    </Card>
+    <>
+      <Card title="Why" actions={choice}>
+        {[...of.notes, of.explain.error].filter(Boolean).map((note) => (
+          <p key={note} class={isExact ? 'muted small' : 'callout warn'}>
+            Note: {formatTimesIn(note ?? '')}.
+          </p>
+        ))}
+        {of.matched.length === 0 && rules.every(isShadow) && <p class="muted">No rule matched, or nearly matched.</p>}
+        {shown.filter((it) => !isShadow(it)).map(explain)}
+        {rules.some((it) => it.clauses) && (
+          <p class="muted small">The conditions are those of catalog version {of.catalog_version}. The links open today’s rules.</p>
+        )}
+        {rules.length > RULES_SHOWN_MAX && (
+          <p class="muted">
+            These are the first {RULES_SHOWN_MAX} of {formatCount(rules.length, 'rule')}.
+          </p>
+        )}
+      </Card>
+      {shown.some(isShadow) && <Card title="Shadow rules, without effect">{shown.filter(isShadow).map(explain)}</Card>}
+    </>
   );
 }

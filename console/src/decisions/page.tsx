@@ -2,7 +2,6 @@
 import type { ComponentChildren } from 'preact';
 import { useMemo } from 'preact/hooks';
 import { api, type Schema } from '../shell/api.ts';
-import { stringify } from '../shell/json.ts';
 import { usePages } from '../shell/load.ts';
 import { navigate } from '../shell/router.ts';
 import { Button } from '../ui/controls.tsx';
@@ -11,6 +10,7 @@ import { ClearFilters, FilterFields, parametersOf } from '../ui/filters.tsx';
 import { formatTimesIn, Time } from '../ui/format.tsx';
 import { Page } from '../ui/page.tsx';
 import { Table, type Column } from '../ui/table.tsx';
+import { MessageCell, ReplyCell } from './cells.tsx';
 import './decisions.css';
 import { useKeyFilter } from './key-filter.tsx';
 import { MessageLink } from './link.tsx';
@@ -23,10 +23,10 @@ const FILTERS = Object.keys({ ...TEXTS, ...TIMES });
 
 const COLUMNS: Column<Decision>[] = [
   { title: 'Time', width: 186, cell: (it) => <Time at={it.time} millis /> },
-  { title: 'Id', width: 200, cell: (it) => <MessageLink id={it.message_id} at={it.time} client={it.client} /> },
-  { title: 'Reply', cell: (it) => it.reply && stringify(it.reply) },
-  { title: 'Matched', width: 190, cell: (it) => it.matched.join(', ') },
-  { title: 'Message', cell: (it) => it.preview },
+  { title: 'Id', width: 130, cell: (it) => <MessageLink id={it.message_id} at={it.time} client={it.client} /> },
+  { title: 'Reply', width: 170, cell: (it) => it.reply && <ReplyCell reply={it.reply} /> },
+  { title: 'Matched', width: 160, cell: (it) => it.matched.join(', ') },
+  { title: 'Message', cell: (it) => <MessageCell preview={it.preview} /> },
 ];
 
 function NoDecisions({ hint }: { hint: ComponentChildren }) {

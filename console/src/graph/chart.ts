@@ -49,7 +49,7 @@ function figuresIn(parent: string | undefined, steps: readonly Step[], frames: F
     const owner = byId.get(frame);
     // A wait and its block are one figure.
     const step = owner?.status === 'failed' ? owner : own;
-    const text = `${detail ?? ''}${optional && own?.type !== 'wait' ? ', may fail' : ''}\n${step ? stateOf(step) : ''}`;
+    const text = `${detail ?? ''}${optional && own?.type !== 'wait' ? ', may fail' : ''}\n${step ? `${stateOf(step)}\n${errorOf(step)}` : ''}`;
     const body = frames.has(frame) ? figuresIn(frame, owner?.body ?? [], frames) : [];
     return { ...figure, ...letterStep(label, text), step, body };
   });
@@ -65,6 +65,16 @@ function stateOf({ type, status, task, progress, body }: Step): string {
   ]
     .filter(Boolean)
     .join(' · ');
+}
+
+/** Longer messages are only in the details of their step. */
+const ERROR_CHARACTERS_MAX = 130;
+
+/** Returns the error message of a failed task without its leading URL. Frames and waits show their cause in other figures. */
+function errorOf({ type, status, task, body }: Step): string {
+  if (status !== 'failed' || type === 'wait' || body?.length) return '';
+  const message = task?.error?.message.replace(/^https?:\/\/\S+ /, '').replaceAll(/\s+/g, ' ') ?? '';
+  return message.length <= ERROR_CHARACTERS_MAX && message !== '[hidden]' ? message : '';
 }
 
 /** Gives the status `timed out` to each wait after whose time-out the workflow goes on, because that is no failure. */

@@ -243,7 +243,9 @@ function Views(props: { instance: Instance; steps: readonly Step[]; chart?: Char
   };
   const view = (Object.keys(views) as (keyof typeof views)[]).find((it) => it === parameter('view')) ?? 'graph';
   const named = all.find((step) => step.id === parameter('step'));
-  const selected = withInnerSteps(steps).find((step) => step.id === parameter('step')) ?? mostTelling(steps) ?? steps[0];
+  const asked = withInnerSteps(steps).find((step) => step.id === parameter('step'));
+  // The timeline needs the whole width, so it shows the details of a step only on request.
+  const selected = view === 'timeline' ? asked : (asked ?? mostTelling(steps) ?? steps[0]);
   const shown = { steps, selected, onSelect: (step: Step) => setParameters({ step: step.id, attempt: '' }) };
   return (
     <>

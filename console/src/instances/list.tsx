@@ -3,7 +3,7 @@ import { RecentActions } from '../bulk/recent.tsx';
 import { SelectedDialog, type Selected } from '../bulk/selected.tsx';
 import { FilterActionDialog } from '../bulk/start.tsx';
 import { CompensatedNotice, OptionalNotice } from '../counts/failures.tsx';
-import { api } from '../shell/api.ts';
+import { api, type Schema } from '../shell/api.ts';
 import { interrupted, useReloadOnEvents } from '../shell/events.ts';
 import { ROWS_MAX, usePages } from '../shell/load.ts';
 import { href, navigate, parameter } from '../shell/router.ts';
@@ -149,7 +149,7 @@ export function InstanceList() {
                 rowKey={(it) => it.workflow_instance_id}
                 onRowClick={(it) => navigate(['instances', it.workflow_instance_id])}
                 onEnd={list.more}
-                empty={<NoInstances filtered={Object.keys(filters).length > 0} />}
+                empty={<NoInstances filters={filters} />}
               />
             </div>
             <Count rows={rows.length} more={!!list.more} live={live} />
@@ -221,8 +221,21 @@ function Changes(props: { listed: readonly Row[]; selected: readonly Row[]; onCh
   );
 }
 
-function NoInstances({ filtered }: { filtered: boolean }) {
-  return filtered ? (
+function NoInstances({ filters }: { filters: Schema<'BulkFilter'> }) {
+  const { workflow, ended_from, failed_step, error_code } = filters;
+  // The links of a cause set these filters.
+  if (ended_from && (failed_step ?? error_code)) {
+    return (
+      <Empty title="No instance matches">
+        <p>
+          Charts count each failure, but this list shows the present state of each instance. An instance leaves its cause when it is
+          retried, erased or deleted for its age.
+        </p>
+        <a href={href(['instances'], { workflow })}>All instances{workflow && ` of ${workflow}`}</a>
+      </Empty>
+    );
+  }
+  return Object.keys(filters).length > 0 ? (
     <Empty title="No instance matches">Change or clear the filters.</Empty>
   ) : (
     <Empty title="No instances yet">

@@ -5,7 +5,7 @@ import type { Instance } from '../instances/model.ts';
 import { StepName } from '../instances/step-tables.tsx';
 import { hidesFailure, type Period, type Step } from '../instances/steps.ts';
 import { api } from '../shell/api.ts';
-import { href } from '../shell/router.ts';
+import { href, setParameters } from '../shell/router.ts';
 import { Button } from '../ui/controls.tsx';
 import { Problem } from '../ui/feedback.tsx';
 import { formatDuration, formatTime } from '../ui/format.tsx';
@@ -18,6 +18,8 @@ import { rowsOf, type Row, type Unfolding } from './timeline-rows.ts';
 
 /** Bars that are closer than this share of the axis are drawn as one. */
 const GAP_SHARE_MIN = 1 / 300;
+/** The shares of the axis at which loops.css draws a line. */
+const TICKS = [0.25, 0.5, 0.75, 1];
 const INDENT_PIXELS = 14;
 
 function Bars({ row, axis }: { row: Row; axis: Period }) {
@@ -91,8 +93,9 @@ export function Timeline({ instance, tree, steps, selected, onSelect }: StepsPro
   const axis = periodOf(instance.created_at, instance.completed_at);
   const head = (
     <span class="timeline-axis">
-      <span class="clip">{formatTime(axis.from, true)}</span>
-      <span>+ {formatDuration(lengthOf(axis))}</span>
+      {TICKS.map((share) => (
+        <span key={share}>{formatDuration(share * lengthOf(axis))}</span>
+      ))}
     </span>
   );
   const name = (row: Row) => <Name row={row} open={keys.has(row.key)} onToggle={() => toggle(row)} onSelect={onSelect} />;
@@ -105,10 +108,12 @@ export function Timeline({ instance, tree, steps, selected, onSelect }: StepsPro
   return (
     <div class="timeline stack">
       <div class="row spread">
-        <span class="row timeline-legend muted small">
+        <span class="row grow timeline-legend muted small">
           <i class="idle" /> waiting <i class="info" /> working <i class="bad" /> failed
+          <span>· from {formatTime(axis.from, true)}</span>
         </span>
         {steps.some(isLoop) && <OrderChoice value={order} />}
+        {selected && <Button onClick={() => setParameters({ step: '', attempt: '' })}>Hide the details</Button>}
       </div>
       <Problem error={error} />
       <Table

@@ -122,7 +122,7 @@ function Outcome({ trial, rules }: { trial: Schema<'Trial'>; rules: readonly str
       {refusal && <p class="callout bad">The node would refuse this message: {refusal.detail}</p>}
       <Facts of={summary} />
       {[...explained].map((it) => (
-        <Explanation key={it.rule_id} of={it} />
+        <Explanation key={it.rule_id} of={it} shadow={trial.shadows.includes(it.rule_id)} />
       ))}
       {trial.truncated && <p class="callout warn">The answer was too long, so some rules are not explained.</p>}
       {effects.length > 0 && (

@@ -1,7 +1,7 @@
 // JSON whose numbers keep all digits.
 import { parseVerbatim, stringify } from '../../../runtime/clients/typescript/src/json.ts';
 
-export { parse as parseJson, parseVerbatim, stringify } from '../../../runtime/clients/typescript/src/json.ts';
+export { Decimal, parse as parseJson, parseVerbatim, stringify } from '../../../runtime/clients/typescript/src/json.ts';
 
 export function formatJson(value: unknown): string {
   return stringify(value ?? null, 2);

@@ -1,1 +1,0 @@
-import{s as a,t as b,u as c,v as d}from"./chunk-GO5AOERV.js";import"./chunk-KCY4SWWP.js";import"./chunk-F3WI2BJZ.js";import"./chunk-6WK5ZUIJ.js";import"./chunk-Z5KXHTOX.js";export{d as CompensatedNotice,a as Failures,b as FailuresPage,c as OptionalNotice};
