@@ -3,6 +3,7 @@ package io.distric.dsl.chart;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Step;
 import io.distric.dsl.chart.ChartNode.Kind;
+import io.distric.dsl.print.ConditionPrinter;
 import io.distric.dsl.print.ExpressionPrinter;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,7 +31,7 @@ record ChartBlock(List<ChartNode> nodes, @Nullable String parent, @Nullable Inte
   }
 
   List<Integer> test(Expr condition, List<Integer> before) {
-    return sign(Kind.IF, "if " + ExpressionPrinter.print(condition), before);
+    return sign(Kind.IF, "if " + ConditionPrinter.print(condition), before);
   }
 
   /** Adds a label, and returns the block that begins there. */

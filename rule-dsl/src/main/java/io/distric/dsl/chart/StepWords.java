@@ -1,6 +1,6 @@
 package io.distric.dsl.chart;
 
-import static io.distric.dsl.print.ExpressionPrinter.print;
+import static io.distric.dsl.print.ConditionPrinter.print;
 
 import io.distric.dsl.ast.ComputedTimes;
 import io.distric.dsl.ast.Control;

@@ -12,6 +12,20 @@ import org.junit.jupiter.api.Test;
 final class FlowChartTest {
 
   @Test
+  void shouldShowWhichOperatorsBindFirst() {
+    for (String condition :
+        List.of(
+            "(input.a ?? 1) == 1",
+            "input.a or (input.b and not (input.c ?? true))",
+            "(input.a or input.b) and (input.c ?? 0) in 1..2",
+            "(input.a ?? input.b) is not missing",
+            "input.a ?? true")) {
+      String chart = chart("steps { if " + condition + " { task note: core.noop } }");
+      assertEquals("[] if " + condition, chart.lines().findFirst().orElseThrow());
+    }
+  }
+
+  @Test
   void shouldJoinOnlyTheBranchesThatGoOn() {
     assertEquals(
         """
