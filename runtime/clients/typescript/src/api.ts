@@ -2585,9 +2585,9 @@ export interface components {
                 points: number;
                 total: number;
             }[];
-            /** @description empty if the rule has none; present together with clauses */
+            /** @description empty if the rule has none; only for a stored message whose catalog version is stored */
             title?: string;
-            /** @description whether a match has no effects; present together with clauses */
+            /** @description whether a match has no effects; only for a stored message whose catalog version is stored */
             shadow?: boolean;
             /** @description the lines of the condition as it was; only for up to 100 rules of a stored message whose catalog version is stored */
             clauses?: {

@@ -178,6 +178,12 @@ public final class Explainer {
     return details;
   }
 
+  /** Returns the details of a rule, which must exist, without its clauses. */
+  public RuleDetails heading(String ruleId) {
+    Rule rule = Objects.requireNonNull(rules.get(ruleId), ruleId);
+    return new RuleDetails(rule.title(), rule.shadow(), null);
+  }
+
   private List<RuleDetails.Clause> clauses(
       Rule rule, @Nullable RuleVariables names, int messageBytes) {
     if (names == null) {
@@ -200,6 +206,20 @@ public final class Explainer {
         .filter(Explanation::nearMiss)
         .sorted(Comparator.comparingInt(Explanation::held).reversed())
         .toList();
+  }
+
+  /**
+   * Returns the near misses, and then the rules that hold in part but lack a value. One missing
+   * field can fail several conditions, for example as the key of a window.
+   */
+  public static List<Explanation> closest(List<Explanation> all) {
+    List<Explanation> closest = new ArrayList<>(nearMisses(all));
+    all.stream()
+        .filter(
+            it -> it.outcome() == Explanation.Outcome.CONDITION && it.held() > 0 && it.failed() > 1)
+        .filter(it -> it.values().stream().anyMatch(seen -> seen.value() instanceof Value.Missing))
+        .forEach(closest::add);
+    return closest;
   }
 
   /** Gives {@code observer} the id of each explained rule, and the names that the rule sees. */

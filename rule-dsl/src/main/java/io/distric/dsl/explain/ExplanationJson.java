@@ -25,14 +25,8 @@ public final class ExplanationJson {
    * @param nearMax maximum number of near misses
    */
   public static String brief(List<Explanation> explained, int nearMax) {
-    return brief(explained, nearMax, Map.of());
-  }
-
-  /** Writes matching rules and near misses with their {@link Explainer#details details}. */
-  public static String brief(
-      List<Explanation> explained, int nearMax, Map<String, RuleDetails> details) {
     List<Explanation> near = Explainer.nearMisses(explained).stream().limit(nearMax).toList();
-    return text(explained.stream().filter(e -> e.matched() || near.contains(e)).toList(), details);
+    return text(explained.stream().filter(e -> e.matched() || near.contains(e)).toList());
   }
 
   /** Writes all explanations in their order, and the ids of near misses. */
@@ -90,8 +84,10 @@ public final class ExplanationJson {
     if (details != null) {
       fields.put("title", new Text(details.title()));
       fields.put("shadow", Value.Bool.of(details.shadow()));
-      fields.put(
-          "clauses", new Items(details.clauses().stream().map(ExplanationJson::of).toList()));
+      if (details.clauses() != null) {
+        fields.put(
+            "clauses", new Items(details.clauses().stream().map(ExplanationJson::of).toList()));
+      }
     }
     return new Fields(fields);
   }

@@ -8,12 +8,12 @@ import org.jspecify.annotations.Nullable;
  *
  * @param title may be empty
  * @param shadow whether a match has no effects
- * @param clauses the variables, conditions and exceptions, with macros expanded
+ * @param clauses the variables, conditions and exceptions, with macros expanded; null if left out
  */
-public record RuleDetails(String title, boolean shadow, List<Clause> clauses) {
+public record RuleDetails(String title, boolean shadow, @Nullable List<Clause> clauses) {
 
   public RuleDetails {
-    clauses = List.copyOf(clauses);
+    clauses = clauses == null ? null : List.copyOf(clauses);
   }
 
   /**

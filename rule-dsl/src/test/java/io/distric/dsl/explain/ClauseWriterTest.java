@@ -13,6 +13,7 @@ import io.distric.dsl.read.SourceReader;
 import io.distric.dsl.source.SourceText;
 import io.distric.dsl.window.Facts;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,6 +38,8 @@ class ClauseWriterTest {
         "when a > LIMIT | when a{5} > LIMIT{3}",
         "when a > 9 and (b or a in 1..7) | !when a{5} > 9; and (b{missing} or a{5} in 1..7)",
         "when not (a > 9 or c in [\"FR\"]) | when not (a{5} > 9 or c{\"DE\"} in [\"FR\"])",
+        "when (b ?? 1) == 1 | when (b ?? 1){1} == 1",
+        "when a > 9 or a > 1 and a < 7 | when a{5} > 9 or (a{5} > 1 and a{5} < 7)",
         "when is_even(a) | !when (a % 2){1} == 0",
         "let a = a * 2  when a > 9 | let a = (a * 2){10}; when a{10} > 9",
         "when a > 1  except \"home\" c is present | when a{5} > 1; !except c{\"DE\"} is present",
@@ -83,7 +86,7 @@ class ClauseWriterTest {
             model, new MatcherCompiler(DecoderLimits.STANDARD).compile(model, 1), Dialects.NONE);
     List<Explanation> explained = List.of(explainer.one("r", MESSAGE, 0, null));
     return explainer.details(explained, MESSAGE, 0, null, Facts.NONE).values().stream()
-        .flatMap(it -> it.clauses().stream())
+        .flatMap(it -> Objects.requireNonNull(it.clauses()).stream())
         .map(ClauseWriterTest::line)
         .collect(Collectors.joining("; "));
   }

@@ -21,6 +21,7 @@ import io.distric.dsl.window.Facts;
 import io.distric.dsl.window.WindowHasher;
 import java.lang.ref.SoftReference;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -159,7 +160,7 @@ public final class MessageExplainer {
 
   /**
    * Returns the details of the rules in a result of {@link #explain}. Matches and near misses come
-   * first within the limit. Empty if the rules of that time are not stored.
+   * first within the limit for clauses. Empty if the rules of that time are not stored.
    */
   public Map<String, RuleDetails> details(
       Event.MessageAccepted accepted, Event.KeptMessage kept, Facts facts, List<Explanation> rules)
@@ -174,12 +175,16 @@ public final class MessageExplainer {
       used.explainer.excuse(kept.changes().lost());
       List<Explanation> matches = rules.stream().filter(Explanation::matched).toList();
       List<Explanation> first =
-          Stream.of(matches, Explainer.nearMisses(rules), rules)
+          Stream.of(matches, Explainer.closest(rules), rules)
               .flatMap(List::stream)
               .distinct()
               .limit(DETAILED_RULES_MAX)
               .toList();
-      return used.explainer.details(first, asSent(kept), kept.receivedAt(), kept.type(), facts);
+      Map<String, RuleDetails> details =
+          new HashMap<>(
+              used.explainer.details(first, asSent(kept), kept.receivedAt(), kept.type(), facts));
+      rules.forEach(it -> details.computeIfAbsent(it.ruleId(), used.explainer::heading));
+      return details;
     } finally {
       lock.unlock();
     }

@@ -147,6 +147,42 @@ final class PastMessagesTest {
           """;
       assertEquals(0, exit, console::err);
       assertTrue(console.out().contains(expected), console::out);
+      assertFalse(console.out().contains("it is a shadow rule"), console::out);
+    }
+  }
+
+  @Test
+  void shouldShowARuleThatLacksTheKeyOfItsWindowAndMarkEveryShadowRule() throws Exception {
+    try (LocalNode node = LocalNode.start(dir, CATALOG)) {
+      // given
+      StringBuilder rules =
+          new StringBuilder(
+              """
+              window per_card { key card  over 1h }
+              rule allow { priority 1  when card != "" and amount > 0 and per_card.count <= 5  stop }
+              rule deny { when amount is present  emit "denied" }
+              """);
+      for (int i = 0; i < 101; i++) {
+        rules.append("rule s%d { shadow true  when a == %d and b  emit \"x\" } ".formatted(i, i));
+      }
+      byte[] source = rules.toString().getBytes(UTF_8);
+      assertEquals(200, node.post("/api/v1/catalog", "text/x-distric", source).statusCode());
+
+      // when
+      assertEquals(202, node.send("{\"message_id\":\"m-1\",\"amount\":5}").statusCode());
+
+      // then
+      JsonObject brief = explained(node, "m-1", "");
+      assertTrue(reason(brief, "allow").contains("card is missing"), brief::encode);
+      assertEquals(102, brief.getInteger("rules_omitted"));
+      assertEquals(
+          101,
+          explained(node, "m-1", "?all=true")
+              .getJsonObject("explain")
+              .getJsonArray("rules")
+              .stream()
+              .filter(it -> ((JsonObject) it).getBoolean("shadow"))
+              .count());
     }
   }
 

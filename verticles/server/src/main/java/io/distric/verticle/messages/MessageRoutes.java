@@ -8,6 +8,7 @@ import io.distric.catalog.MessageExplainer.Explained;
 import io.distric.codec.JsonText;
 import io.distric.config.NodeConfig;
 import io.distric.dsl.explain.Explainer;
+import io.distric.dsl.explain.Explanation;
 import io.distric.dsl.explain.ExplanationJson;
 import io.distric.dsl.explain.RuleDetails;
 import io.distric.dsl.match.MalformedMessage;
@@ -231,13 +232,12 @@ final class MessageRoutes implements Routes {
     out.name("as_then").bool(explained.asThen()).endObject();
     out.name("agrees").bool(explained.agrees());
     out.name("values_missing").bool(explained.valuesMissing());
-    String explanation =
-        all
-            ? ExplanationJson.text(explained.rules(), details)
-            : ExplanationJson.brief(explained.rules(), NEAR_MISSES_MAX, details);
-    long unmatched = explained.rules().stream().filter(it -> !it.matched()).count();
-    int near = Math.min(NEAR_MISSES_MAX, Explainer.nearMisses(explained.rules()).size());
-    out.name("rules_omitted").number(all ? 0 : unmatched - near);
+    List<Explanation> near =
+        Explainer.closest(explained.rules()).stream().limit(NEAR_MISSES_MAX).toList();
+    List<Explanation> shown =
+        explained.rules().stream().filter(it -> all || it.matched() || near.contains(it)).toList();
+    String explanation = ExplanationJson.text(shown, details);
+    out.name("rules_omitted").number(explained.rules().size() - shown.size());
     out.name("explain").raw(explanation.getBytes(StandardCharsets.UTF_8));
     return out;
   }
