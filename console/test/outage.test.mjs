@@ -100,9 +100,11 @@ test('begins the charts with the first counts, and draws the bars to their scale
   assert.ok(title.endsWith(`: ${Math.round((scale[0] * percent) / 100)} matched`), title);
 });
 
-test('looks further back after a day without counts', async (t) => {
+test('looks further back after a day without counts, and chooses again after a click', async (t) => {
+  let idle = true;
   const page = await open(t, 'versions');
   await page.route(/counts\?.*minutes=(1440|43200)&/, (route) => {
+    if (!idle) return route.continue();
     const bar_minutes = Number(new URL(route.request().url()).searchParams.get('bar_minutes'));
     const totals = bar_minutes === 60 ? { failed: [0, 1, ...Array(60).fill(0)] } : {};
     return route.fulfill({ json: { bar_minutes, totals } });
@@ -113,6 +115,21 @@ test('looks further back after a day without counts', async (t) => {
   await see(page, 'Failures in the last 3 days');
   await see(page, 'per 3 hours');
   await picture(page, 'outage-days');
+  idle = false;
+  await button(page, 'Auto: 3 days').click();
+  await see(page, /Failures in the last \d+ minutes/);
+});
+
+test('chooses the period of a workflow by its own counts', async (t) => {
+  const page = await open(t, 'failures');
+  await see(page, /Auto: \d+ minutes/);
+  const json = { bar_minutes: 1, totals: { failed: Array(90).fill(1) } };
+  await page.route(/counts\?.*workflow=sale&minutes=1440&/, (route) => route.fulfill({ json }));
+
+  await visit(page, 'failures?workflow=sale');
+
+  await see(page, 'Auto: 2 hours');
+  await see(page, 'Failures in the last 2 hours');
 });
 
 test('separates the dead letters of one error code, and acts only on the chosen cause', async (t) => {

@@ -53,7 +53,7 @@ test('shows an order whose payment provider is down', async (t) => {
   await button(page, 'Unfold stock').click();
   assert.ok((await page.locator('.bars').first().boundingBox()).width > 640);
   await assertAccessible(page);
-  await picture(page, 'timeline');
+  await picture(page, 'demo-timeline');
 });
 
 test('shows 1 000 workers without scrolling, and moves between them with the arrow keys', async (t) => {

@@ -82,7 +82,7 @@ export function Failures({ workflow, limit }: { workflow?: string; limit: number
       `${limit} of ${formatCount(all)} causes`
     );
   return (
-    <Card title={`Failures in ${periodText()}`} actions={all > limit && more}>
+    <Card title={`Failures in ${periodText({ workflow })}`} actions={all > limit && more}>
       <Loaded from={load}>
         {(of) =>
           of.series.length === 0 ? (
@@ -107,7 +107,7 @@ export function FailuresPage() {
       title={workflow ? `Failures of ${workflow}` : 'Failures'}
       parent={{ title: 'Workflows', href: href(['workflows']) }}
       description="Each failure counts, also after a retry. Select a cause or a bar to list its instances."
-      actions={<PeriodChoice />}
+      actions={<PeriodChoice workflow={workflow} />}
     >
       <EndChart workflow={workflow} />
       <Failures workflow={workflow} limit={CAUSES_MAX} />
@@ -124,7 +124,7 @@ export function OptionalNotice({ workflow }: { workflow?: string }) {
   const named = names.slice(0, NAMED_WORKFLOWS_MAX).join(', ') + (names.length > NAMED_WORKFLOWS_MAX ? ' and others' : '');
   return (
     <p class="callout warn">
-      {formatCount(count, 'optional step')} {named && `of ${named} `}failed in {periodText()}.{' '}
+      {formatCount(count, 'optional step')} {named && `of ${named} `}failed in {periodText({ workflow })}.{' '}
       <a class="underlined" href={href(['failures'], { workflow })}>
         See why
       </a>
@@ -139,7 +139,7 @@ export function CompensatedNotice({ workflow }: { workflow?: string }) {
   return (
     <div class="row callout violet">
       <span>
-        Not listed here: {formatCount(count, 'instance')} failed and got compensated in {periodText()}.
+        Not listed here: {formatCount(count, 'instance')} failed and got compensated in {periodText({ workflow })}.
       </span>
       <a class="button" href={href(['failures'], { workflow })}>
         See the causes

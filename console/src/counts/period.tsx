@@ -5,7 +5,7 @@ import { useLoad } from '../shell/load.ts';
 import { parameter, setParameters } from '../shell/router.ts';
 import { identity } from '../shell/session.ts';
 import { Choice } from '../ui/controls.tsx';
-import { barMinutes, DAY, HOUR, lengthText, minutesWithCounts, MONTH, wholeUnits } from './scale.ts';
+import { automaticLength, barMinutes, DAY, HOUR, lengthText, minutesWithCounts, MONTH } from './scale.ts';
 
 export type Counts = Schema<'CountsOverTime'>;
 export type Series = Schema<'CountSeries'>;
@@ -30,57 +30,82 @@ function period(): Period {
   return chosen;
 }
 
-/** The automatic period keeps its beginning, by the browser's clock, until it has its maximum length. */
+/** Each rule and each workflow has its own automatic period. */
+interface Subject {
+  readonly rule?: string;
+  readonly workflow?: string;
+}
+
+const keyOf = ({ rule = '', workflow = '' }: Subject) => `${rule}/${workflow}`;
+
+/** The automatic period keeps its beginning until it has its maximum length. */
 interface Beginning {
-  readonly time: number;
+  readonly askedAt: number;
+  /** The minutes since the first count, by the node's clock. */
+  readonly used: number;
   readonly minutesMax: number;
 }
 
-let beginning: Promise<Beginning> | undefined;
-identity.subscribe(() => (beginning = undefined));
-const automaticMinutes = signal(DAY);
+const beginnings = signal(new Map<string, Promise<Beginning>>());
+identity.subscribe(() => beginnings.peek().clear());
+const automaticMinutes = signal<Readonly<Record<string, number>>>({});
 
 /** Finds the first count of the last day. After a day without counts, finds the first one of the last month. */
-async function findBeginning(): Promise<Beginning> {
-  // The last bar ends with the current minute.
-  const end = Math.ceil(Date.now() / 60_000) * 60_000;
-  const kinds: Counted[] = identity.value?.scope?.workflows ? ['ends', 'failures'] : ['matches', 'ends', 'failures'];
+async function findBeginning({ rule, workflow }: Subject): Promise<Beginning> {
+  const askedAt = Date.now();
+  const kinds: Counted[] = rule ? [] : ['ends', 'failures'];
+  if (!workflow && !identity.value?.scope?.workflows) kinds.push('matches');
   for (const [minutes, bar_minutes] of [[DAY, 1], [MONTH, HOUR]] as const) {
-    const all = await Promise.all(kinds.map((of) => api('get', '/api/v1/counts', { query: { of, minutes, bar_minutes, limit: 1 } })));
+    const query = { rule, workflow, minutes, bar_minutes, limit: 1 };
+    const all = await Promise.all(kinds.map((of) => api('get', '/api/v1/counts', { query: { of, ...query } })));
     const used = Math.max(...all.map(minutesWithCounts));
-    if (used > 0) return { time: end - used * 60_000, minutesMax: minutes };
+    if (used > 0) return { askedAt, used, minutesMax: minutes };
   }
-  return { time: end - 60_000, minutesMax: DAY };
+  return { askedAt, used: 1, minutesMax: DAY };
 }
 
-async function readAutomaticMinutes(): Promise<number> {
+async function readAutomaticMinutes(subject: Subject): Promise<number> {
+  const key = keyOf(subject);
+  const known = beginnings.value;
+  const beginning = known.get(key) ?? findBeginning(subject);
+  known.set(key, beginning);
   try {
-    const { time, minutesMax } = await (beginning ??= findBeginning());
-    return (automaticMinutes.value = Math.min(minutesMax, wholeUnits((Date.now() - time) / 60_000)));
+    const { askedAt, used, minutesMax } = await beginning;
+    const minutes = Math.min(minutesMax, automaticLength(used, Date.now() - askedAt));
+    if (known === beginnings.value && automaticMinutes.value[key] !== minutes) {
+      automaticMinutes.value = { ...automaticMinutes.value, [key]: minutes };
+    }
+    return minutes;
   } catch (error) {
-    beginning = undefined;
+    known.delete(key);
     throw error;
   }
 }
 
-const minutesOf = (name: Period) => (name === 'auto' ? automaticMinutes.value : PERIODS[name]);
+const minutesOf = (name: Period, subject: Subject) => (name === 'auto' ? (automaticMinutes.value[keyOf(subject)] ?? DAY) : PERIODS[name]);
 
 /** Returns words such as `the last 7 days`. */
-export const periodText = () => `the last ${lengthText(minutesOf(period())).replace(/^1 /, '')}`;
+export const periodText = (subject: Subject = {}) => `the last ${lengthText(minutesOf(period(), subject)).replace(/^1 /, '')}`;
 
-export function PeriodChoice() {
-  const fixed = Object.fromEntries(Object.entries(PERIODS).map(([name, minutes]) => [name, lengthText(minutes)]));
-  const options: Record<string, string> = { auto: 'Auto', ...fixed };
-  return <Choice label="Period" options={options} value={period()} onChange={(it) => setParameters({ period: it })} />;
+function choose(name: string): void {
+  if (name === 'auto') beginnings.value = new Map();
+  setParameters({ period: name });
 }
 
-export function useCounts(of: Counted, filter: { rule?: string; workflow?: string; limit?: number }) {
+export function PeriodChoice(subject: Subject) {
+  const minutes = period() === 'auto' && automaticMinutes.value[keyOf(subject)];
+  const fixed = Object.fromEntries(Object.entries(PERIODS).map(([name, minutes]) => [name, lengthText(minutes)]));
+  const options: Record<string, string> = { auto: minutes ? `Auto: ${lengthText(minutes)}` : 'Auto', ...fixed };
+  return <Choice label="Period" options={options} value={period()} onChange={choose} />;
+}
+
+export function useCounts(of: Counted, filter: Subject & { limit?: number }) {
   const name = period();
   async function read() {
-    const minutes = name === 'auto' ? await readAutomaticMinutes() : PERIODS[name];
+    const minutes = name === 'auto' ? await readAutomaticMinutes(filter) : PERIODS[name];
     return api('get', '/api/v1/counts', { query: { of, minutes, bar_minutes: barMinutes(minutes), ...filter } });
   }
-  return useLoad(read, [of, name, JSON.stringify(filter)], minutesOf(name) > DAY ? LONG_READ_MILLIS : READ_MILLIS);
+  return useLoad(read, [of, name, JSON.stringify(filter), beginnings.value], minutesOf(name, filter) > DAY ? LONG_READ_MILLIS : READ_MILLIS);
 }
 
 export const sum = (numbers: readonly number[] = []) => numbers.reduce((total, it) => total + it, 0);

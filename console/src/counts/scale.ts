@@ -22,10 +22,16 @@ function unitOf(minutes: number): readonly [number, string] {
 }
 
 /** Rounds up to whole minutes, hours or days. */
-export function wholeUnits(minutes: number): number {
+function wholeUnits(minutes: number): number {
   const [unit] = unitOf(minutes);
   return unit * Math.max(1, Math.ceil(minutes / unit));
 }
+
+/** The time that a request may take to reach the node. */
+const TRAVEL_MILLIS = 10_000;
+
+/** Returns a period that still covers the minutes that had counts a while ago. The node's minute can end at any moment. */
+export const automaticLength = (used: number, millisAgo: number) => wholeUnits(used + Math.ceil((millisAgo + TRAVEL_MILLIS) / 60_000));
 
 export function lengthText(minutes: number): string {
   const [unit, word] = unitOf(minutes);

@@ -1,7 +1,7 @@
 // A message and its reply, each in one line.
 import { stringify } from '../shell/json.ts';
 import { Badge, type Tone } from '../ui/status.tsx';
-import { mainFields, readPreview, type MainField } from './fields.ts';
+import { mainFields, outcomeOf, readPreview, type MainField } from './fields.ts';
 
 const USUAL_OUTCOMES: readonly (readonly [RegExp, Tone])[] = [
   [/^(allow(ed)?|accept(ed)?|approved?|pass(ed)?|ok)$/i, 'good'],
@@ -28,20 +28,21 @@ function field({ name, text }: MainField, index: number) {
 }
 
 export function MessageCell({ preview }: { preview: string }) {
-  const fields = mainFields(readPreview(preview));
+  const fields = mainFields(readPreview(preview), preview.endsWith('…'));
   return (
     <span class="main-fields" title={preview}>
-      {fields.length === 0 ? preview : [...fields.map(field), preview.endsWith('…') && '…']}
+      {fields.length === 0 ? preview : fields.map(field)}
     </span>
   );
 }
 
 export function ReplyCell({ reply }: { reply: object }) {
   const fields = mainFields(reply);
-  const main = fields.find((it) => it.isWord);
+  const main = outcomeOf(fields);
   const outcome = main && (/^(true|false|yes|no)$/.test(main.text) ? `${main.name}: ${main.text}` : main.text);
   return (
     <span class="main-fields" title={stringify(reply)}>
+      {fields.length === 0 && stringify(reply)}
       {outcome && <Badge tone={toneOf(outcome)}>{outcome}</Badge>} {fields.filter((it) => it !== main).map(field)}
     </span>
   );

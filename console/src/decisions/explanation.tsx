@@ -20,7 +20,7 @@ export function Explanation({ of, shadow }: { of: Explained; shadow: boolean }) 
     <div class="explanation">
       <div class="row">
         {of.matched ? match : <Badge>no match</Badge>}
-        {of.title && <span class="strong">{of.title}</span>}
+        {of.title && <span class={of.matched ? 'strong' : 'muted'}>{of.title}</span>}
         <a class="underlined" href={itemLink('rule', of.rule_id)} title="Open the rule as it is today">
           {of.rule_id}
         </a>

@@ -67,14 +67,20 @@ function stateOf({ type, status, task, progress, body }: Step): string {
     .join(' · ');
 }
 
-/** Longer messages are only in the details of their step. */
+/** Longer messages are whole only in the details of their step. */
 const ERROR_CHARACTERS_MAX = 130;
 
 /** Returns the error message of a failed task without its leading URL. Frames and waits show their cause in other figures. */
 function errorOf({ type, status, task, body }: Step): string {
   if (status !== 'failed' || type === 'wait' || body?.length) return '';
   const message = task?.error?.message.replace(/^https?:\/\/\S+ /, '').replaceAll(/\s+/g, ' ') ?? '';
-  return message.length <= ERROR_CHARACTERS_MAX && message !== '[hidden]' ? message : '';
+  return message === '[hidden]' ? '' : shortError(message);
+}
+
+/** Cuts a long message after its first clause, or else at the limit. */
+export function shortError(message: string): string {
+  if (message.length <= ERROR_CHARACTERS_MAX) return message;
+  return `${message.slice(0, ERROR_CHARACTERS_MAX - 2).replace(/[.,:;] .*/, '')} …`;
 }
 
 /** Gives the status `timed out` to each wait after whose time-out the workflow goes on, because that is no failure. */

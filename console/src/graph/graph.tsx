@@ -31,7 +31,7 @@ const ICONS = new Map<string, IconName>([
   ['foreach', 'retry'],
   ['repeat', 'retry'],
   ['fail', 'cross'],
-  ['finish', 'check'],
+  ['finish', 'flag'],
   ['detached', 'steps'],
   ['workflow', 'steps'],
 ]);

@@ -27,7 +27,7 @@ export function Matches({ rule }: { rule: string }) {
         found && (
           <>
             <div class="row">
-              <PeriodChoice />
+              <PeriodChoice rule={rule} />
             </div>
             <MatchChart rule={rule} shadow={found.shadow} />
             {found.shadow ? (

@@ -25,6 +25,7 @@ const PATHS = {
   check: 'M3 8.5l3.5 3.5L13 4.5',
   cross: 'M4 4l8 8M12 4l-8 8',
   stop: `${CIRCLE}M4 12l8-8`,
+  flag: 'M4 14V2.5h8.5l-2 3 2 3H4',
   skip: 'M3.5 4l4 4-4 4M8.5 4l4 4-4 4',
   fit: 'M2.5 6V2.5H6M10 2.5h3.5V6M13.5 10v3.5H10M6 13.5H2.5V10',
   copy: 'M5.5 5.5h8v8h-8zM10.5 3V2.5h-8v8H3',

@@ -1,1 +1,0 @@
-import{s as a,t as b,u as c,v as d}from"./chunk-ABL7KJTZ.js";import"./chunk-OYMX5YCT.js";import"./chunk-JWKNFTVR.js";import"./chunk-VW54S43I.js";import"./chunk-BTI23VKP.js";export{d as CompensatedNotice,a as Failures,b as FailuresPage,c as OptionalNotice};
