@@ -17,7 +17,7 @@ def record(run: Run, name: str, turns: list[loads.Turn]) -> None:
 
 def measure_messages(run: Run, name: str, cluster: Cluster) -> None:
     messages = catalogs.mixed_messages(run)
-    for kind, options, warmup in ("single", SINGLE, 12), ("batch", loads.IN_BATCHES, 4):
+    for kind, options, warmup in ("single", SINGLE, 60), ("batch", loads.IN_BATCHES, 20):
         with loads.flood(run, cluster, messages, options, loads.answered) as flood:
             record(run, f"{name}_{kind}", flood.turns(warmup, count=3, seconds=1.5))
 
