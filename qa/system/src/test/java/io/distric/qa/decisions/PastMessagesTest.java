@@ -147,7 +147,7 @@ final class PastMessagesTest {
           """;
       assertEquals(0, exit, console::err);
       assertTrue(console.out().contains(expected), console::out);
-      assertFalse(console.out().contains("it is a shadow rule"), console::out);
+      assertTrue(console.out().contains("it is a shadow rule"), console::out);
     }
   }
 

@@ -269,12 +269,8 @@ public final class ExplainCommand implements CliCommand {
         .getJsonArray("notes", new JsonArray())
         .forEach(note -> terminal.print("note: " + note));
     terminal.print("");
-    JsonObject rules = explained.getJsonObject("explain");
-    MatchedClauses.print(terminal, rules);
-    JsonObject table = all || rule != null ? rules : MatchedClauses.remaining(rules);
-    if (!table.getJsonArray("rules", new JsonArray()).isEmpty()) {
-      ExplanationText.of(table).print(terminal, rule == null);
-    }
+    MatchedClauses.print(terminal, explained.getJsonObject("explain"));
+    ExplanationText.of(explained.getJsonObject("explain")).print(terminal, rule == null);
     printLimits(terminal, explained);
     return ExitCode.OK;
   }

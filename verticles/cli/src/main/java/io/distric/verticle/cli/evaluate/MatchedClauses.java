@@ -4,27 +4,11 @@ import io.distric.verticle.cli.session.Terminal;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
-import java.util.regex.Pattern;
 
 /** Prints the conditions of the rules that have matched a past message, with their values. */
 final class MatchedClauses {
 
-  private static final Pattern BARE_MATCH =
-      Pattern.compile("all conditions hold(; it is a shadow rule, so its actions do not run)?");
-
   private MatchedClauses() {}
-
-  /** Leaves out the matches whose reason adds nothing to their printed clauses. */
-  static JsonObject remaining(JsonObject explained) {
-    List<JsonObject> rules =
-        objects(explained, "rules").stream()
-            .filter(
-                it ->
-                    !it.containsKey("clauses")
-                        || !BARE_MATCH.matcher(it.getString("reason")).matches())
-            .toList();
-    return explained.copy().put("rules", new JsonArray(rules));
-  }
 
   /** Prints nothing if the node has sent no clauses. */
   static void print(Terminal terminal, JsonObject explained) {
