@@ -4,7 +4,7 @@ import { after, before, test } from 'node:test';
 import { flaws, labels } from './drawing.mjs';
 import { assertAccessible, link, openConsole, picture, see, startBrowser, startNode, until, visit } from './harness.mjs';
 
-const CONDITION = 'if input.amount > 5000 and input.id != "a-regular-customer" or input.amount > 20000';
+const CONDITION = 'if (input.amount > 5000 and input.id != "a-regular-customer") or input.amount > 20000';
 const CATALOG = `
 workflow order {
   input { id: string  amount: decimal }
