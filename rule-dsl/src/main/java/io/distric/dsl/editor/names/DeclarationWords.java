@@ -119,7 +119,7 @@ record DeclarationWords(FileWords words, NameGraph graph, PossibleSchemas schema
         case ON -> {}
         case FAIL_IF -> {
           ExpressionWords scope = scope(name, Set.of());
-          scope.withResult(() -> scope.read(setting.value()));
+          scope.withResult(Name.UNKNOWN, () -> scope.read(setting.value()));
         }
         // Their words, such as "day" and "none", are no fields.
         case OVER, VERIFY, AUTH -> scope(name, Set.of()).read(setting.value());

@@ -3,6 +3,7 @@ package io.distric.dsl.editor.names;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Options;
 import io.distric.dsl.ast.Schema;
+import io.distric.dsl.ast.Test.Expectation.Always;
 import io.distric.dsl.editor.names.Name.Kind;
 import io.distric.dsl.expand.SubExpressions;
 import io.distric.dsl.task.FailIf;
@@ -32,7 +33,8 @@ final class ExpressionWords {
   private final Name owner;
   private final Set<Name> message;
   private final Map<String, Name> locals = new HashMap<>();
-  private boolean hasResult;
+  private Set<Name> result = Set.of();
+  private boolean hasWorkflows;
 
   /**
    * Creates a scope without local names.
@@ -66,11 +68,15 @@ final class ExpressionWords {
   }
 
   void read(Options options) {
+    read(options, Name.UNKNOWN);
+  }
+
+  void read(Options options, Name taskResult) {
     options.affinity().ifPresent(this::read);
     options.idempotencyKey().ifPresent(this::read);
     for (Expr.Entry option : options.more()) {
       if (option.key().equals(FailIf.OPTION)) {
-        withResult(() -> read(List.of(option)));
+        withResult(taskResult, () -> read(List.of(option)));
       } else {
         read(List.of(option));
       }
@@ -78,10 +84,17 @@ final class ExpressionWords {
   }
 
   /** In {@code fail_if}, the name {@code result} hides a step or constant with this name. */
-  void withResult(Runnable body) {
-    hasResult = true;
+  void withResult(Name value, Runnable body) {
+    result = Set.of(value);
     body.run();
-    hasResult = false;
+    result = Set.of();
+  }
+
+  /** In the condition of {@code always}, a path can begin with a workflow. */
+  void readAlways(Expr condition) {
+    hasWorkflows = true;
+    read(condition);
+    hasWorkflows = false;
   }
 
   void assign(List<Expr.Entry> entries, Set<Name> targets) {
@@ -145,6 +158,7 @@ final class ExpressionWords {
         read(map.entries());
         yield map.entries().isEmpty() ? Set.of() : UNKNOWN;
       }
+      case Expr.Path path when beginsWithWorkflow(path) -> ofWorkflow(path);
       case Expr.Path path -> below(head(path.head()), path);
       case Expr.Element element -> head(element.name());
       case Expr.Member member -> words.member(values(member.target()), member.name());
@@ -195,8 +209,24 @@ final class ExpressionWords {
     }
   }
 
+  private boolean beginsWithWorkflow(Expr.Path path) {
+    return hasWorkflows
+        && path.segments().size() > 1
+        && graph.isDeclared(Name.of(Kind.WORKFLOW, path.head()));
+  }
+
+  /** Reads a count such as {@code order.failed}, or a step as in {@code order.ship.runs}. */
+  private Set<Name> ofWorkflow(Expr.Path path) {
+    Name workflow = words.use(Kind.WORKFLOW, path.head());
+    return below(path.segments().size() > 2 ? Set.of(workflow.runs()) : UNKNOWN, path);
+  }
+
   private Set<Name> head(String text) {
-    if (hasResult && text.equals(FailIf.RESULT)) {
+    if (!result.isEmpty() && text.equals(FailIf.RESULT)) {
+      words.skip(text);
+      return result;
+    }
+    if (hasWorkflows && text.equals(Always.REPLIES) && !locals.containsKey(text)) {
       words.skip(text);
       return UNKNOWN;
     }

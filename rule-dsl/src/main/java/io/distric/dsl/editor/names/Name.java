@@ -108,6 +108,11 @@ record Name(Kind kind, String text, @Nullable Name owner) {
     return part(Kind.VARIABLE, "outcome");
   }
 
+  /** What {@code always} can read of this workflow or step. */
+  Name runs() {
+    return part(Kind.VALUE, "runs");
+  }
+
   Name result() {
     return part(Kind.VALUE, "result");
   }

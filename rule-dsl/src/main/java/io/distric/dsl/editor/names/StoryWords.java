@@ -4,8 +4,6 @@ import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Test;
 import io.distric.dsl.ast.Test.Expectation;
 import io.distric.dsl.editor.names.Name.Kind;
-import io.distric.dsl.expand.ExpressionRewriter;
-import io.distric.dsl.value.Value;
 import java.util.LinkedHashSet;
 import java.util.Optional;
 import java.util.Set;
@@ -111,11 +109,11 @@ record StoryWords(FileWords words, NameGraph graph, PossibleSchemas schemas) {
         .findFirst();
   }
 
-  /** Adds the words before and after the last dot. */
+  /** Adds the words before and after the last dot. Without a dot, both are empty. */
   private void dotted(String text, Optional<Name> step, Set<Name> otherMeanings) {
     int dot = text.lastIndexOf('.');
     part(text.substring(0, Math.max(0, dot)), step.map(Name::owner), otherMeanings);
-    part(text.substring(dot + 1), step, otherMeanings);
+    part(dot < 0 ? "" : text.substring(dot + 1), step, otherMeanings);
   }
 
   private void part(String text, Optional<Name> name, Set<Name> otherMeanings) {
@@ -157,25 +155,10 @@ record StoryWords(FileWords words, NameGraph graph, PossibleSchemas schemas) {
         scope.read(request.values());
       }
       case Expectation.Never never -> expect(never.action(), scope);
-      case Expectation.Always always -> scope.read(withoutSteps(always.condition()));
+      case Expectation.Always always -> scope.readAlways(always.condition());
       case Expectation.Accept accept -> accepted(accept);
       case Expectation.Holds holds -> scope.read(holds.condition());
     }
-  }
-
-  /** Notes the workflows and steps in a condition, and returns the rest of it. */
-  private Expr withoutSteps(Expr expr) {
-    if (!(expr instanceof Expr.Path path
-        && path.segments().size() > 1
-        && graph.isDeclared(Name.of(Kind.WORKFLOW, path.head())))) {
-      return ExpressionRewriter.parts(expr, this::withoutSteps);
-    }
-    Name workflow = workflow(path.head());
-    if (path.segments().size() > 2
-        && path.segments().get(1) instanceof Expr.Segment.Name(String step)) {
-      words.use(workflow.part(Kind.STEP, step));
-    }
-    return new Expr.Literal(Value.Null.NULL, expr.span());
   }
 
   private void accepted(Expectation.Accept accept) {
@@ -185,8 +168,10 @@ record StoryWords(FileWords words, NameGraph graph, PossibleSchemas schemas) {
         accept.check() == Test.Check.INVALID
             || accept.check() == Test.Check.RACE
             || !graph.isDeclared(Name.of(Kind.WORKFLOW, subject));
-    if (step(subject).isPresent()) {
-      dotted(subject, step(subject), Set.of());
+    Optional<Name> step = step(subject);
+    dotted(subject, step, Set.of());
+    if (step.isPresent()) {
+      words.skip(subject);
     } else if (isOfRule && graph.isDeclared(rule)) {
       words.use(rule);
     } else {

@@ -99,10 +99,12 @@ final class WordPlaces {
     }
     Map<Integer, Integer> found = new TreeMap<>();
     for (int i = 0; i < marked.size(); i++) {
-      if (marked.get(i).text().equals(words.get(i).text())) {
+      String word = marked.get(i).text();
+      // If a marker replaces a name with a dot, the words around this dot become empty.
+      if ((word.isEmpty() && name.contains(".")) || word.equals(words.get(i).text())) {
         continue;
       }
-      Matcher marker = MARKER.matcher(marked.get(i).text());
+      Matcher marker = MARKER.matcher(word);
       if (!marker.find()) {
         return Optional.empty();
       }

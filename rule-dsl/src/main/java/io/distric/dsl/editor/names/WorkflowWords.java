@@ -137,6 +137,8 @@ record WorkflowWords(
     Name step = words.declare(step(id));
     graph.link(step, "result", step.outcome());
     graph.link(step, "error", error());
+    graph.link(workflow.runs(), id, new NameGraph.Member(step, step.runs()));
+    graph.link(step.runs(), "effects", step.parameters());
     return step;
   }
 
@@ -161,7 +163,7 @@ record WorkflowWords(
     graph.flow(Set.of(input), step.parameters());
     graph.flow(Set.of(step), mocked(type));
     scope.assign(params, Set.of(input));
-    scope.read(options);
+    scope.read(options, step.result());
   }
 
   private void linkNamed(Name input, String parameter) {

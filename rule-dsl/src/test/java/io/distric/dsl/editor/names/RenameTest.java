@@ -49,6 +49,28 @@ final class RenameTest {
     }
   }
 
+  static Stream<String> projectsWithTests() throws IOException {
+    return projects().filter(it -> it.contains("\ntest "));
+  }
+
+  @ParameterizedTest
+  @MethodSource("projectsWithTests")
+  void shouldChangeTheTestsInAnotherFile(String marked) throws RenameRefusedException {
+    String text = marked.replace("§", "old");
+    int tests = text.indexOf("\ntest ");
+    ProjectNames project =
+        new ProjectNames(
+            Map.of(
+                URI_OF_TEXT,
+                ProjectNames.File.of(new SourceText(URI_OF_TEXT, text.substring(0, tests))),
+                "b.distric",
+                ProjectNames.File.of(new SourceText("b.distric", text.substring(tests)))));
+
+    assertEquals(
+        marked.chars().filter(it -> it == '§').count(),
+        Rename.at(project, URI_OF_TEXT, marked.indexOf('§')).to("fresh").size());
+  }
+
   @ParameterizedTest
   @MethodSource("projects")
   void shouldChangeTheSameUsesInYamlAndJson(String marked) throws RenameRefusedException {
@@ -71,6 +93,9 @@ final class RenameTest {
           """
           a.distric | rule § { stop } | old | b-1 | "b-1"
           a.distric | rule "§" { stop } | old | a "b" | a \\"b\\"
+          a.distric | rule "§" { stop } test "t" { given { a: 1 } accept race "§" "why" } | a.b | c | c
+          a.distric | workflow w { wait a: signal("§") } test "t" { given workflow w mock "§" => {} } | a.b | c | c
+          a.distric | schema P { §: int } test "t" { given P { §: 1 } always length(replies) == 0 } | replies | c | c
           a.distric | const § = 1 rule r { when x > § stop } | old | and | `and`
           a.distric | workflow w { task §: core.noop output { a: §.result } } | task | a-b | `a-b`
           a.yaml | {id: w, tasks: [{id: §, task: x.id}, {id: b, task: x.y, after: [§]}]} | id | a | a

@@ -82,6 +82,15 @@ final class ExampleProjectsTest {
             .toList());
   }
 
+  @ParameterizedTest
+  @MethodSource("folders")
+  void shouldFindEachNameOfTheOutline(Path folder) throws IOException {
+    for (String uri : sources(folder).keySet()) {
+      List<String> names = declarations(uri).map(ExampleProjectsTest::text).toList();
+      EDITOR.ask(it -> it.symbols(uri)).forEach(symbol -> assertAmong(names, symbol));
+    }
+  }
+
   @Tag("all")
   @ParameterizedTest
   @MethodSource("folders")
@@ -89,7 +98,8 @@ final class ExampleProjectsTest {
     Map<String, SourceText> sources = sources(folder);
     List<String> before = problems(edited(sources, Map.of()));
     List<String> refusals = new ArrayList<>();
-    List<Occurrence> names = declarations(sources);
+    List<Occurrence> names =
+        sources.keySet().stream().flatMap(ExampleProjectsTest::declarations).toList();
     for (Occurrence at : names) {
       String old = text(at);
       String name = old + "2";
@@ -123,16 +133,8 @@ final class ExampleProjectsTest {
     return sources;
   }
 
-  /** Returns the declarations of all names, and checks that those of the outline are among them. */
-  private static List<Occurrence> declarations(Map<String, SourceText> sources) {
-    List<Occurrence> found = new ArrayList<>();
-    for (String uri : sources.keySet()) {
-      List<Occurrence> ofFile = EDITOR.ask(it -> it.names(uri).declarations(uri));
-      List<String> names = ofFile.stream().map(ExampleProjectsTest::text).toList();
-      EDITOR.ask(it -> it.symbols(uri)).forEach(symbol -> assertAmong(names, symbol));
-      found.addAll(ofFile);
-    }
-    return found;
+  private static Stream<Occurrence> declarations(String uri) {
+    return EDITOR.ask(it -> it.names(uri).declarations(uri)).stream();
   }
 
   private static void assertAmong(List<String> names, Symbol symbol) {
