@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -114,7 +115,7 @@ final class NamespaceCreationIT {
       name = body(201, created).getString("name");
       HttpResponse<String> applied = post(next(frozen), name, "catalog", RULES).get();
       assertEquals(2, applied.statusCode() / 100, applied::body);
-      body(202, post(next(frozen), name, "messages", "{\"n\": 1}").get());
+      body(202, sendFirstMessage(next(frozen), name).get());
     } finally {
       cluster.signal(frozen, "CONT");
     }
@@ -188,16 +189,29 @@ final class NamespaceCreationIT {
     if (!nodes.isEmpty()) {
       body.put("coordinators", nodes);
     }
-    return repeated(at, body.encode(), REPETITIONS_MAX);
+    return repeated(
+        () -> post(at, "default", "namespaces", body.encode()),
+        "Its creation continues",
+        REPETITIONS_MAX);
+  }
+
+  /** The first message waits for the creation of the log {@code facts}. */
+  private static CompletableFuture<HttpResponse<String>> sendFirstMessage(int at, String name) {
+    return repeated(
+        () -> post(at, name, "messages", "{\"n\": 1}"),
+        "the cluster has not created it yet",
+        REPETITIONS_MAX);
   }
 
   /** On a busy machine, a creation can outlast its request, whose answer then asks for another. */
-  private static CompletableFuture<HttpResponse<String>> repeated(int at, String body, int left) {
-    return post(at, "default", "namespaces", body)
+  private static CompletableFuture<HttpResponse<String>> repeated(
+      Supplier<CompletableFuture<HttpResponse<String>>> request, String refusal, int left) {
+    return request
+        .get()
         .thenCompose(
             response ->
-                left > 0 && response.body().contains("Its creation continues")
-                    ? repeated(at, body, left - 1)
+                left > 0 && response.body().contains(refusal)
+                    ? repeated(request, refusal, left - 1)
                     : CompletableFuture.completedFuture(response));
   }
 
