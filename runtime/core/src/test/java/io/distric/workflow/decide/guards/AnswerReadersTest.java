@@ -19,8 +19,10 @@ import io.distric.workflow.decide.GuardRig;
 import io.distric.workflow.decide.MoveRig;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Random;
+import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.RepetitionInfo;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -195,11 +197,12 @@ final class AnswerReadersTest {
     assertEquals(DONE, rig.skip("no"));
   }
 
-  @Test
+  /** Has parts, because all cases together come close to the time limit of one test. */
+  @RepeatedTest(10)
   @Tag("slow")
-  void shouldNeverPayAfterARefusalThatPassesThroughRandomSteps() {
-    Random random = new Random(Seed.get());
-    for (int i = 0; i < Cases.of(30, 1000); i++) {
+  void shouldNeverPayAfterARefusalThatPassesThroughRandomSteps(RepetitionInfo part) {
+    SplittableRandom random = new SplittableRandom(Seed.get() + part.getCurrentRepetition());
+    for (int i = 0; i < Cases.of(3, 100); i++) {
       // given
       List<String> steps = new ArrayList<>(List.of("no", "inner"));
       StringBuilder text = new StringBuilder("ASK ");
@@ -227,7 +230,7 @@ final class AnswerReadersTest {
     }
   }
 
-  private static String relay(Random random, String id, String value) {
+  private static String relay(SplittableRandom random, String id, String value) {
     String task = "task %s: t.echo { ok: %s }".formatted(id, value);
     return switch (random.nextInt(4)) {
       case 0 -> task;
