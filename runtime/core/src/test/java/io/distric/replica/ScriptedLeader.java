@@ -1,5 +1,7 @@
 package io.distric.replica;
 
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import io.distric.replica.folder.GroupFolders;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -11,18 +13,22 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.CommitInfoProto;
 import org.apache.ratis.proto.RaftProtos.FileChunkProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto.SnapshotChunkProto;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.proto.RaftProtos.RaftGroupIdProto;
+import org.apache.ratis.proto.RaftProtos.RaftPeerProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.StateMachineLogEntryProto;
 import org.apache.ratis.proto.RaftProtos.TermIndexProto;
 import org.apache.ratis.proto.grpc.RaftServerProtocolServiceGrpc;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
 import org.apache.ratis.thirdparty.io.grpc.netty.NettyChannelBuilder;
@@ -67,6 +73,42 @@ public final class ScriptedLeader implements AutoCloseable {
     Replies replies = new Replies(new CompletableFuture<>(), new CompletableFuture<>());
     send(term, replies);
     return replies.entry();
+  }
+
+  /** Sends an entry of term 1 with a list of members on a new stream, and awaits its success. */
+  public void sendMembers(long index, Member... members) throws Exception {
+    RaftConfigurationProto.Builder list = RaftConfigurationProto.newBuilder();
+    for (Member member : members) {
+      RaftPeer peer =
+          RaftPeer.newBuilder().setId(member.nodeId()).setAddress(member.address()).build();
+      list.addPeers(peer.getRaftPeerProto());
+    }
+    sendAfter(
+        index - 1,
+        request(1)
+            .addEntries(
+                LogEntryProto.newBuilder().setTerm(1).setIndex(index).setConfigurationEntry(list)));
+  }
+
+  /** Sends a heartbeat that commits the entries of term 1 up to an index. */
+  public void commit(long index) throws Exception {
+    CommitInfoProto.Builder info =
+        CommitInfoProto.newBuilder()
+            .setServer(RaftPeerProto.newBuilder().setId(header.getRequestorId()))
+            .setCommitIndex(index);
+    sendAfter(index, request(1).setLeaderCommit(index).addCommitInfos(info));
+  }
+
+  private void sendAfter(long previous, AppendEntriesRequestProto.Builder request)
+      throws Exception {
+    if (previous >= 0) {
+      request.setPreviousLog(TermIndexProto.newBuilder().setTerm(1).setIndex(previous));
+    }
+    CompletableFuture<AppendEntriesReplyProto> reply = new CompletableFuture<>();
+    RaftServerProtocolServiceGrpc.newStub(channel)
+        .appendEntries(new Replies(reply, reply))
+        .onNext(request.build());
+    assertTrue(reply.get(30, TimeUnit.SECONDS).getServerReply().getSuccess());
   }
 
   /**

@@ -5,6 +5,7 @@ import java.lang.reflect.Field;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.util.Objects;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.raftlog.segmented.LogSegment;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +21,8 @@ public enum PrivateMember {
   SENDER_STREAM(field("grpc.server.GrpcLogAppender", "appendLogRequestObserver")),
   RESET_SENDER(method("grpc.server.GrpcLogAppender", "updateNextIndex", long.class)),
   ROLE(field("server.impl.RaftServerImpl", "role")),
+  SERVER_STATE(field("server.impl.RaftServerImpl", "state")),
+  ADD_MEMBER_LIST(method("server.impl.ServerState", "setRaftConf", LogEntryProto.class)),
   ELECTIONS_PAUSED(field("server.impl.RoleInfo", "pauseLeaderElection")),
   LOG_CACHE(field("server.raftlog.segmented.SegmentedRaftLog", "cache")),
   LOG_WRITER(field("server.raftlog.segmented.SegmentedRaftLog", "fileLogWorker")),

@@ -459,6 +459,7 @@ public final class RatisGroup implements RunningLog {
     role.check(this);
     RaftServer.Division division = division();
     if (division != null) {
+      machine.forgottenMembers().check(name, division);
       vote.check(division);
     }
     if (!membersChange.isDone()) {

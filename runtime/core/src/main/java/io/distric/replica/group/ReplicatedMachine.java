@@ -4,6 +4,7 @@ import io.distric.replica.Fault;
 import io.distric.replica.GroupSpec;
 import io.distric.replica.LogMachine;
 import io.distric.replica.StateCopy;
+import io.distric.replica.correction.ForgottenMembers;
 import io.distric.replica.correction.LogWriterThread;
 import io.distric.replica.correction.ReceivedSnapshot;
 import io.distric.replica.correction.RunningLog;
@@ -61,6 +62,7 @@ public final class ReplicatedMachine extends BaseStateMachine implements Running
   private final Object lock = new Object();
   private final SnapshotFiles files;
   private final LogWriterThread writer = new LogWriterThread();
+  private final ForgottenMembers forgottenMembers = new ForgottenMembers();
   private final String group;
   private final LogMachine machine;
   private final Runnable onChange;
@@ -373,6 +375,11 @@ public final class ReplicatedMachine extends BaseStateMachine implements Running
   public void notifyConfigurationChanged(
       long term, long index, RaftConfigurationProto configuration) {
     confTerm = term;
+    forgottenMembers.note(term, index, configuration);
+  }
+
+  ForgottenMembers forgottenMembers() {
+    return forgottenMembers;
   }
 
   /** Called by the apply thread after the first entry of the term was applied. */
