@@ -77,17 +77,25 @@ public final class ScriptedLeader implements AutoCloseable {
 
   /** Sends an entry of term 1 with a list of members on a new stream, and awaits its success. */
   public void sendMembers(long index, Member... members) throws Exception {
+    sendAfter(index - 1, request(1).addEntries(entry(index, members).setTerm(1)));
+  }
+
+  /** Begins a snapshot whose last entry has a list of members, and awaits the reply. */
+  public void beginSnapshot(long index, Member... members) throws Exception {
+    send(InstallSnapshotRequestProto.newBuilder()
+            .setSnapshotChunk(piece(index, List.of()))
+            .setLastRaftConfigurationLogEntryProto(entry(index, members)))
+        .get(30, TimeUnit.SECONDS);
+  }
+
+  private static LogEntryProto.Builder entry(long index, Member... members) {
     RaftConfigurationProto.Builder list = RaftConfigurationProto.newBuilder();
     for (Member member : members) {
       RaftPeer peer =
           RaftPeer.newBuilder().setId(member.nodeId()).setAddress(member.address()).build();
       list.addPeers(peer.getRaftPeerProto());
     }
-    sendAfter(
-        index - 1,
-        request(1)
-            .addEntries(
-                LogEntryProto.newBuilder().setTerm(1).setIndex(index).setConfigurationEntry(list)));
+    return LogEntryProto.newBuilder().setIndex(index).setConfigurationEntry(list);
   }
 
   /** Sends a heartbeat that commits the entries of term 1 up to an index. */
@@ -147,15 +155,15 @@ public final class ScriptedLeader implements AutoCloseable {
   }
 
   private CompletableFuture<InstallSnapshotReplyProto> send(SnapshotChunkProto.Builder piece) {
+    return send(InstallSnapshotRequestProto.newBuilder().setSnapshotChunk(piece));
+  }
+
+  private CompletableFuture<InstallSnapshotReplyProto> send(
+      InstallSnapshotRequestProto.Builder request) {
     SnapshotReply reply = new SnapshotReply(new CompletableFuture<>());
     RaftServerProtocolServiceGrpc.newStub(channel)
         .installSnapshot(reply)
-        .onNext(
-            InstallSnapshotRequestProto.newBuilder()
-                .setServerRequest(header)
-                .setLeaderTerm(1)
-                .setSnapshotChunk(piece)
-                .build());
+        .onNext(request.setServerRequest(header).setLeaderTerm(1).build());
     return reply.first();
   }
 

@@ -3,8 +3,6 @@ package io.distric.replica.correction;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.server.RaftServer;
-import org.apache.ratis.server.protocol.TermIndex;
-import org.apache.ratis.server.raftlog.RaftLog;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -22,6 +20,10 @@ public final class ForgottenMembers {
 
   /** Notes a list of members that Ratis has reported to the state machine. */
   public void note(long term, long index, RaftConfigurationProto members) {
+    // Only the list of a snapshot has no term. It can be out of date, or not committed.
+    if (term == 0) {
+      return;
+    }
     last =
         LogEntryProto.newBuilder()
             .setTerm(term)
@@ -35,19 +37,12 @@ public final class ForgottenMembers {
     LogEntryProto entry = last;
     if (entry != null
         && log.getRaftConf().getLogEntryIndex() < entry.getIndex()
-        && log.getInfo().isAlive()
-        && isCommitted(entry, log.getRaftLog())) {
+        && log.getInfo().isAlive()) {
       LOG.info(
           "This node restores the members of replicated log '{}' from entry {}",
           name,
           entry.getIndex());
       PrivateMember.ADD_MEMBER_LIST.use(PrivateMember.SERVER_STATE.of(log), entry);
     }
-  }
-
-  /** A snapshot comes with the newest list of the leader, which the next leader may discard. */
-  private static boolean isCommitted(LogEntryProto entry, RaftLog entries) {
-    return entry.getIndex() <= entries.getLastCommittedIndex()
-        && TermIndex.valueOf(entry).equals(entries.getTermIndex(entry.getIndex()));
   }
 }

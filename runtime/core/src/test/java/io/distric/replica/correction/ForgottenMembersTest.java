@@ -49,6 +49,12 @@ class ForgottenMembersTest {
       // then
       Waiting.until("the new member votes", follower.group("ledger")::votes);
       assertEquals(Set.of(first, added), Set.copyOf(follower.group("ledger").members()));
+
+      // when
+      leader.beginSnapshot(0, first);
+
+      // then
+      Waiting.until("it votes after an old snapshot", follower.group("ledger")::votes);
     }
   }
 }
