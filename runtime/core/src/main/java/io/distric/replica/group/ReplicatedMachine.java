@@ -374,7 +374,9 @@ public final class ReplicatedMachine extends BaseStateMachine implements Running
   @Override
   public void notifyConfigurationChanged(
       long term, long index, RaftConfigurationProto configuration) {
-    confTerm = term;
+    if (term != 0) { // the list of a snapshot has no term
+      confTerm = term;
+    }
     forgottenMembers.note(term, index, configuration);
   }
 
