@@ -130,7 +130,9 @@ public final class GapFiller implements AutoCloseable {
     channel.force(true);
     Files.setLastModifiedTime(copy, FileTime.from(changed));
     segment.changed(changed);
-    // The segment may replace an empty one.
+    // The segment may replace an empty one, whose index must never describe the new file.
+    segments.awaitFiles();
+    Files.deleteIfExists(segment.index());
     Files.move(copy, segment.file(), ATOMIC_MOVE, REPLACE_EXISTING);
     segment.seal();
     folder.sync();

@@ -18,7 +18,7 @@ public sealed interface JournalFiles {
 
     @Override
     public long bytes() throws IOException {
-      journal.segments.awaitDeletions();
+      journal.segments.awaitFiles();
       return journal.bytes();
     }
 
@@ -28,7 +28,7 @@ public sealed interface JournalFiles {
       long bytes = oldest.bytes();
       journal.segments.removeOldest(
           all -> all.size() > 1 && all.getFirst().base() == oldest.base() ? 1 : 0);
-      journal.segments.awaitDeletions();
+      journal.segments.awaitFiles();
       return journal.segments().contains(oldest) ? 0 : bytes;
     }
   }

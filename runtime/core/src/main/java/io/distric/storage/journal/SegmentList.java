@@ -158,8 +158,8 @@ final class SegmentList {
     }
   }
 
-  /** Waits until the files of the removed segments are gone. */
-  void awaitDeletions() throws IOException {
+  /** Waits until the closed segments are sealed, and the files of the removed ones are gone. */
+  void awaitFiles() throws IOException {
     maintenance.awaitIdle();
   }
 
