@@ -1,4 +1,5 @@
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -6,9 +7,8 @@ import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateFactory;
-import java.util.zip.ZipFile;
 
-/** Writes the authorities of certifi as a trust store: {@code java TrustStore.java WHEEL FILE}. */
+/** Writes a list of authorities as a trust store: {@code java TrustStore.java PEM FILE}. */
 final class TrustStore {
 
   private TrustStore() {}
@@ -19,11 +19,10 @@ final class TrustStore {
     System.setProperty("keystore.pkcs12.macAlgorithm", "NONE");
     KeyStore store = KeyStore.getInstance("PKCS12");
     store.load(null, null);
-    try (ZipFile wheel = new ZipFile(arguments[0]);
+    try (InputStream list = Files.newInputStream(Path.of(arguments[0]));
         OutputStream file = Files.newOutputStream(Path.of(arguments[1]))) {
       for (Certificate authority :
-          CertificateFactory.getInstance("X.509")
-              .generateCertificates(wheel.getInputStream(wheel.getEntry("certifi/cacert.pem")))) {
+          CertificateFactory.getInstance("X.509").generateCertificates(list)) {
         store.setCertificateEntry("mozilla-" + store.size(), authority);
       }
       store.store(file, null);

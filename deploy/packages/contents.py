@@ -4,7 +4,7 @@ contents.py equal JAR JAR               two jars have the same bytes
 contents.py licences FOLDER             the packages without a Java runtime have the legal texts
 contents.py notices FOLDER [COPYRIGHT]  an installed package with a Java runtime has them
 contents.py libraries FOLDER SCAN       a scan in CycloneDX, the SBOM and the notices agree
-contents.py authorities WHEEL PEM       a trust store has exactly the authorities of certifi
+contents.py authorities PINNED TRUSTED  two PEM files have exactly the same authorities
 """
 
 import filecmp
@@ -98,14 +98,13 @@ def libraries(folder: Path, scan: Path) -> Iterator[str]:
     yield from (f"nothing uses {it} in the jar" for it in natives if "_epoll_" not in it)
 
 
-def authorities(wheel: Path, trusted: Path) -> Iterator[str]:
-    with ZipFile(wheel) as archive:
-        texts = archive.read("certifi/cacert.pem"), trusted.read_bytes()
+def authorities(pinned: Path, trusted: Path) -> Iterator[str]:
+    texts = pinned.read_bytes(), trusted.read_bytes()
     wanted, found = (
         set(re.findall(rb"BEGINCERTIFICATE-+([^-]+)", b"".join(it.split()))) for it in texts
     )
     if not found or found != wanted:
-        yield f"the runtime and {wheel.name} differ in {len(found ^ wanted)} authorities"
+        yield f"the runtime and {pinned.name} differ in {len(found ^ wanted)} authorities"
 
 
 def unpack(name: str, content: bytes) -> dict[str, bytes]:
@@ -135,8 +134,8 @@ def check(arguments: list[str]) -> Iterator[str]:
             return licences(Path(folder))
         case ["libraries", folder, scan]:
             return libraries(Path(folder), Path(scan))
-        case ["authorities", wheel, trusted]:
-            return authorities(Path(wheel), Path(trusted))
+        case ["authorities", pinned, trusted]:
+            return authorities(Path(pinned), Path(trusted))
         case ["notices", folder, *copyrights]:
             return notices(Path(folder), *map(Path, copyrights))
     sys.exit(__doc__)
