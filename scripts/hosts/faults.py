@@ -7,7 +7,16 @@ from functools import partial
 from hosts import HostsError, certificates, cluster, failovers, network, restarts, say, wait_until
 from hosts.cluster import Roles
 from hosts.host import COORDINATORS
-from hosts.links import GRPC, RAFT, Cut, Cuts, check_allowed_drain, check_link, check_refused_drain
+from hosts.links import (
+    GRPC,
+    RAFT,
+    Cut,
+    Cuts,
+    check_allowed_drain,
+    check_failed_transfer,
+    check_link,
+    check_refused_drain,
+)
 from hosts.load import Load
 
 # New nodes compile their code, and here they all share the processors of one machine.
@@ -43,6 +52,8 @@ _UNDER_LOAD: dict[str, Callable[[Load], None]] = {
     "workers-cut-off": failovers.workers_cut_off,
     "expiry": certificates.expiry,
     "renewal": certificates.renewal,
+    # This needs warm coordinators, so no restart comes directly before it.
+    "failed-transfer": check_failed_transfer,
 }
 NAMES = (*_UNDER_LOAD, "restart")
 

@@ -15,6 +15,8 @@ from hosts.load import WAIT_SECONDS_MAX, Load
 GRPC = 9090
 RAFT = 7600
 DOCTOR_SECONDS_MAX = 15
+# Less than the usual pause after a failed transfer, which is 5 s.
+PAUSE_SECONDS_MAX = 4
 _FINDING = re.compile(r"(n\d)\S* cannot reach (n\d)\S* on port (\d+)")
 
 Link = tuple[str, str, int]
@@ -69,15 +71,46 @@ def check_allowed_drain(load: Load, cuts: Cuts) -> None:
     say(f"without {roles.leader}, {load.check_waits(began)}")
 
 
+def check_failed_transfer(load: Load) -> None:
+    """The leader is drained before it notices that the link to its successor has broken."""
+    roles = cluster.roles()
+    leaders = list(cluster.leaders(roles.leader).values())
+    successor = min(roles.follower, roles.other, key=lambda host: leaders.count(host.name))
+    journal = f"journalctl --all -o short-unix -u distric --since @{int(time.time())}"
+    began, _ = _apply([Cut(roles.leader, successor), Cut(successor, roles.leader)])
+    _drain(roles.leader, 200)
+    load.await_messages(began + WAIT_SECONDS_MAX)
+    lines = roles.leader.run(journal).splitlines()
+    failures = _times(lines, "the transfer of the leadership failed")
+    if not failures:
+        # On a slow machine, the drain can arrive after the link has become silent.
+        say(f"no transfer has failed; {load.check_waits(began)}")
+        return
+    later = [at for at in _times(lines, "Transferring the leadership") if at > failures[0]]
+    if not later or later[0] - failures[0] > PAUSE_SECONDS_MAX:
+        raise HostsError(f"no transfer has followed the failed one within {PAUSE_SECONDS_MAX} s")
+    load.await_workflows(began)
+    longest = max(message.wait() for message in load.since(began))
+    say(f"the pause was {later[0] - failures[0]:.1f} s; the longest wait is {longest:.1f} s")
+
+
+def _times(journal: list[str], text: str) -> list[float]:
+    return [float(line.split()[0]) for line in journal if text in line]
+
+
 def _drain_during(load: Load, cuts: list[Cut], host: Host, expected: int) -> float:
     """Returns when the fault began."""
     began, _ = _apply(cuts)
     load.await_messages(began + WAIT_SECONDS_MAX)
+    _drain(host, expected)
+    return began
+
+
+def _drain(host: Host, expected: int) -> None:
     answer = cluster.request(host, "POST", f"/api/v1/cluster/nodes/{host}/drain")
     if answer.status != expected:
         raise HostsError(f"drain of {host} answers {answer.status}, not {expected}: {answer.text}")
     say(f"drain of {host} answers {expected}: {answer.json.get('detail', 'it may restart')}")
-    return began
 
 
 def _apply(cuts: list[Cut]) -> tuple[float, set[Link]]:

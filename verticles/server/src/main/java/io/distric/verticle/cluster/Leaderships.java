@@ -6,6 +6,7 @@ import io.distric.replica.supervision.SupervisedGroup;
 import io.distric.verticle.data.Partitions;
 import io.distric.verticle.link.PeerStatus;
 import io.distric.verticle.link.Startup;
+import io.distric.verticle.reach.FailedTransfer;
 import io.distric.verticle.reach.InheritedLogs;
 import io.distric.verticle.reach.LeaderChoice;
 import io.distric.verticle.reach.Links;
@@ -16,9 +17,9 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -35,9 +36,6 @@ final class Leaderships {
 
   private static final Logger LOG = LoggerFactory.getLogger(Leaderships.class);
 
-  /** Time between a transfer that failed and the next one. */
-  private static final int RETRY_SECONDS = 5;
-
   private static final Duration ISOLATION_PAUSE = Duration.ofMinutes(1);
 
   private final ClusterView cluster;
@@ -46,8 +44,9 @@ final class Leaderships {
   private final InheritedLogs inherited;
   private final ZoneReturns returns;
 
-  /** Completes when the next transfer can start. */
-  private CompletableFuture<Void> transfer = CompletableFuture.completedFuture(null);
+  /** The last transfer. Its result is empty if it has succeeded. */
+  private CompletableFuture<Optional<FailedTransfer>> transfer =
+      CompletableFuture.completedFuture(Optional.empty());
 
   private List<String> leaders = List.of();
   private long steadySince;
@@ -99,6 +98,9 @@ final class Leaderships {
       return;
     }
     choice = cluster.leaderChoice(cluster.node(), self);
+    if (isPaused()) {
+      return;
+    }
     WorkerLists workers = cluster.link().workers();
     Predicate<String> hasWorkers = other -> workers.leftBehind(cluster.node(), other).isEmpty();
     if (self.avoidsLeading()) {
@@ -115,6 +117,11 @@ final class Leaderships {
         && steady) {
       balance(hasWorkers);
     }
+  }
+
+  private boolean isPaused() {
+    Optional<FailedTransfer> failed = transfer.resultNow();
+    return failed.isPresent() && failed.get().delaysNext(choice.broken(), System.nanoTime());
   }
 
   /**
@@ -383,21 +390,22 @@ final class Leaderships {
       return false;
     }
     LOG.info("Transferring the leadership of log '{}' to node {}", self.describe(group), next);
+    Links known = choice.broken();
     transfer =
         group
             .transferLeadership(next)
-            .exceptionallyCompose(failure -> waitAfter(failure, group.name()));
+            .thenApply(_ -> Optional.<FailedTransfer>empty())
+            .exceptionally(failure -> Optional.of(failed(failure, group.name(), known)));
     return true;
   }
 
-  private static CompletableFuture<Void> waitAfter(Throwable failure, String group) {
+  private static FailedTransfer failed(Throwable failure, String group, Links known) {
     LOG.warn(
         "This node still leads replicated log '{}', because the transfer of the leadership failed:"
-            + " {}. The next transfer can begin in {} s",
+            + " {}. The next transfer can begin in {} s, or at once if a link has just broken",
         group,
         failure.toString(),
-        RETRY_SECONDS);
-    return CompletableFuture.runAsync(
-        () -> {}, CompletableFuture.delayedExecutor(RETRY_SECONDS, TimeUnit.SECONDS));
+        FailedTransfer.PAUSE.toSeconds());
+    return new FailedTransfer(System.nanoTime(), known);
   }
 }
