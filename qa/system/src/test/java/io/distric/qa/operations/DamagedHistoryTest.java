@@ -79,13 +79,15 @@ final class DamagedHistoryTest {
       }
       Files.write(snapshot, new byte[1], StandardOpenOption.APPEND);
 
-      // then
-      await("the journal has healed", () -> count(node, "hint", "events") == 1);
+      // then: the hint can also appear during the repair, before the gap is known
+      await("the scan finds the damage", () -> count(node, "hint", "events") == 1);
       await(
           "the snapshot is replaced",
           () -> count(node, "hint", "snapshot") == 1 && Files.notExists(snapshot));
-      assertEquals(0, count(node, "problem", "events"));
-      assertEquals(ORDERS, node.count("completed"));
+      await(
+          "the journal has healed",
+          () -> node.count("completed") == ORDERS && count(node, "problem", "events") == 0);
+      assertEquals(1, count(node, "hint", "events"));
       String doctor = run(0, "doctor", cluster.node(0));
       assertTrue(doctor.contains("was damaged, but has left no gap"), doctor);
     }
