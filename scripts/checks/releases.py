@@ -25,6 +25,11 @@ FILES = {
     ENGINE_TESTS + "/pinned/Level{level}Test.java": 8,
     ENGINE_TESTS + "/ledger/LedgerLevel{level}Test.java": 8,
 }
+# The sample of 2.1.0 has one namespace, and no scheduled backups.
+NOT_IN_SAMPLE = {
+    f"{RELEASED}/e453b130a/{name}"
+    for name in ("rules-of-namespaces/rules.distric", "target.zip", "backup.key")
+}
 LISTS = {
     "jar": 2,
     "java-client": 6,
@@ -65,7 +70,7 @@ def missing(root: Path, name: str) -> Iterator[str]:
         return
     for pattern, since in FILES.items():
         path = pattern.format(folder=f"{RELEASED}/{release.commit}", level=release.level)
-        if release.level >= since and not (root / path).is_file():
+        if release.level >= since and path not in NOT_IN_SAMPLE and not (root / path).is_file():
             yield path
     for kind, since in LISTS.items():
         listed = read_signatures(root, kind).values()

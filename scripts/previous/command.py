@@ -21,6 +21,16 @@ ROOT = Path(__file__).resolve().parents[2]
 RELEASED = ROOT / "qa/released"
 PREVIOUS_RELEASE = releases(ROOT)[-1].commit
 
+# A new built-in task is no correction. The old test still demands each task of its manual.
+NEW_TASKS = Edit(
+    line="the edit NEW_TASKS of scripts/previous/command.py",
+    test="TaskReferenceTest",
+    file="TaskReferenceTest.java",
+    old=".map(TaskDescription::type).toList(),",
+    new=".map(TaskDescription::type).filter(sections::containsKey).toList(),",
+    adapts=True,
+)
+
 
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__, epilog="See qa/released/README.md.")
@@ -61,7 +71,7 @@ def _judge(checkout: Checkout, options: argparse.Namespace) -> None:
     for heading, count in Counter(selection.headings.values()).items():
         print(f"{count:4} {heading}")
     print(f"Compiling {len(tests)} classes and methods of {PREVIOUS_RELEASE}.", flush=True)
-    checkout.edit(list(edits))
+    checkout.edit([NEW_TASKS, *edits])
     checkout.compile(tests)
     if options.compile:
         return
@@ -77,7 +87,7 @@ def _judge(checkout: Checkout, options: argparse.Namespace) -> None:
     for edit, test in edits.items():
         if test in tests or Choice(test.source) in tests:
             print(f"Trying without the line: {edit.line}", flush=True)
-            checkout.edit([other for other in edits if other != edit])
+            checkout.edit([other for other in (NEW_TASKS, *edits) if other != edit])
             if not _fails(checkout, edit, test, selection.omitted, logs / "uncorrected"):
                 verb = "compiles" if edit.adapts else "passes"
                 raise refusal(edit.line, f"remove this line, because the test {verb} without it")

@@ -55,7 +55,7 @@ final class ReleasedLanguageTest {
   }
 
   static Stream<String> catalogs() {
-    return Stream.of("rules", "rules-of-namespaces")
+    return Stream.of("rules", "rules-of-namespaces", "rules-before-moves", "rules-as-graph")
         .flatMap(folder -> Release.commitsWith(folder).stream().map(it -> it + "/" + folder));
   }
 

@@ -11,7 +11,9 @@ import io.distric.qa.fixtures.LocalNode;
 import io.distric.verticle.launch.Main;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -42,6 +44,20 @@ record ReleasedSample(Path folder, JsonObject expected) {
     String backup = folder.resolve("backup.bin").toString();
     String[] restore = {"backup", "restore", backup, "--data", node.resolve("data").toString()};
     assertEquals(0, Main.run(restore));
+  }
+
+  /** Returns the output of {@code backup verify}, which must accept the backup. */
+  String verifyBackup() {
+    String[] verify = {"backup", "verify", folder.resolve("backup.bin").toString()};
+    ByteArrayOutputStream printed = new ByteArrayOutputStream();
+    PrintStream out = System.out;
+    System.setOut(new PrintStream(printed, true, UTF_8));
+    try {
+      assertEquals(0, Main.run(verify));
+    } finally {
+      System.setOut(out);
+    }
+    return printed.toString(UTF_8);
   }
 
   /** Restores the newest backup of an encrypted target as the data folder of a node. */
@@ -87,7 +103,7 @@ record ReleasedSample(Path folder, JsonObject expected) {
     for (String id : statuses.fieldNames()) {
       awaitStatus(node, id, statuses.getString(id));
     }
-    JsonObject contains = expected.getJsonObject("contains");
+    JsonObject contains = expected.getJsonObject("contains", new JsonObject());
     for (String path : contains.fieldNames()) {
       String answer = get(node, path).body();
       assertTrue(answer.contains(contains.getString(path)), () -> path + ": " + answer);
@@ -112,8 +128,14 @@ record ReleasedSample(Path folder, JsonObject expected) {
     for (String id : instances.fieldNames()) {
       JsonObject end = instances.getJsonObject(id);
       LocalCluster.await(id + " has " + end, () -> SampleCheck.contains(instance(node, id), end));
-      assertEquals(end.getValue("output"), instance(node, id).getValue("output"), id);
+      if (end.containsKey("output") || listsAllOutputs()) {
+        assertEquals(end.getValue("output"), instance(node, id).getValue("output"), id);
+      }
     }
+  }
+
+  private boolean listsAllOutputs() {
+    return Release.of(folder.getFileName().toString()).level() < 11;
   }
 
   void assertStreams(LocalNode node) throws Exception {
@@ -161,7 +183,9 @@ record ReleasedSample(Path folder, JsonObject expected) {
   }
 
   private List<JsonArray> rows(String name) {
-    return expected.getJsonArray(name).stream().map(JsonArray.class::cast).toList();
+    return expected.getJsonArray(name, new JsonArray()).stream()
+        .map(JsonArray.class::cast)
+        .toList();
   }
 
   private void awaitStatus(LocalNode node, String id, String status) {

@@ -1,11 +1,14 @@
 package io.distric.qa.released;
 
+import static java.nio.file.StandardOpenOption.WRITE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.qa.fixtures.LocalNode;
+import io.distric.verticle.launch.Main;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -16,7 +19,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -44,14 +46,11 @@ final class ReleasedStateTest {
   @TempDir private Path dir;
   private SampleServer server;
 
-  @BeforeEach
-  void startServer() throws IOException {
-    server = new SampleServer();
-  }
-
   @AfterEach
   void stopServer() {
-    server.close();
+    if (server != null) {
+      server.close();
+    }
   }
 
   @ParameterizedTest
@@ -102,6 +101,48 @@ final class ReleasedStateTest {
     }
   }
 
+  @ParameterizedTest
+  @MethodSource("releasesWithVerdicts")
+  void shouldJudgeTheFolderAsTheReleaseDid(String release) throws Exception {
+    for (Object listed :
+        ReleasedSample.read(release, "expected.json").expected().getJsonArray("folder")) {
+      // given
+      JsonObject verdict = (JsonObject) listed;
+      Path copy = Files.createTempDirectory(dir, "copy");
+      ReleasedDataIT.unpack(release + "/data.zip", copy);
+      Path data = copy.resolve("data");
+      if (verdict.containsKey("cut")) {
+        try (FileChannel file = FileChannel.open(data.resolve(verdict.getString("cut")), WRITE)) {
+          file.truncate(verdict.getLong("to"));
+        }
+      }
+
+      // when
+      int exit = Main.run(new String[] {"data", "check", "--data", data.toString()});
+
+      // then
+      assertEquals(verdict.getInteger("exit_code"), exit, verdict::encode);
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("releasesWithVerdicts")
+  void shouldJudgeTheBackupAsTheReleaseDid(String release) throws Exception {
+    // given
+    ReleasedSample sample = ReleasedSample.read(release, "expected.json");
+
+    // when
+    String printed = sample.verifyBackup();
+
+    // then
+    assertTrue(printed.contains(sample.expected().getString("verify_says")), printed);
+  }
+
+  /** Release 2.1.0 has added {@code data check}. */
+  static List<String> releasesWithVerdicts() {
+    return releases().stream().filter(it -> Release.of(it).level() >= 11).toList();
+  }
+
   static List<String> releases() {
     return Release.commitsWith("rules");
   }
@@ -111,6 +152,7 @@ final class ReleasedStateTest {
   }
 
   private LocalNode start(ReleasedSample sample) throws Exception {
+    server = new SampleServer(sample.expected());
     JsonObject settings = sample.expected().getJsonObject("settings");
     Path secrets = Files.createDirectories(dir.resolve("secrets"));
     Files.writeString(secrets.resolve("sample_url"), server.url());
@@ -151,12 +193,13 @@ final class ReleasedStateTest {
       new SampleAgents(sample.expected(), dir).assertAnswers(node, file.equals("data.tgz"));
     }
     assertEquals(
-        sample.expected().getJsonArray("requests").stream()
+        sample.expected().getJsonArray("requests", new JsonArray()).stream()
             .map(Object::toString)
             .collect(Collectors.toSet()),
         server.requests());
-    assertEquals(List.of(), SampleLedger.of(sample.expected()).differences(server.ledger()));
-    assertEquals(List.of(), server.overlapping());
+    SampleLedger ledger = SampleLedger.of(sample.expected());
+    assertEquals(List.of(), ledger.differences(server.ledger()));
+    assertEquals(List.of(), server.overlapping().stream().filter(ledger::isOrdered).toList());
     if (sample.expected().containsKey("audit_hash")) {
       sample.assertAuditContinues(node);
     }

@@ -12,6 +12,7 @@ import io.vertx.core.json.JsonObject;
 import java.math.BigDecimal;
 import java.net.URLEncoder;
 import java.net.http.HttpResponse;
+import java.nio.file.Files;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.time.Duration;
@@ -106,9 +107,14 @@ record SampleCheck(ReleasedSample sample, JsonObject check) {
   private boolean fits(HttpResponse<String> answer) {
     int status = answer.statusCode();
     return (check.containsKey("status") ? status == check.getInteger("status") : status / 100 == 2)
-        && !(check.containsKey("lacks") && answer.body().contains(check.getString("lacks")))
+        && !(check.containsKey("lacks") && mentions(answer.body(), check.getString("lacks")))
         && (!check.containsKey("has")
             || contains(Json.decodeValue(answer.body()), check.getValue("has")));
+  }
+
+  /** The text can have a space behind the name of a field, where the answer has none. */
+  static boolean mentions(String answer, String text) {
+    return answer.replace("\": ", "\":").contains(text.replace("\": ", "\":"));
   }
 
   /** Objects can have further fields. Lists must have the same length, except for {@code $some}. */
@@ -160,6 +166,9 @@ record SampleCheck(ReleasedSample sample, JsonObject check) {
     }
     if (!body.isEmpty()) {
       more.put("Content-Type", "application/json");
+    }
+    if (check.containsKey("file")) {
+      body = Files.readString(sample.folder().resolve(check.getString("file")));
     }
     String[] headers = ReleasedSample.headers(key(), more);
     return node.request(check.getString("method"), path, body.getBytes(UTF_8), headers);

@@ -17,6 +17,13 @@ import org.junit.jupiter.api.Test;
 final class SampleCheckTest {
 
   @Test
+  void shouldFindAForbiddenFieldWithOrWithoutASpace() {
+    assertTrue(SampleCheck.mentions("{\"differs\":true}", "\"differs\": true"));
+    assertTrue(SampleCheck.mentions("{\"differs\": true}", "\"differs\":true"));
+    assertFalse(SampleCheck.mentions("{\"differs\":false}", "\"differs\": true"));
+  }
+
+  @Test
   void shouldFindAnAnswerThatLacksAnExpectedPart() {
     // given
     JsonObject answer = JsonObject.of("n", 1.0, "list", List.of(JsonObject.of("a", 1), "b"));

@@ -13,14 +13,17 @@ import java.util.stream.Collectors;
  *
  * @param expected the requests; those with the same {@code n} in their body must keep this order
  * @param usedKeys the idempotency keys that were sent before the sample was written
+ * @param unordered the values of {@code n} whose requests can come in any order
  */
-record SampleLedger(List<Request> expected, Set<String> usedKeys) {
+record SampleLedger(List<Request> expected, Set<String> usedKeys, Set<Integer> unordered) {
 
   /** Customers take turns here, and either can begin. */
   static final String SLOW_PATH = "/ledger/slow";
 
+  static final String UPLOAD_PATH = "/ledger/upload";
+
   /** For these paths, the samples list only parts of the bodies. */
-  private static final Set<String> PARTLY_LISTED = Set.of(SLOW_PATH, "/ledger/save");
+  private static final Set<String> PARTLY_LISTED = Set.of(SLOW_PATH, UPLOAD_PATH, "/ledger/save");
 
   /**
    * A request below {@code /ledger}.
@@ -28,6 +31,10 @@ record SampleLedger(List<Request> expected, Set<String> usedKeys) {
    * @param key the idempotency key; null in an expected request means a new key
    */
   record Request(String path, JsonObject body, String key) {
+
+    int instance() {
+      return body.getInteger("n");
+    }
 
     private boolean hasContentOf(Request other) {
       return path.equals(other.path)
@@ -49,6 +56,9 @@ record SampleLedger(List<Request> expected, Set<String> usedKeys) {
             .toList(),
         sample.getJsonArray("used_keys", new JsonArray()).stream()
             .map(String.class::cast)
+            .collect(Collectors.toSet()),
+        sample.getJsonArray("unordered", new JsonArray()).stream()
+            .map(Integer.class::cast)
             .collect(Collectors.toSet()));
   }
 
@@ -74,8 +84,16 @@ record SampleLedger(List<Request> expected, Set<String> usedKeys) {
   }
 
   /** The sort is stable, so the requests of each instance keep their order. */
-  private static List<Request> byInstance(List<Request> requests) {
-    return requests.stream().sorted(Comparator.comparing(it -> it.body.getInteger("n"))).toList();
+  private List<Request> byInstance(List<Request> requests) {
+    return requests.stream()
+        .sorted(
+            Comparator.comparingInt(Request::instance)
+                .thenComparing(it -> isOrdered(it) ? "" : it.path))
+        .toList();
+  }
+
+  boolean isOrdered(Request request) {
+    return !unordered.contains(request.instance());
   }
 
   private boolean isNew(String key, List<Request> received) {

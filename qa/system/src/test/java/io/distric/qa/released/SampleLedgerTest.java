@@ -19,7 +19,8 @@ final class SampleLedgerTest {
   private static final SampleLedger LEDGER =
       new SampleLedger(
           List.of(CHARGE, request("refund", 1, null), request("pay", 2, null)),
-          Set.of("stored", "used"));
+          Set.of("stored", "used"),
+          Set.of());
 
   @Test
   void shouldAcceptAnyOrderOfDifferentInstances() {
@@ -28,6 +29,16 @@ final class SampleLedgerTest {
 
     // then
     assertEquals(List.of(), differences);
+  }
+
+  @Test
+  void shouldAcceptAnyOrderButNoOtherKeyInAnUnorderedInstance() {
+    // given
+    SampleLedger ledger = new SampleLedger(List.of(CHARGE, REFUND), Set.of(), Set.of(1));
+
+    // then
+    assertEquals(List.of(), ledger.differences(List.of(REFUND, CHARGE)));
+    assertEquals(1, ledger.differences(List.of(REFUND, request("charge", 1, "other"))).size());
   }
 
   @Test

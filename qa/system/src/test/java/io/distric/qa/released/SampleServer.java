@@ -5,10 +5,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -21,8 +23,6 @@ import java.util.concurrent.locks.LockSupport;
 /** The server behind the connections of a sample. It records their requests. Thread-safe. */
 final class SampleServer implements AutoCloseable {
 
-  private static final byte[] ANSWER = "{\"ref\": \"later\"}".getBytes(UTF_8);
-
   /** The latency of {@code /ledger/slow}. Tasks that ignore their concurrency key overlap in it. */
   private static final Duration SLOW = Duration.ofMillis(300);
 
@@ -31,9 +31,15 @@ final class SampleServer implements AutoCloseable {
   private final Set<Integer> unanswered = ConcurrentHashMap.newKeySet();
   private final List<SampleLedger.Request> overlapping = new CopyOnWriteArrayList<>();
   private final ExecutorService threads = Executors.newCachedThreadPool();
+  private final JsonObject answers;
+  private final JsonArray usualAnswer;
   private final HttpServer server;
 
-  SampleServer() throws IOException {
+  SampleServer(JsonObject sample) throws IOException {
+    answers = sample.getJsonObject("answers", new JsonObject());
+    usualAnswer =
+        JsonArray.of(
+            200, answers.isEmpty() ? JsonObject.of("ref", "later") : JsonObject.of("ok", true));
     server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     server.createContext("/", this::answer);
     server.setExecutor(threads);
@@ -68,7 +74,7 @@ final class SampleServer implements AutoCloseable {
   private void answer(HttpExchange exchange) throws IOException {
     try (exchange) {
       Headers headers = exchange.getRequestHeaders();
-      JsonObject body = new JsonObject(new String(exchange.getRequestBody().readAllBytes(), UTF_8));
+      JsonObject body = body(exchange);
       String path = exchange.getRequestURI().getPath();
       if (path.startsWith("/ledger")) {
         book(new SampleLedger.Request(path, body, headers.getFirst("Idempotency-Key")));
@@ -76,13 +82,24 @@ final class SampleServer implements AutoCloseable {
         requests.add(JsonObject.of("path", path, "body", body, "headers", known(headers)).encode());
       }
       exchange.getResponseHeaders().set("Content-Type", "application/json");
-      exchange.sendResponseHeaders(200, ANSWER.length);
-      exchange.getResponseBody().write(ANSWER);
+      JsonArray answer = answers.getJsonArray(path, usualAnswer);
+      byte[] bytes = answer.getJsonObject(1).encode().getBytes(UTF_8);
+      exchange.sendResponseHeaders(answer.getInteger(0), bytes.length);
+      exchange.getResponseBody().write(bytes);
     }
   }
 
+  /** An upload is no JSON, so it has its {@code n} in the query. */
+  private static JsonObject body(HttpExchange exchange) throws IOException {
+    String text = new String(exchange.getRequestBody().readAllBytes(), UTF_8);
+    URI uri = exchange.getRequestURI();
+    return uri.getPath().equals(SampleLedger.UPLOAD_PATH)
+        ? JsonObject.of("n", Integer.valueOf(uri.getQuery().replace("n=", "")), "text", text)
+        : new JsonObject(text);
+  }
+
   private void book(SampleLedger.Request request) {
-    Integer n = request.body().getInteger("n");
+    int n = request.instance();
     ledger.add(request);
     if (!unanswered.add(n)) {
       overlapping.add(request);

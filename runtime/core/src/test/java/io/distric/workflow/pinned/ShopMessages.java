@@ -141,6 +141,19 @@ final class ShopMessages {
     return message(sender, List.of(), signals.addTo(TaggedFields.NONE), now);
   }
 
+  /** Signals a workflow whose key a child can have, or starts it. */
+  Command startingSignal(long now) {
+    String customer = customer();
+    TaggedFields fields = CHILDREN.with(Field.BUSINESS_KEY, customer);
+    Command.Run run = new Command.Run("rule", "ship", 1, input(customer), Options.NONE, fields);
+    var signal =
+        new MessageSignals.RuleSignal(
+            "rule", "ship", "closed", customer, payload(), 0, Reach.ONE, run);
+    Requester sender = sender();
+    MessageSignals signals = new MessageSignals(List.of(signal), sender.roles(), 1 << 20);
+    return message(sender, List.of(), signals.addTo(TaggedFields.NONE), now);
+  }
+
   /** Some messages have the id of the one before. */
   private Command message(Requester sender, List<Command.Run> runs, TaggedFields fields, long now) {
     sent += random.nextInt(10) == 0 ? 0 : 1;

@@ -126,6 +126,12 @@ final class ShopOperator {
     };
   }
 
+  Command withOptionsOfLevel11(Command command) {
+    return command instanceof Command.RetryInstance retry && random.nextInt(4) == 0
+        ? new Command.RetryInstance(retry.instance(), retry.requester(), new Retry.UndoOnly(false))
+        : command;
+  }
+
   private Command move(InstanceRecord instance, boolean retry) {
     long version = random.nextInt(ShopWorkflows.VERSIONS) + 1L;
     return new Command.MoveInstance(

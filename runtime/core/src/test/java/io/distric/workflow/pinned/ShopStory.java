@@ -39,6 +39,9 @@ final class ShopStory {
   /** The names of the commands that the engine has not rejected. */
   final Set<String> accepted = new TreeSet<>();
 
+  /** The steps whose tasks the engine has given to a worker. */
+  final Set<String> assigned = new TreeSet<>();
+
   private final PartitionEngine engine;
   private final Random random;
   private final ShopMessages messages;
@@ -48,6 +51,7 @@ final class ShopStory {
   private final List<InstanceRecord> undone = new ArrayList<>();
   private final List<AttemptId> awaited = new ArrayList<>();
   private boolean hasLevel9;
+  private boolean hasLevel11;
   private long now = EngineRig.START;
   private long index;
 
@@ -63,11 +67,15 @@ final class ShopStory {
   void tell(int level, int entries) {
     apply(new Command.RaiseLevel(level));
     hasLevel9 = level >= 9;
+    hasLevel11 = level >= 11;
     for (int i = 1; i <= entries; i++) {
       now += random.nextInt(700);
       Command command = hasLevel9 ? nextAtLevel9() : next();
       if (level >= 10) {
         command = operator.withOptionsOfLevel10(command);
+      }
+      if (hasLevel11) {
+        command = operator.withOptionsOfLevel11(command);
       }
       preview(command);
       apply(command);
@@ -119,7 +127,9 @@ final class ShopStory {
       return messages.start(now);
     }
     if (chance < 82) {
-      return messages.signal(now);
+      return hasLevel11 && random.nextBoolean()
+          ? messages.startingSignal(now)
+          : messages.signal(now);
     }
     if (chance < 83) {
       return new Command.LoseWorkers(List.of("s" + random.nextInt(2)), 3000);
@@ -173,6 +183,7 @@ final class ShopStory {
     }
     applied.awaited().forEach(it -> awaited.add(it.attempt()));
     running.addAll(applied.assignments());
+    applied.assignments().forEach(it -> assigned.add(it.step()));
     for (InstanceRecord ended : applied.finished()) {
       if (ended.parent() == null && ended.status() != Status.COMPLETED) {
         (ended.status() == Status.FAILED ? failed : undone).add(ended);

@@ -110,14 +110,16 @@ final class ShopWorkflows implements WorkflowLanguage {
   /** Creates the workflows that a catalog accepts at an engine level. */
   ShopWorkflows(int level) {
     String plain =
-        TEXT.replaceAll(OF_LEVEL_9, level < 9 ? "" : "$1")
+        (level < 11 ? TEXT : ShopSteps.TEXT)
+            .replaceAll(OF_LEVEL_9, level < 9 ? "" : "$1")
             .replaceAll(OF_LEVEL_10, level < 10 ? "" : "$1");
     String text = level < 8 ? plain.replaceAll(OF_LEVEL_8, "") : plain;
+    String after = level < 11 ? " after charge" : "";
     this.versions =
         List.of(
             version(text, "1", "", "\"finance\"", ""),
-            version(text, "1", "task check: risk.score {} after charge", "\"finance\"", UNDOES),
-            version(text, "2", "wait pause: 2s after charge", "\"finance\", \"client\"", UNDOES));
+            version(text, "1", "task check: risk.score {}" + after, "\"finance\"", UNDOES),
+            version(text, "2", "wait pause: 2s" + after, "\"finance\", \"client\"", UNDOES));
   }
 
   private static List<Workflow> version(
