@@ -13,6 +13,7 @@ from pathlib import Path
 
 from previous import Problem
 
+CHANGELOG = "changelog: "
 TEXT = r'"(?:[^"\\\t]|\\["\\nt])*"'
 EDIT = re.compile(rf"test (\w+(?:#\w+)?) \| (\S+) was ({TEXT}), is ({TEXT})")
 QUOTE = re.compile(r"violates: (\w+):(docs/\S+\.md|README\.md) \| ((?:\S+ ){3,}\S+)")
@@ -49,21 +50,44 @@ class Edit:
         return edited
 
 
-def read(text: str, commit: str, root: Path) -> list[Edit]:
-    edits = []
+@dataclass(frozen=True)
+class Entry:
+    heading: str
+    evidence: list[str]
+    changelog: list[str]
+    changes: list[str]
+    """The lines that begin with releases."""
+
+    @property
+    def releases(self) -> set[str]:
+        return {name for line in self.changes for name in line.split(": ")[0].split()}
+
+
+def entries(text: str) -> list[Entry]:
+    found = []
     for entry in re.split(r"\n(?=\S)", re.sub(r"(?m)^#.*", "", text)):
         heading, _, body = entry.partition("\n")
         lines = [line.strip() for line in body.splitlines() if line.strip()]
         evidence = [line for line in lines if line.startswith(("violates: ", "effect: "))]
-        changes = [line for line in lines if line not in evidence]
-        releases = {name for line in changes for name in line.split(": ")[0].split()}
-        for line in evidence:
+        changelog = [line for line in lines if line.startswith(CHANGELOG)]
+        changes = [line for line in lines if line not in evidence + changelog]
+        found.append(Entry(heading, evidence, changelog, changes))
+    return found
+
+
+def read(text: str, commit: str, root: Path) -> list[Edit]:
+    edits = []
+    for entry in entries(text):
+        for line in entry.evidence:
             if line.startswith("violates: "):
-                _check_quote(line, releases, root)
-        adapts = heading.startswith("adapts: ")
-        if commit in releases and not (adapts or (heading.startswith("corrects: ") and evidence)):
-            raise refusal(heading, "write 'corrects:', and a line with 'violates:' or 'effect:'")
-        edits += [_edit(it, commit, adapts) for it in changes if re.match("[^:]*: test ", it)]
+                _check_quote(line, entry.releases, root)
+        adapts = entry.heading.startswith("adapts: ")
+        corrects = entry.heading.startswith("corrects: ") and entry.evidence
+        if commit in entry.releases and not (adapts or corrects):
+            advice = "write 'corrects:', and a line with 'violates:' or 'effect:'"
+            raise refusal(entry.heading, advice)
+        tests = [line for line in entry.changes if re.match("[^:]*: test ", line)]
+        edits += [_edit(line, commit, adapts) for line in tests]
     return edits
 
 

@@ -11,9 +11,9 @@ final class Corrections {
 
   private static final Pattern REASON = Pattern.compile("(corrects|released by \\w+): \\S.*");
 
-  /** Comments, and the lines that {@code scripts/previous-test} checks. */
+  /** Comments, and the lines that the scripts in {@code scripts/previous} check. */
   private static final Pattern OTHER_LINE =
-      Pattern.compile("(#| +(violates:|effect:|\\w+: test) ).*");
+      Pattern.compile("(#| +(violates:|effect:|changelog:|\\w+: (new )?test) ).*");
 
   private record Entry(String line, Pattern difference) {}
 

@@ -20,6 +20,8 @@ final class CorrectionsTest {
         corrects: The sum was too low.
           violates: a:docs/sums.md | Each amount counts once.
           effect: A payment above the limit was allowed.
+          changelog: A sum has each amount
+          a: new test SumTest#shouldAddEachAmount
           a: test SumTest | docs/sums.md was "sum: 1", is "sum: 2"
           a b: * /sum was 1, is 2
           a: * /gone *
