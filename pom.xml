@@ -18,6 +18,8 @@
   </licenses>
 
   <modules>
+    <!-- First, so that it sees the tests of all others. -->
+    <module>qa/progress</module>
     <module>grammar</module>
     <module>rule-dsl</module>
     <module>runtime</module>

@@ -47,6 +47,7 @@ record BannedUse(Pattern use, Pattern where, List<String> except, String instead
               "^System\\.(out|err)$",
               "/src/main/",
               "log with SLF4J; only the command line prints",
+              "/qa/progress/",
               "/peers/",
               "/task/host/",
               "/verticle/cli/",
