@@ -53,11 +53,15 @@ JAR = (
     " verticles/*pom.xml verticles/*src/main examples/payments distric qa/create-cache"
 )
 NO_CONSOLE = "!verticles/server/src/main/resources/io/distric/verticle/console"
-NODE = f"{JAR} qa/fixtures {NO_CONSOLE}"
+# Only the route of the editor and the commands `lsp` and `test` reach these packages, as
+# ArchitectureTest proves. test_table.py proves that a shard without them uses none of the three.
+AUTHORING = [f"rule-dsl/src/main/java/io/distric/dsl/{name}" for name in ("editor", "explore")]
+NO_AUTHORING = " ".join(f"!{folder}" for folder in AUTHORING)
+NODE = f"{JAR} qa/fixtures {NO_CONSOLE} {NO_AUTHORING}"
 EXAMPLES = "examples deploy"
 LIBRARIES = "runtime/clients scripts/libraries scripts/conformance qa/released qa/checks LICENSE"
 OF_LANGUAGE = f"{LANGUAGE} {EXAMPLES} grammar console/src/rules qa/released */openapi.json"
-OF_ENGINE = f"{ENGINE} {EXAMPLES} qa/released"
+OF_ENGINE = f"{ENGINE} {EXAMPLES} qa/released {NO_AUTHORING}"
 OF_SERVER = f"{JAR} {EXAMPLES} {LIBRARIES}"
 OF_SYSTEM = f"{OF_SERVER} .gitattributes verticles qa/fixtures rule-dsl/src/test/resources"
 OF_EXTENSION = "grammar console/src console/*.mjs config/tools scripts/extension LICENSE"
@@ -153,7 +157,7 @@ def previous(part: str, needs: str = "") -> Shard:
 
 def pods(name: str, command: str) -> Shard:
     pages = PAGES.of_files("scripts/hosts/pods/*.py")
-    inputs = f"{JAR} {NO_CONSOLE} {OF_CHART} scripts/pods-test {pages}"
+    inputs = f"{JAR} {NO_CONSOLE} {NO_AUTHORING} {OF_CHART} scripts/pods-test {pages}"
     needs = "linux root openssl ip kubernetes compose previous-release build start-up-cache"
     return Shard(name, "packages", command, inputs, needs, exclusive=True)
 
@@ -191,7 +195,7 @@ SHARDS = [
     java("server", "verify", "verticles", PLAIN, OF_SERVER),
     java("smoke", "verify", "qa/smoke", PLAIN, NODE),
 
-    java("sources", "quick", "qa/checks", FULL, ".", "python"),
+    java("sources", "quick", "qa/checks qa/progress", FULL, ".", "python"),
     java("slow", "quick", BELOW_NODES, SLOW, f"{OF_LANGUAGE} {OF_SERVER}", marker='@Tag("slow")'),
     java("pages", "quick", PAGE_TESTS, WITH_LINUX, f"{OF_LANGUAGE} {OF_SERVER}", "linux"),
     java("guides", "quick", GUIDE_TESTS, f"{WITH_LINUX} {COVERED}", OF_SYSTEM, "linux"),
@@ -199,7 +203,8 @@ SHARDS = [
     java("linux", "quick", f"{CORE} {OPTIONAL_PACKAGES} verticles qa/system qa/faults", LINUX,
          f"{OF_SYSTEM} {NO_CONSOLE}", "linux", '@Tag("linux")'),
 
-    java("java-libraries", "clients", JAVA_LIBRARIES, f"{FULL} {COVERED}", OF_CLIENTS),
+    java("java-libraries", "clients", JAVA_LIBRARIES, f"{FULL} {COVERED}",
+         f"{OF_CLIENTS} {NO_AUTHORING}"),
     Shard("python", "clients", f"{PYTHON} test",
           f"{OF_CLIENTS} {PAGES.of_files('runtime/clients/python/tests/*.py')}", "python build"),
     Shard("typescript", "clients", f"{TYPESCRIPT} test",
@@ -239,8 +244,8 @@ SHARDS = [
          "linux cc make"),
     java("guides-full", "system", GUIDE_TESTS, f"{TAGGED} {COVERED}", OF_SYSTEM,
          "linux npm openssl python chromium"),
-    java("nodes-random", "system", "qa/system", "-Dtest.all=true", f"{NODE} verticles qa/released",
-         marker="Cases.of("),
+    java("nodes-random", "system", "qa/system", "-Dtest.all=true",
+         f"{JAR} qa/fixtures {NO_CONSOLE} verticles qa/released", marker="Cases.of("),
     java("several-loops", "system", MESSAGES, f"{FULL} -Ddistric.severalLoops=true",
          f"{OF_SYSTEM} {NO_CONSOLE}", "npm"),
     coverage("system", "nodes language-full core-full engine-full server-full nodes-full clusters"
@@ -296,7 +301,8 @@ SHARDS = [
           "linux npm openssl dpkg-deb python bwrap chromium code-server syft tini authorities"
           " build"),
     Shard("hosts", "packages", "scripts/hosts-test --jar verticles/target/distric.jar",
-          f"{OF_CLIENTS} scripts/hosts scripts/hosts-test {PAGES.of_files('scripts/hosts/*.py')}",
+          f"{OF_CLIENTS} {NO_AUTHORING} scripts/hosts scripts/hosts-test "
+          f"{PAGES.of_files('scripts/hosts/*.py')}",
           "linux root dpkg-deb host-programs python authorities build", exclusive=True),
     Shard("agent", "packages", "scripts/agent-test --jar verticles/target/distric.jar",
           f"{JAR} {NO_CONSOLE} deploy docs/operate/agents.md docs/recipes/reboot.md"

@@ -7,9 +7,10 @@ import sys
 import pytest
 
 from checks import table
+from checks.pages import COMMENT
 from checks.shard import OPTIONAL_LANE
 from checks.table import SHARDS, TABLE
-from checks.tree import TEST_FOLDER, Tree
+from checks.tree import TEST_CLASS, TEST_FOLDER, Tree
 
 TREE = Tree(TABLE.root)
 REQUIRED = [shard for shard in SHARDS if shard.lane != OPTIONAL_LANE]
@@ -22,6 +23,13 @@ TOOLS = {
 
 def text(path):
     return (TABLE.root / path).read_text("utf-8")
+
+
+def reaches_authoring(path, has_jar=True):
+    """Whether a file names the editor or the explorer, or a way to them in the jar."""
+    ways = r'|assistance|distric (lsp|test)\b|"lsp"|"--explore"|"test",\s*"-' if has_jar else ""
+    code = COMMENT.sub("", (TABLE.root / path).read_text("utf-8", "replace"))
+    return re.search(r"dsl\.(editor|explore)" + ways, code)
 
 
 def lanes_of_ci():
@@ -144,6 +152,39 @@ def test_a_change_of_the_console_runs_no_shard_of_the_engine():
     assert {"console", "console-lint"} <= shards
     assert not shards & {"engine", "engine-full", "clusters", "static"}
     assert not shards & {shard.name for shard in SHARDS if shard.lane == "faults"}
+
+
+def sources_of(shard):
+    """The tests of a shard, with their fixtures, resources, scripts and pages."""
+    classes = CLASSES[shard.name]
+    modules = " ".join({path.split(TEST_FOLDER)[0] + TEST_FOLDER[:-1] for path in classes})
+    fixtures = [path for path in TREE.select(modules) if not TEST_CLASS.search(path)]
+    packages = {path.rsplit("/", 1)[0].replace("/java/io/", "/resources/io/") for path in classes}
+    others = TREE.select(" ".join(["qa/fixtures scripts README.md docs/*.md", *packages]))
+    return {*classes, *fixtures, *others} & set(TREE.select(shard.inputs))
+
+
+def test_a_change_of_the_editor_or_the_explorer_runs_no_fault_test():
+    for folder in table.AUTHORING:
+        shards = affected(TREE.select(folder)[0])
+        assert {"language", "server", "nodes", "editor", "previous-manual"} <= shards
+        assert not shards & {"engine", "engine-full", "ledger", "hosts", "pods"}
+        assert not shards & {shard.name for shard in SHARDS if shard.lane == "faults"}
+
+
+def test_a_shard_without_the_editor_and_the_explorer_uses_no_way_to_them():
+    without = [shard for shard in SHARDS if table.NO_AUTHORING in shard.inputs]
+    sources = {(path, table.JAR in it.inputs) for it in without for path in sources_of(it)}
+    assert len(sources) > 500
+    assert [path for path, has_jar in sorted(sources) if reaches_authoring(path, has_jar)] == []
+
+
+@pytest.mark.parametrize(
+    "name", ["LspIT.java", "ExploreTest.java", "OpenApiAnswersTest.java", "tutorial-shop.md"]
+)
+def test_each_way_to_the_editor_and_the_explorer_is_found(name):
+    (path,) = TREE.select(f"*/{name}")
+    assert reaches_authoring(path)
 
 
 def test_a_change_of_the_engine_runs_each_shard_that_starts_a_node():

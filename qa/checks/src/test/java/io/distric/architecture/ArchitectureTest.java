@@ -129,6 +129,11 @@ final class ArchitectureTest {
   private static Stream<Case> subpackageCases() {
     return Stream.of(
         dependency(
+            "ways to the editor and the explorer",
+            DependencyRules::authoringHasThreeWaysIn,
+            "UsesEditor",
+            "EditorRoute"),
+        dependency(
             "layers of the catalog",
             DependencyRules::catalogIsInLayers,
             "LogUsesFolder",

@@ -3,7 +3,6 @@ package io.distric.verticle.catalog;
 import io.distric.catalog.ActiveCatalog;
 import io.distric.catalog.CatalogReference;
 import io.distric.codec.JsonText;
-import io.distric.dsl.ast.Model;
 import io.distric.dsl.editor.Document;
 import io.distric.dsl.editor.ModelSymbols;
 import io.distric.dsl.editor.StructuredFile;
@@ -28,6 +27,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** The route with the completion and the hover text of the language server. Thread-safe. */
 final class EditorRoute implements Routes {
@@ -43,8 +43,7 @@ final class EditorRoute implements Routes {
   private final BlockingReads reads;
 
   /** The names in the active catalog. Collecting them takes time in proportion to its size. */
-  private volatile Declared declared =
-      new Declared(-1, new StructuredFile(List.of(), List.of(), Model.EMPTY));
+  private volatile @Nullable Declared declared;
 
   private record Declared(long version, StructuredFile names) {}
 
@@ -100,7 +99,7 @@ final class EditorRoute implements Routes {
   private StructuredFile names() {
     ActiveCatalog catalog = catalogs.get();
     Declared known = declared;
-    if (known.version() != catalog.version()) {
+    if (known == null || known.version() != catalog.version()) {
       var symbols = ModelSymbols.of(catalog.model(), new TextLines(""));
       known =
           new Declared(catalog.version(), new StructuredFile(symbols, List.of(), catalog.model()));
