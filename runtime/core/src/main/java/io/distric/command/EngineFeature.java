@@ -712,13 +712,16 @@ public enum EngineFeature {
   MOVED_CASES(11),
 
   /** Workflows can have the block {@code steps}. */
-  WRITTEN_ORDER(11);
+  WRITTEN_ORDER(11),
+
+  /** Retries and effects follow from how far the request of a failed attempt got. */
+  REPORTED_DELIVERY(12);
 
   /** The level of a new partition, before its first leader raises it. */
   public static final int LEVEL_MIN = 1;
 
   /** The highest level that this release supports. */
-  public static final int LEVEL_MAX = 11;
+  public static final int LEVEL_MAX = 12;
 
   private final int level;
 
