@@ -316,7 +316,7 @@ public final class HttpCall {
       case CONNECT_TIMEOUT ->
           TaskOutcome.failed(
               TaskError.CONNECT_TIMEOUT.code(), address + " did not accept a connection in time");
-      case TUNNEL_REFUSED ->
+      case TUNNEL_REFUSED, INTERRUPTED ->
           TaskOutcome.failed("io_error", address + " cannot be reached: " + detail);
       case TLS_REFUSED ->
           TaskOutcome.failed("io_error", "the TLS connection to " + address + " failed: " + detail);
@@ -325,6 +325,9 @@ public final class HttpCall {
           TaskOutcome.failed(
               TaskError.CONNECTION_LOST.code(),
               "the connection to " + address + " broke before the end of the answer: " + detail);
+      case INVALID_ANSWER ->
+          TaskOutcome.failed(
+              TaskError.CONNECTION_LOST.code(), address + " sent an invalid answer: " + detail);
     };
   }
 }

@@ -77,15 +77,30 @@ public interface HttpTransport {
    */
   record Response(int status, HttpHeaders headers, byte[] body) {}
 
-  /** Why a request has no response. Only after the last two can it have had an effect. */
+  /** Why a request has no response. */
   enum Reason {
     FORBIDDEN,
     UNREACHABLE,
     CONNECT_TIMEOUT,
+    /** The proxy has refused the login or the server. */
     TUNNEL_REFUSED,
+    /** One side has refused the certificate or the TLS settings of the other. */
     TLS_REFUSED,
+    /** The tunnel or the handshake has ended for a cause that can pass. */
+    INTERRUPTED,
     TIMEOUT,
-    CONNECTION_LOST
+    CONNECTION_LOST,
+    /** The server has answered, but not in readable HTTP. */
+    INVALID_ANSWER;
+
+    /** Whether a byte of the request may have been written, so that it can have had an effect. */
+    public boolean sent() {
+      return switch (this) {
+        case TIMEOUT, CONNECTION_LOST, INVALID_ANSWER -> true;
+        case FORBIDDEN, UNREACHABLE, CONNECT_TIMEOUT, TUNNEL_REFUSED, TLS_REFUSED, INTERRUPTED ->
+            false;
+      };
+    }
   }
 
   /** A request has ended without a complete response. */

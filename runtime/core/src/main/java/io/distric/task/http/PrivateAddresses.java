@@ -5,6 +5,7 @@ import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 
 /** Recognizes addresses that are not public, such as those of this machine and private networks. */
@@ -17,13 +18,21 @@ public final class PrivateAddresses {
 
   /** Resolves a host name. Returns empty if one of its addresses is not public. */
   public static Optional<InetAddress> resolvePublic(String host) throws UnknownHostException {
-    InetAddress[] addresses = InetAddress.getAllByName(host);
+    return resolveAllPublic(host).stream().findFirst();
+  }
+
+  /**
+   * Returns all addresses of a host name in the order of the resolver, or none if one of them is
+   * not public.
+   */
+  public static List<InetAddress> resolveAllPublic(String host) throws UnknownHostException {
+    List<InetAddress> addresses = List.of(InetAddress.getAllByName(host));
     for (InetAddress address : addresses) {
       if (isPrivate(address)) {
-        return Optional.empty();
+        return List.of();
       }
     }
-    return Optional.of(addresses[0]);
+    return addresses;
   }
 
   static boolean isPrivate(InetAddress address) throws UnknownHostException {
