@@ -715,7 +715,10 @@ public enum EngineFeature {
   WRITTEN_ORDER(11),
 
   /** Retries and effects follow from how far the request of a failed attempt got. */
-  REPORTED_DELIVERY(12);
+  REPORTED_DELIVERY(12),
+
+  /** In new instances, HTTP tasks get keys outside printable ASCII percent-encoded. */
+  ENCODED_KEYS(12);
 
   /** The level of a new partition, before its first leader raises it. */
   public static final int LEVEL_MIN = 1;

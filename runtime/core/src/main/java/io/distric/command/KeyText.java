@@ -1,10 +1,14 @@
 package io.distric.command;
 
 import io.distric.dsl.value.Value;
+import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 
 /** Converts values to the text of idempotency keys and affinities. */
 public final class KeyText {
+
+  private static final HexFormat HEX = HexFormat.of().withUpperCase();
 
   private KeyText() {}
 
@@ -18,5 +22,28 @@ public final class KeyText {
       case Value.Length(var length) -> length.toString();
       case Value.Missing _, Value.Null _, Value.Items _, Value.Fields _ -> null;
     };
+  }
+
+  /**
+   * Returns a key that an HTTP header can carry. A key in printable ASCII stays as it is. In
+   * others, the remaining bytes of UTF-8 and the percent sign are percent-encoded.
+   */
+  public static String forHeader(String key) {
+    if (key.chars().allMatch(KeyText::isPrintable)) {
+      return key;
+    }
+    StringBuilder encoded = new StringBuilder();
+    for (byte octet : key.getBytes(StandardCharsets.UTF_8)) {
+      if (isPrintable(octet) && octet != '%') {
+        encoded.append((char) octet);
+      } else {
+        encoded.append('%').append(HEX.toHexDigits(octet));
+      }
+    }
+    return encoded.toString();
+  }
+
+  private static boolean isPrintable(int character) {
+    return character >= ' ' && character <= '~';
   }
 }

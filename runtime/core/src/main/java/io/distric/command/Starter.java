@@ -109,6 +109,7 @@ public final class Starter {
             Field.BATCH_SENDERS,
             Field.DETACHED_STARTS,
             Field.KEY_OWNER,
+            Field.ENCODED_KEYS,
             Field.HOME_PARTITION,
             Field.SIGNAL_EFFECTS)) {
       byte[] value = ended.bytes(field);

@@ -36,6 +36,10 @@ public final class TaggedFields {
     LEASE(6),
     /** How far an attempt has come that was handed back, unless it was refused. */
     PROGRESS(300),
+    /** How far the request of a failed attempt got, if its worker says so. */
+    DELIVERY(560),
+    /** Present if the HTTP tasks of an instance get their idempotency keys percent-encoded. */
+    ENCODED_KEYS(561),
     /** The commands of an agent with reserved slots. */
     AGENT_COMMANDS(301, true),
     /** The detached task types of a worker with reserved slots. */

@@ -15,6 +15,7 @@ import io.distric.workflow.decide.values.TaskInputs;
 import io.distric.workflow.decide.values.TimeOptions;
 import io.distric.workflow.decide.values.UndoValues;
 import io.distric.workflow.plan.PlanNode;
+import io.distric.workflow.plan.UrlTemplate;
 import io.distric.workflow.state.instance.InstanceState;
 import io.distric.workflow.state.instance.Phase;
 import io.distric.workflow.state.steps.Scheduling;
@@ -74,7 +75,7 @@ final class StartTaskProcessor {
         worker.worker(),
         worker.session(),
         deadline(instance, node, state.mark()),
-        instance.rules().key(instance, node),
+        key(instance, node),
         ChainDepth.addTo(input, instance, worker),
         stopsWithoutLeader(instance, ordinal),
         Attempts.startsOnce(instance, ordinal),
@@ -83,6 +84,16 @@ final class StartTaskProcessor {
             instance.header().fields.text(TaggedFields.Field.CLIENT_TRACE)),
         TaskInputs.references(instance, node, input),
         instance.header().policy(ordinal).isolation());
+  }
+
+  private static String key(InstanceDraft instance, PlanNode node) {
+    String key = instance.rules().key(instance, node);
+    String type = node.task().type();
+    return UrlTemplate.isHttp(type)
+            && instance.header().fields.text(TaggedFields.Field.ENCODED_KEYS) != null
+            && instance.context().isBuiltIn(type)
+        ? KeyText.forHeader(key)
+        : key;
   }
 
   /** Limits by a key rely on a lost worker to stop the attempt, as {@code exclusive} does. */

@@ -292,7 +292,9 @@ public final class DetachedStarts {
   private static TaggedFields inherited(InstanceDraft outer, WorkflowPlan plan) {
     TaggedFields from = outer.header().fields;
     TaggedFields fields =
-        TaggedFields.NONE.with(Field.STARTED_BY, Objects.requireNonNullElse(Starter.of(from), ""));
+        TaggedFields.NONE
+            .with(Field.STARTED_BY, Objects.requireNonNullElse(Starter.of(from), ""))
+            .with(Field.ENCODED_KEYS, outer.has(EngineFeature.ENCODED_KEYS) ? "" : null);
     for (Field field : INHERITED) {
       byte[] value = from.bytes(field);
       fields = value == null ? fields : fields.withBytes(field, value);

@@ -89,6 +89,11 @@ public record StartHeaders(EngineState state, EntryContext context, AcceptMessag
             .without(TaggedFields.Field.SIGNALS)
             .without(TaggedFields.Field.REPLY)
             .with(ownFields(run, keys));
+    // A restart has the mark of the instance that it repeats, whose keys it can send again.
+    if (context.has(EngineFeature.ENCODED_KEYS)
+        && fields.text(TaggedFields.Field.RETRIED_BY) == null) {
+      fields = fields.with(TaggedFields.Field.ENCODED_KEYS, "");
+    }
     if (context.has(EngineFeature.GUARDS)) {
       fields = Guards.instanceFields(fields);
     }
