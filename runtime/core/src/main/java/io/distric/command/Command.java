@@ -1,6 +1,9 @@
 package io.distric.command;
 
+import static io.distric.command.Entry.Delivery.UNREPORTED;
+
 import io.distric.command.Entry.AttemptProgress;
+import io.distric.command.Entry.Delivery;
 import io.distric.dsl.ast.Options;
 import io.distric.dsl.match.Violation;
 import java.util.List;
@@ -156,6 +159,7 @@ public sealed interface Command {
    * @param retryable false if another attempt would fail too
    * @param retryAfterMillis shortest delay before the next attempt; ignored below engine level 3
    * @param details more fields of the error that expressions can read, as a JSON object; or empty
+   * @param delivery needs {@link EngineFeature#REPORTED_DELIVERY}
    */
   record FailTask(
       UUID task,
@@ -166,7 +170,8 @@ public sealed interface Command {
       boolean retryable,
       long retryAfterMillis,
       String details,
-      LogLines log)
+      LogLines log,
+      Delivery delivery)
       implements EndAttempt {
 
     /** Maximum length of {@code details}. The engine ignores longer ones. */
@@ -177,21 +182,12 @@ public sealed interface Command {
         UUID task,
         int attempt,
         String code,
-        String exactCode,
-        String message,
+        String exact,
+        String why,
         boolean retryable,
-        long retryAfterMillis,
+        long delay,
         String details) {
-      this(
-          task,
-          attempt,
-          code,
-          exactCode,
-          message,
-          retryable,
-          retryAfterMillis,
-          details,
-          LogLines.NONE);
+      this(task, attempt, code, exact, why, retryable, delay, details, LogLines.NONE, UNREPORTED);
     }
 
     /** Reports a failure without a detailed error code. */
@@ -199,16 +195,22 @@ public sealed interface Command {
       this(task, attempt, code, code, message, retryable, 0, "");
     }
 
-    /** Returns the same failure with other details. */
     public FailTask withDetails(String json) {
-      return new FailTask(
-          task, attempt, code, exactCode, message, retryable, retryAfterMillis, json, log);
+      return with(json, log, delivery);
+    }
+
+    public FailTask withDelivery(Delivery reached) {
+      return with(details, log, reached);
     }
 
     @Override
     public FailTask withLog(LogLines lines) {
+      return with(details, lines, delivery);
+    }
+
+    private FailTask with(String json, LogLines lines, Delivery got) {
       return new FailTask(
-          task, attempt, code, exactCode, message, retryable, retryAfterMillis, details, lines);
+          task, attempt, code, exactCode, message, retryable, retryAfterMillis, json, lines, got);
     }
   }
 

@@ -59,6 +59,7 @@ final class CommandReader {
     Command logged = report.withLog(LogLines.of(fields.bytes(TaggedFields.Field.LOG)));
     return logged instanceof Command.FailTask fail
         ? fail.withDetails(fields.textOrEmpty(TaggedFields.Field.ERROR_DETAILS))
+            .withDelivery(Entry.Delivery.named(fields.textOrEmpty(TaggedFields.Field.DELIVERY)))
         : logged;
   }
 

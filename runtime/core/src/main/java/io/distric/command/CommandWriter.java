@@ -98,8 +98,11 @@ final class CommandWriter {
         && progress != AttemptProgress.REFUSED) {
       return TaggedFields.NONE.with(TaggedFields.Field.PROGRESS, progress.name());
     }
-    if (command instanceof Command.FailTask fail && !fail.details().isEmpty()) {
-      return logOf(fail).with(TaggedFields.Field.ERROR_DETAILS, fail.details());
+    if (command instanceof Command.FailTask fail) {
+      boolean reported = fail.delivery() != Entry.Delivery.UNREPORTED;
+      return logOf(fail)
+          .with(TaggedFields.Field.ERROR_DETAILS, fail.details().isEmpty() ? null : fail.details())
+          .with(TaggedFields.Field.DELIVERY, reported ? fail.delivery().name() : null);
     }
     if (command instanceof Command.EndAttempt report) {
       return logOf(report);

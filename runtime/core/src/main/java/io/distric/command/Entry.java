@@ -2,6 +2,7 @@ package io.distric.command;
 
 import io.distric.dsl.meaning.Meaning;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
@@ -64,6 +65,33 @@ public record Entry(
     COMMAND_STOPPED,
     /** The worker does not say whether the code has begun. */
     UNKNOWN
+  }
+
+  /** How far the request of a failed attempt got. Log entries contain the names. */
+  public enum Delivery {
+    /** The worker does not say. The engine judges by the error code. */
+    UNREPORTED,
+    /** No byte of a request was written, for a cause that can pass. */
+    NOT_SENT,
+    /** No byte of a request was written, for a cause that needs a change, such as a login. */
+    BLOCKED,
+    /** A request may have arrived, and has no complete answer. */
+    UNKNOWN,
+    /** Each request that was written has its answer. The error code says what this means. */
+    ANSWERED;
+
+    /** Returns whether the worker knows that no receiver has seen the attempt. */
+    public boolean isUnsent() {
+      return this == NOT_SENT || this == BLOCKED;
+    }
+
+    /** Returns the constant with a name. A name from a newer release counts as no report. */
+    public static Delivery named(String name) {
+      return Arrays.stream(values())
+          .filter(it -> it.name().equals(name))
+          .findFirst()
+          .orElse(UNREPORTED);
+    }
   }
 
   /**

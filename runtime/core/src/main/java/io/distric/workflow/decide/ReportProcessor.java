@@ -17,6 +17,7 @@ import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.state.instance.InstanceIds;
 import io.distric.workflow.state.instance.InstanceState;
 import io.distric.workflow.state.steps.TaskState;
+import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -87,7 +88,12 @@ final class ReportProcessor {
           instance,
           ordinal,
           new Attempts.Fault(
-              cause, report.exactCode(), report.retryable(), report.retryAfterMillis()));
+              cause,
+              report.exactCode(),
+              report.retryable(),
+              report.retryAfterMillis(),
+              Optional.empty(),
+              report.delivery()));
     }
   }
 

@@ -3,6 +3,7 @@ package io.distric.workflow.decide;
 import io.distric.api.ErrorFields;
 import io.distric.api.Event;
 import io.distric.command.EngineFeature;
+import io.distric.command.Entry.Delivery;
 import io.distric.dsl.ast.Options;
 import io.distric.dsl.expand.Inspection;
 import io.distric.dsl.print.ExpressionPrinter;
@@ -37,6 +38,8 @@ import org.jspecify.annotations.Nullable;
 /** Decides whether the result of an attempt fails it: by {@code fail_if}, or by broken JSON. */
 final class ResultChecks {
   private static final String BODY_ERROR = "body_error";
+  private static final String BROKEN_JSON_ADVICE =
+      "; if the task needs no body, give it the option fail_if: false";
   private static final int QUOTED_CHARS_MAX = 200;
   private static final int DETAIL_BYTES_MAX = 8192;
 
@@ -85,8 +88,10 @@ final class ResultChecks {
     }
     Value result = instance.language().parse(json);
     if (mayBeBroken && hasBrokenJson(result)) {
-      return failure(
-          FailIf.BAD_RESULT, "the body of the response is broken JSON", result, Optional.empty());
+      String why =
+          "the body of the response is broken JSON"
+              + (instance.has(EngineFeature.REPORTED_DELIVERY) ? BROKEN_JSON_ADVICE : "");
+      return failure(FailIf.BAD_RESULT, why, result, Optional.empty());
     }
     List<Check> checks = new ArrayList<>();
     task.failIf()
@@ -187,7 +192,12 @@ final class ResultChecks {
     String exactCode = code.equals(FailIf.REFUSED) ? code : Requests.ANSWERED;
     // Only a final error would rule out the effect of an earlier attempt.
     return new Attempts.Fault(
-        new Event.Failure(code, why + excerpt, details), exactCode, true, 0, retry);
+        new Event.Failure(code, why + excerpt, details),
+        exactCode,
+        true,
+        0,
+        retry,
+        Delivery.ANSWERED);
   }
 
   private static Value field(Value owner, String name) {

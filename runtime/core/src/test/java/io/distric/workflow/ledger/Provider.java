@@ -1,6 +1,8 @@
 package io.distric.workflow.ledger;
 
 import io.distric.command.Command;
+import io.distric.command.EngineFeature;
+import io.distric.command.Entry.Delivery;
 import io.distric.protocol.Assignment;
 import io.distric.workflow.EngineRig;
 import java.util.List;
@@ -55,8 +57,9 @@ final class Provider {
    * Handles a request at once.
    *
    * @param failure names the failure for which a task of {@code on failure} runs; else empty
+   * @param level the engine level, from which on the worker may say how far the request got
    */
-  Answer call(Assignment task, Request request, String failure) {
+  Answer call(Assignment task, Request request, String failure, int level) {
     Fate fate = fate(request);
     boolean arrives = fate == Fate.ANSWERED || fate == Fate.ANSWER_LOST;
     int line = journal.lines.size();
@@ -74,7 +77,38 @@ final class Provider {
           case ANSWER_LOST, REQUEST_LOST ->
               random.nextInt(4) == 0 ? null : failure(task, strict ? "http_504" : "timeout", true);
         };
+    if (report instanceof Command.FailTask failed && EngineFeature.REPORTED_DELIVERY.isIn(level)) {
+      report = withDelivery(failed, fate);
+    }
     return new Answer(task, request, effect, report);
+  }
+
+  /**
+   * Returns the report of an old or a new worker. Some codes of a new one contradict the fate, so
+   * that the ledger notices an engine that follows the code. It draws no random number, because
+   * that would change the stories of all seeds.
+   */
+  private Command withDelivery(Command.FailTask failed, Fate fate) {
+    int variant = journal.lines.size() % 4;
+    if (variant == 0) {
+      return failed;
+    }
+    return switch (fate) {
+      case ANSWERED, REFUSED -> failed.withDelivery(Delivery.ANSWERED);
+      case UNAVAILABLE ->
+          switch (variant) {
+            case 1 -> failed.withDelivery(Delivery.ANSWERED);
+            case 2 -> recoded(failed, "connection_lost", true).withDelivery(Delivery.NOT_SENT);
+            default -> recoded(failed, "auth_failed", false).withDelivery(Delivery.BLOCKED);
+          };
+      case ANSWER_LOST, REQUEST_LOST ->
+          (variant == 1 ? recoded(failed, "io_error", true) : failed)
+              .withDelivery(Delivery.UNKNOWN);
+    };
+  }
+
+  private static Command.FailTask recoded(Command.FailTask failed, String code, boolean retryable) {
+    return new Command.FailTask(failed.task(), failed.attempt(), code, code, retryable);
   }
 
   private Fate fate(Request request) {

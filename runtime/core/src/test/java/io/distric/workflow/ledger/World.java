@@ -182,7 +182,8 @@ final class World {
     Request request = Request.of(task, catalog);
     sent.put(task.task(), request);
     boolean alerts = request.place().step().inOnFailure;
-    running.add(provider.call(task, request, alerts ? endings.run(task.instance()) : ""));
+    String failure = alerts ? endings.run(task.instance()) : "";
+    running.add(provider.call(task, request, failure, partition.engine.gauges().level()));
     Effect effect = running.getLast().effect();
     if (!request.undoes()) {
       endings.sent(request);

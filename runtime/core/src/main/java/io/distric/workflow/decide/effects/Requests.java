@@ -4,7 +4,6 @@ import io.distric.command.EngineFeature;
 import io.distric.command.TaskOwners;
 import io.distric.dsl.ast.Locality;
 import io.distric.dsl.ast.Options;
-import io.distric.dsl.ast.TaskError;
 import io.distric.dsl.task.TaskTraits;
 import io.distric.workflow.decide.draft.EntryContext;
 import io.distric.workflow.decide.draft.InstanceDraft;
@@ -24,10 +23,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Writes the attempts of tasks into the record of their instance, if it has one. */
 public final class Requests {
-
-  /** Final errors with which the receiver has not judged the request, or still works on its key. */
-  private static final List<String> NO_VERDICT =
-      List.of("bad_input", "forbidden", "unknown_type", "http_401", "http_403", "http_409");
 
   /** The exact code of an attempt that may have had its effect, and that its receiver has ended. */
   public static final String ANSWERED = "$answered";
@@ -144,27 +139,8 @@ public final class Requests {
     return effect.values().without(part -> part.path().indexOf(effect.step()) == 0);
   }
 
-  /** Records an attempt that has ended with an error. */
-  public static void failed(
-      InstanceDraft instance, PlanNode node, String exactCode, boolean retryable) {
-    boolean refused = !retryable && !NO_VERDICT.contains(exactCode);
-    Request.End answer = refused ? Request.End.REFUSED : Request.End.NO_EFFECT;
-    boolean unknown = leavesEffect(instance, node, exactCode);
-    ended(instance, node, unknown ? Request.End.UNKNOWN : answer, isAnswered(instance, exactCode));
-  }
-
-  private static boolean isAnswered(InstanceDraft instance, String exactCode) {
-    return exactCode.equals(ANSWERED) && instance.has(EngineFeature.RESULT_CONDITIONS);
-  }
-
-  /** Returns whether an attempt that has ended with an error may have had its effect. */
-  public static boolean leavesEffect(InstanceDraft instance, PlanNode node, String exactCode) {
-    return TaskError.leavesEffectUnknown(exactCode)
-        || isAnswered(instance, exactCode)
-        || (TaskError.mayHideEffect(exactCode) && isStrict(instance, node));
-  }
-
-  private static boolean isStrict(InstanceDraft instance, PlanNode node) {
+  /** Returns whether a task has {@code strict_effects}. */
+  static boolean isStrict(InstanceDraft instance, PlanNode node) {
     return instance.has(EngineFeature.SAFE_DEFAULTS)
         && node.task()
             .options()
@@ -179,8 +155,7 @@ public final class Requests {
   }
 
   /** An undo cannot overtake a request that has its answer, and so need not wait. */
-  private static void ended(
-      InstanceDraft instance, PlanNode node, Request.End end, boolean isAnswered) {
+  static void ended(InstanceDraft instance, PlanNode node, Request.End end, boolean isAnswered) {
     EffectRecord record = instance.effects();
     if (record == null || !(node.work() instanceof PlanNode.RunTask)) {
       return;

@@ -4,12 +4,14 @@ import io.distric.api.Event;
 import io.distric.api.Status;
 import io.distric.command.EngineFeature;
 import io.distric.command.Entry.AttemptProgress;
+import io.distric.command.Entry.Delivery;
 import io.distric.dsl.ast.Locality;
 import io.distric.dsl.ast.Options;
 import io.distric.dsl.ast.TaskError;
 import io.distric.protocol.HostSession;
 import io.distric.workflow.decide.draft.Causes;
 import io.distric.workflow.decide.draft.InstanceDraft;
+import io.distric.workflow.decide.effects.FailureVerdict;
 import io.distric.workflow.decide.effects.Requests;
 import io.distric.workflow.decide.effects.Resets;
 import io.distric.workflow.decide.values.SchedulingValues;
@@ -42,17 +44,19 @@ public final class Attempts {
    * @param retryable false if another attempt would fail too
    * @param retryAfterMillis shortest delay before the next attempt
    * @param retry the choice of the author in {@code fail_if}; empty: the policy decides
+   * @param delivery how far the request got, as the worker says
    */
   public record Fault(
       Event.Failure cause,
       String exactCode,
       boolean retryable,
       long retryAfterMillis,
-      Optional<Boolean> retry) {
+      Optional<Boolean> retry,
+      Delivery delivery) {
 
-    /** Creates a fault about whose retry the policy decides. */
+    /** Creates a fault that the engine has found, and about whose retry the policy decides. */
     public Fault(Event.Failure cause, String exactCode, boolean retryable, long retryAfterMillis) {
-      this(cause, exactCode, retryable, retryAfterMillis, Optional.empty());
+      this(cause, exactCode, retryable, retryAfterMillis, Optional.empty(), Delivery.UNREPORTED);
     }
 
     /** Returns a fault that another attempt would have too. */
@@ -76,39 +80,26 @@ public final class Attempts {
     // The result of a detached attempt can be late only because its agent was away.
     boolean mayHaveCompleted = exactCode.equals(Causes.TIMEOUT) && isDetached(instance, ordinal);
     CommandStops.forget(instance, ordinal);
-    boolean known =
-        instance.has(EngineFeature.EFFECT_UNKNOWN_CODE)
-            || !exactCode.equals(TaskError.EFFECT_UNKNOWN.code());
+    PlanNode node = instance.node(ordinal);
+    FailureVerdict verdict =
+        FailureVerdict.of(instance, node, exactCode, retryable, fault.delivery());
     boolean earlier =
-        retryable
+        (retryable || verdict.isUnsent())
             && instance.has(EngineFeature.UNDO_OF_EARLIER_ATTEMPTS)
             && instance.task(ordinal).mayHaveTakenEffect();
-    instance
-        .step(ordinal)
-        .mayHaveTakenEffect(
-            earlier || known && Requests.leavesEffect(instance, instance.node(ordinal), exactCode));
-    Requests.failed(instance, instance.node(ordinal), exactCode, retryable);
+    instance.step(ordinal).mayHaveTakenEffect(earlier || verdict.leavesEffect());
+    verdict.record(instance, node);
     TaskPolicy policy = instance.header().policy(ordinal);
-    boolean mayRetry =
+    boolean selected =
         instance.has(EngineFeature.RETRY_BY_ERROR_CODE)
             ? policy.retries(cause.code(), exactCode, retryable && !mayHaveCompleted)
             : retryable && policy.retries(cause.code());
-    mayRetry |= retryable && policy.retriesAutomatically() && onlyReads(instance, ordinal);
-    if (fault.retry().orElse(mayRetry)) {
+    if (fault.retry().orElse(verdict.repeats(instance, node, retryable, selected))) {
       retryOrFail(
           instance, ordinal, cause, Math.min(fault.retryAfterMillis(), RETRY_AFTER_MILLIS_MAX));
     } else {
       Flow.failed(instance, ordinal, cause);
     }
-  }
-
-  /** An undo has an effect whatever its type is, and {@code core.fail} fails on purpose. */
-  private static boolean onlyReads(InstanceDraft instance, int ordinal) {
-    PlanNode node = instance.node(ordinal);
-    return node.part() != PlanNode.Part.UNDO
-        && node.undo() < 0
-        && !node.task().type().equals("core.fail")
-        && Requests.isHarmless(instance.context(), node.task());
   }
 
   private static boolean isDetached(InstanceDraft instance, int ordinal) {
