@@ -2,6 +2,7 @@ package io.distric.task.http;
 
 import java.time.Duration;
 import java.util.LinkedHashMap;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
@@ -63,12 +64,15 @@ final class AccessTokens {
    *
    * @param key equal for requests that can share a token
    * @param refused a token that must not be returned again; can be empty
+   * @return empty if the request of another attempt takes longer than {@code waitMillisMax}
    */
-  Found get(Object key, Source source, String refused)
+  Optional<Found> get(Object key, Source source, String refused, long waitMillisMax)
       throws UnresolvedException, InterruptedException {
     long asked = nanos.getAsLong();
     Entry entry = entry(key);
-    entry.lock.lockInterruptibly();
+    if (!entry.lock.tryLock(waitMillisMax, TimeUnit.MILLISECONDS)) {
+      return Optional.empty();
+    }
     try {
       if (entry.failure != null && entry.answeredAt - asked > 0) {
         // Otherwise each attempt that has waited would wait for a failure of its own.
@@ -78,9 +82,9 @@ final class AccessTokens {
           || entry.value.equals(refused)
           || entry.validUntil - nanos.getAsLong() <= 0) {
         renew(entry, source);
-        return new Found(entry.value, false);
+        return Optional.of(new Found(entry.value, false));
       }
-      return new Found(entry.value, true);
+      return Optional.of(new Found(entry.value, true));
     } finally {
       entry.lock.unlock();
     }

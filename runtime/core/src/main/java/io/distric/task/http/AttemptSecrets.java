@@ -15,6 +15,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** The secrets of one attempt, each of which is read once. Confined to the attempt's thread. */
@@ -26,6 +28,9 @@ public final class AttemptSecrets {
   private final Secrets secrets;
   private final Map<String, String> values = new LinkedHashMap<>();
   private Mask mask = Mask.NONE;
+
+  /** The secrets in the address of the request. */
+  private final SortedMap<String, String> inAddress = new TreeMap<>();
 
   public AttemptSecrets(Secrets secrets) {
     this.secrets = secrets;
@@ -61,10 +66,34 @@ public final class AttemptSecrets {
     }
     for (SecretText text : texts) {
       JsonPointer at = JsonPointer.compile(text.pointer());
+      if (urls.contains(text.pointer()) && at.tail().matches()) {
+        for (String name : text.names()) {
+          inAddress.put(name, value(name));
+        }
+      }
       String key = at.getMatchingProperty();
       filled.put(key, with(filled.get(key), at.tail(), join(text, urls.contains(text.pointer()))));
     }
     return filled;
+  }
+
+  /**
+   * Returns the seal for the links of a response.
+   *
+   * @param coversWholeSecrets false if a connection puts its URL back in place of the asterisks
+   */
+  public LinkSeal links(boolean coversWholeSecrets) {
+    return inAddress.isEmpty() ? LinkSeal.NONE : new LinkSeal(inAddress, coversWholeSecrets);
+  }
+
+  /** Reads the secrets that a sealed link names, and returns its seal. */
+  LinkSeal ofLink(List<String> names) throws UnresolvedException, InterruptedException {
+    for (String name : names) {
+      String value = value(name);
+      hidePartsOfUrl(value);
+      inAddress.put(name, value);
+    }
+    return links(true);
   }
 
   /** Returns a text with the values of its secrets. */

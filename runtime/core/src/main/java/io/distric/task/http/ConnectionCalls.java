@@ -3,7 +3,9 @@ package io.distric.task.http;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.distric.command.Command;
+import io.distric.command.Entry.Delivery;
 import io.distric.dsl.ast.TaskConnection;
+import io.distric.dsl.ast.TaskError;
 import io.distric.protocol.Assignment;
 import io.distric.protocol.TaskReferences;
 import io.distric.secret.SecretHosts;
@@ -26,6 +28,9 @@ public final class ConnectionCalls {
 
   private static final String AUTHORIZATION = "Authorization";
   private static final int CONTEXTS_MAX = 64;
+
+  /** The time that is kept for the report of an attempt without a token, or a fifth of its time. */
+  private static final long REPORT_MILLIS = 2000;
 
   private final SecretHosts hosts;
   private final AccessTokens tokens = new AccessTokens(System::nanoTime);
@@ -84,8 +89,14 @@ public final class ConnectionCalls {
     if (HttpAddress.parse(call.connection.auth("token_url")) == null) {
       throw call.connection.unusable("its token_url must begin with http:// or https://");
     }
-    AccessTokens.Source source = () -> request.read(call.requestToken(request.input()));
-    AccessTokens.Found token = tokens.get(request.key(), source, "");
+    Login login = new Login(call, request);
+    AccessTokens.Found token;
+    try {
+      token = login.token("");
+    } catch (UnresolvedException e) {
+      boolean canPass = e.error() == TaskError.CONNECT_FAILED;
+      return login.failure(e, canPass ? Delivery.NOT_SENT : Delivery.BLOCKED);
+    }
     Command report = call.send(token.value());
     boolean forbidden = failedWith(report, "http_403");
     boolean revoked =
@@ -95,12 +106,56 @@ public final class ConnectionCalls {
       return report;
     }
     // The server may have revoked the token early, and has not processed the request.
-    String next = tokens.get(request.key(), source, token.value()).value();
+    String next;
+    try {
+      next = login.token(token.value()).value();
+    } catch (UnresolvedException e) {
+      return login.failure(e, Delivery.ANSWERED);
+    }
     Command repeated = call.send(next);
     if (forbidden && failedWith(repeated, "http_403")) {
       tokens.denied(request.key(), next);
     }
-    return repeated;
+    return repeated instanceof Command.FailTask failed && failed.delivery().isUnsent()
+        ? failed.withDelivery(Delivery.ANSWERED)
+        : repeated;
+  }
+
+  /** Gets the tokens of one attempt. Confined to its thread. */
+  private final class Login {
+    private final Call call;
+    private final TokenRequest request;
+    private long retryAfterMillis;
+
+    Login(Call call, TokenRequest request) {
+      this.call = call;
+      this.request = request;
+    }
+
+    /** Gives up before the time limit of the attempt, which would leave its effect unknown. */
+    AccessTokens.Found token(String refused) throws UnresolvedException, InterruptedException {
+      long now = Instant.now().toEpochMilli();
+      long left = call.assignment.deadline() - now;
+      long millis = left - Math.min(left / 5, REPORT_MILLIS);
+      return tokens
+          .get(request.key(), () -> requestToken(now + millis), refused, millis)
+          .orElseThrow(request::late);
+    }
+
+    private AccessTokens.Token requestToken(long deadline) throws UnresolvedException {
+      Command report = call.requestToken(request.input(), deadline);
+      retryAfterMillis = report instanceof Command.FailTask failed ? failed.retryAfterMillis() : 0;
+      return request.read(report);
+    }
+
+    Command failure(UnresolvedException cause, Delivery delivery) {
+      Assignment task = call.assignment;
+      String code = TaskError.AUTH_FAILED.code();
+      String message = String.valueOf(cause.getMessage());
+      return new Command.FailTask(
+              task.task(), task.attempt(), code, code, message, true, retryAfterMillis, "")
+          .withDelivery(delivery);
+    }
   }
 
   private static boolean failedWith(Command report, String exactCode) {
@@ -154,10 +209,11 @@ public final class ConnectionCalls {
       byte[] request = PlainJson.write(connection.request(input, credentials));
       return run(
           assignment.with(assignment.deadline(), request, TaskReferences.NONE),
-          new HttpAccess(used.mask(), used.names(), hosts, tls, Confined.of(assignment)));
+          new HttpAccess(
+              used.mask(), used.names(), hosts, tls, Confined.of(assignment), used.links(false)));
     }
 
-    Command requestToken(Map<String, Object> request) {
+    Command requestToken(Map<String, Object> request, long deadline) {
       return run(
           new Assignment(
               assignment.partition(),
@@ -168,7 +224,7 @@ public final class ConnectionCalls {
               assignment.attempt(),
               assignment.worker(),
               assignment.session(),
-              assignment.deadline(),
+              deadline,
               // With the key of the task, a server could repeat an expired token.
               UUID.randomUUID().toString(),
               PlainJson.write(request),
@@ -177,7 +233,8 @@ public final class ConnectionCalls {
               assignment.trace(),
               TaskReferences.NONE,
               null),
-          new HttpAccess(used.mask(), connection.tokenSecrets(), hosts, tls, Confined.REQUEST));
+          new HttpAccess(
+              used.mask(), connection.tokenSecrets(), hosts, tls, Confined.REQUEST, LinkSeal.NONE));
     }
 
     private Command run(Assignment request, HttpAccess access) {

@@ -18,17 +18,20 @@ import org.jspecify.annotations.Nullable;
  * @param secrets names of the secrets that the requests use
  * @param tls certificates of the connection; null: those of the JVM
  * @param confined the part of a request that must not follow a redirect to another origin
+ * @param links hides the links of a response that contain a secret of its address
  */
 public record HttpAccess(
     Mask mask,
     List<String> secrets,
     SecretHosts hosts,
     @Nullable SSLContext tls,
-    Confined confined) {
+    Confined confined,
+    LinkSeal links) {
 
   /** For an attempt without secrets and connection. */
   public static final HttpAccess PLAIN =
-      new HttpAccess(Mask.NONE, List.of(), Secrets.NONE.hosts(), null, Confined.HEADERS);
+      new HttpAccess(
+          Mask.NONE, List.of(), Secrets.NONE.hosts(), null, Confined.HEADERS, LinkSeal.NONE);
 
   /** The part of a request that only its first origin can get. Each includes the ones before it. */
   public enum Confined {

@@ -1,5 +1,6 @@
 package io.distric.task.http;
 
+import io.distric.task.DeliveringAttempt;
 import io.opentelemetry.api.trace.Span;
 import java.time.Duration;
 
@@ -7,7 +8,7 @@ import java.time.Duration;
  * The part of an attempt's context that only the built-in HTTP tasks use. The runner of tasks
  * implements it, so that the HTTP client does not depend on the runner.
  */
-public interface HttpAttempt {
+public interface HttpAttempt extends DeliveringAttempt {
 
   /** Returns the effects of secrets and of a connection on requests. */
   HttpAccess access();

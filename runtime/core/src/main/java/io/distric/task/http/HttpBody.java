@@ -105,7 +105,7 @@ public record HttpBody(String contentType, byte[] bytes, String fault) {
   /** Adds the parsed body, or the reason why it is no JSON. Returns whether it is JSON. */
   private boolean addJson(Map<String, Object> result) {
     try {
-      Object value = PlainJson.readValue(bytes);
+      Object value = HttpJson.read(bytes, charset());
       if (value != null) {
         result.put("body", value);
       }
@@ -153,7 +153,7 @@ public record HttpBody(String contentType, byte[] bytes, String fault) {
 
   private static Object parsed(String text) {
     try {
-      Object value = PlainJson.readValue(text.getBytes(StandardCharsets.UTF_8));
+      Object value = HttpJson.read(text.getBytes(StandardCharsets.UTF_8));
       return value == null ? text : value;
     } catch (IOException | NumberFormatException e) {
       return text;

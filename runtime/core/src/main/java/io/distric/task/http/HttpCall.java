@@ -2,6 +2,7 @@ package io.distric.task.http;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import io.distric.command.Entry.Delivery;
 import io.distric.dsl.ast.TaskError;
 import io.distric.job.RetryAfter;
 import io.distric.task.api.TaskContext;
@@ -29,6 +30,11 @@ public final class HttpCall {
   private static final String KEY_HEADER = "Idempotency-Key";
   private static final int REDIRECTS_MAX = 5;
   private static final Set<Integer> REDIRECTS = Set.of(301, 302, 303, 307, 308);
+
+  /** The GET behind a 303 is repeated this often, in about 8 seconds without Retry-After. */
+  private static final int REPEATS_MAX = 5;
+
+  private static final Duration FIRST_PAUSE = Duration.ofMillis(250);
 
   /** Methods that change nothing, so that each redirect can be followed. */
   public static final Set<String> READING = Set.of("GET", "HEAD", "OPTIONS");
@@ -98,7 +104,9 @@ public final class HttpCall {
     TaskOutcome outcome;
     try {
       outcome = follow();
+      reached(Delivery.ANSWERED);
     } catch (Failure e) {
+      reached(delivery(e));
       outcome = failure(e);
     } catch (IllegalArgumentException e) {
       outcome = TaskOutcome.rejected("bad_input", address.hideSecrets(e.getMessage()));
@@ -110,7 +118,35 @@ public final class HttpCall {
     return outcome;
   }
 
-  /** An encoding would give a retry another key than the attempt of an earlier release had. */
+  private Delivery delivery(Failure failure) {
+    if (failure.reason().sent()) {
+      return Delivery.UNKNOWN;
+    }
+    if (redirected) {
+      return Delivery.ANSWERED;
+    }
+    return canPass(failure) ? Delivery.NOT_SENT : Delivery.BLOCKED;
+  }
+
+  private static boolean canPass(Failure failure) {
+    return switch (failure.reason()) {
+      case UNREACHABLE, CONNECT_TIMEOUT, INTERRUPTED, TIMEOUT, CONNECTION_LOST -> true;
+      case FORBIDDEN, TUNNEL_REFUSED, TLS_REFUSED, INVALID_ANSWER -> false;
+    };
+  }
+
+  private void reached(Delivery delivery) {
+    if (attempt != null) {
+      attempt.reached(delivery);
+    }
+  }
+
+  /** 303 means that the request was processed. Many servers use 302 for the same purpose. */
+  public static boolean mayHaveActed(String method, int status) {
+    return !READING.contains(method) && (status < 300 || status == 302 || status == 303);
+  }
+
+  /** Only the coordinator knows whether an earlier attempt has sent the key without an encoding. */
   private void warnOfChangedKey() {
     if (context.idempotencyKey().chars().anyMatch(c -> c >= 0x80 && c <= 0xff)
         && !content.hasHeader(KEY_HEADER)) {
@@ -118,19 +154,17 @@ public final class HttpCall {
           .log()
           .warn(
               "The idempotency key has characters outside ASCII. HTTP/1.1 sends each as '?', so the"
-                  + " server can take another task for a repetition. Set an idempotency_key in"
-                  + " ASCII");
+                  + " server can take another task for a repetition. Instances that start after"
+                  + " 'distric cluster finish-upgrade' encode such keys");
     }
   }
 
   private TaskOutcome follow() throws Failure, InterruptedException {
     for (int redirects = 0; redirects <= REDIRECTS_MAX; redirects++) {
-      Response response = exchange();
+      Response response = accepted ? fetchResult() : exchange();
       String location = response.headers().firstValue("location").orElse("");
       int status = response.status();
-      boolean changing = !READING.contains(method);
-      // 303 means that the request was processed. Many servers use 302 for the same purpose.
-      if (attempt != null && changing && (status < 300 || status == 302 || status == 303)) {
+      if (attempt != null && mayHaveActed(method, status)) {
         attempt.effectPossible();
       }
       if (!redirects(status) || location.isEmpty()) {
@@ -145,7 +179,7 @@ public final class HttpCall {
                 .formatted(address, status, HttpAddress.withoutSecrets(location)));
       }
       if (status == 303) {
-        accepted |= changing;
+        accepted |= !READING.contains(method);
         method = "GET";
         content = content.withoutBody();
       }
@@ -154,6 +188,46 @@ public final class HttpCall {
     }
     return TaskOutcome.rejected(
         "http_3xx", first + " leads to more than " + REDIRECTS_MAX + " redirects");
+  }
+
+  /** Repeats the GET behind a 303, because another attempt would also repeat the change. */
+  private Response fetchResult() throws Failure, InterruptedException {
+    Duration pause = FIRST_PAUSE;
+    for (int i = 0; i < REPEATS_MAX; i++, pause = pause.multipliedBy(2)) {
+      try {
+        Response response = exchange();
+        Duration asked = retryAfter(response);
+        if (!isTemporary(response.status()) || !sleep(asked.compareTo(pause) > 0 ? asked : pause)) {
+          return response;
+        }
+      } catch (Failure e) {
+        if (!canPass(e) || !sleep(pause)) {
+          throw e;
+        }
+      }
+    }
+    return exchange();
+  }
+
+  private boolean isTemporary(int status) {
+    return status >= 400 && !ok.contains(status) && TaskError.isRetryable(errorCode(status));
+  }
+
+  /** Returns false at once if the pause would take more than half of the attempt's time left. */
+  private boolean sleep(Duration pause) throws InterruptedException {
+    if (pause.compareTo(Duration.between(Instant.now(), context.deadline()).dividedBy(2)) > 0) {
+      return false;
+    }
+    Thread.sleep(pause);
+    return true;
+  }
+
+  private static Duration retryAfter(Response response) {
+    return RetryAfter.of(response.headers().firstValue("retry-after").orElse(""), Instant.now());
+  }
+
+  private static String errorCode(int status) {
+    return status < 600 ? "http_" + status : "http_5xx";
   }
 
   private boolean mayFollow(int status, HttpAddress next) {
@@ -242,8 +316,7 @@ public final class HttpCall {
 
   private TaskOutcome outcome(Response response) {
     if (attempt != null) {
-      attempt.retryAfter(
-          RetryAfter.of(response.headers().firstValue("retry-after").orElse(""), Instant.now()));
+      attempt.retryAfter(retryAfter(response));
     }
     HttpBody body = HttpBody.read(response, bytesMax);
     int status = response.status();
@@ -269,7 +342,7 @@ public final class HttpCall {
     Map<String, Object> result = (status < 400 ? body : withoutLogin(body)).result(status);
     // The parser quotes a part of the body.
     result.computeIfPresent("body_error", (_, error) -> access.mask().inMessage(error.toString()));
-    ResponseHeaders.add(result, response.headers(), address, access.mask());
+    ResponseHeaders.add(result, response.headers(), address, access.mask(), access.links());
     return TaskOutcome.completed(result);
   }
 
@@ -277,7 +350,7 @@ public final class HttpCall {
   private @Nullable TaskOutcome refusal(int status, HttpBody body) {
     String answered = address + " answered " + status;
     if (status >= 400) {
-      String code = status < 600 ? "http_" + status : "http_5xx";
+      String code = errorCode(status);
       String advice =
           status == 407 ? "; a proxy wants a login: check proxy.user and proxy.password" : "";
       return new TaskOutcome.Failed(

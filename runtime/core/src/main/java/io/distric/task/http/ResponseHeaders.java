@@ -32,8 +32,6 @@ final class ResponseHeaders {
 
   private static final Pattern OWN_PATH = Pattern.compile("(?i)/|https?://");
 
-  private static final Pattern ORIGIN_AND_PATH = Pattern.compile("^(\\w+://[^/?]*)([^?]*)");
-
   private ResponseHeaders() {}
 
   /**
@@ -41,7 +39,12 @@ final class ResponseHeaders {
    *
    * @param address of the request; links can be relative to it
    */
-  static void add(Map<String, Object> result, HttpHeaders headers, HttpAddress address, Mask mask) {
+  static void add(
+      Map<String, Object> result,
+      HttpHeaders headers,
+      HttpAddress address,
+      Mask mask,
+      LinkSeal seal) {
     Map<String, String> kept = new TreeMap<>();
     int room = CHARS_MAX;
     for (Map.Entry<String, List<String>> header : headers.map().entrySet()) {
@@ -61,7 +64,7 @@ final class ResponseHeaders {
     }
     String link = kept.get("link");
     if (link != null) {
-      result.put("links", links(link, address, mask));
+      result.put("links", links(link, address, mask, seal));
     }
   }
 
@@ -74,7 +77,8 @@ final class ResponseHeaders {
     return !mask.inMessage(path).equals(path);
   }
 
-  private static Map<String, String> links(String header, HttpAddress address, Mask mask) {
+  private static Map<String, String> links(
+      String header, HttpAddress address, Mask mask, LinkSeal seal) {
     Map<String, String> links = new LinkedHashMap<>();
     int room = CHARS_MAX;
     Matcher link = LINK.matcher(header);
@@ -85,8 +89,8 @@ final class ResponseHeaders {
         continue;
       }
       String url = target.withoutUser();
-      if (!mask.isEmpty() && !OWN_PATH.matcher(link.group(1)).lookingAt()) {
-        url = hideInheritedPath(url, address.withoutUser(), mask);
+      if (!seal.isEmpty()) {
+        url = sealed(target, !OWN_PATH.matcher(link.group(1)).lookingAt(), mask, seal);
       }
       String names = relation.group(1) == null ? relation.group(2) : relation.group(1);
       for (String name : names.strip().toLowerCase(Locale.ROOT).split("\\s+", -1)) {
@@ -100,15 +104,30 @@ final class ResponseHeaders {
   }
 
   /**
-   * Hides the part of a secret that a relative link takes from the path of its request. The link
-   * stays, because a loop takes a missing {@code next} for the last page.
+   * Seals a link that would show a secret, or lose it to the mask. Query parameters without a
+   * secret stay readable.
+   *
+   * @param isRelative whether the link takes a part of its path from the request
    */
-  private static String hideInheritedPath(String link, String request, Mask mask) {
-    if (mask.inData(request).equals(request)) {
-      return link;
+  private static String sealed(HttpAddress link, boolean isRelative, Mask mask, LinkSeal seal) {
+    String url = link.withoutUser();
+    String shown = mask.inData(url);
+    String path = shown.replaceFirst("^\\w+://[^/?]*", "").replaceFirst("[?].*", "");
+    boolean showsPart = isRelative && !mask.inMessage(path).equals(path);
+    if (!showsPart && (shown.equals(url) || !seal.coversWholeSecrets())) {
+      return url;
     }
-    return ORIGIN_AND_PATH
-        .matcher(mask.inData(link))
-        .replaceFirst(it -> Matcher.quoteReplacement(it.group(1) + mask.inMessage(it.group(2))));
+    Set<String> visible = Set.copyOf(List.of(mask.inMessage(url).split("[?&]", -1)));
+    String query = link.uri().getRawQuery();
+    StringBuilder hidden = new StringBuilder();
+    StringBuilder open = new StringBuilder();
+    for (String parameter : query == null ? new String[0] : query.split("&", -1)) {
+      (visible.contains(parameter) ? open : hidden).append('&').append(parameter);
+    }
+    StringBuilder first = hidden.isEmpty() ? open : hidden;
+    if (query != null) {
+      first.setCharAt(0, '?');
+    }
+    return seal.seal(link.toString() + hidden) + open;
   }
 }

@@ -32,10 +32,13 @@ public final class SecretDestinations {
 
   private final SecretHosts hosts;
   private final AttemptSecrets used;
+  private final boolean hasSealedLink;
 
+  /** Creates the check for an attempt that has read no secrets but those of a sealed link. */
   public SecretDestinations(SecretHosts hosts, AttemptSecrets used) {
     this.hosts = hosts;
     this.used = used;
+    this.hasSealedLink = !used.names().isEmpty();
   }
 
   /**
@@ -48,7 +51,7 @@ public final class SecretDestinations {
       throws UnresolvedException, InterruptedException {
     List<SecretText> texts = assignment.references().secrets();
     TaskReferences.Connection connection = http ? assignment.references().connection() : null;
-    List<String> names = new ArrayList<>();
+    List<String> names = new ArrayList<>(used.names());
     texts.forEach(text -> names.addAll(text.names()));
     if (connection != null) {
       connection.secrets().forEach(text -> names.addAll(text.names()));
@@ -113,12 +116,13 @@ public final class SecretDestinations {
       TaskError invalid)
       throws UnresolvedException, InterruptedException {
     Object url = written;
-    boolean secretHost = false;
+    boolean secretHost = hasSealedLink && pointer.equals("/url");
     for (SecretText text : texts) {
       if (text.pointer().equals(pointer)) {
         SecretText.Part first = text.parts().getFirst();
-        secretHost = first.secret() || !WHOLE_HOST.matcher(first.text()).matches();
-        url = secretHost ? used.join(text, true) : first.text();
+        boolean needsValues = first.secret() || !WHOLE_HOST.matcher(first.text()).matches();
+        url = needsValues ? used.join(text, true) : first.text();
+        secretHost |= needsValues;
       }
     }
     HttpAddress address = HttpAddress.parse(url);

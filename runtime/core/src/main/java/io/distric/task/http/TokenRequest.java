@@ -3,6 +3,7 @@ package io.distric.task.http;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.distric.command.Command;
+import io.distric.command.Entry.Delivery;
 import io.distric.dsl.ast.TaskError;
 import io.distric.dsl.expand.Connections;
 import io.distric.task.PlainJson;
@@ -55,15 +56,24 @@ record TokenRequest(ConnectionSettings connection, AttemptSecrets used) {
     return Map.of("url", connection.auth("token_url"), "headers", headers, "form", form);
   }
 
-  /** Returns the token in the report of the request. */
+  /**
+   * Returns the token in the report of the request.
+   *
+   * @throws UnresolvedException with {@code connect_failed} if the cause can pass
+   */
   AccessTokens.Token read(Command report) throws UnresolvedException {
     if (report instanceof Command.FailTask failed) {
-      throw refused(used.mask().inMessage(failed.message()));
+      boolean canPass = failed.retryable() && failed.delivery() != Delivery.BLOCKED;
+      throw failure(
+          canPass ? TaskError.CONNECT_FAILED : TaskError.AUTH_FAILED,
+          used.mask().inMessage(failed.message()));
     }
     Map<?, ?> body = body(report);
     if (!(body.get("access_token") instanceof String token) || token.isBlank()) {
       // The answer is not quoted, because it can have a token under another name.
-      throw refused("the answer of its token_url is no JSON object with the field access_token");
+      throw failure(
+          TaskError.AUTH_FAILED,
+          "the answer of its token_url is no JSON object with the field access_token");
     }
     String seconds = String.valueOf(body.get("expires_in")).replaceFirst("\\.\\d*$", "");
     return new AccessTokens.Token(
@@ -82,9 +92,13 @@ record TokenRequest(ConnectionSettings connection, AttemptSecrets used) {
     }
   }
 
-  private UnresolvedException refused(String reason) {
+  /** Returns the failure of an attempt that has waited too long for the request of another one. */
+  UnresolvedException late() {
+    return failure(TaskError.CONNECT_FAILED, "its token_url did not answer in time");
+  }
+
+  private UnresolvedException failure(TaskError error, String reason) {
     return new UnresolvedException(
-        TaskError.AUTH_FAILED,
-        "connection '" + connection.name() + "' got no access token: " + reason);
+        error, "connection '" + connection.name() + "' got no access token: " + reason);
   }
 }

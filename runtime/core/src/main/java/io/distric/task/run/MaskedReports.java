@@ -45,14 +45,15 @@ final class MaskedReports {
     }
     if (report instanceof Command.FailTask failed) {
       return new Command.FailTask(
-          failed.task(),
-          failed.attempt(),
-          code(failed.code(), mask),
-          code(failed.exactCode(), mask),
-          mask.inLines(String.valueOf(failed.message())),
-          failed.retryable(),
-          failed.retryAfterMillis(),
-          details(failed.details(), mask));
+              failed.task(),
+              failed.attempt(),
+              code(failed.code(), mask),
+              code(failed.exactCode(), mask),
+              mask.inLines(String.valueOf(failed.message())),
+              failed.retryable(),
+              failed.retryAfterMillis(),
+              details(failed.details(), mask))
+          .withDelivery(failed.delivery());
     }
     return report;
   }

@@ -1,6 +1,7 @@
 package io.distric.task.run;
 
 import io.distric.command.Command;
+import io.distric.command.Entry.Delivery;
 import io.distric.config.SecretsConfig;
 import io.distric.dsl.ast.TaskConnection;
 import io.distric.dsl.ast.TaskError;
@@ -77,15 +78,18 @@ public sealed interface MockedAttempt {
       }
       result.keySet().retainAll(Set.of("status", "body"));
       byte[] details = PlainJson.write(result);
-      return runner
-          .failure(
-              assignment,
-              code,
-              "the test's mock answered %s %s with %d".formatted(method, path, status))
-          .withDetails(
-              details.length > Command.FailTask.DETAILS_MAX
-                  ? HttpBody.details(status)
-                  : new String(details, StandardCharsets.UTF_8));
+      Command.FailTask failed =
+          runner
+              .failure(
+                  assignment,
+                  code,
+                  "the test's mock answered %s %s with %d".formatted(method, path, status))
+              .withDetails(
+                  details.length > Command.FailTask.DETAILS_MAX
+                      ? HttpBody.details(status)
+                      : new String(details, StandardCharsets.UTF_8))
+              .withDelivery(Delivery.ANSWERED);
+      return HttpCall.mayHaveActed(method, status) ? TaskRunner.afterEffect(failed) : failed;
     }
   }
 

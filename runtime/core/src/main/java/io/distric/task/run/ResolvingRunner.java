@@ -1,6 +1,7 @@
 package io.distric.task.run;
 
 import io.distric.command.Command;
+import io.distric.command.Entry.Delivery;
 import io.distric.dsl.ast.TaskConnection;
 import io.distric.dsl.ast.TaskError;
 import io.distric.protocol.Assignment;
@@ -11,6 +12,7 @@ import io.distric.task.http.AttemptSecrets;
 import io.distric.task.http.ConnectionCalls;
 import io.distric.task.http.ConnectionSettings;
 import io.distric.task.http.HttpAccess;
+import io.distric.task.http.SealedLinks;
 import io.distric.task.http.SecretDestinations;
 import io.distric.task.http.UnresolvedException;
 import io.distric.task.mail.MailSecrets;
@@ -37,15 +39,24 @@ final class ResolvingRunner {
     this.connections = new ConnectionCalls(secrets.hosts());
   }
 
+  /** Returns whether an attempt can need secrets although it has no references. */
+  boolean mayHaveSealedLink(Assignment assignment) {
+    return registry.isHttp(assignment.type()) && SealedLinks.mayBeIn(assignment.input());
+  }
+
   /**
    * Runs an attempt.
    *
    * @param task runs an assignment without references
    */
-  Command run(Assignment assignment, BiFunction<Assignment, HttpAccess, Command> task)
+  Command run(Assignment given, BiFunction<Assignment, HttpAccess, Command> task)
       throws InterruptedException {
     AttemptSecrets used = new AttemptSecrets(secrets);
+    Assignment assignment = given;
     try {
+      if (registry.isHttp(given.type())) {
+        assignment = SealedLinks.open(given, used);
+      }
       if (registry.find(assignment.type()) instanceof MailTask) {
         MailSecrets.check(assignment, secrets.hosts(), used);
       } else {
@@ -68,11 +79,12 @@ final class ResolvingRunner {
   private static Command failure(Assignment assignment, UnresolvedException cause) {
     String code = cause.error().code();
     return new Command.FailTask(
-        assignment.task(),
-        assignment.attempt(),
-        code,
-        String.valueOf(cause.getMessage()),
-        TaskError.isRetryable(code));
+            assignment.task(),
+            assignment.attempt(),
+            code,
+            String.valueOf(cause.getMessage()),
+            TaskError.isRetryable(code))
+        .withDelivery(Delivery.BLOCKED);
   }
 
   private Command run(
@@ -90,6 +102,11 @@ final class ResolvingRunner {
     return task.apply(
         assignment.with(assignment.deadline(), PlainJson.write(input), TaskReferences.NONE),
         new HttpAccess(
-            used.mask(), used.names(), secrets.hosts(), null, HttpAccess.Confined.of(assignment)));
+            used.mask(),
+            used.names(),
+            secrets.hosts(),
+            null,
+            HttpAccess.Confined.of(assignment),
+            used.links(true)));
   }
 }

@@ -1,6 +1,7 @@
 package io.distric.task.run;
 
 import io.distric.command.Command;
+import io.distric.command.Entry.Delivery;
 import io.distric.command.TraceContext;
 import io.distric.dsl.ast.TaskError;
 import io.distric.dsl.expand.TaskSettings;
@@ -142,7 +143,7 @@ public final class TaskRunner {
   }
 
   private Command run(Assignment assignment, Span span, boolean event, AttemptLog log) {
-    if (assignment.references().isEmpty()) {
+    if (assignment.references().isEmpty() && (event || !resolving.mayHaveSealedLink(assignment))) {
       return execute(registry.find(assignment), assignment, span, event, HttpAccess.PLAIN, log);
     }
     try {
@@ -197,8 +198,10 @@ public final class TaskRunner {
       }
       TaskOutcome outcome = context.call == null ? plugin.execute(context) : context.call.run();
       Command report = report(assignment, outcome, context.retryAfter);
-      if (report instanceof Command.FailTask failed && !context.details.isEmpty()) {
-        report = failed.withDetails(context.details);
+      if (report instanceof Command.FailTask failed) {
+        report =
+            (context.details.isEmpty() ? failed : failed.withDetails(context.details))
+                .withDelivery(context.delivery);
       }
       cleanUp(plugin, outcome, access.mask());
       return report instanceof Command.FailTask failed
@@ -230,14 +233,15 @@ public final class TaskRunner {
       return failed;
     }
     return new Command.FailTask(
-        failed.task(),
-        failed.attempt(),
-        failed.code(),
-        TaskError.EFFECT_UNKNOWN.code(),
-        failed.message(),
-        failed.retryable(),
-        failed.retryAfterMillis(),
-        failed.details());
+            failed.task(),
+            failed.attempt(),
+            failed.code(),
+            TaskError.EFFECT_UNKNOWN.code(),
+            failed.message(),
+            failed.retryable(),
+            failed.retryAfterMillis(),
+            failed.details())
+        .withDelivery(failed.delivery().isUnsent() ? Delivery.UNREPORTED : failed.delivery());
   }
 
   /** Ignores errors: the task has ended and must not run again because of its cleanup. */
@@ -324,6 +328,7 @@ public final class TaskRunner {
     private TaskLog log = TaskLog.NONE;
     private @Nullable HttpCall call;
     private boolean effectPossible;
+    private Delivery delivery = Delivery.UNREPORTED;
     private @Nullable List<?> exitCodes;
     private @Nullable Map<String, Object> input;
     private Duration retryAfter = Duration.ZERO;
@@ -396,6 +401,11 @@ public final class TaskRunner {
     @Override
     public void effectPossible() {
       effectPossible = true;
+    }
+
+    @Override
+    public void reached(Delivery reached) {
+      delivery = reached;
     }
 
     @Override

@@ -53,7 +53,7 @@ final class AccessTokensTest {
         () -> {
           throw new UnresolvedException(TaskError.AUTH_FAILED, "down");
         };
-    assertThrows(UnresolvedException.class, () -> tokens.get("key", broken, ""));
+    assertThrows(UnresolvedException.class, () -> tokens.get("key", broken, "", 1000));
 
     // then
     assertEquals("t1", token(""));
@@ -62,6 +62,6 @@ final class AccessTokensTest {
   private String token(String refused) throws Exception {
     AccessTokens.Source source =
         () -> new AccessTokens.Token("t" + requests.incrementAndGet(), Duration.ofMinutes(10));
-    return tokens.get("key", source, refused).value();
+    return tokens.get("key", source, refused, Long.MAX_VALUE).orElseThrow().value();
   }
 }

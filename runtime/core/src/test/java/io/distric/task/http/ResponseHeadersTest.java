@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -29,7 +30,8 @@ final class ResponseHeadersTest {
     Map<String, Object> result = new HashMap<>();
 
     // when
-    ResponseHeaders.add(result, headers, Objects.requireNonNull(HttpAddress.parse(URL)), mask);
+    ResponseHeaders.add(
+        result, headers, Objects.requireNonNull(HttpAddress.parse(URL)), mask, LinkSeal.NONE);
 
     // then
     assertEquals(shown, mask.inData(result.getOrDefault("location", "missing").toString()));
@@ -37,23 +39,29 @@ final class ResponseHeadersTest {
 
   @ParameterizedTest
   @CsvSource({
-    URL + ", more?page=2, https://hooks.test***more?page=2",
-    URL + ", send/7, ***/7",
-    URL + ", /jobs/7, https://hooks.test/jobs/7",
-    "k7Qw2xLp9ZrT4m, more, https://hooks.test/***/more",
-    "key-of-all-customers, ../all-customers, https://hooks.test/all-customers"
+    URL + ", true, more?page=2, SEALED?page=2",
+    URL + ", false, more?page=2, SEALED?page=2",
+    URL + ", true, send/7, SEALED",
+    URL + ", false, send/7, ***/7",
+    URL + ", true, /jobs/7, https://hooks.test/jobs/7",
+    "k7Qw2xLp9ZrT4m, true, more, SEALED",
+    "k7Qw2xLp9ZrT4m, true, /a?page=2&key=k7Qw2xLp9ZrT4m, SEALED&page=2"
   })
-  void shouldHideThePartOfASecretPathInALink(String secret, String link, String shown) {
+  void shouldHideThePartOfASecretPathInALink(
+      String secret, boolean wholes, String link, String shown) {
     // given
+    LinkSeal seal = new LinkSeal(new TreeMap<>(Map.of("hook", secret)), wholes);
     Mask mask = Mask.NONE.with(secret);
     var headers =
         HttpHeaders.of(Map.of("Link", List.of("<" + link + ">; rel=next")), (_, _) -> true);
     Map<String, Object> result = new HashMap<>();
 
     // when
-    ResponseHeaders.add(result, headers, Objects.requireNonNull(HttpAddress.parse(URL)), mask);
+    ResponseHeaders.add(
+        result, headers, Objects.requireNonNull(HttpAddress.parse(URL)), mask, seal);
 
     // then
-    assertEquals(Map.of("next", shown), result.get("links"));
+    String links = mask.inData(String.valueOf(result.get("links")));
+    assertEquals("{next=" + shown + "}", links.replaceFirst("[*]{3}sealed:hook:[\\w-]+", "SEALED"));
   }
 }

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.distric.command.Command;
 import io.distric.command.Command.CompleteTask;
 import io.distric.command.Command.FailTask;
+import io.distric.command.Entry.Delivery;
 import io.distric.config.ConfigLoader;
 import io.distric.config.NodeConfig;
 import io.distric.dsl.ast.TaskError;
@@ -34,7 +35,6 @@ final class HttpCallTest {
   @ParameterizedTest
   @CsvSource({
     "http.post, 303, /result,    404, http_4xx, true",
-    "http.post, 303, /result,    503, http_5xx, true",
     "http.post, 303, mailto:a@b, 200, http_3xx, true",
     "http.post, 303, '',         200, http_3xx, true",
     "http.post, 302, /result,    200, http_3xx, true",
@@ -54,6 +54,55 @@ final class HttpCallTest {
     // then
     assertEquals(code, failed.code());
     assertEquals(undone, TaskError.leavesEffectUnknown(failed.exactCode()), failed::toString);
+  }
+
+  @Test
+  void shouldRepeatOnlyTheGetBehindA303() {
+    // given
+    server.answer(Answer.redirect(303, "/receipt"));
+    server.answer(Answer.of(503, ""));
+    server.answer(Answer.of(429, ""));
+    server.answer(Answer.of(200, "paid"));
+
+    // when
+    Map<String, Object> result = server.complete("http.post", Map.of());
+
+    // then
+    assertEquals("paid", result.get("body"));
+    assertEquals(
+        List.of("POST", "GET", "GET", "GET"),
+        server.requests().stream().map(ScriptedServer.Request::method).toList());
+  }
+
+  @Test
+  void shouldKeepTheEffectIfTheGetBehindA303ComesTooLate() {
+    // given
+    server.answer(Answer.redirect(303, "/receipt"));
+    server.answer(new Answer(503, Map.of("Retry-After", "600"), new byte[0]));
+
+    // when
+    FailTask failed = server.fail("http.post", Map.of());
+
+    // then
+    assertEquals("http_5xx effect_unknown", failed.code() + " " + failed.exactCode());
+    assertEquals(2, server.requests().size());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false, NOT_SENT", "true, ANSWERED"})
+  void shouldReportNotSentOnlyIfNoRequestWasWritten(boolean redirected, Delivery expected) {
+    // given
+    String closed;
+    try (ScriptedServer gone = new ScriptedServer()) {
+      closed = gone.url();
+    }
+    server.answer(Answer.redirect(307, closed));
+
+    // when
+    FailTask failed = server.fail("http.post", Map.of("url", redirected ? server.url() : closed));
+
+    // then
+    assertEquals("connect_failed " + expected, failed.code() + " " + failed.delivery());
   }
 
   @ParameterizedTest
@@ -107,10 +156,15 @@ final class HttpCallTest {
       server.answer(Answer.redirect(303, gone.url()));
     }
 
+    String input = "{\"url\":\"" + server.url() + "\"}";
+
     // when
-    FailTask failed = server.fail("http.post", Map.of());
+    Command report =
+        ScriptedServer.RUNNER.run(HttpTasks.of("http.post", input, 1, Duration.ofSeconds(4)));
 
     // then
+    FailTask failed = assertInstanceOf(FailTask.class, report);
+    assertEquals(Delivery.ANSWERED, failed.delivery());
     assertEquals("connect_failed effect_unknown", failed.code() + " " + failed.exactCode());
     assertTrue(failed.message().contains("accepted the request"), failed::message);
   }

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import io.distric.command.Command.FailTask;
 import io.distric.task.http.ScriptedServer.Answer;
 import java.math.BigDecimal;
+import java.nio.charset.Charset;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -15,6 +16,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests statuses, headers, the fields of errors, forms and the short forms of HTTP tasks. */
@@ -75,6 +77,43 @@ final class HttpResponseTest {
       assertEquals("bad_input", server.fail("http.post", wrong).code(), wrong::toString);
     }
     assertEquals(List.of(), server.requests());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "ISO-8859-1, ISO-8859-1, Müller",
+    "windows-1251, windows-1251, Аё",
+    "ISO-2022-JP, ISO-2022-JP, 王",
+    "ISO-8859-1, UTF-8, Müller",
+    "UTF-16, UTF-16LE, Müller",
+    "no-such-charset, UTF-8, Müller"
+  })
+  void shouldReadJsonInItsCharset(String declared, String sent, String name) {
+    // given
+    byte[] body = ("{\"name\":\"" + name + "\"}").getBytes(Charset.forName(sent));
+    server.answer(
+        new Answer(200, Map.of("Content-Type", "application/json; charset=" + declared), body));
+
+    // when
+    Map<String, Object> result = server.complete("http.post", Map.of());
+
+    // then
+    assertEquals(Map.of("name", name), result.get("body"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"UTF-8, 0", "UTF-8, 50000", "UTF-16, 0"})
+  void shouldReplaceHalfASurrogatePair(String charset, int padding) {
+    // given
+    String json = "{\"a\":[\"~ud83d ~ud83d~ude00 ~uDE00\"]" + " ".repeat(padding) + "}";
+    server.answer(
+        new Answer(200, JSON, json.replace('~', '\\').getBytes(Charset.forName(charset))));
+
+    // when
+    Map<String, Object> result = server.complete("http.post", Map.of());
+
+    // then
+    assertEquals(Map.of("a", List.of("\ufffd 😀 \ufffd")), result.get("body"));
   }
 
   @Test

@@ -26,6 +26,8 @@ final class SafeDefaultsTest {
           http.post | timeout: 1m | error "http_502" | compensated
           http.post | timeout: 1m | { status: 504 } | compensated
           http.post | timeout: 1m | { status: 402 } | failed
+          http.post | timeout: 1m | { status: 303 } | compensated
+          http.post | timeout: 1m | { status: 301 } | failed
           http.post | timeout: 1m | error "http_503" | failed
           bank.pay | timeout: 1m | error "plugin_error" | compensated
           host.pay | timeout: 1m | error "exit_1" | compensated
