@@ -47,15 +47,7 @@ final class FailureVerdictTest {
   void shouldRepeatAndUndoByTheDelivery(
       int level, String defaults, String options, String reports, String expected) {
     // given
-    String order = """
-      workflow main {
-        defaults { %s }
-        steps {
-          task pay: http.post { url: "https://bank.test" } with { %s } undo { task back: bank.back }
-        }
-      }
-      """.formatted(defaults, options);
-    EngineRig rig = new TestWorld(order, level).rig;
+    EngineRig rig = new TestWorld(order(defaults, options), level).rig;
     List<String> waiting = new ArrayList<>(List.of(reports.split(", ", -1)));
     List<String> steps = new ArrayList<>();
 
@@ -93,6 +85,18 @@ final class FailureVerdictTest {
     // then
     String error = String.valueOf(EngineRig.finished(ended).error());
     assertEquals(advises, error.contains("fail_if: false"), error);
+  }
+
+  private static String order(String defaults, String options) {
+    return """
+    workflow main {
+      defaults { %s }
+      steps {
+        task pay: http.post { url: "https://bank.test" } with { %s } undo { task back: bank.back }
+      }
+    }
+    """
+        .formatted(defaults, options);
   }
 
   private static Command failure(Assignment task, String report) {
