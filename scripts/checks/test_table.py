@@ -25,11 +25,11 @@ def text(path):
     return (TABLE.root / path).read_text("utf-8")
 
 
-def reaches_authoring(path, has_jar=True):
-    """Whether a file names the editor or the explorer, or a way to them in the jar."""
-    ways = r'|assistance|distric (lsp|test)\b|"lsp"|"--explore"|"test",\s*"-' if has_jar else ""
-    code = COMMENT.sub("", (TABLE.root / path).read_text("utf-8", "replace"))
-    return re.search(r"dsl\.(editor|explore)" + ways, code)
+def reaches_authoring(source, has_jar=True):
+    """Whether a text names the editor or the explorer, or a user of them in the jar."""
+    users = r'|assistance|(distric|jar)"? +(lsp|test)\b|"lsp"|"--explore"|"test",\s*"-'
+    users += r'|(?<!add_argument)[(\[{]\s*"test",'
+    return re.search(r"dsl\.(editor|explore)" + (users if has_jar else ""), COMMENT.sub("", source))
 
 
 def lanes_of_ci():
@@ -160,7 +160,8 @@ def sources_of(shard):
     modules = " ".join({path.split(TEST_FOLDER)[0] + TEST_FOLDER[:-1] for path in classes})
     fixtures = [path for path in TREE.select(modules) if not TEST_CLASS.search(path)]
     packages = {path.rsplit("/", 1)[0].replace("/java/io/", "/resources/io/") for path in classes}
-    others = TREE.select(" ".join(["qa/fixtures scripts README.md docs/*.md", *packages]))
+    shared = "qa/fixtures qa/create-cache runtime/clients/conformance deploy scripts docs/*.md"
+    others = TREE.select(" ".join([shared, *packages]))
     return {*classes, *fixtures, *others} & set(TREE.select(shard.inputs))
 
 
@@ -176,15 +177,24 @@ def test_a_shard_without_the_editor_and_the_explorer_uses_no_way_to_them():
     without = [shard for shard in SHARDS if table.NO_AUTHORING in shard.inputs]
     sources = {(path, table.JAR in it.inputs) for it in without for path in sources_of(it)}
     assert len(sources) > 500
-    assert [path for path, has_jar in sorted(sources) if reaches_authoring(path, has_jar)] == []
+    for path, has_jar in sorted(sources):
+        source = (TABLE.root / path).read_text("utf-8", "replace")
+        assert not reaches_authoring(source, has_jar), path
 
 
 @pytest.mark.parametrize(
-    "name", ["LspIT.java", "ExploreTest.java", "OpenApiAnswersTest.java", "tutorial-shop.md"]
+    "source",
+    [
+        "import io.distric.dsl.explore.Explorer;",
+        'post("/api/v1/catalog/assistance")',
+        'start(jar, "lsp")',
+        'run("test", folder)',
+        'run(folder, "test", "-f", file)',
+        'java -jar "$jar" test',
+    ],
 )
-def test_each_way_to_the_editor_and_the_explorer_is_found(name):
-    (path,) = TREE.select(f"*/{name}")
-    assert reaches_authoring(path)
+def test_each_use_of_the_editor_or_the_explorer_is_found(source):
+    assert reaches_authoring(source)
 
 
 def test_a_change_of_the_engine_runs_each_shard_that_starts_a_node():

@@ -26,7 +26,7 @@ def problems_in(root: Path) -> list[str]:
 def changed_behaviour(changelog: str, release: str) -> list[str]:
     """The items and paragraphs below "Changed behaviour" in all sections above a release."""
     newer = re.split(rf"(?m)^## {re.escape(release)}\s*$", changelog)[0]
-    sections = re.findall(r"(?ims)^### Changed behaviou?r\b[^\n]*(.*?)(?=^#{1,3} |\Z)", newer)
+    sections = re.findall(r"(?ims)^#+ [^\n]*behaviou?r[^\n]*(.*?)(?=^#{1,3} |\Z)", newer)
     items = (it for text in sections for it in re.split(r"(?m)^[-*+] |^\s*$|^#+ .*", text))
     return [_plain(it) for it in items if it.strip()]
 
@@ -71,8 +71,9 @@ def _exists(line: str, tests: list[Path]) -> bool:
     named = NEW_TEST.fullmatch(line)
     if not named:
         return False
-    # A method, or the title of a test in TypeScript.
-    case = re.compile(r"(?:void |def ){0}\(|([\"'`]){0}\1".format(re.escape(named[2])))
+    # A method in Java or Python, or the title of a test in TypeScript.
+    forms = r"(?:void (?=should)|def (?=test_)){0}\(|\b(?:test|it)\(\s*([\"'`]){0}\1"
+    case = re.compile(forms.format(re.escape(named[2])))
     files = (it for it in tests if named[1] in (it.name, it.stem))
     return any(case.search(it.read_text("utf-8")) for it in files)
 

@@ -39,6 +39,11 @@ def test_only_the_changes_since_the_previous_release_count():
     assert found == ["A window counts once.", "Second.", "A paragraph."]
 
 
+@pytest.mark.parametrize("heading", ["## Changed behavior", "#### Behaviour changes"])
+def test_another_spelling_of_the_heading_counts(heading):
+    assert changed_behaviour(f"## 1.1.0\n\n{heading}\n\n- New.\n", "1.0.0") == ["New."]
+
+
 @pytest.mark.parametrize(
     "test",
     [

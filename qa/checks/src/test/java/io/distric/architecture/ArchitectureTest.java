@@ -129,8 +129,8 @@ final class ArchitectureTest {
   private static Stream<Case> subpackageCases() {
     return Stream.of(
         dependency(
-            "ways to the editor and the explorer",
-            DependencyRules::authoringHasThreeWaysIn,
+            "users of the editor and the explorer",
+            DependencyRules::editorAndExplorerHaveOnlyKnownUsers,
             "UsesEditor",
             "EditorRoute"),
         dependency(

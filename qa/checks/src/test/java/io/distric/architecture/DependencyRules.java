@@ -14,6 +14,7 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
+import com.tngtech.archunit.core.domain.JavaMethodCall;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.CompositeArchRule;
 import java.util.regex.Pattern;
@@ -184,8 +185,8 @@ record DependencyRules(String root) {
         .allowEmptyShould(true);
   }
 
-  /** The ways are the route of the editor, and the commands {@code lsp} and {@code test}. */
-  ArchRule authoringHasThreeWaysIn() {
+  /** Only the route of the editor, and the commands {@code lsp} and {@code test}, use them. */
+  ArchRule editorAndExplorerHaveOnlyKnownUsers() {
     String authoring = "dsl\\.(editor|explore)\\..*";
     String commands = "verticle\\.cli\\.(lsp\\..*|author\\.(Test|JUnit|Explor|Outcome).*)";
     String route = "verticle\\.catalog\\.EditorRoute.*";
@@ -199,10 +200,14 @@ record DependencyRules(String root) {
                 .should()
                 .accessTargetWhere(
                     describe(
-                        "the start of a node uses the editor",
+                        "the start of a node uses the editor, or a method of the route that can",
                         access ->
-                            access.getOrigin().getName().matches("<init>|<clinit>")
-                                && access.getTargetOwner().getName().matches(names(authoring))))
+                            access.getOrigin().getName().matches("<init>|<clinit>|bind")
+                                && (access.getTargetOwner().getName().matches(names(authoring))
+                                    || access instanceof JavaMethodCall
+                                        && access
+                                            .getTargetOwner()
+                                            .equals(access.getOriginOwner()))))
                 .allowEmptyShould(true))
         .because("scripts/check repeats no fault test after a change of these packages");
   }

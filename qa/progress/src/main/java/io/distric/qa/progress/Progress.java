@@ -31,7 +31,7 @@ public final class Progress {
     Progress progress = new Progress(new Reports(Path.of(arguments[0]), start), System.out);
     // This also loads all classes, before Maven closes their loader.
     progress.showChanges();
-    // Maven destroys the group of this thread.
+    // Maven destroys the group of this thread, so our threads use its parent.
     ThreadGroup group = Thread.currentThread().getThreadGroup().getParent();
     var unused =
         Executors.newSingleThreadScheduledExecutor(task -> daemon(group, task))
@@ -55,6 +55,8 @@ public final class Progress {
     shown = reports.count();
     shown.forEach((module, count) -> out.printf("[TESTS] %-28s %s%n", module, count.text()));
     if (!shown.isEmpty()) {
+      // A crashed JVM or a compiler error leaves no failed test.
+      out.println("[TESTS] All tests that have ended; the result of the build is above.");
       out.println("Tests: " + shown.values().stream().reduce(Count.NONE, Count::plus).text());
     }
     out.flush();

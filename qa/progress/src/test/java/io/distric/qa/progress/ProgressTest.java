@@ -56,6 +56,7 @@ final class ProgressTest {
         List.of(
             "[TESTS] grammar                      2 passed, 0 failed",
             "[TESTS] runtime/clients/java         1 passed, 2 failed, 1 skipped",
+            "[TESTS] All tests that have ended; the result of the build is above.",
             "Tests: 3 passed, 2 failed, 1 skipped"),
         printed.toString(UTF_8).lines().toList());
   }

@@ -112,7 +112,7 @@ record SampleCheck(ReleasedSample sample, JsonObject check) {
             || contains(Json.decodeValue(answer.body()), check.getValue("has")));
   }
 
-  /** The text can have a space behind the name of a field, where the answer has none. */
+  /** The text can have a space after the colon of a field, where the answer has none. */
   static boolean mentions(String answer, String text) {
     return answer.replace("\": ", "\":").contains(text.replace("\": ", "\":"));
   }
