@@ -249,6 +249,10 @@ execute:
   resultBytesMax: 1Mi
   # Whether HTTP and mail tasks can call loopback and private addresses.
   httpPrivateAllowed: true
+  # Name with which `smtp.send` greets mail servers in EHLO, such as `shop.example.com` or
+  # `[192.0.2.1]`; empty: the name of this machine if it has a domain, else the local address of
+  # the connection.
+  mailHostName: ""
   # Labels of this worker, such as `gpu=yes,disk=ssd`, by which tasks choose workers with the
   # option `locality`. The label `zone` is `node.zone`.
   labels: ""

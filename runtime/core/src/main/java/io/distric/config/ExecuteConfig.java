@@ -1,5 +1,6 @@
 package io.distric.config;
 
+import io.distric.codec.MailName;
 import java.time.Duration;
 import java.util.Map;
 
@@ -32,6 +33,9 @@ import java.util.Map;
  *     others start again on other workers
  * @param resultBytesMax maximum size of a task's result; with a larger one, the task fails
  * @param httpPrivateAllowed whether HTTP and mail tasks can call loopback and private addresses
+ * @param mailHostName name with which {@code smtp.send} greets mail servers in EHLO, such as {@code
+ *     shop.example.com} or {@code [192.0.2.1]}; empty: the name of this machine if it has a domain,
+ *     else the local address of the connection
  * @param labels labels of this worker, such as {@code gpu=yes,disk=ssd}, by which tasks choose
  *     workers with the option {@code locality}. The label {@code zone} is {@code node.zone}
  */
@@ -49,6 +53,7 @@ public record ExecuteConfig(
     @Default("0s") Duration grace,
     @Default("1Mi") int resultBytesMax,
     @Default("true") boolean httpPrivateAllowed,
+    @Default("") String mailHostName,
     @Default("") String labels) {
 
   private static final int HEARTBEATS_MISSED_MAX = 5;
@@ -77,6 +82,11 @@ public record ExecuteConfig(
         .positive("heartbeat", heartbeat)
         .require(!grace.isNegative(), "grace", "must not be negative")
         .positive("resultBytesMax", resultBytesMax)
+        .require(
+            mailHostName.isEmpty() || MailName.isValid(mailHostName),
+            "mailHostName",
+            "must be a host name with its domain, such as shop.example.com, or an address such as"
+                + " [192.0.2.1] or [IPv6:2001:db8::1]")
         .require(
             ValueParser.list(labels).stream()
                 .allMatch(label -> label.matches(LABEL) && !label.startsWith("zone=")),

@@ -17,7 +17,7 @@ final class FaultyMailServer implements AutoCloseable {
   final List<String> lines = new CopyOnWriteArrayList<>();
   final AtomicInteger ended = new AtomicInteger();
 
-  private final ServerSocket listener = new ServerSocket(0, 0, InetAddress.ofLiteral("127.0.0.1"));
+  private final ServerSocket listener;
   private final String point;
   private final String fault;
 
@@ -28,13 +28,22 @@ final class FaultyMailServer implements AutoCloseable {
    * @param fault a reply, or one of {@code close}, {@code reset}, {@code silence} and {@code flood}
    */
   FaultyMailServer(String point, String fault) throws IOException {
+    this("127.0.0.1", 0, point, fault);
+  }
+
+  FaultyMailServer(String address, int port, String point, String fault) throws IOException {
+    this.listener = new ServerSocket(port, 0, InetAddress.ofLiteral(address));
     this.point = point;
     this.fault = fault;
     Thread.startVirtualThread(this::serve);
   }
 
   String url() {
-    return "smtp://127.0.0.1:" + listener.getLocalPort();
+    return "smtp://127.0.0.1:" + port();
+  }
+
+  int port() {
+    return listener.getLocalPort();
   }
 
   private void serve() {
@@ -73,7 +82,8 @@ final class FaultyMailServer implements AutoCloseable {
   private static String usualReply(String command) {
     return switch (command.split(" ", -1)[0]) {
       case "greeting" -> "220 ready";
-      case "EHLO" -> "250-hello\r\n250-PIPELINING\r\n250 AUTH PLAIN";
+      case "EHLO" -> "250-hello\r\n250-PIPELINING\r\n250-starttls\r\n250 AUTH PLAIN";
+      case "STARTTLS" -> "502 no certificate";
       case "DATA" -> "354 go on";
       default -> "250 ok";
     };

@@ -44,6 +44,19 @@ final class MailFaultsTest {
     "greeting, flood, connect_failed, 2, false",
     "greeting, 421 busy, connect_failed, 2, false",
     "EHLO, 250 SIZE 10, bad_input, 1, false",
+    "greeting, 220, completed, 1, true",
+    "greeting, 554 no service, bad_input, 1, false",
+    "EHLO, 451 try again, connect_failed, 2, false",
+    "EHLO, 502 unknown command, completed, 1, true",
+    "EHLO, 250 size 10, bad_input, 1, false",
+    "RCPT, 552 5.5.3 too many recipients, connect_failed, 2, false",
+    "RCPT, 552 5.2.2 mailbox full, bad_input, 1, false",
+    "RCPT, 550, bad_input, 1, false",
+    "DATA, 354, completed, 1, true",
+    "DATA, 250 ok, connect_failed, 2, false",
+    "., 250, completed, 1, true",
+    "., 451, connect_failed, 2, false",
+    "., 354 go on, connection_lost, 2, true",
     "MAIL, 530 log in first, auth_failed, 2, false",
     "RCPT, 450 try again, connect_failed, 2, false",
     "RCPT, 550 unknown, bad_input, 1, false",
@@ -69,6 +82,47 @@ final class MailFaultsTest {
       assertEquals(stands, task.getBoolean("stands"));
       assertTrue(
           server.lines.stream().filter(it -> it.startsWith("Message-ID")).distinct().count() <= 1);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "EHLO, 451 try again, connect_failed",
+    "STARTTLS, 454 try again, connect_failed",
+    "STARTTLS, 502 not here, bad_connection"
+  })
+  void shouldBeginNoHandshakeAfterARefusal(String point, String fault, String end)
+      throws Exception {
+    try (FaultyMailServer server = new FaultyMailServer(point, fault)) {
+      // when
+      JsonObject task = node.send("plain", MailNode.mail(server.url()));
+
+      // then
+      MailNode.assertEnd(end, task);
+      assertTrue(task.getJsonObject("error").getString("message").contains(fault), task::encode);
+      LocalCluster.await("both connections end", () -> server.ended.get() == 2);
+      assertEquals(
+          List.of("QUIT", "QUIT"),
+          server.lines.stream()
+              .filter(it -> !it.matches("greeting|EHLO .*|STARTTLS|ended by .*"))
+              .toList());
+    }
+  }
+
+  @Test
+  void shouldGreetWithAValidNameOrTheConfiguredOne(@TempDir Path dir) throws Exception {
+    try (FaultyMailServer server = new FaultyMailServer("QUIT", "close");
+        MailNode named = MailNode.start(dir, "execute.mailHostName", "shop.example.test")) {
+      // when
+      node.send("plain", mail(server));
+      named.send("plain", mail(server).put("text", "EHLO text"));
+
+      // then
+      List<String> names = server.lines.stream().filter(it -> it.startsWith("EHLO")).toList();
+      assertTrue(
+          names.getFirst().matches("EHLO (\\[127\\.0\\.0\\.1]|[\\w.-]+\\.[A-Za-z][\\w-]*)"),
+          names::toString);
+      assertEquals(List.of("EHLO shop.example.test", "EHLO text"), names.subList(1, names.size()));
     }
   }
 

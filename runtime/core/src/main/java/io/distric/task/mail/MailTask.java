@@ -1,5 +1,6 @@
 package io.distric.task.mail;
 
+import io.distric.codec.MailName;
 import io.distric.dsl.ast.TaskError;
 import io.distric.dsl.task.TaskDescription;
 import io.distric.dsl.task.TaskDescriptions;
@@ -15,6 +16,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -38,6 +40,7 @@ public final class MailTask implements HideableTask {
   private static final int DIALOGUE_PERCENT = 80;
 
   private final boolean privateAllowed;
+  private final String ownName;
   private final InstantSource clock;
   private volatile @Nullable MailTransport transport;
 
@@ -45,9 +48,11 @@ public final class MailTask implements HideableTask {
    * Creates the task. It can check parameters at once, but needs {@link #use} to run.
    *
    * @param privateAllowed whether a server can have a loopback or private address
+   * @param ownName the name for EHLO; empty: that of this machine, or its address
    */
-  public MailTask(boolean privateAllowed, InstantSource clock) {
+  public MailTask(boolean privateAllowed, String ownName, InstantSource clock) {
     this.privateAllowed = privateAllowed;
+    this.ownName = ownName;
     this.clock = clock;
   }
 
@@ -107,12 +112,13 @@ public final class MailTask implements HideableTask {
     MailParameters given = new MailParameters(context.input());
     Mail mail;
     MailTransport.Access access;
+    List<InetAddress> addresses;
     try {
       checkNames(given);
       mail = Mail.of(given, context.idempotencyKey());
       MailServer server = MailServer.of(given);
-      Optional<InetAddress> address = resolve(server.host());
-      if (address.isEmpty()) {
+      addresses = resolve(server.host());
+      if (addresses.isEmpty()) {
         return failure(
             TaskError.FORBIDDEN,
             server + " is a private address, and execute.httpPrivateAllowed is false");
@@ -121,7 +127,7 @@ public final class MailTask implements HideableTask {
       access =
           new MailTransport.Access(
               server,
-              address.get(),
+              ownName.isEmpty() ? machineName() : ownName,
               given.text("user"),
               given.text("password"),
               authorities.isEmpty() ? null : ClientTls.trust(authorities));
@@ -134,7 +140,10 @@ public final class MailTask implements HideableTask {
     }
     long millisLeft = context.deadline().toEpochMilli() - clock.millis();
     return send(
-        access, mail, Math.min(DIALOGUE_MAX.toMillis(), millisLeft / 100 * DIALOGUE_PERCENT));
+        access,
+        addresses,
+        mail,
+        Math.min(DIALOGUE_MAX.toMillis(), millisLeft / 100 * DIALOGUE_PERCENT));
   }
 
   /** A mail cannot be taken back, so it does not leave without a part that its author has meant. */
@@ -154,30 +163,69 @@ public final class MailTask implements HideableTask {
     }
   }
 
-  private Optional<InetAddress> resolve(String host) throws UnknownHostException {
+  private List<InetAddress> resolve(String host) throws UnknownHostException {
     return privateAllowed
-        ? Optional.of(InetAddress.getAllByName(host)[0])
-        : PrivateAddresses.resolvePublic(host);
+        ? List.of(InetAddress.getAllByName(host))
+        : PrivateAddresses.resolveAllPublic(host);
   }
 
-  private TaskOutcome send(MailTransport.Access access, Mail mail, long dialogueMillis)
-      throws InterruptedException, ExecutionException {
-    // The transport takes this permit to end the mail, or this thread takes it to prevent that.
-    AtomicBoolean permit = new AtomicBoolean(true);
-    CompletableFuture<MailTransport.Result> sending =
-        Objects.requireNonNull(transport, "the worker has not started")
-            .send(access, mail, () -> permit.getAndSet(false));
+  /** Returns an empty text if this machine has no name that servers accept. */
+  private static String machineName() {
     try {
-      MailTransport.Result result = sending.get(dialogueMillis, TimeUnit.MILLISECONDS);
-      return outcome(access.server(), mail, result, !permit.getAndSet(false));
-    } catch (TimeoutException e) {
-      if (permit.getAndSet(false)) {
+      String name = InetAddress.getLocalHost().getCanonicalHostName();
+      boolean isOwn = !name.toLowerCase(Locale.ROOT).startsWith("localhost.");
+      return isOwn && MailName.isFull(name) ? name : "";
+    } catch (UnknownHostException _) {
+      return "";
+    }
+  }
+
+  /** Tries the addresses until one greets. Each but the last has half of the remaining time. */
+  private TaskOutcome send(
+      MailTransport.Access access, List<InetAddress> addresses, Mail mail, long dialogueMillis)
+      throws InterruptedException, ExecutionException {
+    long endNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(dialogueMillis);
+    List<String> earlier = new ArrayList<>();
+    for (InetAddress address : addresses) {
+      long millisLeft = TimeUnit.NANOSECONDS.toMillis(endNanos - System.nanoTime());
+      boolean isLast = earlier.size() == addresses.size() - 1;
+      var target = new MailTransport.Target(address, isLast ? 0 : Math.max(1, millisLeft / 2));
+      Ending ending = talk(access, target, mail, millisLeft);
+      if (ending == null) {
         return failure(
             TaskError.CONNECT_TIMEOUT,
             "the mail was not sent, because %s has not taken it within %d ms; check the port, and whether it needs smtps://"
                 .formatted(access.server(), dialogueMillis));
       }
-      return outcome(access.server(), mail, sending.get(), true);
+      if (ending.result.end() != MailTransport.End.UNAVAILABLE) {
+        return outcome(access.server(), mail, ending.result, ending.committed);
+      }
+      earlier.add(ending.result.reason());
+    }
+    String reasons = String.join("; ", earlier.stream().distinct().toList());
+    return outcome(
+        access.server(),
+        mail,
+        new MailTransport.Result(MailTransport.End.UNAVAILABLE, reasons),
+        false);
+  }
+
+  /** The result of a dialogue, and whether the last line of the mail may have left. */
+  private record Ending(MailTransport.Result result, boolean committed) {}
+
+  /** Returns null if the time has ended before the last line of the mail. */
+  private @Nullable Ending talk(
+      MailTransport.Access access, MailTransport.Target target, Mail mail, long millis)
+      throws InterruptedException, ExecutionException {
+    // The transport takes this permit to end the mail, or this thread takes it to prevent that.
+    AtomicBoolean permit = new AtomicBoolean(true);
+    CompletableFuture<MailTransport.Result> sending =
+        Objects.requireNonNull(transport, "the worker has not started")
+            .send(access, target, mail, () -> permit.getAndSet(false));
+    try {
+      return new Ending(sending.get(millis, TimeUnit.MILLISECONDS), !permit.getAndSet(false));
+    } catch (TimeoutException e) {
+      return permit.getAndSet(false) ? null : new Ending(sending.get(), true);
     } finally {
       permit.set(false);
       sending.cancel(false);
@@ -189,7 +237,7 @@ public final class MailTask implements HideableTask {
     String notSent = "the mail was not sent to %s: %s".formatted(server, result.reason());
     return switch (result.end()) {
       case ACCEPTED -> TaskOutcome.completed(Map.of("message_id", mail.id()));
-      case DEFERRED -> failure(TaskError.CONNECT_FAILED, notSent);
+      case UNAVAILABLE, DEFERRED -> failure(TaskError.CONNECT_FAILED, notSent);
       case REFUSED -> failure(TaskError.BAD_INPUT, notSent);
       case LOGIN_FAILED -> failure(TaskError.AUTH_FAILED, notSent + "; check user and password");
       case INSECURE, BROKEN -> {

@@ -12,13 +12,13 @@ public interface MailTransport {
   /**
    * The way to a server.
    *
-   * @param address the checked address of the server; its name must not be resolved again
+   * @param ownName the name for EHLO; empty: the local address of the connection
    * @param user empty: no login
    * @param trust null: the authorities of the JVM
    */
   record Access(
       MailServer server,
-      InetAddress address,
+      String ownName,
       String user,
       String password,
       @Nullable TrustManager trust) {
@@ -30,9 +30,19 @@ public interface MailTransport {
     }
   }
 
+  /**
+   * One address of a server.
+   *
+   * @param address is checked; the name of the server must not be resolved again
+   * @param greetingMillis maximum time until the greeting of the server; 0: no limit
+   */
+  record Target(InetAddress address, long greetingMillis) {}
+
   /** How a dialogue with a server has ended. */
   enum End {
     ACCEPTED,
+    /** The address has no server that takes connections at present. Another one can be tried. */
+    UNAVAILABLE,
     /** The server has replied with a status from 400 to 499. */
     DEFERRED,
     /** The server has refused the sender, a recipient or the content for good. */
@@ -40,7 +50,7 @@ public interface MailTransport {
     LOGIN_FAILED,
     /** The server has no TLS, or its certificate cannot be verified. */
     INSECURE,
-    /** The connection could not be opened, or has ended without a reply. */
+    /** The connection has ended without a valid reply. */
     BROKEN
   }
 
@@ -53,5 +63,5 @@ public interface MailTransport {
    * @param commit is asked before the last line, with which the server takes the mail; false
    *     withholds this line
    */
-  CompletableFuture<Result> send(Access access, Mail mail, BooleanSupplier commit);
+  CompletableFuture<Result> send(Access access, Target target, Mail mail, BooleanSupplier commit);
 }

@@ -134,7 +134,8 @@ public final class TaskRegistry {
       HttpTask task = new HttpTask(kind, config.resultBytesMax(), registry.http);
       builtIn.add(kind.isReserved() ? task : new HttpShortForm(task));
     }
-    builtIn.add(new MailTask(config.httpPrivateAllowed(), InstantSource.system()));
+    builtIn.add(
+        new MailTask(config.httpPrivateAllowed(), config.mailHostName(), InstantSource.system()));
     builtIn.forEach(registry::addBuiltIn);
     more.forEach(plugin -> registry.add(plugin, "the application"));
     if (!config.pluginsDir().isEmpty()) {

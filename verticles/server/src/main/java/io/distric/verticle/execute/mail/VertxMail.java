@@ -27,22 +27,26 @@ public record VertxMail(Context context) implements MailTransport {
   private static final int LOGIN_REQUIRED = 530;
 
   @Override
-  public CompletableFuture<Result> send(Access access, Mail mail, BooleanSupplier commit) {
+  public CompletableFuture<Result> send(
+      Access access, Target target, Mail mail, BooleanSupplier commit) {
     CompletableFuture<Result> result = new CompletableFuture<>();
     MailMessage message = message(mail);
     MailSocket socket =
         new MailSocket(
             context.owner(),
-            new InetSocketAddress(access.address(), access.server().port()),
+            new InetSocketAddress(target.address(), access.server().port()),
+            access.ownName(),
             commit,
-            fault -> result.complete(explain(fault)));
+            result::complete);
     MailClient client = MailClient.create(socket.vertxForClient(), config(access));
     context.runOnContext(
-        _ ->
-            client
-                .sendMail(message)
-                .onSuccess(_ -> result.complete(new Result(End.ACCEPTED, "")))
-                .onFailure(fault -> result.complete(explain(fault))));
+        _ -> {
+          socket.awaitGreeting(target.greetingMillis());
+          client
+              .sendMail(message)
+              .onSuccess(_ -> result.complete(new Result(End.ACCEPTED, "")))
+              .onFailure(fault -> socket.end(explain(fault)));
+        });
     var _ = result.whenComplete((_, _) -> context.runOnContext(_ -> close(client, socket)));
     return result;
   }
@@ -64,6 +68,8 @@ public record VertxMail(Context context) implements MailTransport {
             .setAuthMethods("PLAIN LOGIN")
             .setUsername(access.user())
             .setPassword(access.password())
+            // Keeps the client from looking up a name. MailSocket sends the right one.
+            .setOwnHostname("localhost")
             .setKeepAlive(false)
             // With pipelining, the client sends DATA although the server refuses a recipient.
             .setPipelining(false);
@@ -91,7 +97,7 @@ public record VertxMail(Context context) implements MailTransport {
   }
 
   /** The client tells some of its failures apart only by their messages. */
-  private static Result explain(Throwable fault) {
+  static Result explain(Throwable fault) {
     Throwable root = fault;
     boolean ofTls = root instanceof SSLException;
     while (root.getCause() != null) {
