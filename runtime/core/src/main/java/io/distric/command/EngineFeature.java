@@ -718,7 +718,10 @@ public enum EngineFeature {
   REPORTED_DELIVERY(12),
 
   /** In new instances, HTTP tasks get keys outside printable ASCII percent-encoded. */
-  ENCODED_KEYS(12);
+  ENCODED_KEYS(12),
+
+  /** A server that does not answer leaves some slots of a task type to other servers. */
+  ROOM_FOR_PARTNERS(12);
 
   /** The level of a new partition, before its first leader raises it. */
   public static final int LEVEL_MIN = 1;

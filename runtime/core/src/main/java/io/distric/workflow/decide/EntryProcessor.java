@@ -72,6 +72,7 @@ public final class EntryProcessor {
   }
 
   public Applied run() {
+    state.ready.partners.forgetAnswers(state.now);
     entry.definitions().forEach(definition -> state.definitions.add(definition, state.index));
     List<Command> commands = entry.commands();
     for (int i = 0; i < commands.size(); i++) {
@@ -101,6 +102,9 @@ public final class EntryProcessor {
         && !ended.log().isEmpty()
         && state.has(EngineFeature.TASK_LOGS)) {
       var _ = decide(d -> LogProcessor.decide(d, state, ended));
+    }
+    if (state.has(EngineFeature.ROOM_FOR_PARTNERS)) {
+      PartnerAnswers.note(state, command);
     }
     return switch (command) {
       case Command.AcceptMessage message ->

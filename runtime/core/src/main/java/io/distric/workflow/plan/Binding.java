@@ -1,6 +1,8 @@
 package io.distric.workflow.plan;
 
 import io.distric.dsl.compile.CompiledExpression;
+import io.distric.dsl.value.Json;
+import io.distric.dsl.value.MalformedJson;
 import io.distric.dsl.value.Scope;
 import io.distric.dsl.value.Value;
 import java.util.ArrayList;
@@ -12,6 +14,9 @@ public sealed interface Binding {
 
   /** Returns the JSON object. Callers must not change the array. */
   byte[] bind(Scope scope);
+
+  /** Returns the value of one key. */
+  Value field(String key, Scope scope);
 
   /** Returns a copy with another expression for one of its keys. */
   Binding with(String key, CompiledExpression value);
@@ -25,6 +30,17 @@ public sealed interface Binding {
     @Override
     public byte[] bind(Scope scope) {
       return json;
+    }
+
+    @Override
+    public Value field(String key, Scope scope) {
+      try {
+        return Json.parse(json, 0, json.length, Json.TRUSTED_DEPTH_MAX) instanceof Value.Fields(var fields)
+            ? fields.getOrDefault(key, Value.Missing.MISSING)
+            : Value.Missing.MISSING;
+      } catch (MalformedJson _) {
+        return Value.Missing.MISSING;
+      }
     }
 
     @Override
@@ -47,6 +63,11 @@ public sealed interface Binding {
     }
 
     @Override
+    public Value field(String key, Scope scope) {
+      return computed.field(key, scope);
+    }
+
+    @Override
     public Binding with(String key, CompiledExpression value) {
       return this;
     }
@@ -64,6 +85,12 @@ public sealed interface Binding {
     @Override
     public byte[] bind(Scope scope) {
       return StepBudget.json(() -> write(scope));
+    }
+
+    @Override
+    public Value field(String key, Scope scope) {
+      int at = keys.indexOf(key);
+      return at < 0 ? Value.Missing.MISSING : values.get(at).evaluate(scope);
     }
 
     private byte[] write(Scope scope) {

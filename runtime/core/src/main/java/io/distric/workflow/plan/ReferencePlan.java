@@ -7,6 +7,7 @@ import io.distric.dsl.ast.TaskConnection;
 import io.distric.dsl.compile.CompiledExpression;
 import io.distric.dsl.expand.SecretCalls;
 import io.distric.dsl.expand.TaskSettings;
+import io.distric.protocol.Partner;
 import io.distric.protocol.SecretText;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,7 +16,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The secrets and the connection that a task uses. Immutable.
+ * The secrets, the connection and the server that a task uses. Immutable.
  *
  * <p>The engine never sees the value of a secret. It computes the input twice: with a hidden text
  * for each {@code secret("name")}, and with a marker that names the secret. The difference tells
@@ -28,6 +29,8 @@ import org.jspecify.annotations.Nullable;
  * @param connection name of the connection, or null
  * @param connections the names among which {@code connection} chooses
  * @param needs what a worker must support to get the task
+ * @param partner the {@link Partner#name} of its server; null if the connection or the computed URL
+ *     decides
  */
 public record ReferencePlan(
     List<String> secrets,
@@ -35,10 +38,8 @@ public record ReferencePlan(
     @Nullable UrlTemplate markedUrl,
     @Nullable CompiledExpression connection,
     List<String> connections,
-    List<WorkerFeature> needs) {
-
-  private static final ReferencePlan NONE =
-      new ReferencePlan(List.of(), null, null, null, List.of(), List.of());
+    List<WorkerFeature> needs,
+    @Nullable String partner) {
 
   /** Adds the expressions of a task. Call the supplier only after {@link Expressions#compile}. */
   static Supplier<ReferencePlan> add(
@@ -52,8 +53,9 @@ public record ReferencePlan(
         expressions.add(TaskConnection.of(type, params));
     // Workers of older releases would send the settings as a part of the body.
     boolean settings = TaskConnection.find(params, TaskSettings.KEY).isPresent();
+    String partner = UrlTemplate.partner(type, params);
     if (names.isEmpty() && connection.isEmpty() && !settings && otherNeeds.isEmpty()) {
-      return () -> NONE;
+      return () -> new ReferencePlan(List.of(), null, null, null, List.of(), List.of(), partner);
     }
     List<WorkerFeature> needs = new ArrayList<>();
     if (!names.isEmpty() || settings) {
@@ -77,6 +79,7 @@ public record ReferencePlan(
             url == null ? null : url.get(),
             connection.map(Supplier::get).orElse(null),
             TaskConnection.names(type, params),
-            List.copyOf(needs));
+            List.copyOf(needs),
+            partner);
   }
 }

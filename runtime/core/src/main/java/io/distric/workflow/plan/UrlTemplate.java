@@ -5,9 +5,11 @@ import io.distric.command.EngineFeature;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.TaskConnection;
 import io.distric.dsl.compile.CompiledExpression;
+import io.distric.dsl.task.TaskDescriptions;
 import io.distric.dsl.value.Functions;
 import io.distric.dsl.value.Scope;
 import io.distric.dsl.value.Value;
+import io.distric.protocol.Partner;
 import java.util.BitSet;
 import java.util.List;
 import java.util.function.Supplier;
@@ -117,6 +119,28 @@ public record UrlTemplate(String parameter, List<CompiledExpression> parts, List
 
   public static boolean isHttp(String type) {
     return TYPES.contains(type);
+  }
+
+  /** Returns the parameter with the server that the tasks of a type call, or an empty text. */
+  public static String addressParameter(String type) {
+    if (type.equals(TaskDescriptions.SMTP_SEND)) {
+      return "server";
+    }
+    return isHttp(type) ? PARAMETER : "";
+  }
+
+  /** Returns the {@link ReferencePlan#partner} of a task. */
+  static @Nullable String partner(String type, List<Expr.Entry> params) {
+    String parameter = addressParameter(type);
+    if (isHttp(type) && TaskConnection.of(type, params).isPresent()) {
+      return null;
+    }
+    for (Expr.Entry param : params) {
+      if (!parameter.isEmpty() && param.key().equals(parameter)) {
+        return Partner.ofWritten(param);
+      }
+    }
+    return "";
   }
 
   /** Adds the expressions of a task's url. Returns null if no values are inserted into it. */

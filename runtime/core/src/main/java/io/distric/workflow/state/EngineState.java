@@ -22,6 +22,7 @@ import io.distric.workflow.state.messages.SourcePositions;
 import io.distric.workflow.state.messages.UsedKey;
 import io.distric.workflow.state.messages.UsedKeys;
 import io.distric.workflow.state.queue.ClientUses;
+import io.distric.workflow.state.queue.PartnerUses;
 import io.distric.workflow.state.queue.ReadyQueue;
 import io.distric.workflow.state.queue.ReadyTimes;
 import io.distric.workflow.state.queue.Sessions;
@@ -151,7 +152,7 @@ public final class EngineState {
     this.waiting = new WaitingInstances(this, disk, store);
     this.timers = new TimerHeap(instances);
     this.keys = new BusinessKeys(instances);
-    this.ready = new ReadyQueue(instances, taskLimits, connectionLimits);
+    this.ready = new ReadyQueue(instances, taskLimits, connectionLimits, new PartnerUses(values::all));
     this.definitions = new DefinitionTable(language);
     this.deadLetters = new DeadLetters(this, store);
   }
@@ -172,6 +173,7 @@ public final class EngineState {
           case SCHEDULES -> planned;
           case TASK_LIMITS -> taskLimits;
           case CONNECTION_LIMITS -> connectionLimits;
+          case PARTNER_ANSWERS -> ready.partners;
           case PAUSES -> pauses;
           case VALUES -> values;
           case SOURCES -> sources;
@@ -280,7 +282,7 @@ public final class EngineState {
    * levels, no instance is on disk.
    */
   void refillReadyQueue() {
-    ready = new ReadyQueue(instances, taskLimits, connectionLimits);
+    ready = new ReadyQueue(instances, taskLimits, connectionLimits, new PartnerUses(values::all));
     sessions = new Sessions();
     for (InstanceState instance : instances.inHeap()) {
       addTasks(instance);
@@ -350,6 +352,7 @@ public final class EngineState {
         case RUNNING -> {
           sessions.ended(worker(old), instance);
           ready.connections.countRunning(instance.connection(ordinal, old), -1);
+          ready.partners.countRunning(instance.partner(ordinal, old), -1);
           ready.clients.apply(
               new ClientUses.AttemptEnded(
                   type(instance, ordinal), client(instance, old), now - old.startedAt()));
@@ -375,6 +378,7 @@ public final class EngineState {
         case RUNNING -> {
           sessions.started(worker(task), instance);
           ready.connections.countRunning(instance.connection(ordinal, task), 1);
+          ready.partners.countRunning(instance.partner(ordinal, task), 1);
           ready.clients.started(type(instance, ordinal), client(instance, task));
           claim(task, 1);
         }
@@ -397,12 +401,13 @@ public final class EngineState {
             demand(instance, ordinal, task),
             instance.connection(ordinal, task));
     return new ReadyQueue.Place(
-        lane, client(instance, task), KeyClaims.needs(instance, ordinal, task));
+        lane, client(instance, task), KeyClaims.needs(instance, ordinal, task), instance.partner(ordinal, task));
   }
 
   private WaitingTask entry(InstanceHeader instance, int ordinal, TaskState task) {
     long age = has(EngineFeature.OLDEST_INSTANCE_FIRST) ? instance.age() : 0;
-    return new WaitingTask(instance.high, instance.low, ordinal, age, task.mark());
+    String partner = instance.partner(ordinal, task).name();
+    return new WaitingTask(instance.high, instance.low, ordinal, age, task.mark(), partner);
   }
 
   /** Returns the name by which a task shares slots. Those of real clients have a space. */
@@ -423,6 +428,7 @@ public final class EngineState {
     return new LimitReasons(
         taskLimits.reasons(ready::attempts, now),
         connectionLimits.reasons(ready.connections::running, now),
+        ready.partners.reasons(),
         ready.claims(),
         unended.all());
   }

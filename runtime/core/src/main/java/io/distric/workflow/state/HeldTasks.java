@@ -1,7 +1,9 @@
 package io.distric.workflow.state;
 
 import io.distric.workflow.state.queue.ConnectionUses;
+import io.distric.workflow.state.queue.PartnerUses;
 import io.distric.workflow.state.queue.ReadyQueue;
+import io.distric.workflow.state.queue.TaskLane;
 import io.distric.workflow.state.queue.TaskLimits;
 import io.distric.workflow.state.queue.WaitingDemands;
 import java.util.Map;
@@ -9,7 +11,7 @@ import java.util.TreeMap;
 
 /**
  * The tasks in the lanes of the ready queue that cannot start because of a limit of their type or
- * connection, see {@link TaskLimits}.
+ * connection, see {@link TaskLimits}, or because their partner is held, see {@link PartnerUses}.
  *
  * @param plain number of those that could run on every worker with their type
  * @param special number of the others
@@ -20,16 +22,18 @@ import java.util.TreeMap;
 record HeldTasks(int plain, int special, WaitingDemands demands, long until) {
 
   static HeldTasks of(EngineState state) {
-    if (state.taskLimits.all().isEmpty() && state.connectionLimits.all().isEmpty()) {
-      return new HeldTasks(0, 0, state.ready.demands(), Long.MAX_VALUE);
+    WaitingDemands demands = state.ready.demands();
+    if (demands.held().isEmpty() && state.taskLimits.all().isEmpty() && state.connectionLimits.all().isEmpty()) {
+      return new HeldTasks(0, 0, demands, Long.MAX_VALUE);
     }
     Count count = new Count(state);
     state.connectionLimits.all().keySet().forEach(count::addConnection);
+    state.ready.heldLanes().forEach(count::addPartner);
     state.taskLimits.all().keySet().forEach(count::addType);
     return new HeldTasks(
         sum(count.plainByType),
         sum(count.specialByType),
-        state.ready.demands().within(count.typeRooms, count.connectionRooms),
+        demands.within(count.typeRooms, count.connectionRooms),
         count.until);
   }
 
@@ -56,6 +60,14 @@ record HeldTasks(int plain, int special, WaitingDemands demands, long until) {
             (kind, held) ->
                 (kind.isPlain() ? plainByType : specialByType)
                     .merge(kind.type(), held, Integer::sum));
+      }
+    }
+
+    void addPartner(TaskLane.Id lane, int tasks) {
+      // The tasks of a connection without room are counted already.
+      if (connectionRooms.getOrDefault(lane.connection(), 1) > 0) {
+        (lane.demand().isPlain() ? plainByType : specialByType)
+            .merge(lane.demand().type(), tasks, Integer::sum);
       }
     }
 

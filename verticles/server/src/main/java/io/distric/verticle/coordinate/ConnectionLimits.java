@@ -7,6 +7,7 @@ import io.distric.command.Command;
 import io.distric.command.EngineFeature;
 import io.distric.command.TaskLimit;
 import io.distric.protocol.ConnectionConditions;
+import io.distric.protocol.PartnerValues;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -15,18 +16,20 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeSet;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /**
  * Compares the limits and {@code fail_if} of connections in the replicated state with those of the
- * catalog. Confined to the partition's context.
+ * catalog, and the {@link PartnerValues} also with the workers. Confined to the partition's context.
  */
 final class ConnectionLimits {
 
   private final CatalogReference catalogs;
   private final Supplier<Map<String, TaskLimit>> stored;
   private final Supplier<SortedMap<String, byte[]>> values;
+  private final Supplier<Map<String, Long>> slots;
   private final int partitions;
+  private Map<String, Long> comparedSlots = Map.of();
+  private String hosts = "";
   private Map<String, byte[]> conditions = Map.of();
   private Map<String, TaskLimit> wanted = Map.of();
   private long version = -1;
@@ -38,17 +41,21 @@ final class ConnectionLimits {
       CatalogReference catalogs,
       Supplier<Map<String, TaskLimit>> stored,
       Supplier<SortedMap<String, byte[]>> values,
+      Supplier<Map<String, Long>> slots,
       int partitions) {
+    this.slots = slots;
     this.values = values;
     this.catalogs = catalogs;
     this.stored = stored;
     this.partitions = partitions;
   }
 
-  /**
-   * Returns whether the catalog has changed or caught up since the last call of {@link #changes}.
-   */
-  boolean isOutdated() {
+  /** Returns whether the slots or the catalog have changed since the last {@link #changes}. */
+  boolean isOutdated(int level) {
+    return hasNewCatalog() || (EngineFeature.ROOM_FOR_PARTNERS.isIn(level) && !slots.get().equals(comparedSlots));
+  }
+
+  private boolean hasNewCatalog() {
     return catalogs.isLoaded()
         && (catalogs.get().version() != version || (postponed && !catalogs.isBehind()));
   }
@@ -57,10 +64,12 @@ final class ConnectionLimits {
   List<Command> changes(int level) {
     // Read before the catalog, which can catch up at any time.
     boolean behind = catalogs.isBehind();
-    if (isOutdated()) {
+    comparedSlots = EngineFeature.ROOM_FOR_PARTNERS.isIn(level) ? slots.get() : Map.of();
+    if (hasNewCatalog()) {
       ActiveCatalog active = catalogs.get();
       wanted = ActiveConnections.limits(active.model());
       conditions = ConnectionConditions.of(active.model());
+      hosts = PartnerValues.hosts(active.model());
       version = active.version();
     }
     if (version < 0) {
@@ -68,10 +77,14 @@ final class ConnectionLimits {
     }
     // The command that raises the level can still be on its way, and the first result can follow
     // it at once. Only the catalog of an upgraded cluster has conditions.
-    List<Command> ofResults = changedConditions(behind);
-    return EngineFeature.CONNECTION_LIMITS.isIn(level)
-        ? Stream.concat(ofResults.stream(), changedLimits().stream()).toList()
-        : ofResults;
+    List<Command> changes = changedConditions(behind);
+    if (EngineFeature.CONNECTION_LIMITS.isIn(level)) {
+      changes.addAll(changedLimits());
+    }
+    if (EngineFeature.ROOM_FOR_PARTNERS.isIn(level)) {
+      changes.addAll(PartnerValues.changes(comparedSlots, partitions, hosts, values.get()));
+    }
+    return changes;
   }
 
   /** A lagging catalog only adds conditions: the stored ones can be from a newer version. */

@@ -189,11 +189,7 @@ public final class CoordinateVerticle extends VerticleBase {
                 () -> machine.engine().values(),
                 catalogs,
                 config.coordinate().builtInTaskTypes()),
-            new ConnectionLimits(
-                catalogs,
-                machine.engine()::connectionLimits,
-                () -> machine.engine().values(),
-                config.coordinate().partitions()),
+            connectionLimits(workers),
             clock,
             replies,
             new Outbox(vertx, context, partition, workers, liveLogs, clock, catalogs),
@@ -215,6 +211,15 @@ public final class CoordinateVerticle extends VerticleBase {
     meters.registerGauges(machine, config.scope().clock());
     listen(bus);
     return Future.succeededFuture();
+  }
+
+  private ConnectionLimits connectionLimits(Workers workers) {
+    return new ConnectionLimits(
+                catalogs,
+                machine.engine()::connectionLimits,
+                () -> machine.engine().values(),
+                workers::slotsOfPartners,
+                config.coordinate().partitions());
   }
 
   private void listen(EventBus bus) {

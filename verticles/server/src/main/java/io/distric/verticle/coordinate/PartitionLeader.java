@@ -410,7 +410,7 @@ final class PartitionLeader {
       // The engine level (a version of its behaviour) is set first, so that all instances use it.
       updateSettings();
     }
-    if (leads && connectionLimits.isOutdated()) {
+    if (leads && connectionLimits.isOutdated(state.level())) {
       // A new limit goes before the first messages of its catalog version.
       connectionLimits.changes(state.level()).forEach(this::addOwn);
     }

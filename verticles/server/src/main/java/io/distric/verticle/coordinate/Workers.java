@@ -6,6 +6,7 @@ import io.distric.command.Command;
 import io.distric.command.EngineFeature;
 import io.distric.command.Entry;
 import io.distric.placement.SilentWorkers;
+import io.distric.placement.SlotTotals;
 import io.distric.placement.WorkerContacts;
 import io.distric.placement.WorkerIndex;
 import io.distric.placement.WorkerLoads;
@@ -13,6 +14,7 @@ import io.distric.protocol.Assignment;
 import io.distric.protocol.HostSession;
 import io.distric.protocol.WorkerHello;
 import io.distric.task.api.PlacementStrategy;
+import io.distric.workflow.plan.UrlTemplate;
 import io.distric.workflow.state.EngineGauges;
 import io.distric.workflow.state.queue.WaitingDemands;
 import java.util.ArrayList;
@@ -48,6 +50,7 @@ final class Workers {
   private final Map<String, String> byHost = new HashMap<>();
 
   private final WorkerLoads loads;
+  private final SlotTotals totals = new SlotTotals(it -> !UrlTemplate.addressParameter(it).isEmpty());
   private volatile Map<String, String> paused = Map.of();
   private WorkerContacts contacts = WorkerContacts.UNKNOWN;
   private boolean held;
@@ -105,6 +108,11 @@ final class Workers {
   /** While this is true, no task gets a slot. Running tasks and leases continue. */
   void setDraining(boolean nowDraining) {
     draining = nowDraining;
+  }
+
+  /** Returns the slots of the types whose tasks call a server. Only a change replaces the map. */
+  Map<String, Long> slotsOfPartners() {
+    return totals.byType();
   }
 
   /** Whether an entry that is not applied yet can start tasks. */
@@ -193,6 +201,7 @@ final class Workers {
   List<String> heartbeat(WorkerHello heartbeat, long nanos) {
     Session session = extendLease(heartbeat.worker(), heartbeat.session(), nanos);
     boolean first = session.heartbeat == null;
+    totals.replace(session.heartbeat, heartbeat);
     session.heartbeat = heartbeat;
     session.offer =
         new Entry.Offer(
@@ -448,7 +457,7 @@ final class Workers {
   private List<String> removeIf(Predicate<Session> condition) {
     List<String> removed =
         sessions.values().stream().filter(condition).map(session -> session.name).toList();
-    removed.forEach(sessions::remove);
+    removed.forEach(name -> totals.replace(Objects.requireNonNull(sessions.remove(name)).heartbeat, null));
     removed.forEach(loads::leave);
     removed.forEach(name -> byHost.remove(HostSession.of(name), name));
     return removed;

@@ -6,14 +6,15 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Finds coordinators that refuse clients because of an overload, full partitions, and tasks that
- * have waited for long. Older releases lack these metrics, and so cause no finding.
+ * Finds coordinators that refuse clients because of an overload, full partitions, hosts that do
+ * not answer, and tasks that have waited for long. Older releases lack these metrics, and so cause no finding.
  *
  * <p>No finding begins with the name of a namespace. An older command would take it from a
  * coordinator too, with other figures, and print both.
@@ -22,6 +23,7 @@ final class OverloadFindings {
 
   private static final String OVERLOAD = "distric_ingest_overload_seconds";
   private static final String FULL = "distric_instances_full";
+  private static final String HELD = "distric_tasks_held";
   private static final String WAITING = "distric_tasks_waiting_seconds";
 
   /** From this wait on, a task gets a finding. */
@@ -56,6 +58,13 @@ final class OverloadFindings {
         && reports.stream().anyMatch(report -> report.metrics().sum(FULL) > 0)) {
       findings.add(full());
     }
+    Set<Map<String, String>> named = new HashSet<>();
+    reports.stream()
+        .flatMap(report -> report.metrics().positive(HELD))
+        .sorted(LONGEST_FIRST)
+        .filter(it -> named.add(it.labels()))
+        .limit(TYPES_MAX)
+        .forEach(it -> findings.add(silentHost(reports.getFirst(), it)));
     longWaits(reports.getFirst(), waits, false).ifPresent(findings::add);
     longWaits(reports.getFirst(), waits, true).ifPresent(findings::add);
     return findings;
@@ -86,6 +95,19 @@ final class OverloadFindings {
             "let these clients send less, and wait for the time in Retry-After. If their load is"
                 + " normal, check the CPU and the disk of the coordinators; see"
                 + " docs/operate/overload.md"));
+  }
+
+  private static Finding silentHost(Report report, Metrics.Sample held) {
+    return new Finding(
+        true,
+        "%s does not answer, and has all slots of the type %s that it can get%s; waiting tasks: %d"
+            .formatted(
+                INVISIBLE.matcher(held.labels().getOrDefault("host", "")).replaceAll("?"),
+                name(held, "type"),
+                inNamespace(report),
+                (long) held.value()),
+        "check this host. Its tasks start when it answers or running ones time out, and tasks for"
+            + " other hosts get the remaining slots. To send it fewer requests at once, set 'running' on a connection");
   }
 
   private static Finding full() {

@@ -36,6 +36,7 @@ public final class NamespaceMetrics {
           "distric_dead_letters",
           "distric_stored_",
           "distric_ingest_overload_",
+          "distric_tasks_held",
           "distric_tasks_waiting_");
 
   private final String node;

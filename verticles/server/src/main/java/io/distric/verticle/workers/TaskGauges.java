@@ -2,6 +2,7 @@ package io.distric.verticle.workers;
 
 import io.distric.telemetry.Metrics;
 import io.distric.workflow.state.EngineGauges;
+import io.distric.workflow.state.queue.PartnerUses;
 import io.distric.workflow.state.steps.UnendedAttempt;
 import io.distric.workflow.state.views.OldestTask;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -15,19 +16,20 @@ import java.util.stream.Collectors;
 
 /**
  * The metrics of the tasks that a further worker could start, of the longest waits, and of the
- * attempts that hang. They have rows only for such tasks. One thread updates them.
+ * attempts and hosts that hang. They have rows only for such tasks. One thread updates them.
  */
 final class TaskGauges {
 
   /** An attempt hangs if it has not ended this long after the engine gave it up. */
   private static final long HANGS_MILLIS = 5000;
 
-  /** Only the oldest attempts are named, because each gets a row. */
+  /** Only the oldest attempts and the busiest hosts are named, because each gets a row. */
   private static final int NAMED_MAX = 10;
 
   private final GaugeRows startable;
   private final GaugeRows waiting;
   private final GaugeRows hanging;
+  private final GaugeRows held;
   private final InstantSource clock;
 
   TaskGauges(MeterRegistry registry, InstantSource clock) {
@@ -35,6 +37,7 @@ final class TaskGauges {
     startable = new GaugeRows(Metrics.TASKS_STARTABLE, registry);
     waiting = new GaugeRows(Metrics.TASKS_WAITING, registry);
     hanging = new GaugeRows(Metrics.ATTEMPTS_HANGING, registry);
+    held = new GaugeRows(Metrics.TASKS_HELD, registry);
   }
 
   void update(List<EngineGauges> partitions) {
@@ -60,6 +63,7 @@ final class TaskGauges {
                       Integer::sum));
     }
     startable.set(tasks);
+    updateHeld(partitions);
     hanging.set(
         partitions.stream()
             .flatMap(state -> state.unended().values().stream())
@@ -70,6 +74,22 @@ final class TaskGauges {
             .collect(
                 Collectors.toMap(
                     TaskGauges::tags, attempt -> (int) ((millis - attempt.since()) / 1000))));
+  }
+
+  private void updateHeld(List<EngineGauges> partitions) {
+    Map<Tags, Integer> tasks = new HashMap<>();
+    for (EngineGauges state : partitions) {
+      state.demands().held().stream()
+          .sorted(Comparator.comparingInt(PartnerUses.Held::running).reversed())
+          .limit(NAMED_MAX)
+          .forEach(
+              it ->
+                  tasks.merge(
+                      Tags.of(Metrics.TYPE, it.partner().type(), "host", it.text()),
+                      it.waiting(),
+                      Integer::sum));
+    }
+    held.set(tasks);
   }
 
   void updateWaits(List<OldestTask> oldest) {

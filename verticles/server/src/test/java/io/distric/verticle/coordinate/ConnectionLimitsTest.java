@@ -34,7 +34,7 @@ final class ConnectionLimitsTest {
     CatalogReference catalog = loaded();
 
     // when
-    List<Command> changes = new ConnectionLimits(catalog, Map::of, TreeMap::new, 1).changes(level);
+    List<Command> changes = new ConnectionLimits(catalog, Map::of, TreeMap::new, Map::of, 1).changes(level);
 
     // then
     assertEquals(
@@ -49,7 +49,7 @@ final class ConnectionLimitsTest {
     SortedMap<String, byte[]> stored = new TreeMap<>();
     stored.put(ConnectionConditions.key("c"), "result.body.worse".getBytes(UTF_8));
     stored.put(ConnectionConditions.key("added"), "result.body.bad".getBytes(UTF_8));
-    var limits = new ConnectionLimits(catalog, Map::of, () -> stored, 1);
+    var limits = new ConnectionLimits(catalog, Map::of, () -> stored, Map::of, 1);
 
     // when
     catalog.setBehind(() -> true);

@@ -40,6 +40,23 @@ final class OverloadFindingsTest {
   }
 
   @Test
+  void shouldNameAHostThatDoesNotAnswerOnce() {
+    // given
+    String held = "distric_tasks_held{host=\"the host 'crm.test'\",type=\"http.post\"} ";
+
+    // when
+    List<Finding> findings = findings(held + 500, held + 514);
+
+    // then
+    assertEquals(
+        List.of(
+            "the host 'crm.test' does not answer, and has all slots of the type 'http.post' that it"
+                + " can get; waiting tasks: 514"),
+        texts(findings));
+    assertTrue(findings.getFirst().problem());
+  }
+
+  @Test
   void shouldFindNothingWithoutTheMetricsOrWithShortWaits() {
     assertEquals(List.of(), findings("distric_tasks_ready{partition=\"0\"} 9"));
     assertEquals(List.of(), findings(WAIT.formatted(false, "mail", 59)));

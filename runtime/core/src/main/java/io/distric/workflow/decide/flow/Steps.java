@@ -39,6 +39,7 @@ public final class Steps {
     TaskInputs.checkLabels(instance, ordinal);
     TimeOptions.check(instance, ordinal);
     SchedulingValues.compute(instance, ordinal);
+    SchedulingValues.computePartner(instance, ordinal);
   }
 
   static void complete(InstanceDraft instance, int ordinal, byte[] result) {

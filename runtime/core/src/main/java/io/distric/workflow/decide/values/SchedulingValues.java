@@ -9,10 +9,12 @@ import io.distric.dsl.ast.Options;
 import io.distric.dsl.task.SchedulingOptions;
 import io.distric.dsl.value.Functions;
 import io.distric.dsl.value.Value;
+import io.distric.protocol.Partner;
 import io.distric.workflow.decide.draft.InstanceDraft;
 import io.distric.workflow.plan.Mix;
 import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.plan.TaskPolicy;
+import io.distric.workflow.plan.UrlTemplate;
 import io.distric.workflow.state.effects.Effect;
 import io.distric.workflow.state.effects.EffectRecord;
 import io.distric.workflow.state.effects.Site;
@@ -60,6 +62,25 @@ public final class SchedulingValues {
     }
   }
 
+  /** Stores the partner of a task if the host in its URL is computed. */
+  public static void computePartner(InstanceDraft instance, int ordinal) {
+    PlanNode node = instance.node(ordinal);
+    PlanNode.RunTask task = node.task();
+    if (task.references().partner() != null
+        || task.references().connection() != null
+        || !instance.has(EngineFeature.ROOM_FOR_PARTNERS)) {
+      return;
+    }
+    String parameter = UrlTemplate.addressParameter(task.type());
+    Value url = task.input().field(parameter, UndoValues.scope(instance, node));
+    String partner = url instanceof Value.Text(String text) ? Partner.ofUrl(text) : "";
+    Scheduling values =
+        Objects.requireNonNullElse(instance.task(ordinal).scheduling(), Scheduling.NONE);
+    if (!partner.equals(values.partner())) {
+      instance.step(ordinal).schedule(values.withPartner(partner));
+    }
+  }
+
   private Scheduling all() {
     Locality locality = find(Locality.OPTION).map(this::locality).orElse(inherited(instance, node));
     long startMillis =
@@ -69,6 +90,8 @@ public final class SchedulingValues {
             .orElse(0L);
     Optional<Value> concurrency = find(Options.CONCURRENCY).map(Found::value);
     String share = find(Options.FAIR).map(it -> KeyText.of(it.value)).orElse(null);
+    Scheduling before =
+        Objects.requireNonNullElse(instance.task(node.ordinal()).scheduling(), Scheduling.NONE);
     return new Scheduling(
         locality,
         startMillis,
@@ -77,8 +100,8 @@ public final class SchedulingValues {
         share == null ? 0 : Mix.mix(0, share) | 1,
         null,
         Long.MAX_VALUE,
-        Objects.requireNonNullElse(instance.task(node.ordinal()).scheduling(), Scheduling.NONE)
-            .stops());
+        before.stops(),
+        before.partner());
   }
 
   /**

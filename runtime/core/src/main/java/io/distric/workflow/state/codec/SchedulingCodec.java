@@ -13,6 +13,7 @@ import java.util.TreeMap;
 final class SchedulingCodec {
   private static final int TURN = 1;
   private static final int STOPS = 2;
+  private static final int PARTNER = 4;
 
   private SchedulingCodec() {}
 
@@ -27,7 +28,7 @@ final class SchedulingCodec {
     out.varint(values.max());
     out.signed(values.share());
     SuspectTurn turn = values.turn();
-    out.u8((turn == null ? 0 : TURN) + (values.stops().isEmpty() ? 0 : STOPS));
+    out.u8((turn == null ? 0 : TURN) + (values.stops().isEmpty() ? 0 : STOPS) + (values.partner().isEmpty() ? 0 : PARTNER));
     if (turn != null) {
       out.signed(turn.group());
       out.signed(turn.team());
@@ -39,6 +40,9 @@ final class SchedulingCodec {
     if (!values.stops().isEmpty()) {
       out.varint(values.stops().size());
       values.stops().forEach(out::signed);
+    }
+    if (!values.partner().isEmpty()) {
+      out.text(values.partner());
     }
   }
 
@@ -64,15 +68,17 @@ final class SchedulingCodec {
             in.signed(),
             null,
             0,
-            List.of());
-    int flags = in.varintIn(0, TURN + STOPS);
+            List.of(),
+            "");
+    int flags = in.varintIn(0, TURN + STOPS + PARTNER);
     return values
         .with(
             (flags & TURN) == 0
                 ? null
                 : new SuspectTurn(in.signed(), in.signed(), in.varint(), count(in)))
         .dueAt(in.signed())
-        .withStops((flags & STOPS) == 0 ? List.of() : in.list(1, in::signed));
+        .withStops((flags & STOPS) == 0 ? List.of() : in.list(1, in::signed))
+        .withPartner((flags & PARTNER) == 0 ? "" : in.text());
   }
 
   static Locality readLocality(WireReader in) {

@@ -11,6 +11,7 @@ import io.distric.command.TraceParent;
 import io.distric.command.WorkflowRetention;
 import io.distric.dsl.ast.Locality;
 import io.distric.dsl.ast.Options;
+import io.distric.protocol.Partner;
 import io.distric.workflow.plan.DeclaredKey;
 import io.distric.workflow.plan.DeclaredLabels;
 import io.distric.workflow.plan.PlanNode;
@@ -427,6 +428,16 @@ public final class InstanceHeader implements Timed {
     List<String> names = plan.node(ordinal).task().references().connections();
     // After a move, a running attempt can have chosen among more connections.
     return names.isEmpty() ? "" : names.get(Math.min(task.connection(), names.size() - 1));
+  }
+
+  /** Returns the server that a task calls. */
+  public Partner partner(int ordinal, TaskState task) {
+    PlanNode.RunTask work = plan.node(ordinal).task();
+    String written = work.references().partner();
+    String name = written == null ? connection(ordinal, task) : written;
+    Scheduling values = task.scheduling();
+    boolean isComputed = written == null && name.isEmpty();
+    return new Partner(work.type(), isComputed && values != null ? values.partner() : name);
   }
 
   /** Returns which workers can run a task with {@code EngineFeature.TASK_LOCALITY}. */

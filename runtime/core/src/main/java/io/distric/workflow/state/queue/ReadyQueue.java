@@ -1,6 +1,7 @@
 package io.distric.workflow.state.queue;
 
 import io.distric.api.TaskDemand;
+import io.distric.protocol.Partner;
 import io.distric.workflow.plan.TaskPolicy;
 import io.distric.workflow.state.collections.SortedTree;
 import io.distric.workflow.state.instance.KeyClaims;
@@ -15,6 +16,7 @@ import java.util.Objects;
 import java.util.PriorityQueue;
 import java.util.SequencedMap;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,6 +29,9 @@ import org.jspecify.annotations.Nullable;
  * that instances end and free their memory. Up to level 2, tasks start in the order of arrival.
  * From engine level 5 on, this order applies to the tasks of each client, and clients share the
  * slots ({@link ClientUses}).
+ *
+ * <p>The tasks of a partner get lanes of their own only when {@link PartnerUses} holds it, because
+ * each start visits all lanes. The lanes can differ between replicas, but the order cannot.
  */
 public final class ReadyQueue {
 
@@ -44,6 +49,8 @@ public final class ReadyQueue {
 
   public final ReadyPositions positions = new ReadyPositions();
 
+  public final PartnerUses partners;
+
   private final InstanceTable instances;
   private final TaskLimits limits;
   private final TaskLimits connectionLimits;
@@ -56,6 +63,9 @@ public final class ReadyQueue {
   /** The lanes whose rows in {@link #demands} are outdated. */
   private final List<TaskLane> changed = new ArrayList<>();
 
+  /** The partners whose tasks have lanes of their own. */
+  private final Set<Partner> separated = new LinkedHashSet<>();
+
   private WaitingDemands demands = WaitingDemands.NONE;
   private int size;
 
@@ -63,7 +73,7 @@ public final class ReadyQueue {
   private int withdrawn;
 
   /** Where a task waits. */
-  public record Place(TaskLane.Id lane, String client, List<KeyClaims.Need> needs) {
+  public record Place(TaskLane.Id lane, String client, List<KeyClaims.Need> needs, Partner partner) {
     String type() {
       return lane.demand().type();
     }
@@ -79,7 +89,8 @@ public final class ReadyQueue {
     @Nullable Collection<String> keys();
   }
 
-  public ReadyQueue(InstanceTable instances, TaskLimits limits, TaskLimits connectionLimits) {
+  public ReadyQueue(InstanceTable instances, TaskLimits limits, TaskLimits connectionLimits, PartnerUses partners) {
+    this.partners = partners;
     this.connectionLimits = connectionLimits;
     this.instances = instances;
     this.limits = limits;
@@ -160,14 +171,52 @@ public final class ReadyQueue {
   }
 
   private void enter(Place place, WaitingTask task) {
-    TaskLane lane = lanes.computeIfAbsent(place.lane, this::open);
+    TaskLane lane = lanes.computeIfAbsent(laneOf(place), this::open);
+    partners.countWaiting(place.partner, 1);
     clients.of(place.type(), place.client).queue(lane).add(task);
     count(lane, 1);
   }
 
   private void leave(Place place) {
-    count(Objects.requireNonNull(lanes.get(place.lane)), -1);
+    count(Objects.requireNonNull(lanes.get(laneOf(place))), -1);
+    partners.countWaiting(place.partner, -1);
     withdrawn++;
+  }
+
+  private TaskLane.Id laneOf(Place place) {
+    return !separated.isEmpty() && separated.contains(place.partner)
+        ? place.lane.onlyFor(place.partner)
+        : place.lane;
+  }
+
+  /** Moves the tasks of a partner to lanes of their own, unless they are there. */
+  private void separate(Partner partner) {
+    if (!separated.add(partner)) {
+      return;
+    }
+    for (TaskLane lane : List.copyOf(lanes.values())) {
+      if (lane.id.partner().isEmpty() && lane.id.demand().type().equals(partner.type())) {
+        List.copyOf(lane.clients()).forEach(client -> separate(partner, lane, client));
+      }
+    }
+  }
+
+  private void separate(Partner partner, TaskLane from, ClientUse client) {
+    Predicate<WaitingTask> isOfPartner = task -> task.partner.equals(partner.name());
+    List<WaitingTask> entries = client.queue(from).stream().filter(isOfPartner).toList();
+    client.queue(from).removeIf(isOfPartner);
+    // A task that was withdrawn and added again has two entries.
+    Set<Long> places = new LinkedHashSet<>();
+    for (WaitingTask task : entries) {
+      if (task.waits(instances) && places.add(task.place)) {
+        TaskLane to = lanes.computeIfAbsent(from.id.onlyFor(partner), this::open);
+        client.queue(to).add(task);
+        count(from, -1);
+        count(to, 1);
+      } else {
+        withdrawn--;
+      }
+    }
   }
 
   private void count(TaskLane lane, int tasks) {
@@ -216,6 +265,9 @@ public final class ReadyQueue {
 
   /** Returns the numbers of the tasks in the lanes. Call it between entries. */
   public WaitingDemands demands() {
+    List<PartnerUses.Held> held = partners.held();
+    held.forEach(it -> separate(it.partner()));
+    separated.removeIf(partner -> !partners.waits(partner));
     for (TaskLane lane : changed) {
       demands = lane.row == null ? demands : demands.without(lane.row);
     }
@@ -232,7 +284,27 @@ public final class ReadyQueue {
       }
     }
     changed.clear();
+    demands = demands.holding(held);
     return demands;
+  }
+
+  /** Returns the number of tasks in each lane of a held partner. Call it after {@link #demands}. */
+  public Map<TaskLane.Id, Integer> heldLanes() {
+    Map<TaskLane.Id, Integer> held = new LinkedHashMap<>();
+    if (!demands.held().isEmpty()) {
+      lanes.values().stream()
+          .filter(lane -> isHeld(lane.id))
+          .forEach(lane -> held.put(lane.id, lane.tasks));
+    }
+    return held;
+  }
+
+  private boolean isHeld(TaskLane.Id lane) {
+    return !lane.partner().isEmpty() && partners.isHeld(lane.onlyPartner());
+  }
+
+  private boolean isHeld(Head head) {
+    return !head.task().partner.isEmpty() && partners.isHeld(head.partner());
   }
 
   /**
@@ -246,6 +318,10 @@ public final class ReadyQueue {
     for (int priority = TaskPolicy.PRIORITIES - 1; priority >= 0; priority--) {
       Map<String, Set<TaskLane>> byKey = byPriority.get(priority);
       Head first = byKey.isEmpty() ? null : first(byKey, slots, now);
+      while (first != null && isHeld(first)) {
+        separate(first.partner());
+        first = first(byKey, slots, now);
+      }
       if (first != null) {
         // withdraw() will count the entry, although it is removed here.
         withdrawn--;
@@ -262,6 +338,10 @@ public final class ReadyQueue {
       return queue.element();
     }
 
+    Partner partner() {
+      return new Partner(client.type, task().partner);
+    }
+
     boolean isOlderThan(Head other) {
       return WaitingTask.OLDEST_FIRST.compare(task(), other.task()) < 0;
     }
@@ -275,7 +355,7 @@ public final class ReadyQueue {
   /**
    * Finds the next task of each type, and returns the oldest of them. Clients share the slots of a
    * type, but types do not compete, because each has its own slots. The order of the keys does not
-   * matter.
+   * matter. Returns a task of a held partner if one hides the next task of its type.
    */
   private @Nullable Head first(Map<String, Set<TaskLane>> byKey, Slots slots, long now) {
     if (lanes.size() == 1) {
@@ -300,6 +380,9 @@ public final class ReadyQueue {
     }
     Head oldest = null;
     for (Head head : nextOfType.values()) {
+      if (isHeld(head)) {
+        return head;
+      }
       oldest = oldest == null || head.isOlderThan(oldest) ? head : oldest;
     }
     return oldest;
@@ -311,7 +394,7 @@ public final class ReadyQueue {
 
   private boolean isWithinLimits(TaskLane.Id lane, long now) {
     String type = lane.demand().type();
-    return limits.room(type, attempts(type), now) > 0
+    return !isHeld(lane) && limits.room(type, attempts(type), now) > 0
         && connectionLimits.room(lane.connection(), connections.running(lane.connection()), now)
             > 0;
   }

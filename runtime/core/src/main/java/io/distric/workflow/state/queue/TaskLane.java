@@ -1,6 +1,7 @@
 package io.distric.workflow.state.queue;
 
 import io.distric.api.TaskDemand;
+import io.distric.protocol.Partner;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -22,8 +23,23 @@ public final class TaskLane {
    * What the tasks of a lane have in common.
    *
    * @param connection empty for tasks without one
+   * @param partner empty unless the lane has only the tasks of a partner that was held
    */
-  public record Id(int priority, TaskDemand demand, String connection) {}
+  public record Id(int priority, TaskDemand demand, String connection, String partner) {
+
+    public Id(int priority, TaskDemand demand, String connection) {
+      this(priority, demand, connection, "");
+    }
+
+    Id onlyFor(Partner one) {
+      return new Id(priority, demand, connection, one.name());
+    }
+
+    /** Returns the partner of all its tasks. Its name is empty if they can have several. */
+    Partner onlyPartner() {
+      return new Partner(demand.type(), partner);
+    }
+  }
 
   final Id id;
 

@@ -31,7 +31,8 @@ public final class WaitingDemands {
           Node.EMPTY,
           new SortedTree<>(),
           Collections.emptySortedMap(),
-          Collections.emptySortedMap());
+          Collections.emptySortedMap(),
+          List.of());
 
   /** Number of demands with the same type and required labels that one entry can get slots for. */
   private static final int ROWS_MAX = 256;
@@ -43,6 +44,8 @@ public final class WaitingDemands {
   private final Map<String, Integer> typeRooms;
 
   private final Map<String, Integer> connectionRooms;
+
+  private final List<PartnerUses.Held> held;
 
   /** A lane, with the age and the place of its first task. The one that is next comes first. */
   record Row(TaskLane.Id lane, long age, long place, int tasks) implements Comparable<Row> {
@@ -97,7 +100,9 @@ public final class WaitingDemands {
       Node special,
       SortedTree<Row, Row> plain,
       Map<String, Integer> typeRooms,
-      Map<String, Integer> connectionRooms) {
+      Map<String, Integer> connectionRooms,
+      List<PartnerUses.Held> held) {
+    this.held = held;
     this.special = special;
     this.plain = plain;
     this.typeRooms = typeRooms;
@@ -115,16 +120,28 @@ public final class WaitingDemands {
   private WaitingDemands with(Row key, @Nullable Row row) {
     TaskDemand demand = key.lane.demand();
     if (demand.isPlain()) {
-      return new WaitingDemands(special, plain.with(key, row), typeRooms, connectionRooms);
+      return new WaitingDemands(special, plain.with(key, row), typeRooms, connectionRooms, held);
     }
     List<String> path = new ArrayList<>(List.of(demand.type()));
     path.addAll(demand.requiredLabels());
-    return new WaitingDemands(special.with(path, key, row), plain, typeRooms, connectionRooms);
+    return new WaitingDemands(special.with(path, key, row), plain, typeRooms, connectionRooms, held);
   }
 
   /** Returns the same demands with the room that each limit leaves. */
   public WaitingDemands within(Map<String, Integer> types, Map<String, Integer> connections) {
-    return new WaitingDemands(special, plain, types, connections);
+    return new WaitingDemands(special, plain, types, connections, held);
+  }
+
+  /** Returns the same demands, of which those of some partners get no slots. */
+  WaitingDemands holding(List<PartnerUses.Held> partners) {
+    return partners.equals(held)
+        ? this
+        : new WaitingDemands(special, plain, typeRooms, connectionRooms, List.copyOf(partners));
+  }
+
+  /** Returns the partners whose tasks wait because they do not answer, in any order. */
+  public List<PartnerUses.Held> held() {
+    return held;
   }
 
   /** Returns the demands that not every worker meets, in the order in which they get slots. */
@@ -178,7 +195,9 @@ public final class WaitingDemands {
 
   private boolean hasRoom(Row row) {
     return typeRooms.getOrDefault(row.lane.demand().type(), 1) > 0
-        && connectionRooms.getOrDefault(row.lane.connection(), 1) > 0;
+        && connectionRooms.getOrDefault(row.lane.connection(), 1) > 0
+        && (row.lane.partner().isEmpty()
+            || held.stream().noneMatch(it -> it.partner().equals(row.lane.onlyPartner())));
   }
 
   /** Returns how many tasks of each demand could start within all limits, if they had workers. */

@@ -27,21 +27,25 @@ public final class WaitingTask {
   /** Position of the task in the order of arrival. */
   final long place;
 
+  /** The name of its partner, see {@link PartnerUses}. */
+  final String partner;
+
   /**
    * Whether the {@link ClaimGate} or a new engine level has taken the task out of its lane again.
    */
   boolean isRetracted;
 
-  public WaitingTask(long high, long low, int ordinal, long age, long place) {
+  public WaitingTask(long high, long low, int ordinal, long age, long place, String partner) {
     this.high = high;
     this.low = low;
     this.ordinal = ordinal;
     this.age = age;
     this.place = place;
+    this.partner = partner;
   }
 
   WaitingTask copy() {
-    return new WaitingTask(high, low, ordinal, age, place);
+    return new WaitingTask(high, low, ordinal, age, place, partner);
   }
 
   /** Returns whether the entry still counts. */

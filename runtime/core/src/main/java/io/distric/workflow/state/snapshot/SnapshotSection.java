@@ -34,6 +34,7 @@ public enum SnapshotSection {
   LATE_LOGS(2 * 40 + 1, EngineFeature.TASK_LOGS),
   ERASURES(2 * 240 + 1, EngineFeature.ERASURE),
   UNENDED_ATTEMPTS(2 * 41 + 1, EngineFeature.CONFIRMED_ENDS),
+  PARTNER_ANSWERS(2 * 172 + 1, EngineFeature.ROOM_FOR_PARTNERS),
   DEAD_LETTERS(2 * 4 + 1, EngineFeature.TAGGED_FIELDS);
 
   /** The sections that follow the header. The header ends with the numbers of their elements. */

@@ -6,7 +6,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The values that decide where and when a task starts. Only tasks with computed options, stops or a
+ * The values that decide where and when a task starts. Only tasks with computed options, a computed host, stops or a
  * {@link SuspectTurn} have them. Keys are hashes, so that they keep no data of users.
  *
  * @param locality replaces that of the policy, unless it is null. It can have no labels
@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param due for a ready task: the end of its wait. For a running one: the end of the time in which
  *     it is watched. {@link Long#MAX_VALUE}: none
  * @param stops hashes of the workers whose stops have ended the last attempts of a command
+ * @param partner the name of the partner if the host in its URL is computed, or else empty
  */
 public record Scheduling(
     @Nullable Locality locality,
@@ -26,10 +27,11 @@ public record Scheduling(
     long share,
     @Nullable SuspectTurn turn,
     long due,
-    List<Long> stops) {
+    List<Long> stops,
+    String partner) {
 
   public static final Scheduling NONE =
-      new Scheduling(null, 0, 0, 0, 0, null, Long.MAX_VALUE, List.of());
+      new Scheduling(null, 0, 0, 0, 0, null, Long.MAX_VALUE, List.of(), "");
 
   /**
    * Estimated memory with the entries in the ready queue, and that of a label without its texts.
@@ -39,12 +41,19 @@ public record Scheduling(
   private static final long LABEL_OVERHEAD = 400;
   private static final long STOP_BYTES = 24;
 
+  /** A task with only a partner needs no lane and no claim. */
+  private static final long PARTNER_OVERHEAD = 120;
+
   public Scheduling with(@Nullable SuspectTurn other) {
-    return new Scheduling(locality, startMillis, key, max, share, other, due, stops);
+    return new Scheduling(locality, startMillis, key, max, share, other, due, stops, partner);
   }
 
   public Scheduling withStops(List<Long> workers) {
-    return new Scheduling(locality, startMillis, key, max, share, turn, due, workers);
+    return new Scheduling(locality, startMillis, key, max, share, turn, due, workers, partner);
+  }
+
+  public Scheduling withPartner(String name) {
+    return new Scheduling(locality, startMillis, key, max, share, turn, due, stops, name);
   }
 
   /** Returns the values of a task that begins to wait. */
@@ -58,7 +67,7 @@ public record Scheduling(
   }
 
   public Scheduling dueAt(long time) {
-    return new Scheduling(locality, startMillis, key, max, share, turn, time, stops);
+    return new Scheduling(locality, startMillis, key, max, share, turn, time, stops, partner);
   }
 
   /** Returns whether a running task keeps the other teams of its group waiting. */
@@ -67,7 +76,10 @@ public record Scheduling(
   }
 
   long bytes() {
-    long bytes = OVERHEAD + STOP_BYTES * stops.size();
+    if (!partner.isEmpty() && equals(NONE.withPartner(partner))) {
+      return PARTNER_OVERHEAD + partner.length();
+    }
+    long bytes = OVERHEAD + partner.length() + STOP_BYTES * stops.size();
     if (locality != null) {
       // Unlike values(), this leaves no view in a small map.
       for (Map.Entry<String, String> label : locality.labels().entrySet()) {

@@ -1,5 +1,6 @@
 package io.distric.workflow.state.views;
 
+import io.distric.protocol.Partner;
 import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.plan.UrlTemplate;
 import io.distric.workflow.state.collections.SortedTree;
@@ -19,12 +20,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param types by task type
  * @param connections by the name of the connection
+ * @param partners by the partner that does not answer
  * @param claims the number of {@link KeyClaims} of each key
  * @param unended the attempts that count for limits, although the engine has given them up
  */
 public record LimitReasons(
     Map<String, String> types,
     Map<String, String> connections,
+    Map<Partner, String> partners,
     SortedTree<Long, Integer> claims,
     UnendedList unended) {
 
@@ -42,7 +45,7 @@ public record LimitReasons(
     String connection = instance.connection(node.ordinal(), task);
     return connections.containsKey(connection)
         ? connections.get(connection) + counting(attempt -> attempt.connection().equals(connection))
-        : null;
+        : partners.get(instance.partner(node.ordinal(), task));
   }
 
   private String reason(KeyClaims.Need need) {

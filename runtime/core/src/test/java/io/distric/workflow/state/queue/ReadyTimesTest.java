@@ -4,9 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.api.TaskDemand;
+import io.distric.protocol.Partner;
 import io.distric.workflow.state.snapshot.SnapshotSection;
 import io.distric.workflow.state.tables.InstanceTable;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Random;
 import java.util.TreeSet;
@@ -16,10 +18,10 @@ import org.junit.jupiter.api.Test;
 final class ReadyTimesTest {
 
   private static final ReadyQueue.Place PLACE =
-      new ReadyQueue.Place(new TaskLane.Id(0, new TaskDemand("t", null), ""), "", List.of());
+      new ReadyQueue.Place(new TaskLane.Id(0, new TaskDemand("t", null), ""), "", List.of(), new Partner("t", ""));
 
   private final TaskLimits none = new TaskLimits(SnapshotSection.TASK_LIMITS);
-  private final ReadyQueue ready = new ReadyQueue(new InstanceTable(null), none, none);
+  private final ReadyQueue ready = new ReadyQueue(new InstanceTable(null), none, none, new PartnerUses(Map::of));
   private final ReadyTimes times = new ReadyTimes(() -> ready);
 
   @Test
