@@ -45,15 +45,18 @@ final class HangingHostTest {
     Path secrets = Files.createDirectories(dir.resolve("secrets"));
     Files.writeString(secrets.resolve("crm"), url(crm));
     try (LocalNode node =
-        LocalNode.start(dir, CATALOG, "execute.capacity", "20", "secrets.dir", secrets.toString())) {
+        LocalNode.start(
+            dir, CATALOG, "execute.capacity", "20", "secrets.dir", secrets.toString())) {
       List<Object> notes = new ArrayList<>();
       for (int i = 0; i < 60; i++) {
-        notes.add(LocalNode.object(node.send("{\"t\":\"note\"}")).getJsonArray("instances").getValue(0));
+        notes.add(
+            LocalNode.object(node.send("{\"t\":\"note\"}")).getJsonArray("instances").getValue(0));
       }
       LocalCluster.await("the requests hang", () -> requests.get() >= 18);
 
       // when
-      String paid = node.result("{\"t\":\"pay\",\"url\":\"" + url(bank) + "\"}").getString("status");
+      String paid =
+          node.result("{\"t\":\"pay\",\"url\":\"" + url(bank) + "\"}").getString("status");
 
       // then
       assertEquals("completed", paid);

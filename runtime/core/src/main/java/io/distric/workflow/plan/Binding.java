@@ -35,7 +35,8 @@ public sealed interface Binding {
     @Override
     public Value field(String key, Scope scope) {
       try {
-        return Json.parse(json, 0, json.length, Json.TRUSTED_DEPTH_MAX) instanceof Value.Fields(var fields)
+        return Json.parse(json, 0, json.length, Json.TRUSTED_DEPTH_MAX)
+                instanceof Value.Fields(var fields)
             ? fields.getOrDefault(key, Value.Missing.MISSING)
             : Value.Missing.MISSING;
       } catch (MalformedJson _) {

@@ -152,7 +152,8 @@ public final class EngineState {
     this.waiting = new WaitingInstances(this, disk, store);
     this.timers = new TimerHeap(instances);
     this.keys = new BusinessKeys(instances);
-    this.ready = new ReadyQueue(instances, taskLimits, connectionLimits, new PartnerUses(values::all));
+    this.ready =
+        new ReadyQueue(instances, taskLimits, connectionLimits, new PartnerUses(values::all));
     this.definitions = new DefinitionTable(language);
     this.deadLetters = new DeadLetters(this, store);
   }
@@ -401,7 +402,10 @@ public final class EngineState {
             demand(instance, ordinal, task),
             instance.connection(ordinal, task));
     return new ReadyQueue.Place(
-        lane, client(instance, task), KeyClaims.needs(instance, ordinal, task), instance.partner(ordinal, task));
+        lane,
+        client(instance, task),
+        KeyClaims.needs(instance, ordinal, task),
+        instance.partner(ordinal, task));
   }
 
   private WaitingTask entry(InstanceHeader instance, int ordinal, TaskState task) {

@@ -23,7 +23,9 @@ record HeldTasks(int plain, int special, WaitingDemands demands, long until) {
 
   static HeldTasks of(EngineState state) {
     WaitingDemands demands = state.ready.demands();
-    if (demands.held().isEmpty() && state.taskLimits.all().isEmpty() && state.connectionLimits.all().isEmpty()) {
+    if (demands.held().isEmpty()
+        && state.taskLimits.all().isEmpty()
+        && state.connectionLimits.all().isEmpty()) {
       return new HeldTasks(0, 0, demands, Long.MAX_VALUE);
     }
     Count count = new Count(state);

@@ -69,7 +69,8 @@ final class SilentPartnersTest {
     assertEquals(
         "its turn: "
             + host
-            + " has not answered 36 running tasks, and the remaining slots are kept for other hosts",
+            + " has not answered 36 running tasks, and the remaining slots are kept for other"
+            + " hosts",
         fleet.waitingFor(last, "call"));
     assertEquals(0, fleet.rig.engine.gauges().readyTasks());
   }
@@ -154,7 +155,10 @@ final class SilentPartnersTest {
         case 4 -> sent.add(send("get", host, 1));
         default -> sent.add(send("first", host, 1));
       }
-      running.stream().filter(it -> it.deadline() < fleet.rig.now + 5000).toList().forEach(this::complete);
+      running.stream()
+          .filter(it -> it.deadline() < fleet.rig.now + 5000)
+          .toList()
+          .forEach(this::complete);
     }
     while (!running.isEmpty()) {
       complete(running.getFirst());

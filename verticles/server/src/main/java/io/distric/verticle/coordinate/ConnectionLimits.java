@@ -19,7 +19,8 @@ import java.util.function.Supplier;
 
 /**
  * Compares the limits and {@code fail_if} of connections in the replicated state with those of the
- * catalog, and the {@link PartnerValues} also with the workers. Confined to the partition's context.
+ * catalog, and the {@link PartnerValues} also with the workers. Confined to the partition's
+ * context.
  */
 final class ConnectionLimits {
 
@@ -52,7 +53,8 @@ final class ConnectionLimits {
 
   /** Returns whether the slots or the catalog have changed since the last {@link #changes}. */
   boolean isOutdated(int level) {
-    return hasNewCatalog() || (EngineFeature.ROOM_FOR_PARTNERS.isIn(level) && !slots.get().equals(comparedSlots));
+    return hasNewCatalog()
+        || (EngineFeature.ROOM_FOR_PARTNERS.isIn(level) && !slots.get().equals(comparedSlots));
   }
 
   private boolean hasNewCatalog() {

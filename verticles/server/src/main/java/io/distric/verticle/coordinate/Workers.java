@@ -50,7 +50,8 @@ final class Workers {
   private final Map<String, String> byHost = new HashMap<>();
 
   private final WorkerLoads loads;
-  private final SlotTotals totals = new SlotTotals(it -> !UrlTemplate.addressParameter(it).isEmpty());
+  private final SlotTotals totals =
+      new SlotTotals(it -> !UrlTemplate.addressParameter(it).isEmpty());
   private volatile Map<String, String> paused = Map.of();
   private WorkerContacts contacts = WorkerContacts.UNKNOWN;
   private boolean held;
@@ -457,7 +458,8 @@ final class Workers {
   private List<String> removeIf(Predicate<Session> condition) {
     List<String> removed =
         sessions.values().stream().filter(condition).map(session -> session.name).toList();
-    removed.forEach(name -> totals.replace(Objects.requireNonNull(sessions.remove(name)).heartbeat, null));
+    removed.forEach(
+        name -> totals.replace(Objects.requireNonNull(sessions.remove(name)).heartbeat, null));
     removed.forEach(loads::leave);
     removed.forEach(name -> byHost.remove(HostSession.of(name), name));
     return removed;

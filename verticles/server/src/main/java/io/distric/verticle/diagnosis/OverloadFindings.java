@@ -13,8 +13,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Finds coordinators that refuse clients because of an overload, full partitions, hosts that do
- * not answer, and tasks that have waited for long. Older releases lack these metrics, and so cause no finding.
+ * Finds coordinators that refuse clients because of an overload, full partitions, hosts that do not
+ * answer, and tasks that have waited for long. Older releases lack these metrics, and so cause no
+ * finding.
  *
  * <p>No finding begins with the name of a namespace. An older command would take it from a
  * coordinator too, with other figures, and print both.
@@ -107,7 +108,8 @@ final class OverloadFindings {
                 inNamespace(report),
                 (long) held.value()),
         "check this host. Its tasks start when it answers or running ones time out, and tasks for"
-            + " other hosts get the remaining slots. To send it fewer requests at once, set 'running' on a connection");
+            + " other hosts get the remaining slots. To send it fewer requests at once, set"
+            + " 'running' on a connection");
   }
 
   private static Finding full() {

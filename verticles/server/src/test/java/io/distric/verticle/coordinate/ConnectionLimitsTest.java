@@ -14,10 +14,12 @@ import io.distric.dsl.match.DecoderLimits;
 import io.distric.dsl.read.SourceReader;
 import io.distric.dsl.source.SourceText;
 import io.distric.protocol.ConnectionConditions;
+import io.distric.protocol.PartnerValues;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -34,7 +36,8 @@ final class ConnectionLimitsTest {
     CatalogReference catalog = loaded();
 
     // when
-    List<Command> changes = new ConnectionLimits(catalog, Map::of, TreeMap::new, Map::of, 1).changes(level);
+    List<Command> changes =
+        new ConnectionLimits(catalog, Map::of, TreeMap::new, Map::of, 1).changes(level);
 
     // then
     assertEquals(
@@ -56,11 +59,35 @@ final class ConnectionLimitsTest {
 
     // then
     assertEquals(List.of(), limits.changes(11));
-    assertFalse(limits.isOutdated());
+    assertFalse(limits.isOutdated(11));
     catalog.setBehind(() -> false);
-    assertTrue(limits.isOutdated());
+    assertTrue(limits.isOutdated(11));
     assertEquals(2, limits.changes(11).size());
-    assertFalse(limits.isOutdated());
+    assertFalse(limits.isOutdated(11));
+  }
+
+  @Test
+  void shouldStoreTheSlotsAsSoonAsTheLevelAllowsAndKeepThemWithoutWorkers() {
+    // given
+    SortedMap<String, byte[]> stored = new TreeMap<>();
+    AtomicReference<Map<String, Long>> slots = new AtomicReference<>(Map.of("http.post", 100L));
+    var limits = new ConnectionLimits(loaded(), Map::of, () -> stored, slots::get, 2);
+    assertEquals(1, limits.changes(11).size());
+    assertFalse(limits.isOutdated(11));
+    assertTrue(limits.isOutdated(12));
+
+    // when
+    limits.changes(12).stream()
+        .map(Command.SetValue.class::cast)
+        .forEach(set -> stored.put(set.key(), set.value()));
+
+    // then
+    assertEquals(50, PartnerValues.slots("http.post", stored));
+    assertEquals("//a.example", PartnerValues.host("c", stored));
+    assertFalse(limits.isOutdated(12));
+    slots.set(Map.of());
+    assertTrue(limits.isOutdated(12));
+    assertEquals(List.of(), limits.changes(12));
   }
 
   private static CatalogReference loaded() {

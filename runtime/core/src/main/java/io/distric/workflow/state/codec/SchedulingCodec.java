@@ -28,7 +28,10 @@ final class SchedulingCodec {
     out.varint(values.max());
     out.signed(values.share());
     SuspectTurn turn = values.turn();
-    out.u8((turn == null ? 0 : TURN) + (values.stops().isEmpty() ? 0 : STOPS) + (values.partner().isEmpty() ? 0 : PARTNER));
+    out.u8(
+        (turn == null ? 0 : TURN)
+            + (values.stops().isEmpty() ? 0 : STOPS)
+            + (values.partner().isEmpty() ? 0 : PARTNER));
     if (turn != null) {
       out.signed(turn.group());
       out.signed(turn.team());

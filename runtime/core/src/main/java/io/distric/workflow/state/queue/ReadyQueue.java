@@ -73,7 +73,8 @@ public final class ReadyQueue {
   private int withdrawn;
 
   /** Where a task waits. */
-  public record Place(TaskLane.Id lane, String client, List<KeyClaims.Need> needs, Partner partner) {
+  public record Place(
+      TaskLane.Id lane, String client, List<KeyClaims.Need> needs, Partner partner) {
     String type() {
       return lane.demand().type();
     }
@@ -89,7 +90,11 @@ public final class ReadyQueue {
     @Nullable Collection<String> keys();
   }
 
-  public ReadyQueue(InstanceTable instances, TaskLimits limits, TaskLimits connectionLimits, PartnerUses partners) {
+  public ReadyQueue(
+      InstanceTable instances,
+      TaskLimits limits,
+      TaskLimits connectionLimits,
+      PartnerUses partners) {
     this.partners = partners;
     this.connectionLimits = connectionLimits;
     this.instances = instances;
@@ -394,7 +399,8 @@ public final class ReadyQueue {
 
   private boolean isWithinLimits(TaskLane.Id lane, long now) {
     String type = lane.demand().type();
-    return !isHeld(lane) && limits.room(type, attempts(type), now) > 0
+    return !isHeld(lane)
+        && limits.room(type, attempts(type), now) > 0
         && connectionLimits.room(lane.connection(), connections.running(lane.connection()), now)
             > 0;
   }

@@ -124,7 +124,8 @@ public final class WaitingDemands {
     }
     List<String> path = new ArrayList<>(List.of(demand.type()));
     path.addAll(demand.requiredLabels());
-    return new WaitingDemands(special.with(path, key, row), plain, typeRooms, connectionRooms, held);
+    return new WaitingDemands(
+        special.with(path, key, row), plain, typeRooms, connectionRooms, held);
   }
 
   /** Returns the same demands with the room that each limit leaves. */

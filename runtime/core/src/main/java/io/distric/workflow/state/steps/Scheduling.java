@@ -6,8 +6,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The values that decide where and when a task starts. Only tasks with computed options, a computed host, stops or a
- * {@link SuspectTurn} have them. Keys are hashes, so that they keep no data of users.
+ * The values that decide where and when a task starts. Only tasks with computed options, a computed
+ * host, stops or a {@link SuspectTurn} have them. Keys are hashes, so that they keep no data of
+ * users.
  *
  * @param locality replaces that of the policy, unless it is null. It can have no labels
  * @param startMillis longest wait for the start of an attempt; 0: no limit

@@ -18,10 +18,12 @@ import org.junit.jupiter.api.Test;
 final class ReadyTimesTest {
 
   private static final ReadyQueue.Place PLACE =
-      new ReadyQueue.Place(new TaskLane.Id(0, new TaskDemand("t", null), ""), "", List.of(), new Partner("t", ""));
+      new ReadyQueue.Place(
+          new TaskLane.Id(0, new TaskDemand("t", null), ""), "", List.of(), new Partner("t", ""));
 
   private final TaskLimits none = new TaskLimits(SnapshotSection.TASK_LIMITS);
-  private final ReadyQueue ready = new ReadyQueue(new InstanceTable(null), none, none, new PartnerUses(Map::of));
+  private final ReadyQueue ready =
+      new ReadyQueue(new InstanceTable(null), none, none, new PartnerUses(Map::of));
   private final ReadyTimes times = new ReadyTimes(() -> ready);
 
   @Test
