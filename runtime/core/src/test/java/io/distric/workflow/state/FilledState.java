@@ -96,6 +96,7 @@ public final class FilledState {
       start("c" + round, 1, Field.COOLDOWN, "60000");
     }
     useKey(round);
+    answerAsBusyPartner(round);
     if (EngineFeature.ERASURE.isIn(rig.engine.gauges().level())) {
       Erasure erasure = Erasure.of("e" + round, Erasure.Kind.LABEL, "customer", "c", "k", rig.now);
       var target = new ErasureTarget(ErasureTarget.Kind.MESSAGE, new UUID(rig.now, round));
@@ -117,6 +118,18 @@ public final class FilledState {
       String once = "workflow once { key input.id with { once: 1d }  finish done: {} }";
       rig.workflows.put("once", TestWorld.read(once).getFirst());
       rig.start("once", "{\"id\":" + round + "}");
+    }
+  }
+
+  private void answerAsBusyPartner(int round) {
+    if (EngineFeature.ROOM_FOR_PARTNERS.isIn(rig.engine.gauges().level())) {
+      String call = "workflow call { task a: http.get { url: input.url } }";
+      rig.workflows.put("call", TestWorld.read(call).getFirst());
+      String input = "{\"url\":\"https://host" + round + ".test\"}";
+      for (int i = 0; i < 8; i++) {
+        rig.start("call", input);
+      }
+      rig.apply(EngineRig.completion(only(rig.start("call", input)), "{}"));
     }
   }
 
