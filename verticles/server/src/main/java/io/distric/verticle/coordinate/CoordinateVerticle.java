@@ -215,11 +215,11 @@ public final class CoordinateVerticle extends VerticleBase {
 
   private ConnectionLimits connectionLimits(Workers workers) {
     return new ConnectionLimits(
-                catalogs,
-                machine.engine()::connectionLimits,
-                () -> machine.engine().values(),
-                workers::slotsOfPartners,
-                config.coordinate().partitions());
+        catalogs,
+        machine.engine()::connectionLimits,
+        () -> machine.engine().values(),
+        workers::slotsOfPartners,
+        config.coordinate().partitions());
   }
 
   private void listen(EventBus bus) {
