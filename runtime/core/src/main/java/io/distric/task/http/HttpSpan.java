@@ -69,7 +69,8 @@ record HttpSpan(Span span, String state) {
       case CONNECT_TIMEOUT -> HttpConnectTimeoutException.class;
       case TLS_REFUSED -> SSLHandshakeException.class;
       case TIMEOUT -> HttpTimeoutException.class;
-      case FORBIDDEN, TUNNEL_REFUSED, CONNECTION_LOST -> IOException.class;
+      case FORBIDDEN, TUNNEL_REFUSED, INTERRUPTED, CONNECTION_LOST, INVALID_ANSWER ->
+          IOException.class;
     };
   }
 }
