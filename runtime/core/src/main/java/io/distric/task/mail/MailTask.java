@@ -1,10 +1,12 @@
 package io.distric.task.mail;
 
 import io.distric.codec.MailName;
+import io.distric.command.Entry.Delivery;
 import io.distric.dsl.ast.TaskError;
 import io.distric.dsl.task.TaskDescription;
 import io.distric.dsl.task.TaskDescriptions;
 import io.distric.security.ClientTls;
+import io.distric.task.DeliveringAttempt;
 import io.distric.task.HideableTask;
 import io.distric.task.api.TaskContext;
 import io.distric.task.api.TaskOutcome;
@@ -109,6 +111,8 @@ public final class MailTask implements HideableTask {
 
   @Override
   public TaskOutcome execute(TaskContext context) throws InterruptedException, ExecutionException {
+    DeliveringAttempt attempt = context instanceof DeliveringAttempt known ? known : _ -> {};
+    attempt.reached(Delivery.BLOCKED);
     MailParameters given = new MailParameters(context.input());
     Mail mail;
     MailTransport.Access access;
@@ -134,6 +138,7 @@ public final class MailTask implements HideableTask {
     } catch (IllegalArgumentException e) {
       return failure(TaskError.BAD_INPUT, String.valueOf(e.getMessage()));
     } catch (UnknownHostException e) {
+      attempt.reached(Delivery.NOT_SENT);
       return failure(TaskError.CONNECT_FAILED, "cannot resolve the mail server: " + e.getMessage());
     } catch (IOException e) {
       return failure(TaskError.BAD_CONNECTION, String.valueOf(e.getMessage()));
@@ -143,7 +148,8 @@ public final class MailTask implements HideableTask {
         access,
         addresses,
         mail,
-        Math.min(DIALOGUE_MAX.toMillis(), millisLeft / 100 * DIALOGUE_PERCENT));
+        Math.min(DIALOGUE_MAX.toMillis(), millisLeft / 100 * DIALOGUE_PERCENT),
+        attempt);
   }
 
   /** A mail cannot be taken back, so it does not leave without a part that its author has meant. */
@@ -182,10 +188,15 @@ public final class MailTask implements HideableTask {
 
   /** Tries the addresses until one greets. Each but the last has half of the remaining time. */
   private TaskOutcome send(
-      MailTransport.Access access, List<InetAddress> addresses, Mail mail, long dialogueMillis)
+      MailTransport.Access access,
+      List<InetAddress> addresses,
+      Mail mail,
+      long dialogueMillis,
+      DeliveringAttempt attempt)
       throws InterruptedException, ExecutionException {
     long endNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(dialogueMillis);
     List<String> earlier = new ArrayList<>();
+    attempt.reached(Delivery.NOT_SENT);
     for (InetAddress address : addresses) {
       long millisLeft = TimeUnit.NANOSECONDS.toMillis(endNanos - System.nanoTime());
       boolean isLast = earlier.size() == addresses.size() - 1;
@@ -198,6 +209,7 @@ public final class MailTask implements HideableTask {
                 .formatted(access.server(), dialogueMillis));
       }
       if (ending.result.end() != MailTransport.End.UNAVAILABLE) {
+        attempt.reached(delivery(ending));
         return outcome(access.server(), mail, ending.result, ending.committed);
       }
       earlier.add(ending.result.reason());
@@ -251,6 +263,17 @@ public final class MailTask implements HideableTask {
             ? failure(TaskError.CONNECT_FAILED, notSent)
             : failure(TaskError.BAD_CONNECTION, notSent + "; check server and authorities");
       }
+    };
+  }
+
+  /** A mail counts as sent with its last line, without which no server takes it. */
+  private static Delivery delivery(Ending ending) {
+    return switch (ending.result.end()) {
+      case ACCEPTED, REFUSED -> Delivery.ANSWERED;
+      case UNAVAILABLE, DEFERRED -> ending.committed ? Delivery.ANSWERED : Delivery.NOT_SENT;
+      case LOGIN_FAILED -> Delivery.BLOCKED;
+      case INSECURE -> ending.committed ? Delivery.UNKNOWN : Delivery.BLOCKED;
+      case BROKEN -> ending.committed ? Delivery.UNKNOWN : Delivery.NOT_SENT;
     };
   }
 
