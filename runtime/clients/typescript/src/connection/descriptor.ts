@@ -410,6 +410,21 @@ export const descriptor: object = {
         "details": {
          "type": "string",
          "id": 6
+        },
+        "delivery": {
+         "type": "Delivery",
+         "id": 7
+        }
+       },
+       "nested": {
+        "Delivery": {
+         "values": {
+          "DELIVERY_UNREPORTED": 0,
+          "DELIVERY_NOT_SENT": 1,
+          "DELIVERY_BLOCKED": 2,
+          "DELIVERY_UNKNOWN": 3,
+          "DELIVERY_ANSWERED": 4
+         }
         }
        }
       },

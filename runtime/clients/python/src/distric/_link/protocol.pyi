@@ -215,20 +215,34 @@ class LogLine(_message.Message):
     def __init__(self, time_millis: _Optional[int] = ..., level: _Optional[_Union[LogLine.Level, str]] = ..., text: _Optional[str] = ...) -> None: ...
 
 class Failure(_message.Message):
-    __slots__ = ("code", "message", "exact_code", "retry_after_millis", "retryable", "details")
+    __slots__ = ("code", "message", "exact_code", "retry_after_millis", "retryable", "details", "delivery")
+    class Delivery(int, metaclass=_enum_type_wrapper.EnumTypeWrapper):
+        __slots__ = ()
+        DELIVERY_UNREPORTED: _ClassVar[Failure.Delivery]
+        DELIVERY_NOT_SENT: _ClassVar[Failure.Delivery]
+        DELIVERY_BLOCKED: _ClassVar[Failure.Delivery]
+        DELIVERY_UNKNOWN: _ClassVar[Failure.Delivery]
+        DELIVERY_ANSWERED: _ClassVar[Failure.Delivery]
+    DELIVERY_UNREPORTED: Failure.Delivery
+    DELIVERY_NOT_SENT: Failure.Delivery
+    DELIVERY_BLOCKED: Failure.Delivery
+    DELIVERY_UNKNOWN: Failure.Delivery
+    DELIVERY_ANSWERED: Failure.Delivery
     CODE_FIELD_NUMBER: _ClassVar[int]
     MESSAGE_FIELD_NUMBER: _ClassVar[int]
     EXACT_CODE_FIELD_NUMBER: _ClassVar[int]
     RETRY_AFTER_MILLIS_FIELD_NUMBER: _ClassVar[int]
     RETRYABLE_FIELD_NUMBER: _ClassVar[int]
     DETAILS_FIELD_NUMBER: _ClassVar[int]
+    DELIVERY_FIELD_NUMBER: _ClassVar[int]
     code: str
     message: str
     exact_code: str
     retry_after_millis: int
     retryable: bool
     details: str
-    def __init__(self, code: _Optional[str] = ..., message: _Optional[str] = ..., exact_code: _Optional[str] = ..., retry_after_millis: _Optional[int] = ..., retryable: _Optional[bool] = ..., details: _Optional[str] = ...) -> None: ...
+    delivery: Failure.Delivery
+    def __init__(self, code: _Optional[str] = ..., message: _Optional[str] = ..., exact_code: _Optional[str] = ..., retry_after_millis: _Optional[int] = ..., retryable: _Optional[bool] = ..., details: _Optional[str] = ..., delivery: _Optional[_Union[Failure.Delivery, str]] = ...) -> None: ...
 
 class Released(_message.Message):
     __slots__ = ("reason", "progress")

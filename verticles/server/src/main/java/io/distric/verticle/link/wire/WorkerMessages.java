@@ -6,6 +6,7 @@ import io.distric.access.VisibleText;
 import io.distric.api.NodeResources;
 import io.distric.api.WorkerFeature;
 import io.distric.command.Command;
+import io.distric.command.Entry.Delivery;
 import io.distric.command.TaskOwners;
 import io.distric.command.TraceContext;
 import io.distric.dsl.task.TaskDescriptions;
@@ -301,7 +302,8 @@ public final class WorkerMessages {
                       .setMessage(failed.message())
                       .setRetryable(failed.retryable())
                       .setRetryAfterMillis(failed.retryAfterMillis())
-                      .setDetails(failed.details()))
+                      .setDetails(failed.details())
+                      .setDelivery(encode(failed.delivery())))
               .build();
       case Command.ReleaseTask(var task, var attempt, var progress) ->
           Report.newBuilder()
@@ -359,16 +361,17 @@ public final class WorkerMessages {
         Failure failure = report.getFailed();
         String exact = failure.getExactCode();
         yield new Command.FailTask(
-            task,
-            attempt,
-            failure.getCode(),
-            exact.isEmpty() ? failure.getCode() : exact,
-            failure.getMessage(),
-            failure.getRetryable(),
-            failure.getRetryAfterMillis(),
-            failure.getDetailsBytes().size() > Command.FailTask.DETAILS_MAX
-                ? ""
-                : failure.getDetails());
+                task,
+                attempt,
+                failure.getCode(),
+                exact.isEmpty() ? failure.getCode() : exact,
+                failure.getMessage(),
+                failure.getRetryable(),
+                failure.getRetryAfterMillis(),
+                failure.getDetailsBytes().size() > Command.FailTask.DETAILS_MAX
+                    ? ""
+                    : failure.getDetails())
+            .withDelivery(decode(failure.getDelivery()));
       }
       case RELEASED ->
           new Command.ReleaseTask(
@@ -377,6 +380,26 @@ public final class WorkerMessages {
       case OUTCOME_NOT_SET ->
           throw new IllegalArgumentException(
               "the worker's report about task " + task + " has no outcome");
+    };
+  }
+
+  private static Failure.Delivery encode(Delivery delivery) {
+    return switch (delivery) {
+      case UNREPORTED -> Failure.Delivery.DELIVERY_UNREPORTED;
+      case NOT_SENT -> Failure.Delivery.DELIVERY_NOT_SENT;
+      case BLOCKED -> Failure.Delivery.DELIVERY_BLOCKED;
+      case UNKNOWN -> Failure.Delivery.DELIVERY_UNKNOWN;
+      case ANSWERED -> Failure.Delivery.DELIVERY_ANSWERED;
+    };
+  }
+
+  private static Delivery decode(Failure.Delivery delivery) {
+    return switch (delivery) {
+      case DELIVERY_UNREPORTED, UNRECOGNIZED -> Delivery.UNREPORTED;
+      case DELIVERY_NOT_SENT -> Delivery.NOT_SENT;
+      case DELIVERY_BLOCKED -> Delivery.BLOCKED;
+      case DELIVERY_UNKNOWN -> Delivery.UNKNOWN;
+      case DELIVERY_ANSWERED -> Delivery.ANSWERED;
     };
   }
 
