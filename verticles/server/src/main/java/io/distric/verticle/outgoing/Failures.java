@@ -4,7 +4,10 @@ import io.distric.task.http.HttpTransport.Failure;
 import io.distric.task.http.HttpTransport.Proxy;
 import io.distric.task.http.HttpTransport.Reason;
 import io.distric.task.http.HttpTransport.Route;
+import io.netty.handler.codec.http2.Http2Error;
+import io.netty.handler.codec.http2.Http2Exception;
 import java.net.ConnectException;
+import java.net.ProtocolException;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeoutException;
@@ -64,7 +67,17 @@ final class Failures {
         .orElseGet(() -> lost(cause, route));
   }
 
+  /** Returns the failure of a request whose response is invalid or incomplete. */
   static Failure lost(Throwable cause, Route route) {
+    if (cause instanceof ProtocolException) {
+      return new Failure(Reason.INVALID_ANSWER, String.valueOf(cause.getMessage()));
+    }
+    // Its message can quote the headers of another stream.
+    if (cause instanceof Http2Exception broken) {
+      return broken.error() == Http2Error.STREAM_CLOSED
+          ? new Failure(Reason.CONNECTION_LOST, "the stream was closed")
+          : new Failure(Reason.INVALID_ANSWER, "it breaks the rules of HTTP/2: " + broken.error());
+    }
     String detail = Objects.requireNonNullElse(cause.getMessage(), cause.toString());
     // With TLS, the proxy has accepted the login before it opened the tunnel.
     if (route.proxy() != null && route.tls() == null) {

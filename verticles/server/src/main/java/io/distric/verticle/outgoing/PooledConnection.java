@@ -34,6 +34,7 @@ final class PooledConnection {
   private final HttpClientConnection connection;
   private final Channel channel;
   private final SequencedSet<PooledConnection> free;
+  private final @Nullable Http1Responses http1;
   private int requests;
   private boolean retired;
   private long idleSince;
@@ -53,13 +54,15 @@ final class PooledConnection {
     this.free = free;
     if (isHttp2()) {
       connection.setWindowSize(RouteOptions.WINDOW_BYTES);
-      connection.goAwayHandler(
-          notice -> {
-            lastProcessedStream = notice.getLastStreamId();
+      Http2Responses.install(
+          channel.pipeline(),
+          lastStream -> {
+            lastProcessedStream = lastStream;
             retire();
           });
+      http1 = null;
     } else {
-      Http1Responses.install(channel.pipeline());
+      http1 = Http1Responses.install(channel.pipeline(), this::retire);
     }
     connection.exceptionHandler(
         cause -> {
@@ -97,6 +100,13 @@ final class PooledConnection {
 
   Future<HttpClientRequest> request(RequestOptions options) {
     return connection.request(options);
+  }
+
+  /** Must precede the first byte of each request. */
+  void onRequest(String method) {
+    if (http1 != null) {
+      http1.expect(method);
+    }
   }
 
   /** Reads how long the server keeps the connection open. */

@@ -78,6 +78,7 @@ final class Transmission {
     stream = opened;
     opened.exceptionHandler(this::fail);
     RequestHead.fill(opened, request, route, connection.isHttp2());
+    connection.onRequest(request.method());
     progress = Progress.SENT;
     // After a failed write, the server's early answer or the end of the connection follows.
     (body.length() == 0 ? opened.end() : opened.end(body)).onSuccess(_ -> written = true);
@@ -93,12 +94,12 @@ final class Transmission {
     response.exceptionHandler(this::fail);
     connection.onResponse(response, route);
     if (status < 200) {
-      fail(new ProtocolException("the server sent the unexpected status " + status));
+      fail(new ProtocolException("it has the unexpected status " + status));
     } else if (request.redirects().test(status) && hasLocationAndBody(response)) {
       complete(response, false);
     } else {
       response.handler(chunk -> append(response, chunk));
-      response.endHandler(_ -> complete(response, written));
+      response.endHandler(_ -> onEnd(response));
     }
   }
 
@@ -122,6 +123,28 @@ final class Transmission {
     size += taken;
     if (size > request.bytesMax()) {
       complete(response, false);
+    }
+  }
+
+  private void onEnd(HttpClientResponse response) {
+    // With HTTP/1, the decoder ends the body at its length.
+    long declared = connection.isHttp2() && size > 0 ? declaredLength(response) : -1;
+    if (declared > size) {
+      fail(new ProtocolException("its body is shorter than its Content-Length"));
+      return;
+    }
+    if (declared >= 0 && declared < size) {
+      connection.retire();
+    }
+    complete(response, written);
+  }
+
+  private static long declaredLength(HttpClientResponse response) {
+    String length = response.getHeader("content-length");
+    try {
+      return length == null ? -1 : Long.parseLong(length);
+    } catch (NumberFormatException e) {
+      return -1;
     }
   }
 

@@ -174,7 +174,7 @@ final class VertxTransportTest {
     next().response().writeCustomFrame(4, 0, Buffer.buffer());
 
     // then
-    assertEquals(Reason.CONNECTION_LOST, reason(response));
+    assertEquals(Reason.INVALID_ANSWER, reason(response));
     assertNull(requests.peek());
   }
 
