@@ -8,7 +8,7 @@ import io.distric.task.http.HttpTransport.Route;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.LinkedHashMap;
-import java.util.Optional;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -22,8 +22,8 @@ public final class HttpConnections {
 
   /** Resolves and checks a host name. */
   public interface Guard {
-    /** Returns the address to connect to, or empty if the host is forbidden. */
-    Optional<InetAddress> permit(String host) throws UnknownHostException;
+    /** Returns the addresses to connect to, or none if the host is forbidden. */
+    List<InetAddress> permit(String host) throws UnknownHostException;
   }
 
   private static final int ROUTES_MAX = 1024;
@@ -113,7 +113,12 @@ public final class HttpConnections {
     Proxy proxy = route.proxy();
     return proxy == null || !proxy.login().isEmpty()
         ? route
-        : new Route(route.host(), route.server(), route.tls(), new Proxy(proxy.address(), login));
+        : new Route(
+            route.host(),
+            route.server(),
+            route.tls(),
+            new Proxy(proxy.address(), login),
+            route.alternatives());
   }
 
   /** On virtual threads, a few slow lookups would occupy all carrier threads. */

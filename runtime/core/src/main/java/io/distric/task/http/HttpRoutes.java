@@ -12,15 +12,18 @@ import java.net.ProxySelector;
 import java.net.URI;
 import java.net.UnknownHostException;
 import java.security.NoSuchAlgorithmException;
+import java.util.Collections;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Pattern;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides to which IP address or proxy a request goes. Blocks. Thread-safe.
+ * Decides to which IP addresses or proxy a request goes. Blocks. Thread-safe.
  *
- * <p>A name server can give another answer each time. So a route has the IP address that was
+ * <p>A name server can give another answer each time. So a route has the IP addresses that were
  * checked. Only the proxy of the configuration gets names, because its rules need them.
  *
  * @param guard null: all addresses are allowed
@@ -51,15 +54,12 @@ record HttpRoutes(HttpConnections.@Nullable Guard guard, ProxyConfig proxy) {
     String host = address.host();
     InetSocketAddress server = InetSocketAddress.createUnresolved(host, address.port());
     if (guard != null && !PUBLIC_NAME.matcher(host).matches()) {
-      server = new InetSocketAddress(resolve(host), address.port());
+      server = new InetSocketAddress(resolve(host).getFirst(), address.port());
     } else if (guard != null) {
       refuseIfKnownAsPrivate(host);
     }
-    return new Route(
-        host,
-        server,
-        tls(address, certificates, host, true),
-        resolved(proxy.address(), proxy.login()));
+    Route direct = new Route(host, server, tls(address, certificates, host, true), null);
+    return through(proxy.address(), proxy.login(), direct);
   }
 
   private void refuseIfKnownAsPrivate(String host) throws Failure {
@@ -73,20 +73,22 @@ record HttpRoutes(HttpConnections.@Nullable Guard guard, ProxyConfig proxy) {
   private Route byJvm(HttpAddress address, @Nullable SSLContext certificates)
       throws Failure, UnknownHostException {
     String host = address.host();
-    InetAddress pinned = guard != null || address.hasUnusualName() ? resolve(host) : null;
+    List<InetAddress> found = guard != null || address.hasUnusualName() ? resolve(host) : List.of();
+    InetAddress pinned = found.isEmpty() ? null : found.getFirst();
     URI uri = pinned == null || address.isNumeric() ? address.uri() : address.at(pinned);
     InetSocketAddress jvmProxy = proxy.enabled() ? null : proxyOfJvm(uri);
+    if (pinned == null && jvmProxy == null) {
+      found = resolve(host);
+    }
     InetSocketAddress server =
-        pinned == null && jvmProxy != null
+        found.isEmpty()
             ? InetSocketAddress.createUnresolved(host, address.port())
-            : new InetSocketAddress(pinned == null ? resolve(host) : pinned, address.port());
+            : new InetSocketAddress(found.getFirst(), address.port());
     // The JDK accepts no certificate for a name with an underscore.
     String name = pinned != null && address.hasUnusualName() ? pinned.getHostAddress() : host;
-    return new Route(
-        host,
-        server,
-        tls(address, certificates, name, pinned == null || address.isNumeric()),
-        jvmProxy == null ? null : resolved(jvmProxy, ""));
+    Tls tls = tls(address, certificates, name, pinned == null || address.isNumeric());
+    Route direct = new Route(host, server, tls, null, alternatives(found));
+    return jvmProxy == null ? direct : through(jvmProxy, "", direct);
   }
 
   private static @Nullable InetSocketAddress proxyOfJvm(URI uri) {
@@ -97,20 +99,33 @@ record HttpRoutes(HttpConnections.@Nullable Guard guard, ProxyConfig proxy) {
         : null;
   }
 
-  private InetAddress resolve(String host) throws Failure, UnknownHostException {
+  private List<InetAddress> resolve(String host) throws Failure, UnknownHostException {
     if (guard == null) {
-      return InetAddress.getByName(host);
+      return List.of(InetAddress.getAllByName(host));
     }
-    String refusal = host + " is a private address, and execute.httpPrivateAllowed is false";
-    return guard.permit(host).orElseThrow(() -> new Failure(Reason.FORBIDDEN, refusal));
+    List<InetAddress> permitted = guard.permit(host);
+    if (permitted.isEmpty()) {
+      throw new Failure(
+          Reason.FORBIDDEN,
+          host + " is a private address, and execute.httpPrivateAllowed is false");
+    }
+    return permitted;
   }
 
-  private static Proxy resolved(InetSocketAddress named, String login) throws Failure {
-    Proxy found = new Proxy(new InetSocketAddress(named.getHostString(), named.getPort()), login);
-    if (found.address().isUnresolved()) {
-      throw new Failure(Reason.UNREACHABLE, "the name of " + found + " cannot be resolved");
+  private static Route through(InetSocketAddress named, String login, Route direct) throws Failure {
+    try {
+      List<InetAddress> found = List.of(InetAddress.getAllByName(named.getHostString()));
+      Proxy first = new Proxy(new InetSocketAddress(found.getFirst(), named.getPort()), login);
+      return new Route(direct.host(), direct.server(), direct.tls(), first, alternatives(found));
+    } catch (UnknownHostException e) {
+      throw new Failure(
+          Reason.UNREACHABLE, "the name of " + new Proxy(named, login) + " cannot be resolved");
     }
-    return found;
+  }
+
+  /** A set, so that routes stay equal and share connections if a name server shuffles them. */
+  private static Set<InetAddress> alternatives(List<InetAddress> addresses) {
+    return Collections.unmodifiableSet(new LinkedHashSet<>(addresses.stream().skip(1).toList()));
   }
 
   private static @Nullable Tls tls(

@@ -1,10 +1,12 @@
 package io.distric.task.http;
 
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.http.HttpHeaders;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.IntPredicate;
 import javax.net.ssl.SSLContext;
@@ -28,8 +30,29 @@ public interface HttpTransport {
    * @param server unresolved only if a proxy has to resolve it
    * @param tls null for {@code http://}
    * @param proxy null: connect to the server itself
+   * @param alternatives further addresses of the proxy, or of the server if there is no proxy
    */
-  record Route(String host, InetSocketAddress server, @Nullable Tls tls, @Nullable Proxy proxy) {}
+  record Route(
+      String host,
+      InetSocketAddress server,
+      @Nullable Tls tls,
+      @Nullable Proxy proxy,
+      Set<InetAddress> alternatives) {
+
+    /** Creates a route without alternatives. */
+    public Route(String host, InetSocketAddress server, @Nullable Tls tls, @Nullable Proxy proxy) {
+      this(host, server, tls, proxy, Set.of());
+    }
+
+    /** Returns the route that uses one of the alternatives. */
+    public Route via(InetAddress address) {
+      if (proxy == null) {
+        return new Route(host, new InetSocketAddress(address, server.getPort()), tls, null);
+      }
+      InetSocketAddress other = new InetSocketAddress(address, proxy.address().getPort());
+      return new Route(host, server, tls, new Proxy(other, proxy.login()));
+    }
+  }
 
   /**
    * The encryption of a connection.
@@ -57,7 +80,7 @@ public interface HttpTransport {
    *
    * @param target path and query
    * @param headers the transport adds {@code Content-Length}, and a missing {@code Host}
-   * @param timeout until the end of the response
+   * @param timeout until the end of the response; connecting ends shortly before that
    * @param bytesMax reading stops when the body of the response is longer
    * @param redirects the statuses whose body is not read if the response has a {@code Location}
    */
@@ -93,7 +116,11 @@ public interface HttpTransport {
     /** The server has answered, but not in readable HTTP. */
     INVALID_ANSWER;
 
-    /** Whether a byte of the request may have been written, so that it can have had an effect. */
+    /**
+     * Whether a byte of the request may have been written, so that it can have had an effect. Bytes
+     * do not count if the protocol proves that the server has discarded them: in a stream that
+     * HTTP/2 has refused, and behind a client certificate that TLS 1.3 has refused.
+     */
     public boolean sent() {
       return switch (this) {
         case TIMEOUT, CONNECTION_LOST, INVALID_ANSWER -> true;

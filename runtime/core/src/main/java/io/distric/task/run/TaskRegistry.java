@@ -129,7 +129,7 @@ public final class TaskRegistry {
     List<TaskPlugin> builtIn = new ArrayList<>(BuiltInTasks.ALL);
     registry.http =
         new HttpConnections(
-            config.httpPrivateAllowed() ? null : PrivateAddresses::resolvePublic, proxy);
+            config.httpPrivateAllowed() ? null : PrivateAddresses::resolveAllPublic, proxy);
     for (HttpTask.Kind kind : HttpTask.Kind.values()) {
       HttpTask task = new HttpTask(kind, config.resultBytesMax(), registry.http);
       builtIn.add(kind.isReserved() ? task : new HttpShortForm(task));

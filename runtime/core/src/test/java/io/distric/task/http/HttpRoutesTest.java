@@ -9,8 +9,8 @@ import io.distric.task.http.HttpTransport.Reason;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
+import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -42,9 +42,9 @@ final class HttpRoutesTest {
     return routes.find(Objects.requireNonNull(HttpAddress.parse("http://" + host)), null).server();
   }
 
-  private static Optional<InetAddress> permit(String host) throws UnknownHostException {
+  private static List<InetAddress> permit(String host) throws UnknownHostException {
     if (host.equals("private.test")) {
-      return Optional.empty();
+      return List.of();
     }
     throw new UnknownHostException(host);
   }

@@ -33,7 +33,11 @@ final class ConnectionPools {
   private boolean closed;
 
   private record Demand(
-      Route route, boolean fresh, BooleanSupplier over, Promise<PooledConnection> result) {}
+      Route route,
+      String method,
+      boolean fresh,
+      BooleanSupplier over,
+      Promise<PooledConnection> result) {}
 
   ConnectionPools(Context context) {
     this.context = context;
@@ -45,20 +49,21 @@ final class ConnectionPools {
    * @param fresh whether it must be a new connection
    * @param over whether the request has ended meanwhile
    */
-  Future<PooledConnection> acquire(Route route, boolean fresh, BooleanSupplier over) {
-    PooledConnection open = fresh ? null : take(route);
+  Future<PooledConnection> acquire(
+      Route route, String method, boolean fresh, BooleanSupplier over) {
+    PooledConnection open = fresh ? null : take(route, method);
     if (open != null) {
       return Future.succeededFuture(open);
     }
-    Demand demand = new Demand(route, fresh, over, Promise.promise());
+    Demand demand = new Demand(route, method, fresh, over, Promise.promise());
     demands.add(demand);
     connectLater();
     return demand.result.future();
   }
 
-  private @Nullable PooledConnection take(Route route) {
+  private @Nullable PooledConnection take(Route route, String method) {
     RoutePool pool = pools.get(route);
-    return pool == null ? null : pool.take();
+    return pool == null ? null : pool.take(method);
   }
 
   private void connectLater() {
@@ -85,7 +90,7 @@ final class ConnectionPools {
     if (closed || demand.over.getAsBoolean()) {
       return Future.failedFuture("the worker has stopped the request");
     }
-    PooledConnection open = demand.fresh ? null : take(demand.route);
+    PooledConnection open = demand.fresh ? null : take(demand.route, demand.method);
     if (open != null) {
       return Future.succeededFuture(open);
     }

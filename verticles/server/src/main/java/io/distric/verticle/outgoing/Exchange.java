@@ -9,6 +9,7 @@ import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,6 +22,11 @@ final class Exchange {
 
   private static final int TRANSMISSIONS_MAX = 4;
 
+  /** Connecting ends this early, so that the report arrives before the coordinator's time-out. */
+  private static final long MARGIN_MILLIS_MAX = 1000;
+
+  private static final int MARGIN_PERCENT = 20;
+
   private final Context context;
   private final ConnectionPools pools;
   private final Request request;
@@ -29,7 +35,14 @@ final class Exchange {
   private final CompletableFuture<Response> result = new CompletableFuture<>();
   private @Nullable Transmission current;
   private int transmissions;
-  private boolean readAgain;
+  private volatile long timer;
+  private boolean late;
+
+  /** If one idle connection was stale, the others probably are too. */
+  private boolean fresh;
+
+  /** The end of the first transmission of a request that is being repeated. */
+  private @Nullable Failure unanswered;
 
   Exchange(Context context, ConnectionPools pools, Request request) {
     this.context = context;
@@ -43,12 +56,13 @@ final class Exchange {
   }
 
   void start(CompletableFuture<Route> route) {
-    long millis = request.timeout().minusNanos(System.nanoTime() - createdNanos).toMillis();
+    long millis = millisLeft();
     if (millis <= 0) {
       onDeadline();
       return;
     }
-    long timer = context.owner().setTimer(millis, _ -> onDeadline());
+    long margin = Math.min(MARGIN_MILLIS_MAX, millis / 100 * MARGIN_PERCENT);
+    timer = context.owner().setTimer(millis - margin, _ -> onLate());
     var _ =
         result.whenComplete(
             (_, _) -> {
@@ -61,13 +75,16 @@ final class Exchange {
         .onComplete(this::connect, result::completeExceptionally);
   }
 
+  private long millisLeft() {
+    return request.timeout().minusNanos(System.nanoTime() - createdNanos).toMillis();
+  }
+
   private void connect(Route route) {
-    // If one idle connection was stale, the others probably are too.
     pools
-        .acquire(route, readAgain, result::isDone)
+        .acquire(route, request.method(), fresh, result::isDone)
         .onComplete(
             connection -> transmit(route, connection),
-            cause -> result.completeExceptionally(Failures.beforeSending(cause, route)));
+            cause -> fail(Failures.beforeSending(cause, route)));
   }
 
   private void transmit(Route route, PooledConnection connection) {
@@ -80,30 +97,60 @@ final class Exchange {
     transmissions++;
     transmission
         .send(route, body)
-        .onComplete(result::complete, cause -> onBroken(route, transmission.progress(), cause));
+        .onComplete(
+            result::complete, cause -> onBroken(route, connection, transmission.progress(), cause));
   }
 
-  private void onBroken(Route route, Transmission.Progress progress, Throwable cause) {
+  private void onBroken(
+      Route route, PooledConnection connection, Transmission.Progress progress, Throwable cause) {
     current = null;
-    Failure failure =
-        switch (progress) {
-          case UNPROCESSED -> Failures.beforeSending(cause, route);
-          case SENT -> Failures.afterSending(cause, route);
-          case ANSWERED -> Failures.lost(cause, route);
-        };
-    boolean reads = request.method().equals("GET") || request.method().equals("HEAD");
-    if (progress == Transmission.Progress.SENT && reads && !readAgain) {
-      readAgain = true;
-      connect(route);
-    } else if (progress == Transmission.Progress.UNPROCESSED && transmissions < TRANSMISSIONS_MAX) {
-      connect(route);
-    } else {
-      result.completeExceptionally(failure);
+    switch (progress) {
+      case UNPROCESSED -> {
+        fresh |= cause instanceof TimeoutException;
+        if (transmissions < TRANSMISSIONS_MAX && !late) {
+          connect(route);
+        } else {
+          fail(Failures.beforeSending(cause, route));
+        }
+      }
+      case SENT -> {
+        Failure failure = Failures.afterSending(cause, route, connection.mayStillBeRefused());
+        boolean repeatable = RoutePool.isRepeatable(request.method()) && unanswered == null;
+        if (repeatable && failure.reason().sent()) {
+          unanswered = failure;
+          fresh = true;
+          connect(route);
+        } else {
+          fail(failure);
+        }
+      }
+      case ANSWERED -> fail(Failures.lost(cause, route));
     }
   }
 
+  /** A repetition that cannot be sent does not take back the first transmission. */
+  private void fail(Failure failure) {
+    result.completeExceptionally(
+        unanswered == null || failure.reason().sent() ? failure : unanswered);
+  }
+
+  private void onLate() {
+    late = true;
+    long millis = millisLeft();
+    if (isSent() && millis > 0) {
+      timer = context.owner().setTimer(millis, _ -> onDeadline());
+    } else {
+      onDeadline();
+    }
+  }
+
+  private boolean isSent() {
+    return unanswered != null
+        || (current != null && current.progress() != Transmission.Progress.UNPROCESSED);
+  }
+
   private void onDeadline() {
-    Reason reason = current == null ? Reason.CONNECT_TIMEOUT : Reason.TIMEOUT;
+    Reason reason = isSent() ? Reason.TIMEOUT : Reason.CONNECT_TIMEOUT;
     abort();
     result.completeExceptionally(new Failure(reason, "the time limit was reached"));
   }

@@ -6,8 +6,11 @@ import io.distric.task.http.HttpTransport.Reason;
 import io.distric.task.http.HttpTransport.Route;
 import io.netty.handler.codec.http2.Http2Error;
 import io.netty.handler.codec.http2.Http2Exception;
+import io.netty.handler.ssl.SslClosedEngineException;
+import java.io.IOException;
 import java.net.ConnectException;
 import java.net.ProtocolException;
+import java.nio.channels.ClosedChannelException;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeoutException;
@@ -26,16 +29,24 @@ final class Failures {
   /** Netty has the answer to CONNECT only in the message of its exception. */
   private static final Pattern TUNNEL_STATUS = Pattern.compile("status: (\\d{3})");
 
+  private static final Pattern TEMPORARY_STATUS = Pattern.compile("408|429|5(?!01|05|11)\\d\\d");
+
+  /** The alerts of TLS that refuse nothing. The JDK has them only in its messages. */
+  private static final Pattern TEMPORARY_ALERT =
+      Pattern.compile("Received .*(close_notify|internal_error|user_canceled)");
+
   private Failures() {}
 
   /** Returns the failure of a request of which no byte was sent. */
   static Failure beforeSending(Throwable cause, Route route) {
+    if (cause instanceof Failure known) {
+      return known;
+    }
     if (cause instanceof TimeoutException) {
       return new Failure(Reason.CONNECT_TIMEOUT, "no connection in time");
     }
-    if (cause instanceof SSLException) {
-      return new Failure(
-          Reason.TLS_REFUSED, Objects.requireNonNullElse(cause.getCause(), cause).toString());
+    if (cause instanceof SSLException || cause.getCause() instanceof SSLHandshakeException) {
+      return ofHandshake(Objects.requireNonNullElse(cause.getCause(), cause));
     }
     String message = String.valueOf(causes(cause).getLast().getMessage());
     Proxy proxy = route.proxy();
@@ -52,16 +63,33 @@ final class Failures {
         status.group(1).matches("40[17]")
             ? CHECK_LOGIN
             : "check its log, or add the host to proxy.except";
+    boolean temporary = TEMPORARY_STATUS.matcher(status.group(1)).matches();
     return new Failure(
-        Reason.TUNNEL_REFUSED, proxy + " answered " + status.group(1) + "; " + advice);
+        temporary ? Reason.INTERRUPTED : Reason.TUNNEL_REFUSED,
+        proxy + " answered " + status.group(1) + "; " + advice);
   }
 
-  /** Returns the failure of a request that was sent, and has no response. */
-  static Failure afterSending(Throwable cause, Route route) {
-    // With TLS 1.3, a server refuses the certificate of a client after the client has begun to
-    // send.
+  private static Failure ofHandshake(Throwable cause) {
+    if (cause instanceof ClosedChannelException || cause instanceof SslClosedEngineException) {
+      return new Failure(Reason.INTERRUPTED, "the connection was closed in the TLS handshake");
+    }
+    boolean temporary =
+        cause instanceof SSLException
+            ? TEMPORARY_ALERT.matcher(String.valueOf(cause.getMessage())).find()
+            : cause instanceof IOException;
+    return temporary
+        ? new Failure(Reason.INTERRUPTED, "the TLS handshake broke off: " + cause.getMessage())
+        : new Failure(Reason.TLS_REFUSED, cause.toString());
+  }
+
+  /**
+   * Returns the failure of a request that was sent, and has no response.
+   *
+   * @param inHandshake whether a failed handshake proves that the server has not read the request
+   */
+  static Failure afterSending(Throwable cause, Route route, boolean inHandshake) {
     return causes(cause).stream()
-        .filter(SSLHandshakeException.class::isInstance)
+        .filter(it -> inHandshake && it instanceof SSLHandshakeException)
         .findFirst()
         .map(refusal -> new Failure(Reason.TLS_REFUSED, refusal.toString()))
         .orElseGet(() -> lost(cause, route));

@@ -20,22 +20,25 @@ final class Http2Responses extends Http2FrameListenerDecorator {
 
   private final Http2Connection streams;
   private final TolerantHeaders tolerant = new TolerantHeaders();
+  private final Runnable onFrame;
   private final IntConsumer onGoAway;
 
-  private Http2Responses(Http2ConnectionDecoder decoder, IntConsumer onGoAway) {
+  private Http2Responses(Http2ConnectionDecoder decoder, Runnable onFrame, IntConsumer onGoAway) {
     super(decoder.frameListener());
     this.streams = decoder.connection();
+    this.onFrame = onFrame;
     this.onGoAway = onGoAway;
   }
 
   /**
    * Adds the filter to a connection that has had no request.
    *
+   * @param onFrame runs for each part of a response
    * @param onGoAway gets the last stream that the server processes
    */
-  static void install(ChannelPipeline pipeline, IntConsumer onGoAway) {
+  static void install(ChannelPipeline pipeline, Runnable onFrame, IntConsumer onGoAway) {
     Http2ConnectionDecoder decoder = pipeline.get(Http2ConnectionHandler.class).decoder();
-    Http2Responses responses = new Http2Responses(decoder, onGoAway);
+    Http2Responses responses = new Http2Responses(decoder, onFrame, onGoAway);
     responses.tolerant.install(decoder).frameListener(responses);
   }
 
@@ -51,6 +54,7 @@ final class Http2Responses extends Http2FrameListenerDecorator {
       int padding,
       boolean last)
       throws Http2Exception {
+    onFrame.run();
     if (!streams.stream(stream).isTrailersReceived()) {
       int status = status(headers);
       if (status < 100 || status > 999 || (status < 200 && last)) {
@@ -70,6 +74,14 @@ final class Http2Responses extends Http2FrameListenerDecorator {
     } catch (NumberFormatException e) {
       return -1;
     }
+  }
+
+  @Override
+  public int onDataRead(
+      ChannelHandlerContext context, int stream, ByteBuf data, int padding, boolean last)
+      throws Http2Exception {
+    onFrame.run();
+    return super.onDataRead(context, stream, data, padding, last);
   }
 
   @Override

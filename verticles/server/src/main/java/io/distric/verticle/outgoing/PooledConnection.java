@@ -23,20 +23,27 @@ import org.jspecify.annotations.Nullable;
  */
 final class PooledConnection {
 
-  private static final long IDLE_NANOS_MAX =
+  static final long IDLE_NANOS_MAX =
       TimeUnit.SECONDS.toNanos(Long.getLong("jdk.httpclient.keepalive.timeout", 30));
 
   /** A request must not cross the server's end of an idle connection. */
   private static final long MARGIN_NANOS = TimeUnit.MILLISECONDS.toNanos(750);
 
+  /** The shortest usual limit of servers is a second. The rest is left for the round trip. */
+  private static final long MOMENT_NANOS = TimeUnit.MILLISECONDS.toNanos(750);
+
   private static final Pattern KEEP_ALIVE = Pattern.compile("(?i)timeout=(\\d{1,6})");
 
   private final HttpClientConnection connection;
   private final Channel channel;
-  private final SequencedSet<PooledConnection> free;
+  private final SequencedSet<PooledConnection> afterHead;
   private final @Nullable Http1Responses http1;
+  private final @Nullable PingProbe probe;
+  private SequencedSet<PooledConnection> free;
   private int requests;
   private boolean retired;
+  private boolean answered;
+  private boolean limitAnnounced;
   private long idleSince;
   private long idleNanosMax = IDLE_NANOS_MAX;
   private long lastProcessedStream = Long.MAX_VALUE;
@@ -45,23 +52,33 @@ final class PooledConnection {
   /**
    * Takes the first place of a new connection.
    *
+   * @param connectNanos how long the connection took to open
    * @param free the connection is in this set while it has a free place
+   * @param afterHead replaces that set when HTTP/1 has carried a HEAD
    */
   PooledConnection(
-      HttpClientConnection connection, SequencedSet<PooledConnection> free, Runnable onClosed) {
+      HttpClientConnection connection,
+      long connectNanos,
+      SequencedSet<PooledConnection> free,
+      SequencedSet<PooledConnection> afterHead,
+      Runnable onClosed) {
     this.connection = connection;
     this.channel = Connections.channelOf(connection);
     this.free = free;
+    this.afterHead = afterHead;
     if (isHttp2()) {
       connection.setWindowSize(RouteOptions.WINDOW_BYTES);
+      probe = new PingProbe(connection, connectNanos);
       Http2Responses.install(
           channel.pipeline(),
+          probe::onFrame,
           lastStream -> {
             lastProcessedStream = lastStream;
             retire();
           });
       http1 = null;
     } else {
+      probe = null;
       http1 = Http1Responses.install(channel.pipeline(), this::retire);
     }
     connection.exceptionHandler(
@@ -76,14 +93,19 @@ final class PooledConnection {
             .addListener(
                 _ -> {
                   retired = true;
-                  free.remove(this);
+                  this.free.remove(this);
                   onClosed.run();
                 });
   }
 
-  /** Takes a place, if the connection can carry another request. */
-  boolean reuse() {
-    if (isExpired() || requests >= connection.maxActiveStreams()) {
+  /**
+   * Takes a place, if the connection can carry another request. Otherwise it retires.
+   *
+   * @param repeatable whether the request can be sent again if it crosses the server's close
+   */
+  boolean reuse(boolean repeatable) {
+    boolean risky = !repeatable && agesQuickly() && System.nanoTime() - idleSince >= MOMENT_NANOS;
+    if (risky || isExpired() || requests >= connection.maxActiveStreams()) {
       retire();
       return false;
     }
@@ -98,19 +120,27 @@ final class PooledConnection {
     }
   }
 
+  /** Fails if the connection is no longer fit for the request. Nothing is then written. */
   Future<HttpClientRequest> request(RequestOptions options) {
-    return connection.request(options);
+    Future<Void> alive = probe == null ? Future.succeededFuture() : probe.confirm();
+    return alive.compose(
+        _ ->
+            retired || !channel.isActive()
+                ? Future.failedFuture("the server has closed the connection")
+                : connection.request(options));
   }
 
   /** Must precede the first byte of each request. */
   void onRequest(String method) {
     if (http1 != null) {
       http1.expect(method);
+      free = method.equals("HEAD") ? afterHead : free;
     }
   }
 
   /** Reads how long the server keeps the connection open. */
   void onResponse(HttpClientResponse response, Route route) {
+    answered = true;
     // Simple proxies close the connection after each response, and do not announce this.
     boolean closesByDefault =
         response.version() == HttpVersion.HTTP_1_0
@@ -125,7 +155,27 @@ final class PooledConnection {
     if (timeout != null && timeout.find()) {
       long nanos = TimeUnit.SECONDS.toNanos(Long.parseLong(timeout.group(1)));
       idleNanosMax = Math.min(IDLE_NANOS_MAX, nanos - MARGIN_NANOS);
+      limitAnnounced = true;
     }
+  }
+
+  /** Whether the server can close the idle connection at any time without a warning. */
+  boolean agesQuickly() {
+    return http1 != null && !limitAnnounced;
+  }
+
+  void expireSoon() {
+    idleNanosMax = Math.min(idleNanosMax, MOMENT_NANOS);
+  }
+
+  /**
+   * Whether the server may still be in its handshake. With TLS 1.3, it checks the client's
+   * certificate after the client has begun to send, and reads no request before that.
+   */
+  boolean mayStillBeRefused() {
+    return !answered
+        && connection.isSsl()
+        && "TLSv1.3".equals(connection.sslSession().getProtocol());
   }
 
   /** Gives a place back. */

@@ -1,12 +1,19 @@
 package io.distric.verticle.outgoing;
 
 import io.distric.task.http.HttpTransport.Tls;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelPipeline;
+import io.netty.handler.codec.http2.Http2Error;
+import io.netty.handler.codec.http2.Http2Exception;
 import io.netty.handler.ssl.ApplicationProtocolConfig;
 import io.netty.handler.ssl.ClientAuth;
 import io.netty.handler.ssl.DelegatingSslContext;
 import io.netty.handler.ssl.IdentityCipherSuiteFilter;
 import io.netty.handler.ssl.JdkSslContext;
 import io.netty.handler.ssl.SslContext;
+import io.netty.handler.ssl.SslHandler;
 import io.netty.util.NetUtil;
 import io.vertx.core.net.SSLEngineOptions;
 import io.vertx.core.spi.tls.SslContextFactory;
@@ -14,6 +21,7 @@ import java.util.List;
 import javax.net.ssl.SNIHostName;
 import javax.net.ssl.SNIServerName;
 import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLHandshakeException;
 import javax.net.ssl.SSLParameters;
 
 /** Lets Vert.x use a TLS context of the JDK, with its certificates, protocols and ciphers. */
@@ -59,6 +67,12 @@ final class RouteTls extends SSLEngineOptions {
             false);
     return new DelegatingSslContext(jdk) {
       @Override
+      protected void initHandler(SslHandler handler) {
+        super.initHandler(handler);
+        var _ = handler.handshakeFuture().addListener(_ -> LateRefusal.install(handler));
+      }
+
+      @Override
       protected void initEngine(SSLEngine engine) {
         SSLParameters parameters = engine.getSSLParameters();
         parameters.setEndpointIdentificationAlgorithm("HTTPS");
@@ -66,6 +80,34 @@ final class RouteTls extends SSLEngineOptions {
         engine.setSSLParameters(parameters);
       }
     };
+  }
+
+  /**
+   * With TLS 1.3, a refusal of the client's certificate arrives in place of the first frame of
+   * HTTP/2. Vert.x reports an exception there only if it is one of HTTP/2.
+   */
+  private static final class LateRefusal extends ChannelInboundHandlerAdapter {
+    static void install(SslHandler tls) {
+      Channel channel = tls.handshakeFuture().getNow();
+      if (channel != null && "h2".equals(tls.applicationProtocol())) {
+        ChannelPipeline pipeline = channel.pipeline();
+        pipeline.addAfter(pipeline.context(tls).name(), "refusal", new LateRefusal());
+      }
+    }
+
+    @Override
+    public void channelRead(ChannelHandlerContext context, Object bytes) {
+      context.pipeline().remove(this);
+      context.fireChannelRead(bytes);
+    }
+
+    @Override
+    public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+      context.fireExceptionCaught(
+          cause.getCause() instanceof SSLHandshakeException refusal
+              ? new Http2Exception(Http2Error.CANCEL, refusal.getMessage(), refusal)
+              : cause);
+    }
   }
 
   /** By itself, the JDK sends only names that contain a dot. */

@@ -3,6 +3,8 @@ package io.distric.verticle.outgoing;
 import io.distric.task.http.HttpTransport.Request;
 import io.distric.task.http.HttpTransport.Response;
 import io.distric.task.http.HttpTransport.Route;
+import io.netty.handler.codec.http2.Http2Error;
+import io.netty.handler.codec.http2.Http2Exception;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
@@ -60,8 +62,9 @@ final class Transmission {
   }
 
   Future<Response> send(Route route, Buffer body) {
+    RequestOptions options = new RequestOptions().setMethod(HttpMethod.valueOf(request.method()));
     connection
-        .request(new RequestOptions().setMethod(HttpMethod.valueOf(request.method())))
+        .request(options)
         .compose(opened -> write(opened, route, body))
         .onComplete(response -> read(response, route), this::fail);
     return result.future();
@@ -172,6 +175,8 @@ final class Transmission {
     }
     boolean refused =
         (cause instanceof StreamResetException reset && reset.getCode() == REFUSED_STREAM)
+            || (cause instanceof Http2Exception.StreamException unopened
+                && unopened.error() == Http2Error.REFUSED_STREAM)
             || (stream != null && connection.hasIgnored(stream));
     if (refused && progress == Progress.SENT) {
       progress = Progress.UNPROCESSED;

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,6 +23,7 @@ record UntidyHead(String status, List<String> fields, long length, boolean chunk
   private static final Pattern STATUS = Pattern.compile("HTTP/1\\.(?:..|\\d\\s++)([1-9]\\d\\d)");
   private static final Pattern LENGTH = Pattern.compile("([+-]?\\d{1,18})\\s*+(?:,.*)?");
   private static final Pattern CHUNK = Pattern.compile("(\\p{XDigit}{1,15})[ \t]*(?:;.*)?\r\n");
+  private static final Pattern CHUNK_BEGINNING = Pattern.compile("(?:\\p{XDigit}+[ \t]*(?:;.*)?\r?)?");
 
   /** Returns null if the status or the length cannot be read. */
   static @Nullable UntidyHead parse(String head) {
@@ -48,11 +50,15 @@ record UntidyHead(String status, List<String> fields, long length, boolean chunk
         : null;
   }
 
-  /** A lone CR ends a line. Folds and other control characters become spaces. */
+  /** A lone CR discards the line before it. Folds and other control characters become spaces. */
   private static List<String> headerLines(String head) {
     String text =
-        head.replaceAll("[\r\n]+", "\n").replaceAll("\n[ \t]|[\\p{Cntrl}&&[^\n\t]]", " ");
-    return text.lines().skip(1).toList();
+        head.replaceAll("(?<!\r)\r++\n", "\n")
+            .replaceAll("[\r\n][ \t]|[\\p{Cntrl}&&[^\r\n\t]]", " ");
+    return Stream.of(text.split("\n"))
+        .skip(1)
+        .map(line -> line.substring(line.lastIndexOf('\r') + 1))
+        .toList();
   }
 
   /**
@@ -71,7 +77,8 @@ record UntidyHead(String status, List<String> fields, long length, boolean chunk
       return write(!isWholeBody && Long.parseLong(chunk.group(1), 16) <= length);
     }
     boolean continues = sample.length() < length || sample.endsWith("\r");
-    return chunk.hitEnd() && continues && sample.length() < SAMPLE_BYTES_MAX ? null : write(false);
+    boolean open = sample.length() < SAMPLE_BYTES_MAX && CHUNK_BEGINNING.matcher(sample).matches();
+    return open && continues ? null : write(false);
   }
 
   private String write(boolean withChunks) {

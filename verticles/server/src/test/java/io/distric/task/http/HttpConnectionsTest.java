@@ -18,7 +18,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
@@ -49,6 +48,24 @@ final class HttpConnectionsTest {
   }
 
   @Test
+  @Tag("linux") // needs further loopback addresses
+  void shouldTryEachAddressThatTheGuardPermits() throws Exception {
+    // given
+    InetAddress closed = InetAddress.ofLiteral("127.0.0.2");
+    InetAddress open = InetAddress.ofLiteral("127.0.0.3");
+    HttpConnections connections =
+        new HttpConnections(name -> resolve(name, closed, open), ProxyConfig.NONE);
+    HttpServer server = HttpServer.create(new InetSocketAddress(open, 0), 0);
+    String host = "localhost:" + start(server);
+    try {
+      // then
+      assertEquals(host, get(connections, null, "http://" + host + "/"));
+    } finally {
+      server.stop(0);
+    }
+  }
+
+  @Test
   void shouldCheckTheCertificateAgainstTheHostName(@TempDir Path folder) throws Exception {
     // given
     InetAddress address = InetAddress.ofLiteral("127.0.0.1");
@@ -73,9 +90,9 @@ final class HttpConnectionsTest {
     }
   }
 
-  private Optional<InetAddress> resolve(String host, InetAddress address) {
+  private List<InetAddress> resolve(String host, InetAddress... addresses) {
     lookups.add(host);
-    return Optional.of(address);
+    return List.of(addresses);
   }
 
   /** Starts a server that answers with the header Host. Returns its port. */

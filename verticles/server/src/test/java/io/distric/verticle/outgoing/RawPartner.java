@@ -80,10 +80,15 @@ final class RawPartner implements AutoCloseable {
     return new Peer(socket);
   }
 
-  Peer acceptHttp2() throws IOException {
+  SSLSocket acceptTls(String protocol) throws IOException {
     SSLSocket socket =
-        (SSLSocket) tls.context().getSocketFactory().createSocket(accept().socket, null, true);
-    socket.setHandshakeApplicationProtocolSelector((_, _) -> "h2");
+        (SSLSocket) tls.context().getSocketFactory().createSocket(accept().socket, null, false);
+    socket.setHandshakeApplicationProtocolSelector((_, _) -> protocol);
+    return socket;
+  }
+
+  Peer acceptHttp2() throws IOException {
+    SSLSocket socket = acceptTls("h2");
     Peer peer = new Peer(socket);
     socket.getInputStream().skipNBytes(24);
     peer.frame(SETTINGS, 0, 0, "");
