@@ -90,8 +90,15 @@ final class RouteTls extends SSLEngineOptions {
     static void install(SslHandler tls) {
       Channel channel = tls.handshakeFuture().getNow();
       if (channel != null && "h2".equals(tls.applicationProtocol())) {
-        ChannelPipeline pipeline = channel.pipeline();
-        pipeline.addAfter(pipeline.context(tls).name(), "refusal", new LateRefusal());
+        // Directly after the handshake, Vert.x removes all other handlers.
+        channel.eventLoop().execute(() -> addBehind(tls, channel.pipeline()));
+      }
+    }
+
+    private static void addBehind(SslHandler tls, ChannelPipeline pipeline) {
+      ChannelHandlerContext place = pipeline.context(tls);
+      if (place != null) {
+        pipeline.addAfter(place.name(), "refusal", new LateRefusal());
       }
     }
 

@@ -23,7 +23,8 @@ record UntidyHead(String status, List<String> fields, long length, boolean chunk
   private static final Pattern STATUS = Pattern.compile("HTTP/1\\.(?:..|\\d\\s++)([1-9]\\d\\d)");
   private static final Pattern LENGTH = Pattern.compile("([+-]?\\d{1,18})\\s*+(?:,.*)?");
   private static final Pattern CHUNK = Pattern.compile("(\\p{XDigit}{1,15})[ \t]*(?:;.*)?\r\n");
-  private static final Pattern CHUNK_BEGINNING = Pattern.compile("(?:\\p{XDigit}+[ \t]*(?:;.*)?\r?)?");
+  private static final Pattern CHUNK_BEGINNING =
+      Pattern.compile("(?:\\p{XDigit}+[ \t]*(?:;.*)?\r?)?");
 
   /** Returns null if the status or the length cannot be read. */
   static @Nullable UntidyHead parse(String head) {
