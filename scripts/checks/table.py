@@ -280,8 +280,9 @@ SHARDS = [
          f'{FULL} "-Ddistric.fault.jar=$({NEEDS["older-release"]})"', NODE, "linux older-release"),
     java("proxy", "faults", PROXY, FULL, NODE, "nginx"),
     java("outgoing", "faults", OUTGOING,
-         f'{FULL} "-Ddistric.fault.jar=$({NEEDS["previous-release"]})"', NODE,
-         "linux previous-release tinyproxy"),
+         f'{FULL} "-Ddistric.fault.jar=$({NEEDS["previous-release"]})"'
+         f' "-Ddistric.older.jar=$({NEEDS["older-release"]})"', NODE,
+         "linux previous-release older-release tinyproxy nginx"),
     java("databases", "faults", "runtime/history", f"{FULL} {COVERED}", NODE, "postgresql"),
     java("other-servers", "faults", "runtime/sources runtime/s3", f"{FULL} {COVERED} -T1", NODE,
          "mosquitto seaweedfs"),

@@ -9,7 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** A process of nginx that keeps all its files in a folder. */
-final class Nginx implements AutoCloseable {
+public final class Nginx implements AutoCloseable {
 
   /** The root of the repository. */
   static final Path ROOT = Path.of("../..").toAbsolutePath().normalize();
@@ -21,7 +21,7 @@ final class Nginx implements AutoCloseable {
    *
    * @param server a block {@code server} that listens on the port
    */
-  Nginx(Path dir, String server, int port) throws IOException, InterruptedException {
+  public Nginx(Path dir, String server, int port) throws IOException, InterruptedException {
     Path config = Files.writeString(dir.resolve("nginx.conf"), config(server));
     process =
         new ProcessBuilder(find(), "-p", dir.toString(), "-c", config.toString(), "-e", "stderr")

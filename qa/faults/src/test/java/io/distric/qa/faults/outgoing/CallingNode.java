@@ -11,7 +11,9 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /** A node from a jar, with one workflow for each task. It knows only loopback names. */
 final class CallingNode implements AutoCloseable {
@@ -42,6 +44,9 @@ final class CallingNode implements AutoCloseable {
         on failure { compensate }
       }
       """;
+
+  /** How a task has ended, and whether its undo has run. */
+  record End(JsonObject task, boolean undone) {}
 
   private final HttpClient client =
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
@@ -80,13 +85,7 @@ final class CallingNode implements AutoCloseable {
 
   /** Runs a task. Returns how it and its undo have ended, without ids and times. */
   String run(String task) throws IOException, InterruptedException {
-    JsonObject answer =
-        json(
-            request("messages?wait=result&timeout=60s")
-                .header("Content-Type", "application/json")
-                .POST(BodyPublishers.ofString("{\"n\":" + tasks.indexOf(task) + "}")));
-    String id = answer.getJsonArray("results").getJsonObject(0).getString("workflow_instance_id");
-    JsonObject instance = json(request("instances/" + id));
+    JsonObject instance = instance(task, "");
     StringBuilder ends = new StringBuilder(instance.getString("status"));
     for (Object each : instance.getJsonArray("tasks")) {
       JsonObject step = (JsonObject) each;
@@ -99,6 +98,29 @@ final class CallingNode implements AutoCloseable {
       ends.append(' ').append(step.encode());
     }
     return ends.toString();
+  }
+
+  /** Runs a task that reads {@code message.url}. */
+  End call(String task, String url) throws IOException, InterruptedException {
+    Map<String, JsonObject> steps = new HashMap<>();
+    for (Object each : instance(task, url).getJsonArray("tasks")) {
+      JsonObject step = (JsonObject) each;
+      steps.put(step.getString("task_definition_id"), step);
+      step.fieldNames().retainAll(List.of("status", "result", "error"));
+    }
+    JsonObject undo = steps.getOrDefault("back", new JsonObject());
+    return new End(steps.get("send"), "completed".equals(undo.getString("status")));
+  }
+
+  private JsonObject instance(String task, String url) throws IOException, InterruptedException {
+    JsonObject message = JsonObject.of("n", tasks.indexOf(task), "url", url);
+    JsonObject answer =
+        json(
+            request("messages?wait=result&timeout=60s")
+                .header("Content-Type", "application/json")
+                .POST(BodyPublishers.ofString(message.encode())));
+    String id = answer.getJsonArray("results").getJsonObject(0).getString("workflow_instance_id");
+    return json(request("instances/" + id));
   }
 
   private HttpRequest.Builder request(String path) {

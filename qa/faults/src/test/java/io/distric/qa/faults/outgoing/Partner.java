@@ -21,6 +21,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
+import javax.net.ssl.SSLContext;
 
 /** Servers on the loopback address that record their requests. The path chooses the answer. */
 final class Partner implements AutoCloseable {
@@ -87,6 +88,14 @@ final class Partner implements AutoCloseable {
     List<String> taken = new ArrayList<>();
     requests.drainTo(taken);
     return taken;
+  }
+
+  /** Returns the certificate of the servers, for a server of the test. */
+  SSLContext serverContext() throws Exception {
+    SSLContext context = SSLContext.getInstance("TLS");
+    context.init(
+        tls().getKeyCertOptions().getKeyManagerFactory(vertx).getKeyManagers(), null, null);
+    return context;
   }
 
   private HttpServerOptions tls() {

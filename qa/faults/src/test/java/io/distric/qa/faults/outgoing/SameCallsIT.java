@@ -159,7 +159,9 @@ final class SameCallsIT {
 
   /** Some messages quote an exception of the client, or depend on which timer was first. */
   private static String withoutWordsOfClient(String end) {
-    return end.replaceAll("(end of the answer|/ failed): (\\\\.|[^\"])*", "$1")
+    return end.replaceAll("the connection to | broke before the| sent an invalid", "")
+        .replaceAll("(end of the )?answer: (\\\\.|[^\"])*", "answer")
+        .replaceAll("(/ failed): (\\\\.|[^\"])*", "$1")
         .replaceAll("(\"code\":\"timeout\",\"message\":\")[^\"]*", "$1");
   }
 }
