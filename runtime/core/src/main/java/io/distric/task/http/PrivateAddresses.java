@@ -6,7 +6,6 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Optional;
 
 /** Recognizes addresses that are not public, such as those of this machine and private networks. */
 public final class PrivateAddresses {
@@ -15,11 +14,6 @@ public final class PrivateAddresses {
   private static final byte[] NAT64 = {0, 0x64, (byte) 0xff, (byte) 0x9b, 0, 0, 0, 0, 0, 0, 0, 0};
 
   private PrivateAddresses() {}
-
-  /** Resolves a host name. Returns empty if one of its addresses is not public. */
-  public static Optional<InetAddress> resolvePublic(String host) throws UnknownHostException {
-    return resolveAllPublic(host).stream().findFirst();
-  }
 
   /**
    * Returns all addresses of a host name in the order of the resolver, or none if one of them is
