@@ -22,7 +22,7 @@ public final class SealedLinks {
   /** Only a query can follow the sealed part, so that data cannot change its host or path. */
   private static final Pattern LINK =
       Pattern.compile(
-          "(?s)" + Pattern.quote(LinkSeal.PREFIX) + "([^:\\s]{1,1000}):([\\w-]++)([?&].*)?");
+          "(?s)" + Pattern.quote(LinkSeal.PREFIX) + "([^:\\s]{1,1000}):([\\w-]++)(?:[?&](.*))?");
 
   /** Data can name the secrets, and each costs a request to a store. */
   private static final int NAMES_MAX = 16;
@@ -58,10 +58,16 @@ public final class SealedLinks {
               + " is a changed link of a secret address; only a query can be added to such a link");
     }
     String address = address(link, used);
-    input.put(name, address + given.substring(link.end(2)));
+    int replaced = link.end(2);
+    if (link.group(3) != null) {
+      // The link hides whether its address has a query. Without one, & would continue the path.
+      address += address.contains("?") ? "&" : "?";
+      replaced++;
+    }
+    input.put(name, address + given.substring(replaced));
     List<SecretText> texts = new ArrayList<>();
     for (SecretText text : references.secrets()) {
-      texts.add(text.pointer().equals("/" + name) ? beginning(text, link.end(2), address) : text);
+      texts.add(text.pointer().equals("/" + name) ? beginning(text, replaced, address) : text);
     }
     return task.with(
         task.deadline(),
@@ -94,7 +100,7 @@ public final class SealedLinks {
       throws UnresolvedException {
     List<SecretText.Part> parts = new ArrayList<>(text.parts());
     SecretText.Part first = parts.getFirst();
-    if (first.secret() || first.text().length() <= length) {
+    if (first.secret() || first.text().length() < length) {
       throw new UnresolvedException(TaskError.BAD_INPUT, "a link cannot begin with a secret");
     }
     parts.set(0, new SecretText.Part(address + first.text().substring(length), false));

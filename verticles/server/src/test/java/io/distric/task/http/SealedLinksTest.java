@@ -44,7 +44,8 @@ final class SealedLinksTest {
   @CsvSource({
     "page2, page3, '', /page3",
     "?page=2, ?page=3, '', /page1?page=3",
-    "page2, page3?a=1, &b=2, /page3?a=1&b=2"
+    "page2, page3?a=1, &b=2, /page3?a=1&b=2",
+    "page2, page3, &/../../other, /page3?/../../other"
   })
   void shouldFollowLinksWithoutShowingTheSecret(
       String second, String third, String added, String target) throws IOException {
@@ -57,6 +58,23 @@ final class SealedLinksTest {
     // then
     assertInstanceOf(CompleteTask.class, report, report::toString);
     assertEquals("/feeds/" + KEY + target, server.last().target());
+  }
+
+  @Test
+  void shouldAddAQueryToOneThatIsHidden() throws IOException {
+    // given
+    Files.writeString(dir.resolve("key"), KEY);
+    String start = server.url() + "feed?key=";
+    var parts = List.of(new SecretText.Part(start, false), new SecretText.Part("key", true));
+    var references = new TaskReferences(List.of(new SecretText("/url", parts)), null);
+    String link = next(run(start + "***", references, "/page2?key=" + KEY));
+
+    // when
+    Command report = get(link + "?limit=5", "");
+
+    // then
+    assertInstanceOf(CompleteTask.class, report, report::toString);
+    assertEquals("/page2?key=" + KEY + "&limit=5", server.last().target());
   }
 
   @Test
