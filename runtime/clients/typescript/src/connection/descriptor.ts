@@ -423,7 +423,8 @@ export const descriptor: object = {
           "DELIVERY_NOT_SENT": 1,
           "DELIVERY_BLOCKED": 2,
           "DELIVERY_UNKNOWN": 3,
-          "DELIVERY_ANSWERED": 4
+          "DELIVERY_ANSWERED": 4,
+          "DELIVERY_NOT_RESENT": 5
          }
         }
        }

@@ -223,11 +223,13 @@ class Failure(_message.Message):
         DELIVERY_BLOCKED: _ClassVar[Failure.Delivery]
         DELIVERY_UNKNOWN: _ClassVar[Failure.Delivery]
         DELIVERY_ANSWERED: _ClassVar[Failure.Delivery]
+        DELIVERY_NOT_RESENT: _ClassVar[Failure.Delivery]
     DELIVERY_UNREPORTED: Failure.Delivery
     DELIVERY_NOT_SENT: Failure.Delivery
     DELIVERY_BLOCKED: Failure.Delivery
     DELIVERY_UNKNOWN: Failure.Delivery
     DELIVERY_ANSWERED: Failure.Delivery
+    DELIVERY_NOT_RESENT: Failure.Delivery
     CODE_FIELD_NUMBER: _ClassVar[int]
     MESSAGE_FIELD_NUMBER: _ClassVar[int]
     EXACT_CODE_FIELD_NUMBER: _ClassVar[int]

@@ -75,6 +75,8 @@ public record Entry(
     NOT_SENT,
     /** No byte of a request was written, for a cause that needs a change, such as a login. */
     BLOCKED,
+    /** The receiver has turned down a token, and the next request was {@link #NOT_SENT}. */
+    NOT_RESENT,
     /** A request may have arrived, and has no complete answer. */
     UNKNOWN,
     /** Each request that was written has its answer. The error code says what this means. */

@@ -94,8 +94,7 @@ public final class ConnectionCalls {
     try {
       token = login.token("");
     } catch (UnresolvedException e) {
-      boolean canPass = e.error() == TaskError.CONNECT_FAILED;
-      return login.failure(e, canPass ? Delivery.NOT_SENT : Delivery.BLOCKED);
+      return login.failure(e);
     }
     Command report = call.send(token.value());
     boolean forbidden = failedWith(report, "http_403");
@@ -110,15 +109,22 @@ public final class ConnectionCalls {
     try {
       next = login.token(token.value()).value();
     } catch (UnresolvedException e) {
-      return login.failure(e, Delivery.ANSWERED);
+      return afterRevokedToken(login.failure(e));
     }
     Command repeated = call.send(next);
     if (forbidden && failedWith(repeated, "http_403")) {
       tokens.denied(request.key(), next);
     }
-    return repeated instanceof Command.FailTask failed && failed.delivery().isUnsent()
-        ? failed.withDelivery(Delivery.ANSWERED)
-        : repeated;
+    return repeated instanceof Command.FailTask failed ? afterRevokedToken(failed) : repeated;
+  }
+
+  /** An attempt that has written a request is never reported as not sent. */
+  private static Command afterRevokedToken(Command.FailTask failed) {
+    return switch (failed.delivery()) {
+      case NOT_SENT -> failed.withDelivery(Delivery.NOT_RESENT);
+      case BLOCKED -> failed.withDelivery(Delivery.ANSWERED);
+      case UNREPORTED, NOT_RESENT, UNKNOWN, ANSWERED -> failed;
+    };
   }
 
   /** Gets the tokens of one attempt. Confined to its thread. */
@@ -148,13 +154,14 @@ public final class ConnectionCalls {
       return request.read(report);
     }
 
-    Command failure(UnresolvedException cause, Delivery delivery) {
+    Command.FailTask failure(UnresolvedException cause) {
+      boolean canPass = cause.error() == TaskError.CONNECT_FAILED;
       Assignment task = call.assignment;
       String code = TaskError.AUTH_FAILED.code();
       String message = String.valueOf(cause.getMessage());
       return new Command.FailTask(
               task.task(), task.attempt(), code, code, message, true, retryAfterMillis, "")
-          .withDelivery(delivery);
+          .withDelivery(canPass ? Delivery.NOT_SENT : Delivery.BLOCKED);
     }
   }
 

@@ -57,20 +57,21 @@ final class TokenFailuresTest {
     }
   }
 
-  @Test
-  void shouldNotReportNotSentAfterARequestWithARevokedToken() {
+  @ParameterizedTest
+  @CsvSource({"503, NOT_RESENT", "401, ANSWERED"})
+  void shouldNotReportNotSentAfterARequestWithARevokedToken(int status, Delivery expected) {
     // given
     byte[] token = PlainJson.write(Map.of("access_token", "first-token"));
     login.answer(new Answer(200, Map.of("Content-Type", "application/json"), token));
     assertInstanceOf(CompleteTask.class, pay(login.url(), Duration.ofMinutes(1)));
     api.answer(Answer.of(401, ""));
-    login.answer(Answer.of(503, ""));
+    login.answer(Answer.of(status, ""));
 
     // when
     FailTask failed = assertInstanceOf(FailTask.class, pay(login.url(), Duration.ofMinutes(1)));
 
     // then
-    assertEquals("auth_failed ANSWERED", failed.exactCode() + " " + failed.delivery());
+    assertEquals("auth_failed " + expected, failed.exactCode() + " " + failed.delivery());
   }
 
   private Command pay(String tokenUrl, Duration timeout) {

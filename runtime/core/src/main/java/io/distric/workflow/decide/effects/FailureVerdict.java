@@ -24,7 +24,7 @@ public record FailureVerdict(Kind kind, boolean isReported) {
 
   /** The ways in which an attempt can fail. */
   public enum Kind {
-    /** No request was written, for a cause that can pass. */
+    /** No request was written, or only one with a revoked token, for a cause that can pass. */
     NOT_SENT(Request.End.NO_EFFECT),
     /** No request was written, for a cause that needs a change, such as a certificate. */
     BLOCKED(Request.End.NO_EFFECT),
@@ -54,7 +54,7 @@ public record FailureVerdict(Kind kind, boolean isReported) {
     Delivery delivery = instance.has(EngineFeature.REPORTED_DELIVERY) ? told : Delivery.UNREPORTED;
     Kind kind =
         switch (delivery) {
-          case NOT_SENT -> Kind.NOT_SENT;
+          case NOT_SENT, NOT_RESENT -> Kind.NOT_SENT;
           case BLOCKED -> Kind.BLOCKED;
           case UNKNOWN -> Kind.IN_DOUBT;
           case ANSWERED, UNREPORTED -> byCode(instance, node, exactCode, retryable);
@@ -82,7 +82,7 @@ public record FailureVerdict(Kind kind, boolean isReported) {
     return kind.end == Request.End.UNKNOWN;
   }
 
-  /** Returns whether the worker knows that no receiver has seen this attempt. */
+  /** Returns whether the worker knows that no receiver has worked on this attempt. */
   public boolean isUnsent() {
     return kind == Kind.NOT_SENT || kind == Kind.BLOCKED;
   }

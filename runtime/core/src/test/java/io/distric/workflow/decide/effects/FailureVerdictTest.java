@@ -25,6 +25,10 @@ final class FailureVerdictTest {
           """
           12 | priority: 5       | priority: 5        | NOT_SENT io_error          | pay pay
           12 | priority: 5       | priority: 5        | NOT_SENT auth_failed       | pay pay
+          12 | priority: 5       | priority: 5        | NOT_RESENT auth_failed     | pay pay
+          12 | priority: 5       | at_most_once: true | NOT_RESENT auth_failed     | pay
+          12 | priority: 5       | priority: 5        | ANSWERED auth_failed       | pay
+          11 | priority: 5       | priority: 5        | NOT_RESENT auth_failed     | pay
           11 | priority: 5       | priority: 5        | NOT_SENT io_error          | pay
           12 | priority: 5       | priority: 5        | UNREPORTED io_error        | pay
           12 | priority: 5       | priority: 5        | UNREPORTED connect_failed  | pay pay
@@ -41,6 +45,7 @@ final class FailureVerdictTest {
           12 | priority: 5 | priority: 5 | ANSWERED connect_failed effect_unknown   | pay back
           12 | priority: 5 | priority: 5 | UNREPORTED connect_failed effect_unknown | pay pay
           12 | priority: 5 | retry: 1 | UNKNOWN timeout, NOT_SENT io_error          | pay pay back
+          12 | priority: 5 | retry: 1 | UNKNOWN timeout, NOT_RESENT auth_failed     | pay pay back
           12 | priority: 5 | retry: 1 | UNKNOWN timeout, BLOCKED too_large          | pay pay back
           12 | priority: 5 | retry: 1 | UNKNOWN timeout, ANSWERED http_4xx http_402 | pay pay
           """)

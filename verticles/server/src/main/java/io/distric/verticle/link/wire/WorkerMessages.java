@@ -387,6 +387,7 @@ public final class WorkerMessages {
     return switch (delivery) {
       case UNREPORTED -> Failure.Delivery.DELIVERY_UNREPORTED;
       case NOT_SENT -> Failure.Delivery.DELIVERY_NOT_SENT;
+      case NOT_RESENT -> Failure.Delivery.DELIVERY_NOT_RESENT;
       case BLOCKED -> Failure.Delivery.DELIVERY_BLOCKED;
       case UNKNOWN -> Failure.Delivery.DELIVERY_UNKNOWN;
       case ANSWERED -> Failure.Delivery.DELIVERY_ANSWERED;
@@ -397,6 +398,7 @@ public final class WorkerMessages {
     return switch (delivery) {
       case DELIVERY_UNREPORTED, UNRECOGNIZED -> Delivery.UNREPORTED;
       case DELIVERY_NOT_SENT -> Delivery.NOT_SENT;
+      case DELIVERY_NOT_RESENT -> Delivery.NOT_RESENT;
       case DELIVERY_BLOCKED -> Delivery.BLOCKED;
       case DELIVERY_UNKNOWN -> Delivery.UNKNOWN;
       case DELIVERY_ANSWERED -> Delivery.ANSWERED;
