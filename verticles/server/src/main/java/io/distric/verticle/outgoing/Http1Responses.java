@@ -172,7 +172,7 @@ final class Http1Responses extends HttpResponseDecoder {
     UntidyHead head = UntidyHead.parse(in.toString(in.readerIndex(), length, ISO_8859_1));
     if (head != null) {
       int sample = Math.min(in.readableBytes() - length, UntidyHead.SAMPLE_BYTES_MAX);
-      String tidy = head.tidy(in.toString(in.readerIndex() + length, sample, ISO_8859_1));
+      String tidy = head.tidy(in.toString(in.readerIndex() + length, sample, ISO_8859_1), bodiless);
       if (tidy == null) {
         return false;
       }
@@ -221,7 +221,7 @@ final class Http1Responses extends HttpResponseDecoder {
     return bodiless || super.isContentAlwaysEmpty(head);
   }
 
-  /** Gives Netty the size of a chunk without the text that follows it. */
+  /** Gives Netty the size of a chunk without the text around it. */
   private void decodeChunk(ChannelHandlerContext context, ByteBuf in, List<Object> out)
       throws Exception {
     int start = in.readerIndex();
@@ -232,16 +232,18 @@ final class Http1Responses extends HttpResponseDecoder {
       return;
     }
     ByteBuf line = in.readSlice(end + 1);
+    int padding = line.forEachByte(c -> c != '\r' && c != '\n' && (c & 0xff) <= ' ');
     long size = 0;
-    int digits = 0;
-    for (; size <= Integer.MAX_VALUE && digit(line, digits) >= 0; digits++) {
-      size = size * 16 + digit(line, digits);
+    int behind = padding;
+    for (; size <= Integer.MAX_VALUE && digit(line, behind) >= 0; behind++) {
+      size = size * 16 + digit(line, behind);
     }
-    byte next = line.getByte(digits);
+    byte next = line.getByte(behind);
     // The size 0x10 must not end the body.
-    if (digits > 0 && next != '\r' && line.getByte(end - 1) == '\r' && (size > 0 || next != 'x')) {
+    boolean hasSize = behind > padding && (size > 0 || next != 'x');
+    if (hasSize && (padding > 0 || next != '\r') && line.getByte(end - 1) == '\r') {
       line = bytes(Long.toHexString(size) + LINE_END);
-      if (next != ';') {
+      if (padding > 0 || next != ';') {
         onDoubt.run();
       }
     }

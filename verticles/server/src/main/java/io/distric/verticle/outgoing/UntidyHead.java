@@ -67,10 +67,14 @@ record UntidyHead(String status, List<String> fields, long length, boolean chunk
    * length and chunks, the body shows which of them is true.
    *
    * @param sample the beginning of the body
+   * @param bodiless whether the request has asked only for the head
    */
-  @Nullable String tidy(String sample) {
+  @Nullable String tidy(String sample, boolean bodiless) {
     if (length < 0 || !chunked) {
       return write(chunked);
+    }
+    if (bodiless || status.equals("204") || status.equals("304")) {
+      return write(false);
     }
     Matcher chunk = CHUNK.matcher(sample);
     if (chunk.lookingAt()) {

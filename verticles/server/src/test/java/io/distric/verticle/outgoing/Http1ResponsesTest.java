@@ -19,10 +19,12 @@ import io.netty.handler.codec.http.HttpContent;
 import io.netty.handler.codec.http.HttpObject;
 import io.netty.handler.codec.http.LastHttpContent;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -53,6 +55,7 @@ final class Http1ResponsesTest {
     return Stream.of(
         STATUS + CHUNKED + CHUNKED + CHUNKS,
         STATUS + CHUNKED + "Transfer-Encoding: identity\r\n" + CHUNKS,
+        STATUS + CHUNKED + "\r\n   2\r\nok\r\n   0\r\n\r\n",
         STATUS + CHUNKED + "\r\n2  \r\nok\r\n0\t\r\n\r\n",
         STATUS + CHUNKED + "\r\n2\r\nok\r\n0\r\nSum: 1\r\n",
         "HTTP/1.0 200 OK\r\nConnection: keep-alive\r\n" + CHUNKED + CHUNKS,
@@ -180,6 +183,17 @@ final class Http1ResponsesTest {
 
     // then
     assertEquals(body, body(response));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"HEAD, 200 OK", "HEAD, 200.1 OK", "DELETE, 204 X", "DELETE, 204X", "GET, 304X"})
+  void shouldAwaitNoBodyThatAnAnswerCannotHave(String method, String status) throws Exception {
+    // when
+    var response = partner.send(partner.route(), method, Duration.ofSeconds(5));
+    partner.accept().answer("HTTP/1.1 " + status + "\r\n" + CHUNKED + "Content-Length: 2\r\n\r\n");
+
+    // then
+    assertEquals("", body(response));
   }
 
   @Test
