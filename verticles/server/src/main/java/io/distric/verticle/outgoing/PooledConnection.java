@@ -11,7 +11,6 @@ import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpVersion;
 import io.vertx.core.http.RequestOptions;
 import java.util.Locale;
-import java.util.SequencedSet;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -36,10 +35,10 @@ final class PooledConnection {
 
   private final HttpClientConnection connection;
   private final Channel channel;
-  private final SequencedSet<PooledConnection> afterHead;
+  private final FreeConnections free;
   private final @Nullable Http1Responses http1;
   private final @Nullable PingProbe probe;
-  private SequencedSet<PooledConnection> free;
+  private boolean carriedHead;
   private int requests;
   private boolean retired;
   private boolean answered;
@@ -53,19 +52,13 @@ final class PooledConnection {
    * Takes the first place of a new connection.
    *
    * @param connectNanos how long the connection took to open
-   * @param free the connection is in this set while it has a free place
-   * @param afterHead replaces that set when HTTP/1 has carried a HEAD
+   * @param free the connection is among these while it has a free place
    */
   PooledConnection(
-      HttpClientConnection connection,
-      long connectNanos,
-      SequencedSet<PooledConnection> free,
-      SequencedSet<PooledConnection> afterHead,
-      Runnable onClosed) {
+      HttpClientConnection connection, long connectNanos, FreeConnections free, Runnable onClosed) {
     this.connection = connection;
     this.channel = Connections.channelOf(connection);
     this.free = free;
-    this.afterHead = afterHead;
     if (isHttp2()) {
       connection.setWindowSize(RouteOptions.WINDOW_BYTES);
       probe = new PingProbe(connection, connectNanos);
@@ -93,20 +86,23 @@ final class PooledConnection {
             .addListener(
                 _ -> {
                   retired = true;
-                  this.free.remove(this);
+                  free.remove(this);
                   onClosed.run();
                 });
   }
 
   /**
-   * Takes a place, if the connection can carry another request. Otherwise it retires.
+   * Takes a place, if the connection can carry the request. Otherwise it retires or becomes aged.
    *
    * @param repeatable whether the request can be sent again if it crosses the server's close
    */
   boolean reuse(boolean repeatable) {
-    boolean risky = !repeatable && agesQuickly() && System.nanoTime() - idleSince >= MOMENT_NANOS;
-    if (risky || isExpired() || requests >= connection.maxActiveStreams()) {
+    if (isExpired() || requests >= connection.maxActiveStreams()) {
       retire();
+      return false;
+    }
+    if (!repeatable && agesQuickly() && System.nanoTime() - idleSince >= MOMENT_NANOS) {
+      free.aged.addLast(this);
       return false;
     }
     occupy();
@@ -116,7 +112,7 @@ final class PooledConnection {
   private void occupy() {
     requests++;
     if (requests < connection.maxActiveStreams()) {
-      free.addLast(this);
+      free.recent.addLast(this);
     }
   }
 
@@ -134,7 +130,7 @@ final class PooledConnection {
   void onRequest(String method) {
     if (http1 != null) {
       http1.expect(method);
-      free = method.equals("HEAD") ? afterHead : free;
+      carriedHead |= method.equals("HEAD");
     }
   }
 
@@ -185,7 +181,7 @@ final class PooledConnection {
     if (retired) {
       retire();
     } else {
-      free.addLast(this);
+      (carriedHead ? free.afterHead : free.recent).addLast(this);
     }
   }
 

@@ -3,27 +3,20 @@ package io.distric.verticle.outgoing;
 import io.distric.task.http.HttpTransport.Route;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.SequencedSet;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The connections of one route. Confined to the context of the transport. */
 final class RoutePool {
 
   private final RouteConnector connector;
-
-  /** The connections with a free place. The most recently used one is the last. */
-  private final SequencedSet<PooledConnection> free = new LinkedHashSet<>();
-
-  /** These carry only HEAD, because some servers send a body a moment behind such an answer. */
-  private final SequencedSet<PooledConnection> afterHead = new LinkedHashSet<>();
+  private final FreeConnections free = new FreeConnections();
 
   /** Includes the connections that are being opened. */
   private int size;
 
-  /** The smallest number of free connections since {@link #periodNanos}. */
+  /** The smallest number of recent free connections since {@link #periodNanos}. */
   private int unneeded;
 
   private long periodNanos = System.nanoTime();
@@ -39,12 +32,12 @@ final class RoutePool {
 
   /** Takes a place in an open connection. Returns null if none is fit for the method. */
   @Nullable PooledConnection take(String method) {
-    PooledConnection connection = method.equals("HEAD") ? take(afterHead, true) : null;
+    PooledConnection connection = method.equals("HEAD") ? take(free.afterHead, true) : null;
     if (connection == null) {
-      connection = take(free, isRepeatable(method));
-      unneeded = Math.min(unneeded, free.size());
+      connection = take(free.recent, isRepeatable(method));
+      unneeded = Math.min(unneeded, free.recent.size());
     }
-    return connection;
+    return connection == null && isRepeatable(method) ? take(free.aged, true) : connection;
   }
 
   private static @Nullable PooledConnection take(
@@ -63,15 +56,15 @@ final class RoutePool {
   /** Opens a connection, and takes a place in it. */
   Future<PooledConnection> connect() {
     // A small device serves one connection at a time.
-    afterHead.forEach(PooledConnection::expireSoon);
+    free.afterHead.forEach(PooledConnection::expireSoon);
+    if (!free.aged.isEmpty()) {
+      free.aged.getFirst().retire();
+    }
     long start = System.nanoTime();
     var opening = connector.connect();
     size++;
     return opening
-        .map(
-            opened ->
-                new PooledConnection(
-                    opened, System.nanoTime() - start, free, afterHead, () -> size--))
+        .map(opened -> new PooledConnection(opened, System.nanoTime() - start, free, () -> size--))
         .onFailure(_ -> size--);
   }
 
@@ -79,8 +72,7 @@ final class RoutePool {
   int keepIdle(int countMax) {
     closeUnneeded();
     int kept = 0;
-    for (PooledConnection connection :
-        Stream.concat(free.reversed().stream(), afterHead.reversed().stream()).toList()) {
+    for (PooledConnection connection : free.all()) {
       if (connection.isIdle() && (kept == countMax || connection.isExpired())) {
         connection.retire();
       } else if (connection.isIdle()) {
@@ -94,9 +86,9 @@ final class RoutePool {
   private void closeUnneeded() {
     if (System.nanoTime() - periodNanos >= PooledConnection.IDLE_NANOS_MAX) {
       List<PooledConnection> surplus =
-          free.stream().filter(PooledConnection::agesQuickly).limit(unneeded).toList();
+          free.recent.stream().filter(PooledConnection::agesQuickly).limit(unneeded).toList();
       surplus.forEach(PooledConnection::retire);
-      unneeded = free.size();
+      unneeded = free.recent.size();
       periodNanos = System.nanoTime();
     }
   }

@@ -78,6 +78,33 @@ final class ConnectionReuseTest {
   }
 
   @Test
+  void shouldLeaveIdleConnectionsToReadsWhenAnEffectNeedsANewOne() throws Exception {
+    try (RawPartner partner = new RawPartner(null)) {
+      // given: a peak of reads has opened two connections
+      var first = partner.send("GET");
+      Peer older = partner.accept().answer("");
+      var second = partner.send("GET");
+      Peer newer = partner.accept().answer("");
+      older.write(OK);
+      first.get();
+      newer.write(OK);
+      second.get();
+      assertSilent(newer, 800);
+
+      // when
+      var payment = partner.send("POST");
+      Peer own = partner.accept().answer("");
+      var read = partner.send("GET");
+
+      // then: the new connection replaces only one
+      older.assertClosed();
+      newer.answer(OK);
+      own.write(OK);
+      assertEquals("ok ok", body(read) + " " + body(payment));
+    }
+  }
+
+  @Test
   void shouldKeepALateBodyBehindHeadFromOtherMethods() throws Exception {
     try (RawPartner partner = new RawPartner(null)) {
       // given
