@@ -119,7 +119,7 @@ public final class HttpCall {
   }
 
   private Delivery delivery(Failure failure) {
-    if (failure.reason().sent()) {
+    if (failure.sent()) {
       return Delivery.UNKNOWN;
     }
     if (redirected) {
@@ -131,7 +131,7 @@ public final class HttpCall {
   private static boolean canPass(Failure failure) {
     return switch (failure.reason()) {
       case UNREACHABLE, CONNECT_TIMEOUT, INTERRUPTED, TIMEOUT, CONNECTION_LOST -> true;
-      case FORBIDDEN, TUNNEL_REFUSED, TLS_REFUSED, INVALID_ANSWER -> false;
+      case FORBIDDEN, TUNNEL_REFUSED, TLS_REFUSED, CLIENT_REFUSED, INVALID_ANSWER -> false;
     };
   }
 
@@ -384,7 +384,7 @@ public final class HttpCall {
     String detail = address.hideSecrets(cause.getMessage());
     return switch (cause.reason()) {
       case FORBIDDEN -> TaskOutcome.rejected("forbidden", detail);
-      case UNREACHABLE ->
+      case UNREACHABLE, CLIENT_REFUSED ->
           TaskOutcome.failed("connect_failed", address + " cannot be reached: " + detail);
       case CONNECT_TIMEOUT ->
           TaskOutcome.failed(

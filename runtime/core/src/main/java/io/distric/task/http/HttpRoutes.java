@@ -123,7 +123,7 @@ record HttpRoutes(HttpConnections.@Nullable Guard guard, ProxyConfig proxy) {
     }
   }
 
-  /** A set, so that routes stay equal and share connections if a name server shuffles them. */
+  /** A set, so that routes with the same first address share their connections. */
   private static Set<InetAddress> alternatives(List<InetAddress> addresses) {
     return Collections.unmodifiableSet(new LinkedHashSet<>(addresses.stream().skip(1).toList()));
   }

@@ -65,7 +65,7 @@ record HttpSpan(Span span, String state) {
       return cause.getClass();
     }
     return switch (failure.reason()) {
-      case UNREACHABLE -> ConnectException.class;
+      case UNREACHABLE, CLIENT_REFUSED -> ConnectException.class;
       case CONNECT_TIMEOUT -> HttpConnectTimeoutException.class;
       case TLS_REFUSED -> SSLHandshakeException.class;
       case TIMEOUT -> HttpTimeoutException.class;

@@ -109,6 +109,8 @@ public interface HttpTransport {
     TUNNEL_REFUSED,
     /** One side has refused the certificate or the TLS settings of the other. */
     TLS_REFUSED,
+    /** The server has refused the client's certificate in place of its first frame of HTTP/2. */
+    CLIENT_REFUSED,
     /** The tunnel or the handshake has ended for a cause that can pass. */
     INTERRUPTED,
     TIMEOUT,
@@ -116,15 +118,16 @@ public interface HttpTransport {
     /** The server has answered, but not in readable HTTP. */
     INVALID_ANSWER;
 
-    /**
-     * Whether a byte of the request may have been written, so that it can have had an effect. Bytes
-     * do not count if the protocol proves that the server has discarded them: in a stream that
-     * HTTP/2 has refused, and behind a client certificate that TLS 1.3 has refused.
-     */
-    public boolean sent() {
+    private boolean followsSending() {
       return switch (this) {
         case TIMEOUT, CONNECTION_LOST, INVALID_ANSWER -> true;
-        case FORBIDDEN, UNREACHABLE, CONNECT_TIMEOUT, TUNNEL_REFUSED, TLS_REFUSED, INTERRUPTED ->
+        case FORBIDDEN,
+            UNREACHABLE,
+            CONNECT_TIMEOUT,
+            TUNNEL_REFUSED,
+            TLS_REFUSED,
+            CLIENT_REFUSED,
+            INTERRUPTED ->
             false;
       };
     }
@@ -135,10 +138,30 @@ public interface HttpTransport {
     private static final long serialVersionUID = 1;
 
     private final Reason reason;
+    private final boolean sent;
 
     public Failure(Reason reason, String detail) {
+      this(reason, detail, reason.followsSending());
+    }
+
+    private Failure(Reason reason, @Nullable String detail, boolean sent) {
       super(detail);
       this.reason = reason;
+      this.sent = sent;
+    }
+
+    /** Returns this failure for a request that the transport has already written once. */
+    public Failure ofRepetition() {
+      return new Failure(reason, getMessage(), true);
+    }
+
+    /**
+     * Whether a byte of the request may have been written, so that it can have had an effect. Bytes
+     * do not count if the protocol proves that the server has discarded them: in a stream that
+     * HTTP/2 has refused, and behind a client certificate that TLS 1.3 has refused.
+     */
+    public boolean sent() {
+      return sent;
     }
 
     public Reason reason() {

@@ -41,8 +41,8 @@ final class Exchange {
   /** If one idle connection was stale, the others probably are too. */
   private boolean fresh;
 
-  /** The end of the first transmission of a request that is being repeated. */
-  private @Nullable Failure unanswered;
+  /** Whether an earlier transmission may have arrived. */
+  private boolean repeated;
 
   Exchange(Context context, ConnectionPools pools, Request request) {
     this.context = context;
@@ -115,9 +115,8 @@ final class Exchange {
       }
       case SENT -> {
         Failure failure = Failures.afterSending(cause, route, connection.mayStillBeRefused());
-        boolean repeatable = RoutePool.isRepeatable(request.method()) && unanswered == null;
-        if (repeatable && failure.reason().sent()) {
-          unanswered = failure;
+        if (RoutePool.isRepeatable(request.method()) && !repeated && failure.sent()) {
+          repeated = true;
           fresh = true;
           connect(route);
         } else {
@@ -130,29 +129,27 @@ final class Exchange {
 
   /** A repetition that cannot be sent does not take back the first transmission. */
   private void fail(Failure failure) {
-    result.completeExceptionally(
-        unanswered == null || failure.reason().sent() ? failure : unanswered);
+    result.completeExceptionally(repeated ? failure.ofRepetition() : failure);
   }
 
   private void onLate() {
     late = true;
     long millis = millisLeft();
-    if (isSent() && millis > 0) {
+    if ((repeated || isWritten()) && millis > 0) {
       timer = context.owner().setTimer(millis, _ -> onDeadline());
     } else {
       onDeadline();
     }
   }
 
-  private boolean isSent() {
-    return unanswered != null
-        || (current != null && current.progress() != Transmission.Progress.UNPROCESSED);
+  private boolean isWritten() {
+    return current != null && current.progress() != Transmission.Progress.UNPROCESSED;
   }
 
   private void onDeadline() {
-    Reason reason = isSent() ? Reason.TIMEOUT : Reason.CONNECT_TIMEOUT;
+    Reason reason = isWritten() ? Reason.TIMEOUT : Reason.CONNECT_TIMEOUT;
     abort();
-    result.completeExceptionally(new Failure(reason, "the time limit was reached"));
+    fail(new Failure(reason, "the time limit was reached"));
   }
 
   private void abort() {

@@ -45,6 +45,13 @@ final class Failures {
     if (cause instanceof TimeoutException) {
       return new Failure(Reason.CONNECT_TIMEOUT, "no connection in time");
     }
+    if (cause instanceof Http2Exception
+        && cause.getCause() instanceof SSLHandshakeException alert) {
+      boolean refused = ofHandshake(alert).reason() == Reason.TLS_REFUSED;
+      return new Failure(
+          refused ? Reason.CLIENT_REFUSED : Reason.UNREACHABLE,
+          "the TLS handshake failed: " + alert.getMessage());
+    }
     if (cause instanceof SSLException || cause.getCause() instanceof SSLHandshakeException) {
       return ofHandshake(Objects.requireNonNullElse(cause.getCause(), cause));
     }
@@ -89,10 +96,16 @@ final class Failures {
    */
   static Failure afterSending(Throwable cause, Route route, boolean inHandshake) {
     return causes(cause).stream()
-        .filter(it -> inHandshake && it instanceof SSLHandshakeException)
+        .filter(it -> inHandshake && isRefusalByServer(it))
         .findFirst()
         .map(refusal -> new Failure(Reason.TLS_REFUSED, refusal.toString()))
         .orElseGet(() -> lost(cause, route));
+  }
+
+  /** The client's own objection, as to a session ticket, does not stop the server. */
+  private static boolean isRefusalByServer(Throwable cause) {
+    return cause instanceof SSLHandshakeException
+        && String.valueOf(cause.getMessage()).contains("Received fatal alert");
   }
 
   /** Returns the failure of a request whose response is invalid or incomplete. */

@@ -10,6 +10,7 @@ import io.vertx.core.http.HttpClientAgent;
 import io.vertx.core.http.HttpClientConnection;
 import io.vertx.core.http.HttpConnectOptions;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -21,6 +22,8 @@ import org.jspecify.annotations.Nullable;
 final class RouteConnector {
 
   private static final long STEP_MILLIS = 1000;
+  private static final Set<Reason> REFUSALS =
+      Set.of(Reason.TUNNEL_REFUSED, Reason.TLS_REFUSED, Reason.CLIENT_REFUSED);
 
   private final Vertx vertx;
   private final Route route;
@@ -114,6 +117,6 @@ final class RouteConnector {
   }
 
   private static boolean isRefusal(Failure failure) {
-    return failure.reason() == Reason.TLS_REFUSED || failure.reason() == Reason.TUNNEL_REFUSED;
+    return REFUSALS.contains(failure.reason());
   }
 }

@@ -4,15 +4,22 @@ import static io.distric.verticle.outgoing.RawPartner.OK;
 import static io.distric.verticle.outgoing.RawPartner.body;
 import static io.distric.verticle.outgoing.RawPartner.failure;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.distric.command.Command;
+import io.distric.command.Command.FailTask;
+import io.distric.config.NodeConfig;
 import io.distric.task.http.HttpTasks;
 import io.distric.task.http.HttpTransport.Failure;
 import io.distric.task.http.HttpTransport.Proxy;
 import io.distric.task.http.HttpTransport.Reason;
+import io.distric.task.http.HttpTransport.Response;
 import io.distric.task.http.HttpTransport.Route;
 import io.distric.task.http.HttpTransport.Tls;
+import io.distric.task.run.TaskRegistry;
+import io.distric.task.run.TaskRunner;
 import io.distric.verticle.outgoing.RawPartner.Peer;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -25,6 +32,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLHandshakeException;
 import javax.net.ssl.TrustManagerFactory;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -109,8 +117,9 @@ final class UnsentRequestsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"http/1.1", "h2"})
-  void shouldNotCountARequestBehindARefusedClientCertificate(String protocol) throws Exception {
+  @CsvSource({"http/1.1, io_error", "h2, connect_failed"})
+  void shouldNotCountARequestBehindARefusedClientCertificate(String protocol, String code)
+      throws Exception {
     try (RawPartner partner = new RawPartner(certificate)) {
       // given
       Route route = partner.route();
@@ -123,8 +132,21 @@ final class UnsentRequestsTest {
       assertThrows(IOException.class, socket::startHandshake);
 
       // then
-      Failure failure = failure(response);
-      assertEquals(Reason.TLS_REFUSED, failure.reason(), failure::toString);
+      assertEquals(code + " BLOCKED", report(response));
+    }
+  }
+
+  @Test
+  void shouldCountARequestAsSentIfTheClientItselfEndsTheHandshake() throws Exception {
+    try (RawPartner partner = new RawPartner(certificate)) {
+      // given
+      var objection = new SSLHandshakeException("(decode_error) Invalid NewSessionTicket message");
+
+      // when
+      Failure failure = Failures.afterSending(objection, partner.route(), true);
+
+      // then
+      assertTrue(failure.sent());
     }
   }
 
@@ -174,7 +196,7 @@ final class UnsentRequestsTest {
       peer.socket().close();
 
       // then
-      assertEquals(Reason.CONNECTION_LOST, failure(response).reason());
+      assertEquals("connect_failed UNKNOWN", report(response));
     }
   }
 
@@ -215,5 +237,15 @@ final class UnsentRequestsTest {
       // then
       assertEquals("ok", body(response));
     }
+  }
+
+  /** Returns the code and the delivery that a task reports for the end of a request. */
+  private static String report(CompletableFuture<Response> response) {
+    TaskRegistry tasks = TaskRegistry.load(NodeConfig.defaults().execute());
+    TaskRunner runner = HttpTasks.runner(tasks);
+    tasks.http().use((_, _) -> response);
+    Command report = runner.run(HttpTasks.of("http.get", "{\"url\":\"http://127.0.0.1/\"}"));
+    FailTask failed = assertInstanceOf(FailTask.class, report);
+    return failed.code() + " " + failed.delivery();
   }
 }
