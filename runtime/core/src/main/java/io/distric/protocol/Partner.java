@@ -20,6 +20,7 @@ public record Partner(String type, String name) {
 
   private static final String HOST = "//";
   private static final String SECRET = "*";
+  private static final String SECRET_HOST = "secret:";
 
   /** Does not match if a secret, which is hidden, is a part of the host or the port. */
   private static final Pattern ORIGIN =
@@ -58,25 +59,41 @@ public record Partner(String type, String name) {
     return name.isEmpty() && !isWhole ? null : name;
   }
 
+  /** Returns the name of the connection, or an empty text. */
+  public String connection() {
+    return name.startsWith(HOST) || name.startsWith(SECRET) ? "" : name;
+  }
+
   /**
-   * Returns the partner for people, such as {@code the host 'pay.example'}.
+   * Returns the host with its port, or {@code secret:} and the name of the secret if it is known.
+   * Empty if the host of a connection is unknown.
    *
    * @param ofConnection gives the {@link #name} for the URL of a connection, or an empty text
    */
-  public String describe(UnaryOperator<String> ofConnection) {
-    if (name.startsWith(HOST) || name.startsWith(SECRET)) {
-      return describe(name);
+  public String host(UnaryOperator<String> ofConnection) {
+    String address = connection().isEmpty() ? name : ofConnection.apply(name);
+    if (address.startsWith(SECRET)) {
+      return SECRET_HOST + address.substring(SECRET.length());
     }
-    String host = ofConnection.apply(name);
-    return (host.startsWith(HOST) ? describe(host) + " of " : "") + "the connection '" + name + "'";
+    return address.isEmpty() ? "" : address.substring(HOST.length());
   }
 
-  private static String describe(String name) {
-    if (name.startsWith(HOST)) {
-      return "the host '" + name.substring(HOST.length()) + "'";
+  /**
+   * Returns a {@link #host} and a {@link #connection} for people, such as {@code the host
+   * 'pay.example'}.
+   */
+  public static String describe(String host, String connection) {
+    // A host can have the name "secret" and a port.
+    boolean isSecret = host.startsWith(SECRET_HOST) && !host.matches(SECRET_HOST + "\\d+");
+    if (!connection.isEmpty()) {
+      String of = isSecret || host.isEmpty() ? "" : describe(host, "") + " of ";
+      return of + "the connection '" + connection + "'";
     }
-    return name.equals(SECRET)
+    if (!isSecret) {
+      return "the host '" + host + "'";
+    }
+    return host.equals(SECRET_HOST)
         ? "a host with a secret address"
-        : "the host in the secret '" + name.substring(SECRET.length()) + "'";
+        : "the host in the secret '" + host.substring(SECRET_HOST.length()) + "'";
   }
 }

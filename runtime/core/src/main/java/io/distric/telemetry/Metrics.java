@@ -249,7 +249,7 @@ public final class Metrics {
   /** Gauge: how long the oldest ready task has waited, by {@link #TYPE} and {@code limited}. */
   public static final String TASKS_WAITING = "distric.tasks.waiting.seconds";
 
-  /** Gauge: tasks that wait as their host does not answer, by {@link #TYPE} and {@code host}. */
+  /** Gauge: tasks that wait as their host does not answer, by type, host and connection. */
   public static final String TASKS_HELD = "distric.tasks.held";
 
   /** Gauge: seconds since the ten oldest attempts that hang should have ended, by their task. */

@@ -95,8 +95,12 @@ public record HttpBody(String contentType, byte[] bytes, String fault) {
       result.put("body", charset().newDecoder().decode(ByteBuffer.wrap(bytes)).toString());
     } catch (CharacterCodingException e) {
       result.put("body", Map.of(BYTES, bytes));
-      if (contentType.startsWith("text/")) {
-        result.putIfAbsent("body_error", "the body contains bytes that are not " + charset());
+      String cause = "the body contains bytes that are not " + charset();
+      if (contentType.contains("json")) {
+        boolean isDeclared = CHARSET.matcher(contentType).find();
+        result.put("body_error", cause + (isDeclared ? "" : ", and no charset is declared"));
+      } else if (contentType.startsWith("text/")) {
+        result.put("body_error", cause);
       }
     }
     return result;

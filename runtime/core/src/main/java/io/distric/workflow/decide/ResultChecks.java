@@ -38,6 +38,8 @@ import org.jspecify.annotations.Nullable;
 /** Decides whether the result of an attempt fails it: by {@code fail_if}, or by broken JSON. */
 final class ResultChecks {
   private static final String BODY_ERROR = "body_error";
+  private static final String BODY_BYTES = "response_bytes";
+  private static final String BROKEN_JSON = "the body of the response is broken JSON";
   private static final String BROKEN_JSON_ADVICE =
       "; if the task needs no body, give it the option fail_if: false";
   private static final int QUOTED_CHARS_MAX = 200;
@@ -88,10 +90,7 @@ final class ResultChecks {
     }
     Value result = instance.language().parse(json);
     if (mayBeBroken && hasBrokenJson(result)) {
-      String why =
-          "the body of the response is broken JSON"
-              + (instance.has(EngineFeature.REPORTED_DELIVERY) ? BROKEN_JSON_ADVICE : "");
-      return failure(FailIf.BAD_RESULT, why, result, Optional.empty());
+      return brokenJson(instance, result);
     }
     List<Check> checks = new ArrayList<>();
     task.failIf()
@@ -143,6 +142,20 @@ final class ResultChecks {
             || JSON_TYPE.matcher(type).find());
   }
 
+  private static Attempts.Fault brokenJson(InstanceDraft instance, Value result) {
+    if (!instance.has(EngineFeature.REPORTED_DELIVERY)) {
+      return failure(FailIf.BAD_RESULT, BROKEN_JSON, result, Optional.empty());
+    }
+    // A body that is no text is in Base64, which the server has not sent: do not quote it.
+    if (field(field(result, "body"), BODY_BYTES) != Value.Missing.MISSING
+        && field(result, BODY_ERROR) instanceof Value.Text(String cause)) {
+      String why =
+          "the response cannot be read as JSON: " + Failures.shortened(cause, QUOTED_CHARS_MAX);
+      return answered(FailIf.BAD_RESULT, why + BROKEN_JSON_ADVICE, result, Optional.empty());
+    }
+    return failure(FailIf.BAD_RESULT, BROKEN_JSON + BROKEN_JSON_ADVICE, result, Optional.empty());
+  }
+
   private static Attempts.@Nullable Fault evaluate(Check check, ResultScope scope) {
     Inspection.Result found;
     try {
@@ -182,22 +195,26 @@ final class ResultChecks {
 
   private static Attempts.Fault failure(
       String code, String why, Value result, Optional<Boolean> retry) {
-    boolean isResponse = field(result, "status") instanceof Value.Num;
-    Value shown = isResponse ? field(result, "body") : result;
+    Value shown = isResponse(result) ? field(result, "body") : result;
     String excerpt =
         shown == Value.Missing.MISSING
             ? ""
             : ". The answer was: " + Failures.shortened(Json.text(shown), QUOTED_CHARS_MAX);
-    String details = isResponse ? ErrorFields.reduced(Json.text(result), DETAIL_BYTES_MAX) : "";
+    return answered(code, why + excerpt, result, retry);
+  }
+
+  private static Attempts.Fault answered(
+      String code, String message, Value result, Optional<Boolean> retry) {
+    String details =
+        isResponse(result) ? ErrorFields.reduced(Json.text(result), DETAIL_BYTES_MAX) : "";
     String exactCode = code.equals(FailIf.REFUSED) ? code : Requests.ANSWERED;
     // Only a final error would rule out the effect of an earlier attempt.
     return new Attempts.Fault(
-        new Event.Failure(code, why + excerpt, details),
-        exactCode,
-        true,
-        0,
-        retry,
-        Delivery.ANSWERED);
+        new Event.Failure(code, message, details), exactCode, true, 0, retry, Delivery.ANSWERED);
+  }
+
+  private static boolean isResponse(Value result) {
+    return field(result, "status") instanceof Value.Num;
   }
 
   private static Value field(Value owner, String name) {

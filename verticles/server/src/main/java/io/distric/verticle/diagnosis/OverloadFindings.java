@@ -1,5 +1,6 @@
 package io.distric.verticle.diagnosis;
 
+import io.distric.protocol.Partner;
 import io.distric.verticle.diagnosis.Diagnosis.Report;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -59,15 +60,19 @@ final class OverloadFindings {
         && reports.stream().anyMatch(report -> report.metrics().sum(FULL) > 0)) {
       findings.add(full());
     }
+    List<Metrics.Sample> held =
+        reports.stream().flatMap(report -> report.metrics().positive(HELD)).toList();
     Set<Map<String, String>> named = new HashSet<>();
-    reports.stream()
-        .flatMap(report -> report.metrics().positive(HELD))
+    held.stream()
         .sorted(LONGEST_FIRST)
         .filter(it -> named.add(it.labels()))
         .limit(TYPES_MAX)
         .forEach(it -> findings.add(silentHost(reports.getFirst(), it)));
-    longWaits(reports.getFirst(), waits, false).ifPresent(findings::add);
-    longWaits(reports.getFirst(), waits, true).ifPresent(findings::add);
+    Set<String> explained = held.stream().map(it -> label(it, "type")).collect(Collectors.toSet());
+    List<Metrics.Sample> others =
+        waits.stream().filter(it -> !explained.contains(label(it, "type"))).toList();
+    longWaits(reports.getFirst(), others, false).ifPresent(findings::add);
+    longWaits(reports.getFirst(), others, true).ifPresent(findings::add);
     return findings;
   }
 
@@ -103,7 +108,7 @@ final class OverloadFindings {
         true,
         "%s does not answer, and has all slots of the type %s that it can get%s; waiting tasks: %d"
             .formatted(
-                INVISIBLE.matcher(held.labels().getOrDefault("host", "")).replaceAll("?"),
+                Partner.describe(label(held, "host"), label(held, "connection")),
                 name(held, "type"),
                 inNamespace(report),
                 (long) held.value()),
@@ -169,10 +174,14 @@ final class OverloadFindings {
 
   /** Quotes a label, which users have chosen. */
   private static String name(Metrics.Sample sample, String label) {
-    String name = INVISIBLE.matcher(sample.labels().getOrDefault(label, "")).replaceAll("?");
+    String name = label(sample, label);
     return name.codePointCount(0, name.length()) <= NAME_LENGTH_MAX
         ? "'" + name + "'"
         : "'" + name.substring(0, name.offsetByCodePoints(0, NAME_LENGTH_MAX)) + "...'";
+  }
+
+  private static String label(Metrics.Sample sample, String label) {
+    return INVISIBLE.matcher(sample.labels().getOrDefault(label, "")).replaceAll("?");
   }
 
   private static String age(Metrics.Sample seconds) {

@@ -85,7 +85,8 @@ final class TaskGauges {
           .forEach(
               it ->
                   tasks.merge(
-                      Tags.of(Metrics.TYPE, it.partner().type(), "host", it.text()),
+                      Tags.of(Metrics.TYPE, it.partner().type(), "host", it.host())
+                          .and("connection", it.partner().connection()),
                       it.waiting(),
                       Integer::sum));
     }

@@ -49,6 +49,19 @@ final class HttpContentTest {
   }
 
   @ParameterizedTest
+  @CsvSource({"'', ', and no charset is declared'", "; charset=utf-8, ''"})
+  void shouldSayThatJsonIsNotUtf8(String charset, String end) {
+    // given
+    byte[] latin1 = {'"', 'Z', 'o', (byte) 0xeb, '"'};
+    server.answer(new Answer(200, Map.of("Content-Type", "application/json" + charset), latin1));
+
+    // then
+    assertEquals(
+        "the body contains bytes that are not UTF-8" + end,
+        server.complete("http.get", Map.of()).get("body_error"));
+  }
+
+  @ParameterizedTest
   @ValueSource(strings = {"gzip", "deflate", "deflate, GZIP", "identity"})
   void shouldUnpackAResponse(String codings) throws IOException {
     // given

@@ -13,6 +13,8 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class OverloadFindingsTest {
 
@@ -39,18 +41,33 @@ final class OverloadFindingsTest {
     assertTrue(findings.getFirst().problem());
   }
 
-  @Test
-  void shouldNameAHostThatDoesNotAnswerOnce() {
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          crm.test | `` | the host 'crm.test'
+          secret:80 | `` | the host 'secret:80'
+          secret:hook | `` | the host in the secret 'hook'
+          crm.test | crm | the host 'crm.test' of the connection 'crm'
+          secret:hook | crm | the connection 'crm'
+          """)
+  void shouldNameASilentHostOnceAndNotAskForWorkers(String host, String connection, String text) {
     // given
-    String held = "distric_tasks_held{host=\"the host 'crm.test'\",type=\"http.post\"} ";
+    String held =
+        "distric_tasks_held{connection=\"%s\",host=\"%s\",type=\"http.post\"} "
+            .formatted(connection, host);
 
     // when
-    List<Finding> findings = findings(held + 500, held + 514);
+    List<Finding> findings =
+        findings(held + 500, WAIT.formatted(false, "http.post", 90) + held + 514);
 
     // then
     assertEquals(
         List.of(
-            "the host 'crm.test' does not answer, and has all slots of the type 'http.post' that it"
+            text
+                + " does not answer, and has all slots of the type 'http.post' that it"
                 + " can get; waiting tasks: 514"),
         texts(findings));
     assertTrue(findings.getFirst().problem());

@@ -53,9 +53,9 @@ public final class PartnerUses implements StatePart<PartnerUses.Answered> {
   /**
    * A silent partner that gets no more slots.
    *
-   * @param text see {@link Partner#describe}
+   * @param host see {@link Partner#host}
    */
-  public record Held(Partner partner, String text, int running, int waiting) {}
+  public record Held(Partner partner, String host, int running, int waiting) {}
 
   /** Creates the counts of a partition that has the {@link PartnerValues}. */
   public PartnerUses(Supplier<Map<String, byte[]>> values) {
@@ -89,7 +89,7 @@ public final class PartnerUses implements StatePart<PartnerUses.Answered> {
         held.add(
             new Held(
                 partner,
-                partner.describe(connection -> PartnerValues.host(connection, values.get())),
+                partner.host(connection -> PartnerValues.host(connection, values.get())),
                 running.getOrDefault(partner, 0),
                 waiting.getOrDefault(partner, 0)));
       }
@@ -104,7 +104,7 @@ public final class PartnerUses implements StatePart<PartnerUses.Answered> {
       reasons.put(
           it.partner,
           "its turn: "
-              + it.text
+              + Partner.describe(it.host, it.partner.connection())
               + " has not answered "
               + it.running
               + " running tasks, and the remaining slots are kept for other hosts");

@@ -4,6 +4,7 @@ import io.distric.command.Batch;
 import io.distric.command.Pause;
 import io.distric.command.PauseMark;
 import io.distric.workflow.plan.PlanNode;
+import io.distric.workflow.state.effects.Effect;
 import io.distric.workflow.state.instance.InstanceState;
 import io.distric.workflow.state.instance.StartRule;
 import io.distric.workflow.state.steps.NestedRuns;
@@ -58,13 +59,24 @@ public final class WaitingFor {
           : "the end of a pause";
     }
     return switch (task.stage()) {
-      case WAITING -> "the next attempt at " + time(task.mark());
+      case WAITING -> attempt(instance, node, task.mark());
       case PAUSED -> pause((PlanNode.Wait) node.work(), task.mark());
       case NESTED -> nested(instance, node, task);
 
       case READY -> limits.of(instance.header, node, task);
       case RUNNING, COMPLETED, FAILED, CANCELLED, SKIPPED, RESET -> null;
     };
+  }
+
+  private static String attempt(InstanceState instance, PlanNode node, long at) {
+    Effect undone = instance.effects == null ? null : instance.effects.lastUndone(node.id());
+    return undone != null && undone.request().activeUntil() == at
+        ? "the time limit of '"
+            + undone.step()
+            + "' at "
+            + time(at)
+            + ", as its request may still take effect"
+        : "the next attempt at " + time(at);
   }
 
   private static @Nullable String nested(InstanceState instance, PlanNode node, TaskState task) {

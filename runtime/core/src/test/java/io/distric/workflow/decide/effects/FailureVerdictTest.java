@@ -1,6 +1,8 @@
 package io.distric.workflow.decide.effects;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.command.Command;
 import io.distric.command.Entry.Delivery;
@@ -11,6 +13,8 @@ import io.distric.workflow.TestWorld;
 import io.distric.workflow.outcome.Applied;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -90,6 +94,25 @@ final class FailureVerdictTest {
     // then
     String error = String.valueOf(EngineRig.finished(ended).error());
     assertEquals(advises, error.contains("fail_if: false"), error);
+  }
+
+  @Test
+  void shouldNameTheCauseInsteadOfQuotingABodyThatIsNoText() {
+    // given
+    String flow = "workflow main { steps { task pay: http.post { url: \"https://bank.test\" } } }";
+    EngineRig rig = new TestWorld(flow).rig;
+    String result =
+        """
+        {"status":200,"body_error":"not UTF-8","body":{"response_bytes":"Ivwi"}}\
+        """;
+
+    // when
+    Applied ended = rig.complete(EngineRig.only(rig.start("main", "{}")), result);
+
+    // then
+    String message = Objects.requireNonNull(EngineRig.finished(ended).error()).message();
+    assertTrue(message.contains("cannot be read as JSON: not UTF-8"), message);
+    assertFalse(message.contains("Ivwi"), message);
   }
 
   private static String order(String defaults, String options) {
