@@ -56,10 +56,11 @@ final class WorkerLossTest {
   @Test
   void shouldStartTheTasksOfAKilledWorkerElsewhere() throws Exception {
     // given
-    LocalWorker killed = LocalWorker.start("w1", coordinators, SLOTS, String.valueOf(TASKS));
+    // The host of the calls does not answer, so it gets only nine tenths of the slots.
+    LocalWorker killed = LocalWorker.start("w1", coordinators, SLOTS, String.valueOf(TASKS * 7 / 6));
     submit(TASKS);
     int more = TASKS + 10;
-    try (var _ = LocalWorker.start("w2", coordinators, SLOTS, String.valueOf(more));
+    try (var _ = LocalWorker.start("w2", coordinators, SLOTS, String.valueOf(more + 9));
         var _ = LocalWorker.start("w3", coordinators, SLOTS, String.valueOf(more))) {
       // Neither of them has enough slots for these tasks.
       submit(more + 10);
@@ -82,7 +83,7 @@ final class WorkerLossTest {
   @Test
   void shouldNotCountTheAttemptsOfAWorkerThatStops() throws Exception {
     // given
-    LocalWorker stopped = LocalWorker.start("w1", coordinators, SLOTS, "20");
+    LocalWorker stopped = LocalWorker.start("w1", coordinators, SLOTS, "23");
     submit(20);
     try (var _ = LocalWorker.start("w2", coordinators, SLOTS, "40")) {
       submit(10);
