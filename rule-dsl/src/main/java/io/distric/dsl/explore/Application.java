@@ -22,10 +22,12 @@ import io.distric.dsl.testing.WorkflowTrials.StepRun;
 import io.distric.dsl.value.Value;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** The declarations of a model, by their names. */
@@ -36,6 +38,7 @@ final class Application {
   private final Map<String, Rule> rules = new HashMap<>();
   private final Map<String, Workflow> workflows = new HashMap<>();
   private final Map<String, Step.Wait> waits = new HashMap<>();
+  private final Set<String> detached = new HashSet<>();
 
   Application(Model model) {
     this.model = model;
@@ -46,6 +49,8 @@ final class Application {
       for (Step step : workflow.allSteps()) {
         if (step instanceof Step.Wait wait && wait.signal().isPresent()) {
           waits.put(workflow.id() + "." + wait.id(), wait);
+        } else if (step instanceof Step.Detached start) {
+          detached.add(start.workflow());
         }
       }
     }
@@ -65,6 +70,11 @@ final class Application {
 
   Optional<Workflow> workflow(String id) {
     return Optional.ofNullable(workflows.get(id));
+  }
+
+  /** Returns whether a step starts a workflow with {@code detached}. */
+  boolean isDetached(String workflow) {
+    return detached.contains(workflow);
   }
 
   /** Returns the rules that have started, signalled or cancelled a workflow for a message. */

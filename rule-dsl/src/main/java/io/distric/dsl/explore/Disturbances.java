@@ -3,11 +3,11 @@ package io.distric.dsl.explore;
 import io.distric.dsl.ast.Effect;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Sender;
-import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.TaskError;
 import io.distric.dsl.ast.Test;
 import io.distric.dsl.ast.Test.Expectation;
 import io.distric.dsl.explore.Experiment.Change;
+import io.distric.dsl.explore.Experiment.Trouble;
 import io.distric.dsl.explore.Story.Beat;
 import io.distric.dsl.match.Matches;
 import io.distric.dsl.source.Span;
@@ -29,7 +29,6 @@ import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /** Derives the experiments with one more disturbance from a story. Confined to one thread. */
 final class Disturbances {
@@ -115,13 +114,7 @@ final class Disturbances {
 
   private List<Experiment> derive() {
     List<Beat> beats = reach.limited(distinctBeats(), MESSAGES_MAX, "messages of a story");
-    List<String> tasks =
-        played.effects().calls().stream()
-            .filter(it -> it.source() == Call.Source.MOCK)
-            .map(Call::task)
-            .distinct()
-            .toList()
-            .reversed();
+    List<String> tasks = played.mockedTasks().reversed();
     // An invalid copy can pass a guard that stops an equal one.
     Predicate<Beat> isCopy =
         it -> parent.change() instanceof Change.Repeated repeated && repeated.copy() == it.id();
@@ -169,13 +162,7 @@ final class Disturbances {
   }
 
   private void add(Story disturbed, Story reference, Change change, String sentence) {
-    all.add(
-        new Experiment(
-            stage,
-            disturbed,
-            reference,
-            change,
-            Stream.concat(parent.sentences().stream(), Stream.of(sentence)).toList()));
+    all.add(parent.then(disturbed, reference, change, sentence));
   }
 
   private void retry(Run run) {
@@ -188,11 +175,11 @@ final class Disturbances {
   }
 
   private void cancel(Run run) {
-    if (run.child() && !isDetached(run.workflow())) {
+    if (run.child() && !application.isDetached(run.workflow())) {
       return;
     }
     Change change =
-        new Change.Other("give the earlier tasks an undo, or keep their effects with 'commit'");
+        new Change.Other(Trouble.CANCELLATION, "give the earlier tasks an undo, or keep their effects with 'commit'");
     String sentence = "An operator cancels '%s'.".formatted(run.workflow());
     List<Long> times =
         run.steps().stream()
@@ -205,12 +192,6 @@ final class Disturbances {
     }
   }
 
-  private boolean isDetached(String workflow) {
-    return application.model().workflows().stream()
-        .flatMap(it -> it.allSteps().stream())
-        .anyMatch(it -> it instanceof Step.Detached start && start.workflow().equals(workflow));
-  }
-
   private static Test.Given operation(boolean retries, Run run) {
     return Test.Given.of(
         new Test.Direct.Operation(
@@ -219,7 +200,7 @@ final class Disturbances {
             run.key().map(Value.Text::new).map(LiteralValues::expression)));
   }
 
-  private static long wholeSeconds(long millis) {
+  static long wholeSeconds(long millis) {
     return millis - millis % SECOND;
   }
 
@@ -296,7 +277,7 @@ final class Disturbances {
                         new Test.Mock(
                             wait, new Test.Answer.Fault(TaskError.TIMEOUT.code()), Span.NONE)),
                     new Change.Other(
-                        "let the workflow end, or undo its effects, when this wait times out"),
+Trouble.SILENCE, "let the workflow end, or undo its effects, when this wait times out"),
                     "Nobody answers the wait '%s'.".formatted(wait)));
   }
 
@@ -331,7 +312,7 @@ final class Disturbances {
     add(
         absent,
         new Change.Other(
-            "let the workflow end, or undo its effects, when the wait for this message times out"),
+Trouble.SILENCE, "let the workflow end, or undo its effects, when the wait for this message times out"),
         name(beat) + " never comes.");
     Change change =
         new Change.Other(

@@ -3,6 +3,7 @@ package io.distric.dsl.explore;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A disturbed story, and the story with which the checks compare it.
@@ -32,7 +33,54 @@ record Experiment(
     record Unavailable(String task, int call) implements Change {}
 
     /** A disturbance for which no check needs the reference. */
-    record Other(String advice) implements Change {}
+    record Other(Trouble trouble, String advice) implements Change {
+      Other(String advice) {
+        this(Trouble.REST, advice);
+      }
+    }
+  }
+
+  /** The kinds of disturbances. Those that a reader understands most easily come first. */
+  enum Trouble {
+    /** A message or a signal never comes. */
+    SILENCE,
+    REFUSAL,
+    OUTAGE,
+    /** A task has its effect, but fails. */
+    DOUBT,
+    CANCELLATION,
+    REST
+  }
+
+  /** Returns the story of a test as it is written. */
+  static Experiment written(Stage stage) {
+    return new Experiment(
+        stage,
+        stage.written(),
+        stage.written(),
+        new Change.Other("correct the condition"),
+        List.of());
+  }
+
+  /** Returns an experiment with one more disturbance. */
+  Experiment then(Story disturbed, Story compared, Change last, String sentence) {
+    return new Experiment(
+        stage,
+        disturbed,
+        compared,
+        last,
+        Stream.concat(sentences.stream(), Stream.of(sentence)).toList());
+  }
+
+  Trouble trouble() {
+    return change instanceof Change.Other other ? other.trouble : Trouble.REST;
+  }
+
+  /**
+   * Returns whether sound partners can cause the story. The author answers for those of the test.
+   */
+  boolean isPossible() {
+    return !played().refusesBookedKey() || stage.play(stage.written()).refusesBookedKey();
   }
 
   Played played() {

@@ -13,6 +13,7 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
@@ -20,17 +21,6 @@ import java.util.function.Predicate;
 
 /** Plays tests with each single disturbance, and then with pairs. Confined to one thread. */
 public final class Explorer {
-
-  /**
-   * Tests without {@code at} begin at this time if they pass then, so that each day gives one
-   * result.
-   */
-  private static final Instant FIXED_TIME = Instant.parse("2030-01-15T12:00:00Z");
-
-  /**
-   * Long stories use up the limit of stories sooner: this many steps of the engine count as one.
-   */
-  private static final int STEPS_PER_STORY = 30;
 
   /**
    * Maximum number of stories that get a second disturbance. All their experiments are in memory.
@@ -52,6 +42,13 @@ public final class Explorer {
    */
   public record Limits(int disturbances, int stories) {
     public static final Limits STANDARD = new Limits(2, 5000);
+
+    /** Long stories use up the limit sooner: this many steps of the engine count as one. */
+    private static final int STEPS_PER_STORY = 30;
+
+    boolean isReached(int played, long steps) {
+      return Math.max(played, steps / STEPS_PER_STORY) >= stories;
+    }
   }
 
   /** Prepares one search. The consumer gets the number of stories after each one. */
@@ -76,22 +73,12 @@ public final class Explorer {
     stages.forEach(repetitions::learn);
     stages.removeIf(it -> !selected.test(it.test()));
     Findings findings = new Findings(new Checks(application, repetitions), runner, reach, today);
-    List<Experiment> written =
-        stages.stream()
-            .map(
-                it ->
-                    new Experiment(
-                        it,
-                        it.written(),
-                        it.written(),
-                        new Change.Other("correct the condition"),
-                        List.of()))
-            .toList();
+    List<Experiment> written = stages.stream().map(Experiment::written).toList();
     written.forEach(findings::judge);
     if (stages.stream()
         .flatMap(it -> it.test().givens().stream())
         .anyMatch(it -> it.direct().orElse(null) instanceof Test.Direct.Start)) {
-      reach.noteLimit("direct starts were not repeated, and got no invalid inputs");
+      reach.noteLimit("the checks have not repeated direct starts, nor given them invalid inputs");
     }
     // Stories that take the same course after the same kind of disturbance would give similar
     // pairs.
@@ -140,8 +127,7 @@ public final class Explorer {
     for (TestOutcome outcome : outcomes) {
       Test test = outcome.test();
       if (outcome.passed()) {
-        boolean isTimeless = test.at().isEmpty() && runner.passes(test, FIXED_TIME);
-        stages.add(new Stage(runner, test, isTimeless ? FIXED_TIME : today, reach));
+        stages.add(Stage.of(runner, outcome, today, reach, /* stepsOfRetries= */ 0));
       } else {
         reach.noteLimit("the test \"" + test.name() + "\" fails, and was not explored");
       }
@@ -170,10 +156,10 @@ public final class Explorer {
               : turns.remove();
       if (turn.rest.hasNext()) {
         long before = reach.work();
-        if (Math.max(stories, before / STEPS_PER_STORY) >= limits.stories) {
+        if (limits.isReached(stories, before)) {
           return false;
         }
-        judge.accept(turn.rest.next());
+        Optional.of(turn.rest.next()).filter(Experiment::isPossible).ifPresent(judge);
         progress.accept(++stories);
         turns.add(new Turn(turn.rest, turn.work + reach.work() - before, stories));
       }

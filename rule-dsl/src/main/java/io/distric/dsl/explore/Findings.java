@@ -5,7 +5,6 @@ import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Test;
 import io.distric.dsl.ast.Test.Check;
 import io.distric.dsl.ast.Test.Expectation;
-import io.distric.dsl.expand.SubExpressions;
 import io.distric.dsl.explore.Exploration.Finding;
 import io.distric.dsl.source.Span;
 import io.distric.dsl.testing.TestRunner;
@@ -168,7 +167,7 @@ final class Findings {
                         it.cause().equals(whole.harm.cause())
                             && it.sentence().equals(whole.harm.sentence()))
                 .map(it -> new Candidate(shorter, it))
-                .filter(it -> it.unknown <= whole.unknown && keepsItsReason(it))
+                .filter(it -> it.unknown <= whole.unknown && shorter.isPossible() && keepsItsReason(it))
                 .findFirst()
                 .orElse(best);
       }
@@ -194,8 +193,7 @@ final class Findings {
     String name = unusedName(harm.cause().check() + " " + harm.subject().names().getFirst());
     List<Test.Given> givens = candidate.experiment.played().story().givens();
     List<Test.Mock> mocks = mocks(candidate.experiment, harm);
-    Optional<Instant> fixed = Optional.of(stage.begin());
-    return Stream.of(dependsOnTime(stage.test()) ? fixed : stage.test().at(), fixed)
+    return stage.beginnings().stream()
         .map(
             at ->
                 new Test(
@@ -245,16 +243,6 @@ final class Findings {
       name = wanted + " " + i;
     }
     return name;
-  }
-
-  /** A schedule, or a function in a message, has given times that the story has as constants. */
-  private static boolean dependsOnTime(Test test) {
-    return test.givens().stream()
-        .anyMatch(
-            it ->
-                it.direct().orElse(null) instanceof Test.Direct.Scheduled
-                    || SubExpressions.deep(it.message()).stream()
-                        .anyMatch(Expr.Call.class::isInstance));
   }
 
   private static String story(Candidate candidate) {

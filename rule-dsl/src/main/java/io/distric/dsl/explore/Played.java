@@ -6,8 +6,10 @@ import io.distric.dsl.testing.StoryEffects;
 import io.distric.dsl.testing.WorkflowTrials.Call;
 import io.distric.dsl.testing.WorkflowTrials.Run;
 import io.distric.dsl.testing.WorkflowTrials.StepRun;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** A story and its events. */
@@ -52,6 +54,29 @@ record Played(Story story, Playback playback) {
             .filter(it -> it.workflow().equals(workflow))
             .filter(it -> ending == Test.Ending.STARTED || it.ending() == ending)
             .count();
+  }
+
+  /** Returns whether a partner refuses a request that it has already carried out. */
+  boolean refusesBookedKey() {
+    Set<List<String>> booked = new HashSet<>();
+    for (Call call : effects().calls()) {
+      List<String> key = List.of(call.task(), call.key());
+      if (call.acted()) {
+        booked.add(key);
+      } else if (booked.contains(key) && call.error().filter(TaskDisturbances::refuses).isPresent()) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Returns the tasks that have got an answer from a mock, in the order of their first calls. */
+  List<String> mockedTasks() {
+    return effects().calls().stream()
+        .filter(it -> it.source() == Call.Source.MOCK)
+        .map(Call::task)
+        .distinct()
+        .toList();
   }
 
   /** Returns a value that is equal for stories with the same endings, steps and calls. */

@@ -1,8 +1,11 @@
 package io.distric.dsl.explore;
 
 import io.distric.dsl.ast.Comments;
+import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Test;
+import io.distric.dsl.expand.SubExpressions;
 import io.distric.dsl.testing.Playback;
+import io.distric.dsl.testing.TestOutcome;
 import io.distric.dsl.testing.TestRunner;
 import io.distric.dsl.testing.Variations;
 import io.distric.dsl.testing.WorkflowTrials.Call;
@@ -20,6 +23,12 @@ final class Stage {
 
   /** Maximum number of steps of the engine after one message. */
   static final int STEPS_MAX = 2000;
+
+  /**
+   * Tests without {@code at} begin at this time unless they then fail, so that each day gives one
+   * result.
+   */
+  private static final Instant FIXED_TIME = Instant.parse("2030-01-15T12:00:00Z");
 
   /** A derived story may take this many steps more than twice those of its test. */
   private static final int STEPS_ADDED = 150;
@@ -39,7 +48,7 @@ final class Stage {
   private final Story written;
   private final SequencedMap<Story, Played> kept = new LinkedHashMap<>();
 
-  Stage(TestRunner runner, Test test, Instant today, Reach reach) {
+  private Stage(TestRunner runner, Test test, Instant today, Reach reach, int stepsOfRetries) {
     this.runner = runner;
     this.test = test;
     this.begin = test.at().orElse(today);
@@ -49,8 +58,37 @@ final class Stage {
     reach.noteAnswers(plain);
     reach.note(plain);
     this.stepsMax =
-        Math.min(STEPS_MAX, STEPS_ADDED + (plain.isCut() ? 0 : 2 * plain.stepsOfOneMessage()));
+        Math.min(STEPS_MAX, STEPS_ADDED + stepsOfRetries + (plain.isCut() ? 0 : 2 * plain.stepsOfOneMessage()));
     this.written = Story.of(test, plain, begin.toEpochMilli());
+  }
+
+  /**
+   * Prepares a test whose result at the time {@code today} is known.
+   *
+   * @param stepsOfRetries the further steps that a story may take for an outage
+   */
+  static Stage of(
+      TestRunner runner, TestOutcome outcome, Instant today, Reach reach, int stepsOfRetries) {
+    Test test = outcome.test();
+    boolean needsToday =
+        outcome.passed() && test.at().isEmpty() && !runner.passes(test, FIXED_TIME);
+    return new Stage(runner, test, needsToday ? today : FIXED_TIME, reach, stepsOfRetries);
+  }
+
+  /** Returns the values of {@code at} that a printed test can have. The better one is first. */
+  List<Optional<Instant>> beginnings() {
+    Optional<Instant> fixed = Optional.of(begin);
+    return List.of(dependsOnTime() ? fixed : test.at(), fixed);
+  }
+
+  /** A schedule, or a function in a message, has given times that the story has as constants. */
+  private boolean dependsOnTime() {
+    return test.givens().stream()
+        .anyMatch(
+            it ->
+                it.direct().orElse(null) instanceof Test.Direct.Scheduled
+                    || SubExpressions.deep(it.message()).stream()
+                        .anyMatch(Expr.Call.class::isInstance));
   }
 
   Test test() {

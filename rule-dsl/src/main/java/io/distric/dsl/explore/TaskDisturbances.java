@@ -7,10 +7,12 @@ import io.distric.dsl.ast.TaskError;
 import io.distric.dsl.ast.Test;
 import io.distric.dsl.ast.Test.Answer;
 import io.distric.dsl.explore.Experiment.Change;
+import io.distric.dsl.explore.Experiment.Trouble;
 import io.distric.dsl.source.Span;
 import io.distric.dsl.task.FailIf;
 import io.distric.dsl.task.TaskDescriptions;
 import io.distric.dsl.testing.LiteralValues;
+import io.distric.dsl.testing.StoryEffects;
 import io.distric.dsl.testing.TaskFacts;
 import io.distric.dsl.testing.WorkflowTrials.Call;
 import io.distric.dsl.value.Times;
@@ -25,6 +27,9 @@ import java.util.stream.IntStream;
 record TaskDisturbances(Application application, Reach reach, Played played, Receiver receiver) {
 
   private static final int CALLS_MAX = 3;
+
+  /** The code with which a worker refuses a request for a reason of its business. */
+  private static final String OWN_REFUSAL = "refused";
 
   /** Takes each disturbed story. */
   interface Receiver {
@@ -107,8 +112,14 @@ record TaskDisturbances(Application application, Reach reach, Played played, Rec
     return application.task(task).isHttp() ? "http_422" : TaskError.BAD_INPUT.code();
   }
 
+  /** Returns whether an error says that the partner has not carried out a request, and will not. */
+  static boolean refuses(String code) {
+    return code.equals(OWN_REFUSAL) || code.equals(FailIf.REFUSED) || !TaskError.isRetryable(code);
+  }
+
   private static Change failure(String task) {
     return new Change.Other(
+        Trouble.REFUSAL,
         "let the other effects wait for the success of '"
             + task
             + "', or undo them if it fails; keep those that must stay with 'commit'");
@@ -116,11 +127,9 @@ record TaskDisturbances(Application application, Reach reach, Played played, Rec
 
   /** Only the refusal is for one call, because no retry follows it. */
   void fail(String task) {
-    Call last = played.calls(task).getLast();
-    if (last.result() == Value.Missing.MISSING) {
+    if (played.calls(task).getLast().result() == Value.Missing.MISSING) {
       return;
     }
-    TaskFacts facts = application.task(task);
     receiver.add(
         with(
             task,
@@ -128,7 +137,13 @@ record TaskDisturbances(Application application, Reach reach, Played played, Rec
                 new Answer.Fault(refusal(task)), Optional.of(1), Optional.empty(), false)),
         failure(task),
         "Task '%s' is refused.".formatted(task));
-    if (!last.acted() || !facts.hasEffect(last.params())) {
+    failAfterEffect(task);
+  }
+
+  void failAfterEffect(String task) {
+    Call last = played.calls(task).getLast();
+    TaskFacts facts = application.task(task);
+    if (last.result() == Value.Missing.MISSING || !last.acted() || !StoryEffects.canChange(facts, last.params())) {
       return;
     }
     List<String> codes = new ArrayList<>();
@@ -144,6 +159,7 @@ record TaskDisturbances(Application application, Reach reach, Played played, Rec
               new Answer.Detailed(
                   new Answer.Fault(code), Optional.empty(), Optional.of(true), false)),
           new Change.Other(
+              Trouble.DOUBT,
               "treat a failure of '%s' as a possible effect: undo it, or test its effect_stands%s"
                   .formatted(
                       task,
@@ -151,6 +167,25 @@ record TaskDisturbances(Application application, Reach reach, Played played, Rec
                           ? ""
                           : "; set strict_effects: true")),
           "Task '%s' has its effect, but fails with %s.".formatted(task, code));
+    }
+  }
+
+  /** Lets each call of a task fail without an effect. Only the table of outcomes tries this. */
+  void failAlways(String task) {
+    TaskFacts facts = application.task(task);
+    if (played.calls(task).getLast().result() == Value.Missing.MISSING) {
+      return;
+    }
+    receiver.add(
+        with(task, new Answer.Fault(facts.isHttp() ? refusal(task) : OWN_REFUSAL)),
+        failure(task),
+        (played.calls(task).size() > 1 ? "Each call of task '%s' is refused." : "Task '%s' is refused.")
+            .formatted(task));
+    if (connects(facts)) {
+      receiver.add(
+          with(task, new Answer.Fault(temporaryError(facts))),
+          new Change.Other(Trouble.OUTAGE, "let the workflow wait for the end of the outage"),
+          "The service of task '%s' is down until the retries end.".formatted(task));
     }
   }
 

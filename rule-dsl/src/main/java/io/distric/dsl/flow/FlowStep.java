@@ -1,7 +1,6 @@
 package io.distric.dsl.flow;
 
 import io.distric.dsl.ast.Expr;
-import io.distric.dsl.ast.Options;
 import io.distric.dsl.ast.Step;
 import io.distric.dsl.expand.ReadPaths;
 import io.distric.dsl.expand.WorkflowConstants;
@@ -101,8 +100,7 @@ final class FlowStep {
   }
 
   static boolean hasEffect(Step.Task task) {
-    return TaskTraits.effect(task.type()) != TaskTraits.Effect.NONE
-        && !task.options().isSet(Options.READ_ONLY);
+    return !TaskTraits.onlyReads(task.type(), task.options());
   }
 
   boolean contains(FlowStep other) {

@@ -1,5 +1,6 @@
 package io.distric.dsl.task;
 
+import io.distric.dsl.ast.Options;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -65,6 +66,14 @@ public final class TaskTraits {
   /** Returns the effect of the built-in task of a type. */
   public static Effect effect(String type) {
     return BY_TYPE.getOrDefault(type, OF_USERS).effect;
+  }
+
+  /**
+   * Returns whether the engine records no effect for a task without an undo. It does not look at
+   * the parameters.
+   */
+  public static boolean onlyReads(String type, Options options) {
+    return effect(type) == Effect.NONE || options.isSet(Options.READ_ONLY);
   }
 
   /** Returns the first engine level with the built-in task of a type; 0 if there is none. */

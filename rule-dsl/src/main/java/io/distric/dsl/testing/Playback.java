@@ -14,6 +14,7 @@ import java.util.Set;
  * The events of one variation of a test.
  *
  * @param messages one for each {@code given} and repetition; fewer if the test has a fault
+ * @param dropped see {@link WorkflowTrials.Story#dropped}
  * @param violations the failure of each {@code always} that is not true
  * @param usedMocks the mocks whose targets have been asked for, compared by identity
  * @param unknown the workflows whose instances lack a mock or were cut, and those that they can
@@ -26,6 +27,7 @@ public record Playback(
     List<Message> messages,
     List<Run> runs,
     StoryEffects effects,
+    List<String> dropped,
     Map<Expectation.Always, Failure> violations,
     Set<Test.Mock> usedMocks,
     Set<String> unknown,

@@ -28,8 +28,6 @@ public record TaskFacts(
     List<Expr.Entry> params,
     Options options) {
 
-  private static final Set<String> READING_METHODS = Set.of("get", "head", "options");
-
   /** Returns all tasks of a model, by their {@link #name}. */
   public static Map<String, TaskFacts> of(Model model) {
     List<TaskFacts> all = new ArrayList<>();
@@ -71,22 +69,14 @@ public record TaskFacts(
     return TaskConnection.isSupportedBy(type) || type.equals("notify.webhook");
   }
 
-  /** Returns whether a call can change something outside of its instance. */
-  public boolean hasEffect(Value sent) {
-    return owner.undo().isPresent()
-        || !(type.startsWith("core.")
-            || options.isSet(Options.READ_ONLY)
-            || TaskTraits.effect(type) == TaskTraits.Effect.NONE
-            || READING_METHODS.contains(method(sent)));
-  }
-
   /** Returns whether a call sets a state, so that an equal call right after it changes nothing. */
   public boolean isIdempotent(Value sent) {
     return TaskTraits.effect(type) == TaskTraits.Effect.SETS
         || Set.of("put", "delete").contains(method(sent));
   }
 
-  private String method(Value sent) {
+  /** Returns the HTTP method of a call in lower case; empty for other tasks. */
+  String method(Value sent) {
     if (type.equals("http.request")
         && sent instanceof Value.Fields(var fields)
         && fields.get("method") instanceof Value.Text(String method)) {

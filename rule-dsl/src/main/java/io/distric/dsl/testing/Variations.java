@@ -64,6 +64,7 @@ public final class Variations {
         messages,
         story.runs(),
         conditions.effects(),
+        story.story().dropped(),
         violations,
         script.usedMocks(),
         unknown,

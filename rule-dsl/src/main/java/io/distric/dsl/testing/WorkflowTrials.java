@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.LongFunction;
 
 /**
@@ -167,12 +168,19 @@ public interface WorkflowTrials {
    * @param notes a sentence for each signal that no instance has got, and each fault of a condition
    * @param refusals the starts and signals that had no effect
    * @param warnings a sentence for each lost signal and each difference from a node
+   * @param dropped the workflow of each start that {@code once} has skipped although its input is
+   *     new
    */
-  record Story(List<Run> runs, List<String> notes, List<Refusal> refusals, List<String> warnings) {
+  record Story(
+      List<Run> runs,
+      List<String> notes,
+      List<Refusal> refusals,
+      List<String> warnings,
+      List<String> dropped) {
 
     /** A story without warnings. */
     public Story(List<Run> runs, List<String> notes, List<Refusal> refusals) {
-      this(runs, notes, refusals, List.of());
+      this(runs, notes, refusals, List.of(), List.of());
     }
 
     /** A story without refusals. */
@@ -202,6 +210,7 @@ public interface WorkflowTrials {
    * @param states what the instance shows of itself from each time on; a text says why they could
    *     not be computed
    * @param key its business key
+   * @param recorded the effects that stand at the end of the test, as the engine sees them
    */
   record Run(
       int message,
@@ -213,11 +222,30 @@ public interface WorkflowTrials {
       Trial trial,
       List<StepRun> steps,
       List<Request> requests,
-      NavigableMap<Long, Value> states) {
+      NavigableMap<Long, Value> states,
+      Recorded recorded) {
 
     /** Returns the final status; {@code OPEN} also if the instance could not go on. */
     public Test.Ending ending() {
       return trial instanceof Trial.Ended ended ? ended.ending() : Test.Ending.OPEN;
+    }
+  }
+
+  /**
+   * The standing effects of an instance and its children in the record of the engine, by their
+   * idempotency keys. An operator sees this list. {@link StoryEffects} has the truth.
+   *
+   * @param certain the effects whose tasks have a result
+   * @param doubtful the effects that are only possible, or whose undo has failed
+   * @param isComplete false if the engine has only counted some effects, or has no record
+   */
+  record Recorded(Set<String> certain, Set<String> doubtful, boolean isComplete) {
+
+    public static final Recorded UNKNOWN = new Recorded(Set.of(), Set.of(), false);
+
+    /** Returns whether the engine is sure that no effect with a key stands. */
+    public boolean rulesOut(String key) {
+      return isComplete && !certain.contains(key) && !doubtful.contains(key);
     }
   }
 
@@ -229,7 +257,7 @@ public interface WorkflowTrials {
    * @param labels the labels of the task's {@code locality}
    * @param attempts the times in which a worker has run the task
    * @param place the element or round that contains it, such as {@code each[3].}; or empty
-   * @param failed whether it has failed without a further attempt
+   * @param signal the signal that has ended a wait
    */
   record StepRun(
       String workflow,
@@ -240,7 +268,21 @@ public interface WorkflowTrials {
       List<Attempt> attempts,
       String place,
       List<Call> calls,
-      boolean failed) {
+      Stage stage,
+      Optional<String> signal) {
+
+    /** The state of a run at the end of the test. */
+    public enum Stage {
+      /** It waits or runs, or was interrupted. */
+      OPEN,
+      COMPLETED,
+      FAILED
+    }
+
+    /** Returns whether it has failed without a further attempt. */
+    public boolean failed() {
+      return stage == Stage.FAILED;
+    }
 
     /** Returns {@code WORKFLOW.STEP}. */
     public String name() {
@@ -256,6 +298,7 @@ public interface WorkflowTrials {
    * @param key its idempotency key
    * @param acted whether the other system has done the work, whatever it has answered
    * @param result missing unless the engine has got a result
+   * @param error the exact code with which its mock fails
    */
   record Call(
       String task,
@@ -265,7 +308,8 @@ public interface WorkflowTrials {
       Value params,
       Source source,
       boolean acted,
-      Value result) {
+      Value result,
+      Optional<String> error) {
 
     /** The origin of the answer. */
     public enum Source {

@@ -34,7 +34,7 @@ final class TestRunnerTest {
                               new WorkflowTrials.Trial.Refused("workflows cannot run here"),
                               List.of(),
                               List.of(),
-                              new TreeMap<>()))
+                              new TreeMap<>(), WorkflowTrials.Recorded.UNKNOWN))
                   .toList(),
               List.of());
 

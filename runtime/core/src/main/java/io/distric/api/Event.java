@@ -162,6 +162,7 @@ public sealed interface Event {
    * @param result result of a completed task as JSON, else null
    * @param error failure of the attempt, or null
    * @param fields fields of the instance, such as its client. The journal does not store them
+   * @param signal the signal that has ended a wait, or empty. The journal does not store it
    */
   record TaskChanged(
       long time,
@@ -175,7 +176,8 @@ public sealed interface Event {
       @Nullable String worker,
       byte @Nullable [] result,
       @Nullable Failure error,
-      TaggedFields fields)
+      TaggedFields fields,
+      String signal)
       implements Event {}
 
   /**

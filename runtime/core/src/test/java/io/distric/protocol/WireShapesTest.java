@@ -236,7 +236,7 @@ final class WireShapesTest {
                 null,
                 null,
                 new Failure("c", "d"),
-                TaggedFields.NONE)));
+                TaggedFields.NONE, "")));
   }
 
   @Test

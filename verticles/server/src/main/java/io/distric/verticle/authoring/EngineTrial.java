@@ -3,6 +3,7 @@ package io.distric.verticle.authoring;
 import io.distric.api.Event;
 import io.distric.api.InstanceRecord;
 import io.distric.api.ShownState;
+import io.distric.api.StartReceipt;
 import io.distric.catalog.runs.InvalidStartException;
 import io.distric.catalog.runs.MatchedSignals;
 import io.distric.command.Command;
@@ -89,6 +90,7 @@ final class EngineTrial {
   private final List<String> notes = new ArrayList<>();
   private final Set<String> faults = new LinkedHashSet<>();
   private final List<Refusal> refusals = new ArrayList<>();
+  private final List<String> dropped = new ArrayList<>();
   private final LostSignals lost = new LostSignals();
   private long numbers;
   private long calls;
@@ -140,7 +142,10 @@ final class EngineTrial {
                       "it seems to run without end; check its loops and the retries of its tasks",
                       now));
     }
-    runs.values().forEach(run -> run.refuseOpenWaits(engine.lists()::isOpen));
+    for (TrialRun run : runs.values()) {
+      run.refuseOpenWaits(engine.lists()::isOpen);
+      run.instances().noteEffects(engine::find);
+    }
     notes.addAll(faults);
     return new WorkflowTrials.Story(
         runs.values().stream().flatMap(run -> run.results().stream()).toList(),
@@ -149,7 +154,8 @@ final class EngineTrial {
         Stream.concat(
                 lost.sentences(), runs.values().stream().flatMap(run -> run.warnings().stream()))
             .distinct()
-            .toList());
+            .toList(),
+        dropped);
   }
 
   /** Advances the time to what is due next, and applies it. Returns false if nothing is due. */
@@ -366,6 +372,15 @@ final class EngineTrial {
       }
     }
     applied.events().forEach(lost::follow);
+    for (InstanceRecord ended : applied.finished()) {
+      Optional.ofNullable(runs.get(ended.messageId()))
+          .ifPresent(run -> run.instances().noteEffects(ended));
+    }
+    if (applied.outcomes().getFirst() instanceof Outcome.Accepted accepted) {
+      accepted.starts().stream()
+          .filter(StartReceipt::inputDiffers)
+          .forEach(it -> dropped.add(it.workflow()));
+    }
     for (Applied.Fault read : applied.conditionFaults()) {
       faults.add(
           "in the condition of '%s.%s', %s"

@@ -1,12 +1,15 @@
 package io.distric.verticle.authoring;
 
 import io.distric.api.Event;
+import io.distric.api.InstanceRecord;
 import io.distric.api.ShownState;
+import io.distric.api.StandingEffects;
 import io.distric.command.Command;
 import io.distric.command.TaggedFields;
 import io.distric.dsl.ast.Test;
 import io.distric.dsl.task.FailIf;
 import io.distric.dsl.testing.WorkflowTrials;
+import io.distric.dsl.testing.WorkflowTrials.Recorded;
 import io.distric.dsl.testing.WorkflowTrials.Run;
 import io.distric.dsl.testing.WorkflowTrials.Trial;
 import io.distric.dsl.value.Json;
@@ -16,12 +19,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Confined to one thread. Records how an instance in a test and its children end. */
@@ -46,6 +51,7 @@ final class TrialResults {
     final NavigableMap<Long, Value> states = new TreeMap<>();
     @Nullable Trial end;
     Optional<String> key = Optional.empty();
+    Recorded recorded = Recorded.UNKNOWN;
 
     Life(String workflow, long from) {
       this.workflow = workflow;
@@ -152,6 +158,31 @@ final class TrialResults {
         });
   }
 
+  /** Notes the effects in the record of the instance or a child. */
+  void noteEffects(InstanceRecord record) {
+    Life life = lives.get(record.id());
+    StandingEffects effects = StandingEffects.of(record);
+    if (life != null && effects != null) {
+      Map<Boolean, Set<String>> keys =
+          effects.listed().stream()
+              .collect(
+                  Collectors.partitioningBy(
+                      it -> it.certain() && it.undoError().isEmpty(),
+                      Collectors.mapping(StandingEffects.Listed::key, Collectors.toSet())));
+      life.recorded =
+          new Recorded(
+              Objects.requireNonNull(keys.get(true)),
+              Objects.requireNonNull(keys.get(false)),
+              effects.more() == 0
+                  && effects.listed().stream().noneMatch(StandingEffects.Listed::isCounted));
+    }
+  }
+
+  /** Does the same for those that the engine still has: the open ones, and dead letters. */
+  void noteEffects(Function<UUID, Optional<InstanceRecord>> find) {
+    lives.keySet().forEach(id -> find.apply(id).ifPresent(this::noteEffects));
+  }
+
   private static Value value(ShownState state) {
     byte[] json = state.json();
     return json == null ? new Value.Text(String.valueOf(state.error())) : Json.trusted(json);
@@ -185,7 +216,8 @@ final class TrialResults {
             outermost.trial(),
             steps.all(),
             requests,
-            outermost.states));
+            outermost.states,
+            outermost.recorded));
     for (Map.Entry<UUID, Life> child : lives.entrySet().stream().skip(1).toList()) {
       Life life = child.getValue();
       runs.add(
@@ -199,7 +231,8 @@ final class TrialResults {
               life.trial(),
               steps.ofChild(child.getKey(), life.workflow),
               List.of(),
-              life.states));
+              life.states,
+              life.recorded));
     }
     return runs;
   }

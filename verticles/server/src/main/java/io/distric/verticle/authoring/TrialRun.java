@@ -4,13 +4,13 @@ import io.distric.api.Event;
 import io.distric.api.ShownState;
 import io.distric.command.Command;
 import io.distric.dsl.ast.Step;
-import io.distric.dsl.ast.TaskError;
 import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.compile.DecisionEvaluator;
 import io.distric.dsl.expand.SecretCalls;
 import io.distric.dsl.task.FailIf;
 import io.distric.dsl.task.TaskDescription;
 import io.distric.dsl.task.TaskDescriptions;
+import io.distric.dsl.testing.StoryEffects;
 import io.distric.dsl.testing.WorkflowTrials;
 import io.distric.dsl.testing.WorkflowTrials.Answer;
 import io.distric.dsl.testing.WorkflowTrials.Answers;
@@ -274,7 +274,7 @@ final class TrialRun {
     try {
       return Optional.of(report(assignment, now));
     } catch (UntestableException e) {
-      steps.answered(assignment.task(), Call.Source.NONE, false);
+      steps.answered(assignment.task(), Call.Source.NONE, false, Optional.empty());
       refuse(String.valueOf(e.getMessage()), now);
       return Optional.empty();
     }
@@ -342,11 +342,13 @@ final class TrialRun {
 
   /** An attempt that is interrupted before its answer must not leave its error code. */
   private Report delayed(Assignment task, Command report, Answer mock, long now) {
-    boolean acts =
-        !(report instanceof Command.FailTask failure)
-            || TaskError.leavesEffectUnknown(failure.exactCode())
-            || failure.exactCode().equals(Requests.ANSWERED);
-    steps.answered(task.task(), Call.Source.MOCK, mock.effect().orElse(acts));
+    Optional<String> error =
+        report instanceof Command.FailTask failure
+            ? Optional.of(failure.exactCode())
+            : Optional.empty();
+    // A bad result is an answer, although the engine gets it as an error.
+    boolean acts = StoryEffects.acts(mock, error.filter(it -> !it.equals(Requests.ANSWERED)));
+    steps.answered(task.task(), Call.Source.MOCK, acts, error);
     if (mock.effect().isEmpty() && !mock.lost()) {
       steps.assumeEffect(task.task());
     }

@@ -47,7 +47,8 @@ final class TrialSteps {
     final long at;
     final List<Attempt> attempts = new ArrayList<>();
     final List<Call> calls = new ArrayList<>();
-    boolean failed;
+    StepRun.Stage stage = StepRun.Stage.OPEN;
+    Optional<String> signal = Optional.empty();
 
     /** Whether the mock of the last call leaves its effect to {@code fail_if}. */
     boolean isEffectAssumed;
@@ -74,16 +75,23 @@ final class TrialSteps {
           List.copyOf(attempts),
           place,
           List.copyOf(calls),
-          failed);
+          stage,
+          signal);
     }
 
     void follow(Event.TaskChanged event) {
-      failed = event.status() == Status.FAILED;
+      stage =
+          switch (event.status()) {
+            case COMPLETED -> StepRun.Stage.COMPLETED;
+            case FAILED -> StepRun.Stage.FAILED;
+            default -> StepRun.Stage.OPEN;
+          };
+      signal = Optional.of(event.signal()).filter(it -> !it.isEmpty());
       if (isEffectAssumed
           && event.status() != Status.RUNNING
           && event.error() != null
           && event.error().code().equals(FailIf.REFUSED)) {
-        answered(Call.Source.MOCK, false, Value.Missing.MISSING);
+        answered(Call.Source.MOCK, false, Value.Missing.MISSING, Optional.of(FailIf.REFUSED));
       }
       byte[] result = event.result();
       if (event.status() == Status.COMPLETED && !calls.isEmpty()) {
@@ -91,11 +99,12 @@ final class TrialSteps {
         answered(
             last.source(),
             last.acted() || last.source() == Call.Source.BUILT_IN,
-            result == null ? Value.Null.NULL : Json.trusted(result));
+            result == null ? Value.Null.NULL : Json.trusted(result),
+            Optional.empty());
       }
     }
 
-    void answered(Call.Source source, boolean acted, Value result) {
+    void answered(Call.Source source, boolean acted, Value result, Optional<String> error) {
       isEffectAssumed = false;
       Call last = calls.removeLast();
       calls.add(
@@ -107,7 +116,8 @@ final class TrialSteps {
               last.params(),
               source,
               acted,
-              result));
+              result,
+              error));
     }
   }
 
@@ -212,14 +222,15 @@ final class TrialSteps {
               step.params,
               Call.Source.BUILT_IN,
               false,
-              Value.Missing.MISSING));
+              Value.Missing.MISSING,
+              Optional.empty()));
     }
   }
 
   /** Records that the last call of a task needs a mock. */
-  void answered(UUID task, Call.Source source, boolean acted) {
+  void answered(UUID task, Call.Source source, boolean acted, Optional<String> error) {
     Optional.ofNullable(started.get(task))
-        .ifPresent(step -> step.answered(source, acted, Value.Missing.MISSING));
+        .ifPresent(step -> step.answered(source, acted, Value.Missing.MISSING, error));
   }
 
   /** Records that the mock of the last call of a task does not state its effect. */

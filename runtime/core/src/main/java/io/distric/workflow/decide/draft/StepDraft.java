@@ -336,7 +336,8 @@ public final class StepDraft {
             worker == null ? null : worker.worker(),
             result,
             cause,
-            header.fieldsWithRetention());
+            header.fieldsWithRetention(),
+            worker != null && node().work() instanceof PlanNode.Wait ? worker.session() : "");
     if (node().unnamed() == null) {
       instance.decision().events.add(event);
     }

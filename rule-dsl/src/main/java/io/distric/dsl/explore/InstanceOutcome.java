@@ -1,0 +1,258 @@
+package io.distric.dsl.explore;
+
+import io.distric.dsl.ast.Step;
+import io.distric.dsl.ast.Test;
+import io.distric.dsl.ast.Workflow;
+import io.distric.dsl.explore.Outcome.Ending;
+import io.distric.dsl.explore.Outcome.Label;
+import io.distric.dsl.testing.StoryEffects;
+import io.distric.dsl.testing.TaskFacts;
+import io.distric.dsl.testing.WorkflowTrials.Call;
+import io.distric.dsl.testing.WorkflowTrials.Run;
+import io.distric.dsl.testing.WorkflowTrials.StepRun;
+import io.distric.dsl.testing.WorkflowTrials.Trial;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiPredicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Reads the outcome of one instance, with its children, from a played story. Immutable. */
+final class InstanceOutcome {
+
+  /** The number of an element or a round in the place of a step. */
+  private static final Pattern INDEX = Pattern.compile("\\[\\d+]");
+
+  private final Application application;
+  private final StoryEffects effects;
+  private final Run run;
+
+  /** The steps that have started, in written order, by {@code WORKFLOW.STEP}. */
+  private final Map<String, Ran> started = new LinkedHashMap<>();
+
+  /**
+   * A step, its name in the row, and its runs.
+   *
+   * @param caller the step that has started its workflow as a child
+   */
+  private record Ran(Step step, String shown, List<StepRun> runs, Optional<Ran> caller) {
+    boolean has(StepRun.Stage stage) {
+      return runs.stream().anyMatch(it -> it.stage() == stage);
+    }
+  }
+
+  private InstanceOutcome(Application application, Played played, Run run) {
+    this.application = application;
+    this.effects = played.effects();
+    this.run = run;
+    add(
+        application.workflow(run.workflow()).orElseThrow(),
+        Optional.empty(),
+        run.steps().stream()
+            .collect(Collectors.groupingBy(StepRun::name, HashMap::new, Collectors.toList())));
+  }
+
+  /** Returns the instances of a story. A child belongs to its parent, unless it is detached. */
+  static List<InstanceOutcome> all(Application application, Played played) {
+    return played.runs().stream()
+        .filter(it -> !it.child() || application.isDetached(it.workflow()))
+        .filter(it -> application.workflow(it.workflow()).isPresent())
+        .map(it -> new InstanceOutcome(application, played, it))
+        .toList();
+  }
+
+  private void add(Workflow workflow, Optional<Ran> caller, Map<String, List<StepRun>> runs) {
+    String prefix = workflow.id().equals(run.workflow()) ? "" : workflow.id() + ".";
+    for (Step step : workflow.allSteps()) {
+      String name = workflow.id() + "." + step.id();
+      List<StepRun> own = runs.remove(name);
+      if (own != null) {
+        Ran ran = new Ran(step, Outcome.escaped(prefix + step.id()), own, caller);
+        started.put(name, ran);
+        if (step instanceof Step.Child child) {
+          application.workflow(child.workflow()).ifPresent(it -> add(it, Optional.of(ran), runs));
+        }
+      }
+    }
+  }
+
+  Run run() {
+    return run;
+  }
+
+  Outcome outcome() {
+    Map<Label, List<String>> facts = new EnumMap<>(Label.class);
+    Ending ending = ending();
+    if (ending == Ending.UNKNOWN) {
+      put(facts, Label.WITHOUT_MOCK, withoutMock());
+      return new Outcome(run.workflow(), ending, facts);
+    }
+    List<StoryEffects.Dispute> disputes = effects.disputed(steps().toList(), run.recorded());
+    put(facts, Label.UNKNOWN_TO_ENGINE, disputed(disputes, true));
+    put(facts, Label.ASSUMED_BY_ENGINE, disputed(disputes, false));
+    if (ending == Ending.NEEDS_AN_OPERATOR) {
+      facts.put(Label.UNDONE, undone());
+    }
+    // A dead letter shows its effects to an operator, so they need not tell rows apart.
+    if (!isDeadLetter() || facts.containsKey(Label.UNKNOWN_TO_ENGINE)) {
+      put(facts, Label.RECEIVED, signals((ran, name) -> ran.signal().equals(Optional.of(name))));
+      facts.put(Label.IN_EFFECT, inEffect());
+      put(facts, Label.SKIPPED, names(this::isSkipped));
+    }
+    if (ending == Ending.WAITS_FOR_EVER) {
+      put(facts, Label.WAITING_FOR, signals((ran, _) -> waitsWithoutLimit(ran)));
+    }
+    return new Outcome(run.workflow(), ending, facts);
+  }
+
+  private boolean isDeadLetter() {
+    return run.ending() == Test.Ending.FAILED;
+  }
+
+  private Ending ending() {
+    return switch (run.ending()) {
+      case COMPLETED -> Ending.COMPLETED;
+      case COMPENSATED, CANCELLED -> Ending.CALLED_OFF;
+      case FAILED -> hasFailedUndo() ? Ending.UNDO_FAILED : Ending.NEEDS_AN_OPERATOR;
+      case OPEN, STARTED ->
+          run.trial() instanceof Trial.Refused ? Ending.UNKNOWN : Ending.WAITS_FOR_EVER;
+    };
+  }
+
+  private boolean hasFailedUndo() {
+    return run.steps().stream()
+        .anyMatch(it -> it.failed() && !it.calls().isEmpty() && application.task(it.name()).isUndo());
+  }
+
+  private static void put(Map<Label, List<String>> facts, Label label, List<String> names) {
+    if (!names.isEmpty()) {
+      facts.put(label, names);
+    }
+  }
+
+  private Stream<StepRun> steps() {
+    return started.values().stream().flatMap(it -> it.runs.stream());
+  }
+
+  /** Returns the names of the steps of which a run passes a test. */
+  private List<String> names(BiPredicate<Step, StepRun> test) {
+    return started.values().stream()
+        .filter(ran -> ran.runs.stream().anyMatch(it -> test.test(ran.step, it)))
+        .map(Ran::shown)
+        .toList();
+  }
+
+  private List<String> withoutMock() {
+    return names((_, ran) -> ran.calls().stream().anyMatch(it -> it.source() == Call.Source.NONE));
+  }
+
+  private List<String> disputed(List<StoryEffects.Dispute> disputes, boolean stands) {
+    return names((_, ran) -> disputes.contains(new StoryEffects.Dispute(ran, stands)));
+  }
+
+  /** Returns the signals for which a run of their wait passes a test. */
+  private List<String> signals(BiPredicate<StepRun, String> test) {
+    List<String> names = new ArrayList<>();
+    for (Ran ran : started.values()) {
+      if (ran.step instanceof Step.Wait wait) {
+        wait.signals().stream()
+            .filter(name -> ran.runs.stream().anyMatch(it -> test.test(it, name)))
+            .forEach(names::add);
+      }
+    }
+    return names.stream().distinct().map(Outcome::escaped).toList();
+  }
+
+  private List<String> inEffect() {
+    List<String> names = new ArrayList<>();
+    for (Ran ran : started.values()) {
+      List<Long> counts = ran.runs.stream().map(it -> standing(ran.step, it)).toList();
+      if (counts.stream().anyMatch(it -> it > 1)) {
+        names.add(ran.shown + Outcome.TWICE);
+      } else if (counts.contains(1L)) {
+        names.add(ran.shown + (counts.contains(0L) || !isInEachElement(ran) ? Outcome.SOME : ""));
+      }
+    }
+    return names;
+  }
+
+  /** The start of a detached workflow is an effect too, which nothing undoes. */
+  private long standing(Step step, StepRun ran) {
+    if (step instanceof Step.Detached) {
+      return ran.stage() == StepRun.Stage.COMPLETED ? 1 : 0;
+    }
+    return effects.of(ran).stream().filter(effects::stands).count();
+  }
+
+  /** Returns whether the loops around a step have completed, and it has run in each element. */
+  private boolean isInEachElement(Ran ran) {
+    if (ran.caller.filter(it -> it.runs.size() > ran.runs.size() || !isInEachElement(it)).isPresent()) {
+      return false;
+    }
+    StepRun first = ran.runs.getFirst();
+    String shape = INDEX.matcher(first.place()).replaceAll("[]");
+    for (Ran loop : started.values()) {
+      if (("." + shape).contains("." + loop.step.id() + "[]")
+          && loop.runs.getFirst().workflow().equals(first.workflow())
+          && (loop.has(StepRun.Stage.OPEN) || loop.has(StepRun.Stage.FAILED))) {
+        return false;
+      }
+    }
+    Set<String> places = ran.runs.stream().map(StepRun::place).collect(Collectors.toSet());
+    return steps()
+        .filter(it -> it.workflow().equals(first.workflow()))
+        .map(StepRun::place)
+        .allMatch(it -> places.contains(it) || !INDEX.matcher(it).replaceAll("[]").equals(shape));
+  }
+
+  private boolean isSkipped(Step step, StepRun ran) {
+    return step.optional() && !(step instanceof Step.Wait) && ran.failed() && standing(step, ran) == 0;
+  }
+
+  private boolean waitsWithoutLimit(StepRun ran) {
+    return ran.stage() == StepRun.Stage.OPEN
+        && application.signalWait(ran).filter(it -> !it.timesOut()).isPresent();
+  }
+
+  private List<String> undone() {
+    return names((_, ran) -> effects.of(ran).stream().anyMatch(it -> !effects.stands(it)));
+  }
+
+  /** Returns what the instance has done, as one line. */
+  String narration() {
+    Map<String, Step> steps = new HashMap<>();
+    started.forEach((name, ran) -> steps.put(name, ran.step));
+    return new Narration(application, effects, run, steps).text();
+  }
+
+  /** Returns the tasks that have been called, and can change something. */
+  Stream<TaskFacts> tasks() {
+    return steps()
+        .filter(it -> !it.calls().isEmpty())
+        .filter(it -> StoryEffects.canChange(application.task(it.name()), it.params()))
+        .map(StepRun::name)
+        .distinct()
+        .map(application::task);
+  }
+
+  /** Returns the effects that each task has had, also the undone ones, by its name in a row. */
+  Map<String, List<Call>> changes() {
+    Map<String, List<Call>> changes = new LinkedHashMap<>();
+    for (Ran ran : started.values()) {
+      changes.put(
+          ran.shown,
+          ran.runs.stream()
+              .flatMap(it -> effects.of(it).stream())
+              .filter(it -> !application.task(it.task()).isIdempotent(it.params()))
+              .toList());
+    }
+    return changes;
+  }
+}

@@ -1,0 +1,93 @@
+package io.distric.dsl.explore;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * The ways in which workflows can end. Confined to the thread of its search.
+ *
+ * @param rows sorted
+ * @param gaps the workflows that were not explored completely
+ * @param stories number of disturbed stories that were played
+ * @param replay finds the rows to which the story of an older row leads
+ */
+public record OutcomeTable(
+    List<Row> rows, SortedMap<String, Gap> gaps, int stories, Function<String, List<Row>> replay) {
+
+  /** Explains the rows to a reader who has not read the manual. */
+  public static final List<String> LEGEND =
+      List.of(
+          "Each row is one way in which a workflow can end. Could your business live with each one?",
+          "  completed, called off  the case is closed, and no operator looks at it",
+          "  needs an operator      the case stops, and a person is shown what is in effect, and decides",
+          "  received               the signals that the case has taken",
+          "  in effect              the tasks that were done and not undone; no other task has left a trace",
+          "  went on without        optional tasks that have failed",
+          "  (some)                 in only some elements or rounds of a loop",
+          "Below each row is the shortest of the stories that lead to it.");
+
+  static final String EXAMPLE = "Example: ";
+  static final String STEPS = "Steps: ";
+
+  /** The reason why the rows of a workflow may not be the right ones. */
+  public enum Gap {
+    FAILING_TEST("one of its tests fails"),
+    LIMIT("the search has reached --stories; raise it");
+
+    private final String words;
+
+    Gap(String words) {
+      this.words = words;
+    }
+
+    public String words() {
+      return words;
+    }
+  }
+
+  /**
+   * An outcome, and the shortest story that leads to it.
+   *
+   * @param story its disturbances, or the name of its test
+   * @param steps what the instance has done in it; can be empty
+   * @param test prints a test that plays the story, and expects the outcome
+   */
+  public record Row(Outcome outcome, String story, String steps, Supplier<String> test) {
+
+    /** Returns the lines that explain the row. */
+    public List<String> comments() {
+      return steps.isEmpty() ? List.of(EXAMPLE + story) : List.of(EXAMPLE + story, STEPS + steps);
+    }
+  }
+
+  public OutcomeTable {
+    rows = List.copyOf(rows);
+    gaps = Collections.unmodifiableSortedMap(new TreeMap<>(gaps));
+  }
+
+  /** Returns the legend and the numbered rows. */
+  public List<String> lines() {
+    List<String> lines = new ArrayList<>(LEGEND);
+    for (int i = 0; i < rows.size(); i++) {
+      Row row = rows.get(i);
+      if (i == 0 || !rows.get(i - 1).outcome.workflow().equals(row.outcome.workflow())) {
+        lines.add("");
+      }
+      lines.add("%3d  %s".formatted(i + 1, row.outcome.text()));
+      row.comments().forEach(it -> lines.add("         " + it));
+    }
+    gaps.forEach(
+        (workflow, gap) -> lines.add("The rows of '%s' may be wrong: %s.".formatted(workflow, gap.words)));
+    return lines;
+  }
+
+  /** Names of tests and fields can contain line breaks. */
+  static String oneLine(String text) {
+    return text.replaceAll("(?U)[\\s\\p{Cntrl}]+", " ").strip();
+  }
+}
