@@ -85,7 +85,7 @@ final class BillingExampleTest {
     String printed = run("test -f " + converted);
 
     // then
-    assertTrue(printed.contains("1 tests, 0 failed"), printed);
+    assertTrue(printed.contains("1 test, 0 failed"), printed);
   }
 
   /** Returns the output of a command that succeeds. */

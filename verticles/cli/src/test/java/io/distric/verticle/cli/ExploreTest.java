@@ -404,7 +404,7 @@ final class ExploreTest {
     var _ = run(text.replace("FIELDS", fields), SINGLES);
 
     // then
-    assertTrue(console.out().contains("1 tests, 0 failed"), this::printed);
+    assertTrue(console.out().contains("1 test, 0 failed"), this::printed);
     assertEquals(isReported, console.out().contains(words), this::printed);
   }
 
@@ -433,7 +433,7 @@ final class ExploreTest {
     var _ = run(text.replace("PATH", path), SINGLES);
 
     // then
-    assertTrue(console.out().contains("1 tests, 0 failed"), this::printed);
+    assertTrue(console.out().contains("1 test, 0 failed"), this::printed);
     assertEquals(isReported, console.out().contains("FOUND invalid"), this::printed);
   }
 

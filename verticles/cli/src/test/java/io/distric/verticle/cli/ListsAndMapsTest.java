@@ -99,7 +99,7 @@ final class ListsAndMapsTest {
         """
             .formatted(expression, expression.replaceAll("\\b(xs|ts|m)\\b", "input.$1"), value);
 
-    assertHas("1 tests, 0 failed", run(0, "test", "distric", source));
+    assertHas("1 test, 0 failed", run(0, "test", "distric", source));
   }
 
   @ParameterizedTest
@@ -108,7 +108,7 @@ final class ListsAndMapsTest {
     String source = run(0, "convert --to " + form.replace("distric", "dsl"), "distric", LOOP);
 
     assertHas("0 errors, 0 warnings", run(0, "check --pedantic", form, source));
-    assertHas("1 tests, 0 failed", run(0, "test", form, source));
+    assertHas("1 test, 0 failed", run(0, "test", form, source));
   }
 
   @Test

@@ -103,7 +103,7 @@ final class PaymentRulesTest {
   void shouldPassAStory() throws IOException {
     Files.writeString(folder.resolve("story.distric"), STORY);
 
-    assertTrue(run(0, "test -f " + folder).contains("1 tests, 0 failed"), console::out);
+    assertTrue(run(0, "test -f " + folder).contains("1 test, 0 failed"), console::out);
   }
 
   @Test

@@ -255,7 +255,7 @@ final class RuleGuideTest {
     String output = run(readmeExploration());
 
     // then
-    assertTrue(output.contains("1 tests, 0 failed\n0 findings in "), output);
+    assertTrue(output.contains("1 test, 0 failed\n0 findings in "), output);
   }
 
   private static String readmeExploration() throws IOException {

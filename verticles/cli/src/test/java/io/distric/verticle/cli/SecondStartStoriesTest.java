@@ -129,6 +129,6 @@ final class SecondStartStoriesTest {
     Path file = Files.writeString(dir.resolve("rules.distric"), text);
 
     assertEquals(0, console.run("test -f " + file), () -> console.out() + console.err());
-    assertTrue(console.out().contains("1 tests, 0 failed"), console.out());
+    assertTrue(console.out().contains("1 test, 0 failed"), console.out());
   }
 }

@@ -34,7 +34,7 @@ final class SecretGuideTest {
       String output = run("check", "a." + block.group(1), block.group(2));
       assertTrue(output.strip().endsWith("0 errors") && !output.contains("warning"), output);
     }
-    assertTrue(run("test", "a.distric", blocks.getFirst().group(2)).contains("1 tests, 0 failed"));
+    assertTrue(run("test", "a.distric", blocks.getFirst().group(2)).contains("1 test, 0 failed"));
   }
 
   @Test
@@ -58,7 +58,7 @@ final class SecretGuideTest {
         """;
 
     // then
-    assertTrue(run("test", "a.distric", text).contains("1 tests, 0 failed"));
+    assertTrue(run("test", "a.distric", text).contains("1 test, 0 failed"));
     assertEquals(-1, run("lint", "a.distric", text).indexOf("BASE"));
   }
 

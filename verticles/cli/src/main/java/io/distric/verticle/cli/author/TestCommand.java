@@ -1,25 +1,21 @@
 package io.distric.verticle.cli.author;
 
 import io.distric.api.ProblemCode;
+import io.distric.codec.JsonText;
 import io.distric.dsl.ast.Test;
-import io.distric.dsl.check.Sources;
 import io.distric.dsl.explore.Explorer;
+import io.distric.dsl.explore.OutcomeFile;
+import io.distric.dsl.explore.OutcomeTable;
 import io.distric.dsl.testing.Coverage;
-import io.distric.dsl.testing.TestOutcome;
-import io.distric.dsl.testing.TestRunner;
-import io.distric.verticle.authoring.EngineTrials;
 import io.distric.verticle.cli.session.CliCommand;
 import io.distric.verticle.cli.session.CliException;
 import io.distric.verticle.cli.session.ExitCode;
 import io.distric.verticle.cli.session.OutputOption;
-import io.distric.verticle.cli.session.Progress;
 import io.distric.verticle.cli.session.Session;
 import io.distric.verticle.cli.session.Terminal;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -33,7 +29,7 @@ import picocli.CommandLine.Option;
 @Command(
     description =
         "Runs the tests in rule files without a node. Exits with 1 if a test fails, --explore has a"
-            + " finding, or the coverage is too low, and with 4 if there are no tests.")
+            + " finding, the outcomes differ from their file, or the coverage is too low, and with 4 if there are no tests.")
 public final class TestCommand implements CliCommand {
 
   @Mixin private final RulesOption rules = new RulesOption();
@@ -53,7 +49,7 @@ public final class TestCommand implements CliCommand {
       names = "--explore",
       description =
           "Also play each test with failing tasks, with repeated, late and invalid messages, and"
-              + " with operators.")
+              + " with operators. Prints the ways in which each workflow can end.")
   private boolean explore;
 
   @Option(
@@ -65,9 +61,10 @@ public final class TestCommand implements CliCommand {
   @Option(
       names = "--stories",
       paramLabel = "N",
-      description = "With --explore: maximum number of stories. Default: 5000.")
+      description = "Maximum number of stories for the table of outcomes, and for the checks. Default: 5000.")
   private @Nullable Integer stories;
 
+  @Mixin private final OutcomeOptions outcomes = new OutcomeOptions();
   @Mixin private final OutputOption output = new OutputOption();
 
   @Override
@@ -77,6 +74,7 @@ public final class TestCommand implements CliCommand {
       throw CliException.usage("--coverage must be a percentage from 0 to 100");
     }
     Explorer.Limits limits = limits();
+    Optional<OutcomeFile> kept = outcomes.read();
     Optional<OfflineModel> read = rules.read(terminal);
     if (read.isEmpty()) {
       return ExitCode.FAILED;
@@ -89,7 +87,15 @@ public final class TestCommand implements CliCommand {
               + " contains no tests; add test \"…\" { … }, or tests: in YAML",
           ExitCode.NOT_FOUND);
     }
-    TestReport report = run(read.get(), limits, terminal);
+    if (outcomes.hasRow()) {
+      printRow(new TestSession(read.get(), rules.dialects(), false, limits, terminal), terminal);
+      return ExitCode.OK;
+    }
+    TestReport report =
+        run(
+            new TestSession(read.get(), rules.dialects(), coverageMin != null, limits, terminal),
+            kept,
+            terminal);
     if (output.json()) {
       terminal.print(report.json());
     } else {
@@ -102,8 +108,16 @@ public final class TestCommand implements CliCommand {
   }
 
   private Explorer.Limits limits() throws CliException {
-    if (!explore && (disturbances != null || stories != null)) {
-      throw CliException.usage("--disturbances and --stories need --explore; add it");
+    if (!explore && disturbances != null) {
+      throw CliException.usage("--disturbances needs --explore; add it");
+    }
+    if (!explore && !outcomes.hasFile() && !outcomes.hasRow() && stories != null) {
+      throw CliException.usage("--stories needs --explore or --outcomes; add one of them");
+    }
+    if (outcomes.hasRow()
+        && (outcomes.hasFile() || junit != null || coverageMin != null || disturbances != null)) {
+      throw CliException.usage(
+          "--row only prints a test; remove --outcomes, --junit, --coverage and --disturbances");
     }
     Explorer.Limits limits =
         new Explorer.Limits(
@@ -118,39 +132,40 @@ public final class TestCommand implements CliCommand {
     return limits;
   }
 
-  private TestReport run(OfflineModel read, Explorer.Limits limits, Terminal terminal) {
-    TestRunner runner =
-        new TestRunner(
-            read.model(),
-            read.compiler(),
-            rules.dialects(),
-            new EngineTrials(read.model()),
-            coverageMin != null);
-    Instant today = Instant.now();
-    List<TestReport.Case> cases = new ArrayList<>();
-    for (Test test : read.model().tests()) {
-      long start = System.nanoTime();
-      TestOutcome outcome = runner.run(test, today);
-      long nanos = System.nanoTime() - start;
-      String file = read.files().file(Sources.Part.TEST, test.name()).orElse("");
-      cases.add(new TestReport.Case(file, outcome, nanos));
+  private void printRow(TestSession tests, Terminal terminal) throws CliException {
+    OutcomeTable.Row row = outcomes.row(tests.outcomes());
+    if (output.json()) {
+      JsonText json = new JsonText(1 << 10);
+      OutcomeReport.add(row, json);
+      terminal.print(json.toString());
+    } else {
+      terminal.print(String.join("\n", OutcomeReport.test(row)));
     }
-    Optional<Coverage> coverage = runner.coverage();
-    Optional<ExplorationReport> explored = Optional.empty();
+  }
+
+  /** The searches can take a minute, so people get each part of the report as soon as it exists. */
+  private TestReport run(TestSession tests, Optional<OutcomeFile> kept, Terminal terminal)
+      throws IOException {
+    Optional<Coverage> coverage = tests.coverage();
     int required = coverageMin == null ? 0 : coverageMin;
-    // The search can take a minute, so people get the results of the tests first.
+    Optional<OutcomeReport> table = Optional.empty();
     if (!output.json()) {
-      terminal.print(new TestReport(cases, coverage, required, explored).text());
+      terminal.print(
+          new TestReport(tests.cases(), coverage, required, table, Optional.empty()).text());
     }
-    if (explore) {
-      Progress progress =
-          new Progress(terminal, "explored %d of at most " + limits.stories() + " stories");
-      List<TestOutcome> outcomes = cases.stream().map(TestReport.Case::outcome).toList();
-      Explorer explorer = new Explorer(read.model(), runner, limits, progress::show);
-      explored =
-          Optional.of(
-              new ExplorationReport(explorer.search(outcomes, _ -> true, today), read.files()));
+    if (explore || outcomes.hasFile()) {
+      table = Optional.of(outcomes.apply(tests.outcomes(), kept));
+      table
+          .filter(_ -> !output.json())
+          .map(it -> it.text(explore))
+          .filter(it -> !it.isEmpty())
+          .ifPresent(terminal::print);
     }
-    return new TestReport(cases, coverage, required, explored);
+    return new TestReport(
+        tests.cases(),
+        coverage,
+        required,
+        table,
+        explore ? Optional.of(tests.findings()) : Optional.empty());
   }
 }

@@ -8,6 +8,7 @@ import io.distric.dsl.testing.Failure;
 import io.distric.dsl.testing.TestOutcome;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Results of a test run.
@@ -15,12 +16,14 @@ import java.util.Optional;
  * @param cases the cases, in the order of their files
  * @param coverage their coverage, if requested
  * @param coverageMin required percentage
+ * @param outcomes the table of outcomes, if requested
  * @param explored the result of {@code --explore}
  */
 record TestReport(
     List<Case> cases,
     Optional<Coverage> coverage,
     int coverageMin,
+    Optional<OutcomeReport> outcomes,
     Optional<ExplorationReport> explored) {
 
   private static final int GAPS_MAX = 20;
@@ -51,9 +54,17 @@ record TestReport(
     return failed() == 0 && findings().isEmpty() && isCoverageSufficient();
   }
 
-  /** Returns a failed case for each finding. */
+  /** Returns a failed case for each finding, and for each difference from the file of outcomes. */
   List<Case> findings() {
-    return explored.map(ExplorationReport::cases).orElse(List.of());
+    return Stream.concat(
+            outcomes.stream().flatMap(it -> it.cases().stream()),
+            explored.stream().flatMap(it -> it.cases().stream()))
+        .toList();
+  }
+
+  /** Returns a number with its noun. */
+  static String count(int number, String noun) {
+    return number + " " + noun + (number == 1 ? "" : "s");
   }
 
   long failed() {
@@ -78,7 +89,7 @@ record TestReport(
         text.append(": warning: ").append(warning).append('\n');
       }
     }
-    text.append("%d tests, %d failed".formatted(cases.size(), failed()));
+    text.append("%s, %d failed".formatted(count(cases.size(), "test"), failed()));
     coverage.ifPresent(found -> append(text, found));
 
     return text.toString();
@@ -131,6 +142,7 @@ record TestReport(
     json.endList().name("passed").number(cases.size() - failed());
     json.name("failed").number(failed());
     coverage.ifPresent(found -> append(json, found));
+    outcomes.ifPresent(it -> it.addTo(json));
     explored.ifPresent(it -> it.addTo(json));
     return json.endObject().toString();
   }

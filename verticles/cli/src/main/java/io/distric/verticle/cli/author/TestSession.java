@@ -1,0 +1,75 @@
+package io.distric.verticle.cli.author;
+
+import io.distric.dsl.ast.Dialects;
+import io.distric.dsl.ast.Test;
+import io.distric.dsl.check.Sources;
+import io.distric.dsl.explore.Explorer;
+import io.distric.dsl.explore.OutcomeSearch;
+import io.distric.dsl.explore.OutcomeTable;
+import io.distric.dsl.testing.Coverage;
+import io.distric.dsl.testing.TestOutcome;
+import io.distric.dsl.testing.TestRunner;
+import io.distric.verticle.authoring.EngineTrials;
+import io.distric.verticle.cli.session.Progress;
+import io.distric.verticle.cli.session.Terminal;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Confined to one thread. Runs the tests of a model, and then the searches that begin with them. */
+final class TestSession {
+
+  private final OfflineModel read;
+  private final Explorer.Limits limits;
+  private final Terminal terminal;
+  private final TestRunner runner;
+  private final Instant today = Instant.now();
+  private final List<TestReport.Case> cases = new ArrayList<>();
+
+  TestSession(
+      OfflineModel read,
+      Dialects dialects,
+      boolean measuresCoverage,
+      Explorer.Limits limits,
+      Terminal terminal) {
+    this.read = read;
+    this.limits = limits;
+    this.terminal = terminal;
+    this.runner =
+        new TestRunner(
+            read.model(), read.compiler(), dialects, new EngineTrials(read.model()), measuresCoverage);
+    for (Test test : read.model().tests()) {
+      long start = System.nanoTime();
+      TestOutcome outcome = runner.run(test, today);
+      long nanos = System.nanoTime() - start;
+      String file = read.files().file(Sources.Part.TEST, test.name()).orElse("");
+      cases.add(new TestReport.Case(file, outcome, nanos));
+    }
+  }
+
+  List<TestReport.Case> cases() {
+    return cases;
+  }
+
+  Optional<Coverage> coverage() {
+    return runner.coverage();
+  }
+
+  OutcomeTable outcomes() {
+    Progress progress = new Progress(terminal, "played %d stories for the table of outcomes");
+    return new OutcomeSearch(read.model(), runner, limits, progress::show)
+        .search(results(), _ -> true, today);
+  }
+
+  ExplorationReport findings() {
+    Progress progress =
+        new Progress(terminal, "explored %d of at most " + limits.stories() + " stories");
+    Explorer explorer = new Explorer(read.model(), runner, limits, progress::show);
+    return new ExplorationReport(explorer.search(results(), _ -> true, today), read.files());
+  }
+
+  private List<TestOutcome> results() {
+    return cases.stream().map(TestReport.Case::outcome).toList();
+  }
+}
