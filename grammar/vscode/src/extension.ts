@@ -1,6 +1,7 @@
 // Starts the language server when the workspace has rules, and connects the views with it.
 import { commands, workspace, type ExtensionContext, type TextDocument, type Uri } from 'vscode';
 import { GraphView } from './graph-view.ts';
+import { OutcomeView } from './outcome-view.ts';
 import { looksLikeRules } from './recognize.ts';
 import { isRuleFile, Server } from './server.ts';
 import { TestView } from './test-view.ts';
@@ -27,6 +28,7 @@ export async function activate(context: ExtensionContext): Promise<void> {
     server,
     tests,
     new GraphView(server, context.extensionUri),
+    new OutcomeView(server),
     commands.registerCommand('distric.restart', () => server.restart()),
     workspace.onDidOpenTextDocument(notice),
     workspace.onDidSaveTextDocument(notice),

@@ -1,6 +1,7 @@
 // Shows the graph of the workflow at the cursor beside its source.
 import { randomUUID } from 'node:crypto';
 import * as vscode from 'vscode';
+import { SHOW_OUTCOMES } from './outcome-view.ts';
 import type { Picture, WebviewMessage, WorkflowGraph } from './protocol.ts';
 import { messageOf, rangeOf, type Server } from './server.ts';
 
@@ -42,9 +43,12 @@ export class GraphView implements vscode.Disposable {
   private async lenses(document: vscode.TextDocument): Promise<vscode.CodeLens[]> {
     if (!this.server.knows(document)) return [];
     const workflows = await this.server.ask('distric/workflows', { uri: document.uri.toString() }).catch(() => []);
-    return workflows.map(({ range }) => {
+    return workflows.flatMap(({ range }) => {
       const at = rangeOf({ start: range.start, end: range.start });
-      return new vscode.CodeLens(at, { title: 'Show graph', command: SHOW, arguments: [document.uri, at] });
+      return [
+        new vscode.CodeLens(at, { title: 'Show graph', command: SHOW, arguments: [document.uri, at] }),
+        new vscode.CodeLens(at, { title: 'Show outcomes', command: SHOW_OUTCOMES, arguments: [document.uri, at] }),
+      ];
     });
   }
 

@@ -32,6 +32,19 @@ export interface WorkflowGraph {
   readonly problem?: string;
 }
 
+/** The parameters of `distric/outcomes`, which reports its progress, and can be cancelled. */
+export interface OutcomeRequest extends TextDocumentPositionParams {
+  readonly workDoneToken: string;
+}
+
+export interface WorkflowOutcomes {
+  readonly workflow: string;
+  readonly text: string;
+  /** Each row has its line in the text, from 0. */
+  readonly rows: readonly { line: number; test: string }[];
+  readonly problem?: string;
+}
+
 export interface GraphNode {
   readonly id: string;
   readonly type: string;

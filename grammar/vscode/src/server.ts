@@ -5,7 +5,7 @@ import * as vscode from 'vscode';
 import * as lsp from 'vscode-languageclient/node';
 import { nodeArguments, nodeVariables } from './node.ts';
 import { findProgram, type Program } from './program.ts';
-import type { Requests } from './protocol.ts';
+import type { OutcomeRequest, Requests, WorkflowOutcomes } from './protocol.ts';
 import { looksLikeRules, mayContainRules } from './recognize.ts';
 
 const LANGUAGE = ['file', 'untitled'].map((scheme) => ({ scheme, language: 'distric' }));
@@ -90,11 +90,26 @@ export class Server implements vscode.Disposable {
   }
 
   async ask<M extends keyof Requests>(method: M, ...params: Requests[M][0]): Promise<Requests[M][1]> {
+    const client = await this.running();
+    return params[0] ? client.sendRequest(method, params[0]) : client.sendRequest(method);
+  }
+
+  async findOutcomes(
+    params: OutcomeRequest,
+    report: (message: string) => void,
+    cancellation: vscode.CancellationToken,
+  ): Promise<WorkflowOutcomes> {
+    const client = await this.running();
+    const listener = client.onProgress(lsp.WorkDoneProgress.type, params.workDoneToken, (it) => report(it.message ?? ''));
+    return client.sendRequest<WorkflowOutcomes>('distric/outcomes', params, cancellation).finally(() => listener.dispose());
+  }
+
+  private async running(): Promise<Client> {
     await this.starting;
     if (!this.client?.isRunning()) {
       throw new Error('The language server is not running. Run "DistriC: Restart Language Server".');
     }
-    return params[0] ? this.client.sendRequest(method, params[0]) : this.client.sendRequest(method);
+    return this.client;
   }
 
   restart(): Promise<void> {

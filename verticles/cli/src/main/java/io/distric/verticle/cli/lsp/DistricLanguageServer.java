@@ -19,6 +19,7 @@ import org.eclipse.lsp4j.InitializeParams;
 import org.eclipse.lsp4j.InitializeResult;
 import org.eclipse.lsp4j.MessageParams;
 import org.eclipse.lsp4j.MessageType;
+import org.eclipse.lsp4j.ProgressParams;
 import org.eclipse.lsp4j.PublishDiagnosticsParams;
 import org.eclipse.lsp4j.RenameOptions;
 import org.eclipse.lsp4j.ServerCapabilities;
@@ -48,7 +49,7 @@ final class DistricLanguageServer implements LanguageServer {
   }
 
   ViewRequests views() {
-    return new EditorViews(open);
+    return new EditorViews(open, this::report);
   }
 
   void connect(LanguageClient editor) {
@@ -73,6 +74,13 @@ final class DistricLanguageServer implements LanguageServer {
     LanguageClient editor = client;
     if (editor != null) {
       editor.publishDiagnostics(diagnostics);
+    }
+  }
+
+  private void report(ProgressParams progress) {
+    LanguageClient editor = client;
+    if (editor != null) {
+      editor.notifyProgress(progress);
     }
   }
 

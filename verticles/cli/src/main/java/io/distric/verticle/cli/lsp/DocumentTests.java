@@ -8,6 +8,8 @@ import io.distric.dsl.compile.MatcherCompiler;
 import io.distric.dsl.editor.TextLines;
 import io.distric.dsl.explore.Exploration;
 import io.distric.dsl.explore.Explorer;
+import io.distric.dsl.explore.OutcomeSearch;
+import io.distric.dsl.explore.OutcomeTable;
 import io.distric.dsl.match.DecoderLimits;
 import io.distric.dsl.read.ReadResult;
 import io.distric.dsl.source.Diagnostic;
@@ -18,14 +20,18 @@ import io.distric.dsl.testing.TestOutcome;
 import io.distric.dsl.testing.TestRunner;
 import io.distric.verticle.authoring.CatalogCheck;
 import io.distric.verticle.authoring.EngineTrials;
+import io.distric.verticle.cli.lsp.ViewRequests.OutcomeRow;
 import io.distric.verticle.cli.lsp.ViewRequests.TestFailure;
 import io.distric.verticle.cli.lsp.ViewRequests.TestResult;
+import io.distric.verticle.cli.lsp.ViewRequests.WorkflowOutcomes;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntConsumer;
 
 /** Runs tests of one document with a copy of its project. Immutable. */
 record DocumentTests(String uri, Map<String, ReadResult> catalog, Map<String, TextLines> lines) {
@@ -43,12 +49,9 @@ record DocumentTests(String uri, Map<String, ReadResult> catalog, Map<String, Te
   }
 
   List<TestResult> run(List<String> names) {
-    for (Map.Entry<String, List<Diagnostic>> file : CatalogCheck.of(catalog).entrySet()) {
-      for (Diagnostic found : file.getValue()) {
-        if (found.severity() == Severity.ERROR) {
-          return names.stream().map(name -> notRun(name, file.getKey(), found)).toList();
-        }
-      }
+    Map.Entry<String, Diagnostic> error = firstError().orElse(null);
+    if (error != null) {
+      return names.stream().map(name -> notRun(name, error.getKey(), error.getValue())).toList();
     }
     Map<String, Test> tests = new HashMap<>();
     ReadResult document = catalog.get(uri);
@@ -83,6 +86,48 @@ record DocumentTests(String uri, Map<String, ReadResult> catalog, Map<String, Te
     return results.stream()
         .map(it -> withFindings(it, found, it.name().equals(names.getLast())))
         .toList();
+  }
+
+  /** Returns the first error of the project, with its file. */
+  private Optional<Map.Entry<String, Diagnostic>> firstError() {
+    return CatalogCheck.of(catalog).entrySet().stream()
+        .flatMap(file -> file.getValue().stream().map(it -> Map.entry(file.getKey(), it)))
+        .filter(it -> it.getValue().severity() == Severity.ERROR)
+        .findFirst();
+  }
+
+  /** Finds the outcomes of a workflow with all tests of the project. */
+  WorkflowOutcomes outcomes(String workflow, IntConsumer progress) {
+    Map.Entry<String, Diagnostic> error = firstError().orElse(null);
+    if (error != null) {
+      return WorkflowOutcomes.none(
+          workflow, "Correct this error first: " + described(error.getKey(), error.getValue()));
+    }
+    if (workflow.isEmpty()) {
+      return WorkflowOutcomes.none(workflow, "Open a file with a workflow to see its outcomes.");
+    }
+    Model model = model();
+    TestRunner runner = runner(model);
+    Instant today = Instant.now();
+    List<TestOutcome> results = model.tests().stream().map(it -> runner.run(it, today)).toList();
+    OutcomeTable table =
+        new OutcomeSearch(model, runner, Explorer.Limits.STANDARD, progress)
+            .search(results, workflow::equals, today);
+    if (table.rows().isEmpty()) {
+      return WorkflowOutcomes.none(
+          workflow,
+          "'%s' has no rows of its own. Write a test that starts it, or show the outcomes of its parent."
+              .formatted(workflow));
+    }
+    List<String> text = table.lines();
+    List<OutcomeRow> rows = new ArrayList<>();
+    for (int line = 0; rows.size() < table.rows().size(); line++) {
+      OutcomeTable.Row next = table.rows().get(rows.size());
+      if (text.get(line).endsWith(next.outcome().text())) {
+        rows.add(new OutcomeRow(line, next.test().get()));
+      }
+    }
+    return new WorkflowOutcomes(workflow, String.join("\n", text) + "\n", rows, null);
   }
 
   private TestResult withFindings(TestResult plain, Exploration found, boolean isLast) {
@@ -133,11 +178,14 @@ record DocumentTests(String uri, Map<String, ReadResult> catalog, Map<String, Te
   }
 
   private TestResult notRun(String name, String file, Diagnostic error) {
-    String place = file.substring(file.lastIndexOf('/') + 1) + ":" + error.span().line();
     String message =
-        "test '%s' was not run because of an error: %s: %s %s"
-            .formatted(name, place, error.code(), error.message());
+        "test '%s' was not run because of an error: %s".formatted(name, described(file, error));
     return errored(name, failure(file, error.span(), message));
+  }
+
+  private static String described(String file, Diagnostic error) {
+    String place = file.substring(file.lastIndexOf('/') + 1) + ":" + error.span().line();
+    return "%s: %s %s".formatted(place, error.code(), error.message());
   }
 
   private static TestResult errored(String name, TestFailure reason) {

@@ -3,8 +3,11 @@ package io.distric.verticle.cli.lsp;
 import io.distric.dsl.editor.Symbol;
 import io.distric.dsl.editor.TextLines;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import org.eclipse.lsp4j.ProgressParams;
 import org.eclipse.lsp4j.TextDocumentIdentifier;
 import org.eclipse.lsp4j.TextDocumentPositionParams;
 
@@ -15,9 +18,11 @@ import org.eclipse.lsp4j.TextDocumentPositionParams;
 final class EditorViews implements ViewRequests {
 
   private final OpenDocuments documents;
+  private final Consumer<ProgressParams> editor;
 
-  EditorViews(OpenDocuments documents) {
+  EditorViews(OpenDocuments documents, Consumer<ProgressParams> editor) {
     this.documents = documents;
+    this.editor = editor;
   }
 
   @Override
@@ -53,6 +58,28 @@ final class EditorViews implements ViewRequests {
   @Override
   public CompletableFuture<WorkflowGraph> graph(TextDocumentPositionParams at) {
     return documents.ask(() -> workflowAt(at)).thenApplyAsync(WorkflowSource::graph);
+  }
+
+  @Override
+  public CompletableFuture<WorkflowOutcomes> outcomes(OutcomeRequest request) {
+    CompletableFuture<WorkflowOutcomes> result = new CompletableFuture<>();
+    OutcomeProgress progress = new OutcomeProgress(editor, request.workDoneToken(), result);
+    var at = new TextDocumentPositionParams(request.textDocument(), request.position());
+    progress.begin();
+    var _ =
+        documents
+            .ask(
+                () ->
+                    Map.entry(
+                        workflowAt(at).symbol().map(Symbol::name).orElse(""),
+                        DocumentTests.of(documents, request.textDocument().getUri())))
+            .thenApplyAsync(it -> it.getValue().outcomes(it.getKey(), progress::played))
+            .whenComplete(
+                (table, failure) -> {
+                  progress.end();
+                  var _ = failure == null ? result.complete(table) : result.completeExceptionally(failure);
+                });
+    return result;
   }
 
   private WorkflowSource workflowAt(TextDocumentPositionParams at) {

@@ -2,6 +2,7 @@ package io.distric.verticle.cli.lsp;
 
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.eclipse.lsp4j.Position;
 import org.eclipse.lsp4j.Range;
 import org.eclipse.lsp4j.TextDocumentIdentifier;
 import org.eclipse.lsp4j.TextDocumentPositionParams;
@@ -33,6 +34,34 @@ public interface ViewRequests {
   /** Returns the workflow at or above a position, or else the first one. */
   @JsonRequest("distric/graph")
   CompletableFuture<WorkflowGraph> graph(TextDocumentPositionParams at);
+
+  /** Returns the outcomes of the workflow that {@link #graph} chooses. It can be cancelled. */
+  @JsonRequest("distric/outcomes")
+  CompletableFuture<WorkflowOutcomes> outcomes(OutcomeRequest request);
+
+  /**
+   * A position in a document.
+   *
+   * @param workDoneToken the token for {@code $/progress}
+   */
+  record OutcomeRequest(
+      TextDocumentIdentifier textDocument, Position position, @Nullable String workDoneToken) {}
+
+  /**
+   * The table of outcomes of one workflow.
+   *
+   * @param problem the reason why there is no table
+   */
+  record WorkflowOutcomes(
+      String workflow, String text, List<OutcomeRow> rows, @Nullable String problem) {
+
+    static WorkflowOutcomes none(String workflow, String problem) {
+      return new WorkflowOutcomes(workflow, "", List.of(), problem);
+    }
+  }
+
+  /** The line of a row in the text, from 0, and its story as a test. */
+  record OutcomeRow(int line, String test) {}
 
   /** A test or a workflow, with its whole range. */
   record Declaration(String uri, String name, Range range) {}

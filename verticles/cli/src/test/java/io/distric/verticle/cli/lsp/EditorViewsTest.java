@@ -1,22 +1,33 @@
 package io.distric.verticle.cli.lsp;
 
+import static java.util.stream.Collectors.joining;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.verticle.cli.lsp.ViewRequests.Declaration;
+import io.distric.verticle.cli.lsp.ViewRequests.OutcomeRequest;
 import io.distric.verticle.cli.lsp.ViewRequests.TestFailure;
 import io.distric.verticle.cli.lsp.ViewRequests.TestResult;
 import io.distric.verticle.cli.lsp.ViewRequests.TestSelection;
 import io.distric.verticle.cli.lsp.ViewRequests.WorkflowGraph;
+import io.distric.verticle.cli.lsp.ViewRequests.WorkflowOutcomes;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import org.eclipse.lsp4j.Position;
+import org.eclipse.lsp4j.ProgressParams;
 import org.eclipse.lsp4j.TextDocumentIdentifier;
 import org.eclipse.lsp4j.TextDocumentPositionParams;
+import org.eclipse.lsp4j.WorkDoneProgressEnd;
+import org.eclipse.lsp4j.WorkDoneProgressReport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,11 +45,19 @@ final class EditorViewsTest {
       }
       """;
 
+  private static final String SALE =
+      """
+      workflow idle { steps { task rest: core.noop } }
+      workflow sale { steps { task pay: bank.pay } }
+      test "paid" { given workflow sale  mock bank.pay => {}  expect workflow sale completed }
+      """;
+
   @TempDir Path folder;
 
   private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor();
   private final OpenDocuments documents = new OpenDocuments(thread, _ -> {});
-  private final ViewRequests views = new EditorViews(documents);
+  private volatile Consumer<ProgressParams> progress = _ -> {};
+  private final ViewRequests views = new EditorViews(documents, it -> progress.accept(it));
 
   @AfterEach
   void end() {
@@ -81,6 +100,66 @@ final class EditorViewsTest {
     assertEquals(workflow, result.failures().getFirst().uri());
     assertEquals(1, result.failures().getFirst().range().getStart().getLine());
     assertEquals("passed", run(uri, "paid").getFirst().status());
+  }
+
+  @Test
+  void shouldShowTheOutcomesOfTheWorkflowAtTheCursor() {
+    // given
+    String uri = open("a.distric", SALE);
+
+    // when
+    WorkflowOutcomes table = views.outcomes(outcomesAt(uri, 1)).join();
+
+    // then
+    List<String> lines = table.text().lines().toList();
+    assertEquals(
+        List.of(
+            "1  sale | completed | in effect: pay", "2  sale | needs an operator | undone: nothing"),
+        table.rows().stream().limit(2).map(it -> lines.get(it.line()).strip()).toList());
+    assertTrue(table.rows().get(1).test().contains("expect workflow sale failed"), table::toString);
+  }
+
+  @Test
+  void shouldSayWhyAWorkflowHasNoOutcomes() {
+    // given
+    String uri = open("a.distric", SALE);
+
+    // when
+    WorkflowOutcomes table = views.outcomes(outcomesAt(uri, 0)).join();
+
+    // then
+    assertTrue(String.valueOf(table.problem()).startsWith("'idle' has no rows"), table::toString);
+  }
+
+  @Test
+  void shouldEndTheSearchForOutcomesWhenItIsCancelled() throws Exception {
+    // given
+    String tasks =
+        IntStream.range(0, 20).mapToObj("task t%d: bank.pay "::formatted).collect(joining());
+    String uri = open("a.distric", SALE.replace("task pay: bank.pay", tasks));
+    CompletableFuture<CompletableFuture<WorkflowOutcomes>> request = new CompletableFuture<>();
+    List<String> reports = new CopyOnWriteArrayList<>();
+    CompletableFuture<Boolean> ended = new CompletableFuture<>();
+    progress =
+        it -> {
+          if (it.getValue().getLeft() instanceof WorkDoneProgressReport report) {
+            reports.add(report.getMessage());
+            request.join().cancel(true);
+          } else if (it.getValue().getLeft() instanceof WorkDoneProgressEnd) {
+            ended.complete(true);
+          }
+        };
+
+    // when
+    request.complete(views.outcomes(outcomesAt(uri, 1)));
+
+    // then
+    assertTrue(ended.get(60, TimeUnit.SECONDS));
+    assertEquals(List.of("25 stories played"), reports);
+  }
+
+  private static OutcomeRequest outcomesAt(String uri, int line) {
+    return new OutcomeRequest(new TextDocumentIdentifier(uri), new Position(line, 0), "token");
   }
 
   @Test
