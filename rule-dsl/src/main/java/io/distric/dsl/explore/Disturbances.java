@@ -179,7 +179,9 @@ final class Disturbances {
       return;
     }
     Change change =
-        new Change.Other(Trouble.CANCELLATION, "give the earlier tasks an undo, or keep their effects with 'commit'");
+        new Change.Other(
+            Trouble.CANCELLATION,
+            "give the earlier tasks an undo, or keep their effects with 'commit'");
     String sentence = "An operator cancels '%s'.".formatted(run.workflow());
     List<Long> times =
         run.steps().stream()
@@ -277,7 +279,8 @@ final class Disturbances {
                         new Test.Mock(
                             wait, new Test.Answer.Fault(TaskError.TIMEOUT.code()), Span.NONE)),
                     new Change.Other(
-Trouble.SILENCE, "let the workflow end, or undo its effects, when this wait times out"),
+                        Trouble.SILENCE,
+                        "let the workflow end, or undo its effects, when this wait times out"),
                     "Nobody answers the wait '%s'.".formatted(wait)));
   }
 
@@ -312,7 +315,8 @@ Trouble.SILENCE, "let the workflow end, or undo its effects, when this wait time
     add(
         absent,
         new Change.Other(
-Trouble.SILENCE, "let the workflow end, or undo its effects, when the wait for this message times out"),
+            Trouble.SILENCE,
+            "let the workflow end, or undo its effects, when the wait for this message times out"),
         name(beat) + " never comes.");
     Change change =
         new Change.Other(

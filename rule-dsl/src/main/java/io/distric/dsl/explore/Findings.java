@@ -167,7 +167,8 @@ final class Findings {
                         it.cause().equals(whole.harm.cause())
                             && it.sentence().equals(whole.harm.sentence()))
                 .map(it -> new Candidate(shorter, it))
-                .filter(it -> it.unknown <= whole.unknown && shorter.isPossible() && keepsItsReason(it))
+                .filter(
+                    it -> it.unknown <= whole.unknown && shorter.isPossible() && keepsItsReason(it))
                 .findFirst()
                 .orElse(best);
       }

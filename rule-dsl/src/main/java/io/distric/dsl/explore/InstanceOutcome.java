@@ -128,7 +128,8 @@ final class InstanceOutcome {
 
   private boolean hasFailedUndo() {
     return run.steps().stream()
-        .anyMatch(it -> it.failed() && !it.calls().isEmpty() && application.task(it.name()).isUndo());
+        .anyMatch(
+            it -> it.failed() && !it.calls().isEmpty() && application.task(it.name()).isUndo());
   }
 
   private static void put(Map<Label, List<String>> facts, Label label, List<String> names) {
@@ -193,7 +194,9 @@ final class InstanceOutcome {
 
   /** Returns whether the loops around a step have completed, and it has run in each element. */
   private boolean isInEachElement(Ran ran) {
-    if (ran.caller.filter(it -> it.runs.size() > ran.runs.size() || !isInEachElement(it)).isPresent()) {
+    if (ran.caller
+        .filter(it -> it.runs.size() > ran.runs.size() || !isInEachElement(it))
+        .isPresent()) {
       return false;
     }
     StepRun first = ran.runs.getFirst();
@@ -213,7 +216,10 @@ final class InstanceOutcome {
   }
 
   private boolean isSkipped(Step step, StepRun ran) {
-    return step.optional() && !(step instanceof Step.Wait) && ran.failed() && standing(step, ran) == 0;
+    return step.optional()
+        && !(step instanceof Step.Wait)
+        && ran.failed()
+        && standing(step, ran) == 0;
   }
 
   private boolean waitsWithoutLimit(StepRun ran) {

@@ -103,7 +103,7 @@ record Leftovers(Application application, Experiment experiment, Run run, Workfl
             .find(Options.STRICT_EFFECTS)
             .flatMap(Options::constant)
             .orElse(Application.isOn(task.workflow(), Options.STRICT_EFFECTS));
-    return isStrict
+    return isStrict || step.calls().stream().anyMatch(it -> run.recorded().lists(it.key()))
         ? Optional.empty()
         : Optional.of(
             harm(

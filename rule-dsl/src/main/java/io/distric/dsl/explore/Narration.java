@@ -1,7 +1,6 @@
 package io.distric.dsl.explore;
 
 import io.distric.dsl.ast.Step;
-import io.distric.dsl.ast.Test;
 import io.distric.dsl.testing.StoryEffects;
 import io.distric.dsl.testing.TaskFacts;
 import io.distric.dsl.testing.WorkflowTrials.Call;
@@ -21,8 +20,7 @@ import java.util.Optional;
  *
  * @param steps the started steps of the instance and its children, by {@code WORKFLOW.STEP}
  */
-record Narration(
-    Application application, StoryEffects effects, Run run, Map<String, Step> steps) {
+record Narration(Application application, StoryEffects effects, Run run, Map<String, Step> steps) {
 
   /** The end of a story matters most, so a longer one loses its beginning. */
   private static final int PHRASES_MAX = 14;
@@ -36,7 +34,8 @@ record Narration(
         inOrderOfEnds().stream().flatMap(it -> phrase(it).stream()).distinct().toList();
     return phrases.size() <= PHRASES_MAX
         ? String.join(", ", phrases)
-        : "..., " + String.join(", ", phrases.subList(phrases.size() - PHRASES_MAX, phrases.size()));
+        : "..., "
+            + String.join(", ", phrases.subList(phrases.size() - PHRASES_MAX, phrases.size()));
   }
 
   /** A wait with {@code while} begins before its steps, and ends behind them. */
@@ -73,7 +72,8 @@ record Narration(
           case Step.Wait wait when wait.signal().isPresent() -> signal(step, wait).orElse(null);
           case Step.Fail _ -> "gives up as '" + name + "'";
           case Step.Finish _ -> "finishes as '" + name + "'";
-          case Step.Detached start -> step.failed() ? name + " fails" : "starts " + start.workflow();
+          case Step.Detached start ->
+              step.failed() ? name + " fails" : "starts " + start.workflow();
           default -> null;
         });
   }
@@ -84,9 +84,14 @@ record Narration(
 
   private Optional<String> task(StepRun step, String name) {
     if (step.stage() == StepRun.Stage.COMPLETED) {
-      return Optional.of(name).filter(_ -> !application.task(step.name()).type().startsWith("core."));
+      return Optional.of(name)
+          .filter(_ -> isWorthTelling(application.task(step.name())));
     }
     return Optional.of(name + (step.failed() ? failure(step) : " is interrupted"));
+  }
+
+  private static boolean isWorthTelling(TaskFacts task) {
+    return !task.type().startsWith("core.") || task.owner().undo().isPresent();
   }
 
   private String failure(StepRun step) {
@@ -112,7 +117,8 @@ record Narration(
     return switch (step.stage()) {
       case COMPLETED -> step.signal().map("receives "::concat);
       case FAILED ->
-          Optional.of(wait.timesOut() ? "no " + signals + " in time" : "stops waiting for " + signals);
+          Optional.of(
+              wait.timesOut() ? "no " + signals + " in time" : "stops waiting for " + signals);
       case OPEN ->
           switch (run.ending()) {
             case OPEN -> Optional.of("waits for " + signals);

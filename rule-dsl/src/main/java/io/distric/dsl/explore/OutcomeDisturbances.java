@@ -31,7 +31,6 @@ final class OutcomeDisturbances {
   private static final int FIELDS_MAX = 40;
 
   private final Application application;
-  private final Reach reach;
   private final Experiment parent;
   private final Played played;
   private final Story story;
@@ -40,7 +39,6 @@ final class OutcomeDisturbances {
 
   private OutcomeDisturbances(Application application, Reach reach, Experiment parent) {
     this.application = application;
-    this.reach = reach;
     this.parent = parent;
     this.played = parent.played();
     this.story = played.story();
@@ -143,7 +141,10 @@ final class OutcomeDisturbances {
             value -> {
               Test.Given given =
                   beat.given()
-                      .with(LiteralValues.map(MessageFields.with(fields, field, value)), Duration.ZERO, 1)
+                      .with(
+                          LiteralValues.map(MessageFields.with(fields, field, value)),
+                          Duration.ZERO,
+                          1)
                       .withId(Optional.empty());
               return parent.then(
                   story.plus(given, beat.at() + Disturbances.SECOND),
@@ -159,7 +160,7 @@ final class OutcomeDisturbances {
         switch (value) {
           case Value.Num(BigDecimal number) -> new Value.Num(number.add(BigDecimal.ONE));
           case Value.Text(String text) -> new Value.Text(nextText(text));
-          case Value.Bool it -> Value.Bool.of(it != Value.Bool.TRUE);
+          case Value.Bool it -> Value.Bool.of(!it.equals(Value.Bool.TRUE));
           case Value.Items(var items) when !items.isEmpty() ->
               new Value.Items(Stream.concat(items.stream(), Stream.of(items.getFirst())).toList());
           default -> null;
@@ -168,10 +169,13 @@ final class OutcomeDisturbances {
 
   /** Another first digit keeps a date or a number valid. */
   private static String nextText(String text) {
-    return text.matches("(?s)\\d.*") ? (text.charAt(0) == '3' ? "4" : "3") + text.substring(1) : text + "2";
+    return text.matches("(?s)\\d.*")
+        ? (text.charAt(0) == '3' ? "4" : "3") + text.substring(1)
+        : text + "2";
   }
 
-  private boolean hasSameKeyAndOtherInput(Experiment tried, String workflow, Playback.Message first) {
+  private boolean hasSameKeyAndOtherInput(
+      Experiment tried, String workflow, Playback.Message first) {
     Played result = tried.played();
     return result.playback().dropped().contains(workflow)
         || (keys(result, workflow).equals(keys(played, workflow))

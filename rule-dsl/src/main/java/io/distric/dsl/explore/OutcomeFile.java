@@ -30,7 +30,8 @@ public final class OutcomeFile {
       new OutcomeFile(
           Stream.concat(
                   OutcomeTable.LEGEND.stream(),
-                  Stream.of("'distric test --outcomes FILE' compares this file, and --update writes it."))
+                  Stream.of(
+                      "'distric test --outcomes FILE' compares this file, and --update writes it."))
               .map("# "::concat)
               .toList(),
           Map.of());
@@ -85,7 +86,10 @@ public final class OutcomeFile {
     MalformedException(int line, String text, String why) {
       super(
           "%d: '%s' is no row of a table of outcomes: %s"
-              .formatted(line, text.length() > QUOTED_MAX ? text.substring(0, QUOTED_MAX) + "…" : text, why));
+              .formatted(
+                  line,
+                  text.length() > QUOTED_MAX ? text.substring(0, QUOTED_MAX) + "…" : text,
+                  why));
     }
   }
 
@@ -112,7 +116,8 @@ public final class OutcomeFile {
         comments.add(line.substring(hash).stripTrailing());
       }
     }
-    return new OutcomeFile(heading.isEmpty() && entries.isEmpty() ? EMPTY.heading : heading, entries);
+    return new OutcomeFile(
+        heading.isEmpty() && entries.isEmpty() ? EMPTY.heading : heading, entries);
   }
 
   /** Checks a row, and returns its first cell. */

@@ -77,7 +77,8 @@ public final class OutcomeSearch {
    * @param limits only the number of stories counts
    * @param progress gets the number of stories after each one. It can throw to end the search
    */
-  public OutcomeSearch(Model model, TestRunner runner, Explorer.Limits limits, IntConsumer progress) {
+  public OutcomeSearch(
+      Model model, TestRunner runner, Explorer.Limits limits, IntConsumer progress) {
     this.application = new Application(model);
     this.reach = new Reach(application);
     this.runner = runner;
@@ -114,13 +115,23 @@ public final class OutcomeSearch {
     gaps.keySet().removeIf(selected.negate());
     return new OutcomeTable(
         shortest.values().stream()
-            .filter(it -> selected.test(it.outcome().workflow()))
+            .filter(it -> selected.test(it.outcome().workflow()) && !isImplied(it.outcome()))
             .sorted(Comparator.comparing(OutcomeStory::outcome, Outcome.ORDER))
             .map(it -> row(it, today))
             .toList(),
         gaps,
         stories,
         comment -> storiesOf(comment).map(it -> row(it, today)).toList());
+  }
+
+  /** A repeated request has as many rows as places to stop. The furthest ones say it all. */
+  private boolean isImplied(Outcome outcome) {
+    List<String> twice = outcome.names(Outcome.Label.DONE_TWICE);
+    return !twice.isEmpty()
+        && shortest.keySet().stream()
+            .filter(it -> it.workflow().equals(outcome.workflow()))
+            .map(it -> it.names(Outcome.Label.DONE_TWICE))
+            .anyMatch(it -> it.size() > twice.size() && it.containsAll(twice));
   }
 
   /** The order of the tests decides which of them lends a mock, so it must not be that of files. */
@@ -267,7 +278,8 @@ public final class OutcomeSearch {
             && story.outcome().facts().containsKey(Outcome.Label.SKIPPED);
     return new OutcomeTable.Row(
         story.outcome(),
-        OutcomeTable.oneLine(story.cause() + (hidesOutage ? " A long outage ends the same way." : "")),
+        OutcomeTable.oneLine(
+            story.cause() + (hidesOutage ? " A long outage ends the same way." : "")),
         OutcomeTable.oneLine(story.steps(application)),
         () ->
             LanguagePrinter.print(

@@ -48,7 +48,8 @@ record OutcomeStory(Outcome outcome, Experiment experiment, int instance) {
    *
    * @param undisturbed the story without its last disturbance
    */
-  static List<OutcomeStory> all(Application application, Experiment experiment, Played undisturbed) {
+  static List<OutcomeStory> all(
+      Application application, Experiment experiment, Played undisturbed) {
     Played played = experiment.played();
     List<InstanceOutcome> instances = InstanceOutcome.all(application, played);
     List<OutcomeStory> all = new ArrayList<>();
@@ -57,11 +58,14 @@ record OutcomeStory(Outcome outcome, Experiment experiment, int instance) {
     }
     for (String workflow : played.playback().dropped()) {
       all.add(
-          new OutcomeStory(new Outcome(workflow, Ending.DROPPED_REQUEST, Map.of()), experiment, -1));
+          new OutcomeStory(
+              new Outcome(workflow, Ending.DROPPED_REQUEST, Map.of()), experiment, -1));
     }
-    if (experiment.change() instanceof Change.Repeated || experiment.change() instanceof Change.Raced) {
+    if (experiment.change() instanceof Change.Repeated
+        || experiment.change() instanceof Change.Raced) {
       List<InstanceOutcome> usual = InstanceOutcome.all(application, undisturbed);
-      for (String workflow : instances.stream().map(it -> it.run().workflow()).distinct().toList()) {
+      for (String workflow :
+          instances.stream().map(it -> it.run().workflow()).distinct().toList()) {
         List<String> twice = doneTwice(of(workflow, instances), of(workflow, usual));
         if (!twice.isEmpty()) {
           Outcome outcome =
@@ -99,7 +103,8 @@ record OutcomeStory(Outcome outcome, Experiment experiment, int instance) {
     for (InstanceOutcome instance : instances) {
       instance
           .changes()
-          .forEach((name, calls) -> all.computeIfAbsent(name, _ -> new LinkedHashSet<>()).addAll(calls));
+          .forEach(
+              (name, calls) -> all.computeIfAbsent(name, _ -> new LinkedHashSet<>()).addAll(calls));
     }
     return all;
   }
@@ -154,12 +159,14 @@ record OutcomeStory(Outcome outcome, Experiment experiment, int instance) {
   private List<Expectation> expectations(Application application) {
     Played played = experiment.played();
     List<InstanceOutcome> all = InstanceOutcome.all(application, played);
-    List<InstanceOutcome> own = instance < 0 ? of(outcome.workflow(), all) : List.of(all.get(instance));
+    List<InstanceOutcome> own =
+        instance < 0 ? of(outcome.workflow(), all) : List.of(all.get(instance));
     List<Expectation> expected = new ArrayList<>();
     if (instance < 0 || outcome.ending() == Ending.UNKNOWN) {
       int started = played.instances(outcome.workflow(), Test.Ending.STARTED);
       expected.add(
-          Expectation.Ended.count(outcome.workflow(), Test.Ending.STARTED, started, Optional.empty()));
+          Expectation.Ended.count(
+              outcome.workflow(), Test.Ending.STARTED, started, Optional.empty()));
     } else {
       expected.add(ended(played, own.getFirst().run()));
     }

@@ -22,11 +22,14 @@ public record OutcomeTable(
   /** Explains the rows to a reader who has not read the manual. */
   public static final List<String> LEGEND =
       List.of(
-          "Each row is one way in which a workflow can end. Could your business live with each one?",
+          "Each row is one way in which a workflow can end. Could your business live with each"
+              + " one?",
           "  completed, called off  the case is closed, and no operator looks at it",
-          "  needs an operator      the case stops, and a person is shown what is in effect, and decides",
+          "  needs an operator      the case stops, and a person is shown what is in effect, and"
+              + " decides",
           "  received               the signals that the case has taken",
-          "  in effect              the tasks that were done and not undone; no other task has left a trace",
+          "  in effect              the tasks that were done and not undone; no other task has left"
+              + " a trace",
           "  went on without        optional tasks that have failed",
           "  (some)                 in only some elements or rounds of a loop",
           "Below each row is the shortest of the stories that lead to it.");
@@ -82,7 +85,8 @@ public record OutcomeTable(
       row.comments().forEach(it -> lines.add("         " + it));
     }
     gaps.forEach(
-        (workflow, gap) -> lines.add("The rows of '%s' may be wrong: %s.".formatted(workflow, gap.words)));
+        (workflow, gap) ->
+            lines.add("The rows of '%s' may be wrong: %s.".formatted(workflow, gap.words)));
     return lines;
   }
 

@@ -63,7 +63,8 @@ record Played(Story story, Playback playback) {
       List<String> key = List.of(call.task(), call.key());
       if (call.acted()) {
         booked.add(key);
-      } else if (booked.contains(key) && call.error().filter(TaskDisturbances::refuses).isPresent()) {
+      } else if (booked.contains(key)
+          && call.error().filter(TaskDisturbances::refuses).isPresent()) {
         return true;
       }
     }

@@ -58,7 +58,9 @@ final class Stage {
     reach.noteAnswers(plain);
     reach.note(plain);
     this.stepsMax =
-        Math.min(STEPS_MAX, STEPS_ADDED + stepsOfRetries + (plain.isCut() ? 0 : 2 * plain.stepsOfOneMessage()));
+        Math.min(
+            STEPS_MAX,
+            STEPS_ADDED + stepsOfRetries + (plain.isCut() ? 0 : 2 * plain.stepsOfOneMessage()));
     this.written = Story.of(test, plain, begin.toEpochMilli());
   }
 

@@ -143,7 +143,9 @@ record TaskDisturbances(Application application, Reach reach, Played played, Rec
   void failAfterEffect(String task) {
     Call last = played.calls(task).getLast();
     TaskFacts facts = application.task(task);
-    if (last.result() == Value.Missing.MISSING || !last.acted() || !StoryEffects.canChange(facts, last.params())) {
+    if (last.result() == Value.Missing.MISSING
+        || !last.acted()
+        || !StoryEffects.canChange(facts, last.params())) {
       return;
     }
     List<String> codes = new ArrayList<>();
@@ -179,7 +181,9 @@ record TaskDisturbances(Application application, Reach reach, Played played, Rec
     receiver.add(
         with(task, new Answer.Fault(facts.isHttp() ? refusal(task) : OWN_REFUSAL)),
         failure(task),
-        (played.calls(task).size() > 1 ? "Each call of task '%s' is refused." : "Task '%s' is refused.")
+        (played.calls(task).size() > 1
+                ? "Each call of task '%s' is refused."
+                : "Task '%s' is refused.")
             .formatted(task));
     if (connects(facts)) {
       receiver.add(

@@ -2,6 +2,8 @@ package io.distric.dsl.testing;
 
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Test;
+import io.distric.dsl.ast.Workflow;
+import io.distric.dsl.check.WorkflowCalls;
 import io.distric.dsl.match.MalformedMessage;
 import io.distric.dsl.source.Span;
 import io.distric.dsl.testing.WorkflowTrials.Refusal;
@@ -16,6 +18,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -134,6 +138,34 @@ record PlayedStory(TestScript script, TestExpressions expressions, WorkflowTrial
                     .formatted(it.group(2), it.group(1)))
         .distinct()
         .limit(SHOWN_MAX)
+        .toList();
+  }
+
+  /** Returns a sentence for each task about whose effect the engine is wrong. */
+  List<String> disputes() {
+    StoryEffects effects = effects();
+    return runs().stream()
+        .filter(run -> !run.child() && run.trial() instanceof Trial.Ended)
+        .flatMap(run -> effects.disputed(withoutDetached(run), run.recorded()).stream())
+        .map(
+            it ->
+                (it.stands()
+                        ? "task '%s' has had its effect, but the engine has recorded none"
+                        : "task '%s' has had no effect, but the engine has recorded one")
+                    .formatted(it.step().name()))
+        .distinct()
+        .limit(SHOWN_MAX)
+        .toList();
+  }
+
+  /** A detached workflow has a record of its own. */
+  private List<WorkflowTrials.StepRun> withoutDetached(Run run) {
+    Function<String, Optional<Workflow>> find =
+        id -> script.model().workflows().stream().filter(it -> it.id().equals(id)).findFirst();
+    Set<String> children =
+        find.apply(run.workflow()).map(it -> WorkflowCalls.reachable(it, find)).orElse(Set.of());
+    return run.steps().stream()
+        .filter(it -> it.workflow().equals(run.workflow()) || children.contains(it.workflow()))
         .toList();
   }
 

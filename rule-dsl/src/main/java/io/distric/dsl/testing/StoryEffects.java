@@ -109,7 +109,9 @@ public final class StoryEffects {
     return standing.values().stream().filter(it -> it.task().equals(task)).toList();
   }
 
-  /** Returns the effects under the keys of the calls of a step, whichever instance has made them. */
+  /**
+   * Returns the effects under the keys of the calls of a step, whichever instance has made them.
+   */
   public List<Call> of(StepRun step) {
     return step.calls().stream()
         .flatMap(it -> Stream.ofNullable(byKey.get(List.of(it.task(), it.key()))))

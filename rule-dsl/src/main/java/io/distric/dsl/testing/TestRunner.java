@@ -135,7 +135,10 @@ public final class TestRunner {
     }
     List<Failure> failures = new ArrayList<>(story.refusals());
     failures.addAll(new ExpectationChecker(story, reasons).failures(test.expectations()));
-    return withHints(new TestOutcome(test, failures, story.warnings()), story.pointsOfNoReturn());
+    TestOutcome outcome = new TestOutcome(test, failures, story.warnings());
+    return outcome.passed()
+        ? outcome
+        : withHints(withHints(outcome, story.disputes()), story.pointsOfNoReturn());
   }
 
   /** The coverage of all tests that have run; empty if it is not measured. */

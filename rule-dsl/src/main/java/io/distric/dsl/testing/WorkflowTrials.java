@@ -243,9 +243,14 @@ public interface WorkflowTrials {
 
     public static final Recorded UNKNOWN = new Recorded(Set.of(), Set.of(), false);
 
+    /** Returns whether the engine knows that an effect with a key stands, or may stand. */
+    public boolean lists(String key) {
+      return certain.contains(key) || doubtful.contains(key);
+    }
+
     /** Returns whether the engine is sure that no effect with a key stands. */
     public boolean rulesOut(String key) {
-      return isComplete && !certain.contains(key) && !doubtful.contains(key);
+      return isComplete && !lists(key);
     }
   }
 

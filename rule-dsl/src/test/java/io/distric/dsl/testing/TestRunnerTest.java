@@ -34,7 +34,8 @@ final class TestRunnerTest {
                               new WorkflowTrials.Trial.Refused("workflows cannot run here"),
                               List.of(),
                               List.of(),
-                              new TreeMap<>(), WorkflowTrials.Recorded.UNKNOWN))
+                              new TreeMap<>(),
+                              WorkflowTrials.Recorded.UNKNOWN))
                   .toList(),
               List.of());
 

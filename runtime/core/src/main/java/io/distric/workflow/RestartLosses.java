@@ -7,9 +7,9 @@ import io.distric.api.Status;
 import io.distric.command.Entry;
 import io.distric.command.TaggedFields;
 import io.distric.command.TaggedFields.Field;
-import io.distric.dsl.ast.Options;
 import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.Workflow;
+import io.distric.dsl.task.TaskTraits;
 import io.distric.dsl.value.Value;
 import io.distric.workflow.decide.effects.KeyRecipes;
 import io.distric.workflow.outcome.MoveEffect;
@@ -151,7 +151,7 @@ public final class RestartLosses {
             it ->
                 it instanceof Step.Task task
                     && task.id().equals(id)
-                    && task.options().isSet(Options.READ_ONLY));
+                    && TaskTraits.onlyReads(task.type(), task.options()));
   }
 
   private boolean hasCompleted(String step) {

@@ -236,7 +236,8 @@ final class WireShapesTest {
                 null,
                 null,
                 new Failure("c", "d"),
-                TaggedFields.NONE, "")));
+                TaggedFields.NONE,
+                "")));
   }
 
   @Test

@@ -94,7 +94,8 @@ public final class TestRecords {
         "worker-1",
         bytes("{\"ok\":true}"),
         null,
-        TaggedFields.NONE, "");
+        TaggedFields.NONE,
+        "");
   }
 
   /** The events of a log entry in which some instances end. */

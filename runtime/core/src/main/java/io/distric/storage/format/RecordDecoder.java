@@ -177,7 +177,8 @@ public final class RecordDecoder {
         in.readTextOrNull(),
         in.readBytes(),
         failure(in),
-        TaggedFields.NONE, "");
+        TaggedFields.NONE,
+        "");
   }
 
   private static Event.@Nullable Failure failure(RecordReader in) {

@@ -146,7 +146,8 @@ class RecordCodecTest {
         maybe(this::word),
         maybe(this::bytes),
         maybe(this::failure),
-        TaggedFields.NONE, "");
+        TaggedFields.NONE,
+        "");
   }
 
   private InstanceRecord instance() {

@@ -98,15 +98,15 @@ public final class Requests {
   /** A user's task type with the name of a reading task can have an effect. */
   public static boolean isHarmless(EntryContext context, PlanNode.RunTask task) {
     return isHarmless(task)
-        || (TaskTraits.effect(task.type()) == TaskTraits.Effect.NONE
+        || (TaskTraits.onlyReads(task.type(), task.options())
             && TaskOwners.allowsBuiltIn(task.type(), context.level(), context.values()));
   }
 
   /** Returns whether a task has no effect at any engine level. */
   public static boolean isHarmless(PlanNode.RunTask task) {
-    return (TaskTraits.effect(task.type()) == TaskTraits.Effect.NONE
-            && !EngineFeature.READING_TASKS.isIn(TaskTraits.level(task.type())))
-        || task.options().isSet(Options.READ_ONLY);
+    return EngineFeature.READING_TASKS.isIn(TaskTraits.level(task.type()))
+        ? task.options().isSet(Options.READ_ONLY)
+        : TaskTraits.onlyReads(task.type(), task.options());
   }
 
   private static @Nullable Undo undo(WorkflowPlan plan, PlanNode node) {

@@ -2,7 +2,7 @@ package io.distric.workflow.decide.repair;
 
 import io.distric.api.ErrorFields;
 import io.distric.api.Event;
-import io.distric.dsl.ast.Options;
+import io.distric.dsl.task.TaskTraits;
 import io.distric.workflow.decide.draft.StepSet;
 import io.distric.workflow.outcome.MoveEffect;
 import io.distric.workflow.outcome.Repeats;
@@ -78,7 +78,7 @@ final class RepeatedEffects {
       String prefix, PlanNode node, EffectRecord record, Stream<Event.Failure> errors) {
     List<Effect> own = record.own().stream().filter(it -> it.step().equals(node.id())).toList();
     own.forEach(it -> add(prefix, it));
-    if (!node.task().options().isSet(Options.READ_ONLY)
+    if (!TaskTraits.onlyReads(node.task().type(), node.task().options())
         && own.stream().noneMatch(it -> it.stands() || it.isUndone())) {
       Repeats.ofStatuses(prefix + node.id(), node.task().type(), errors.map(ErrorFields::status))
           .ifPresent(this::add);
