@@ -101,7 +101,11 @@ export class Server implements vscode.Disposable {
   ): Promise<WorkflowOutcomes> {
     const client = await this.running();
     const listener = client.onProgress(lsp.WorkDoneProgress.type, params.workDoneToken, (it) => report(it.message ?? ''));
-    return client.sendRequest<WorkflowOutcomes>('distric/outcomes', params, cancellation).finally(() => listener.dispose());
+    try {
+      return await client.sendRequest<WorkflowOutcomes>('distric/outcomes', params, cancellation);
+    } finally {
+      listener.dispose();
+    }
   }
 
   private async running(): Promise<Client> {

@@ -56,6 +56,7 @@ test('a project with the command on the PATH', async (t) => {
   await t.test('an error is shown, and completion corrects it', () => complete(ui));
   await t.test('a rename reaches the tests', () => rename(ui));
   await t.test('the graph follows the typing', () => draw(ui));
+  await t.test('the outcomes of a workflow open beside it, and a row opens as a test', () => showOutcomes(ui));
   await t.test('a moved file counts once, although its tab stays open', async () => {
     await ui.command('File: Save All Files');
     await ui.goTo('stories.distric', 1, 1);
@@ -118,6 +119,15 @@ async function rename(ui: Workbench): Promise<void> {
   await ui.see('.view-line', /rule\scostly/);
   const stories = join(ui.folder, 'tests/stories.distric');
   await until('the new name in both tests', () => readFileSync(stories, 'utf8').match(/match costly/g)?.length === 2);
+}
+
+async function showOutcomes(ui: Workbench): Promise<void> {
+  await ui.click('.codelens-decoration a', 'Show outcomes');
+  await ui.see('.view-line', /review\s\|\scompleted/);
+  await ui.click('.codelens-decoration a', 'Open as a test');
+  await ui.see('.view-line', /expect\sworkflow\sreview\scompleted/);
+  await ui.command('View: Revert and Close Editor');
+  await ui.command('View: Close Editor');
 }
 
 async function draw(ui: Workbench): Promise<void> {

@@ -9,6 +9,10 @@ import io.distric.dsl.ast.Test.Mock;
 import io.distric.dsl.compile.MatcherCompiler;
 import io.distric.dsl.explore.Exploration;
 import io.distric.dsl.explore.Explorer;
+import io.distric.dsl.explore.Outcome;
+import io.distric.dsl.explore.Outcome.Label;
+import io.distric.dsl.explore.OutcomeSearch;
+import io.distric.dsl.explore.OutcomeTable;
 import io.distric.dsl.match.DecoderLimits;
 import io.distric.dsl.print.FileFormat;
 import io.distric.dsl.read.SourceReader;
@@ -31,6 +35,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -56,6 +62,36 @@ final class ExploredStoriesTest {
       }
       """;
 
+  private static final String SALE =
+      """
+      connection shop { url "http://127.0.0.1:PORT" }
+      rule sold { when type == "sold"  run sale }
+      workflow sale {
+        defaults { timeout: 3s, retry: 0 }
+        steps {
+          task hold: http.post { connection: "shop", path: "/sale.hold", body: {} }
+            undo { task unhold: http.post { connection: "shop", path: "/sale.unhold", body: {} } }
+          task mail: http.post { connection: "shop", path: "/sale.mail", body: {} } with { optional: true }
+          task ship: http.post { connection: "shop", path: "/sale.ship", body: {} }
+          task charge: http.post { connection: "shop", path: "/sale.charge", body: {} }
+            undo { task uncharge: http.post { connection: "shop", path: "/sale.uncharge", body: {} } }
+          task bill: http.post { connection: "shop", path: "/sale.bill", body: {} }
+        }
+      }
+      test "a sale" {
+        given { type: "sold" }
+        mock shop => {}
+        expect workflow sale completed
+      }
+      """;
+
+  private static final Map<Outcome.Ending, String> STATUSES =
+      Map.of(
+          Outcome.Ending.COMPLETED, "completed",
+          Outcome.Ending.CALLED_OFF, "compensated",
+          Outcome.Ending.NEEDS_AN_OPERATOR, "failed",
+          Outcome.Ending.UNDO_FAILED, "failed");
+
   private final Vertx vertx = Vertx.vertx();
   private final Map<String, Integer> calls = new ConcurrentHashMap<>();
 
@@ -74,23 +110,9 @@ final class ExploredStoriesTest {
   @Test
   void shouldHaveTheEffectsAndEndingsOfEachFinding() throws Exception {
     // given
-    int port =
-        vertx
-            .createHttpServer(new HttpServerOptions().setHttp2ClearTextEnabled(false))
-            .requestHandler(
-                request -> request.bodyHandler(body -> answer(request, body.toString())))
-            .listen(0, "127.0.0.1")
-            .await()
-            .actualPort();
-    String text = CATALOG.replace("PORT", String.valueOf(port));
-    Model model = new SourceReader().read(new SourceText("shop.distric", text)).model();
-    TestRunner runner =
-        new TestRunner(
-            model,
-            new MatcherCompiler(DecoderLimits.STANDARD),
-            Dialects.NONE,
-            new EngineTrials(model),
-            false);
+    String text = CATALOG.replace("PORT", String.valueOf(listen()));
+    Model model = read(text);
+    TestRunner runner = runner(model);
     Instant today = Instant.now();
     List<Exploration.Finding> findings =
         new Explorer(model, runner, new Explorer.Limits(1, 1000), _ -> {})
@@ -124,6 +146,74 @@ final class ExploredStoriesTest {
             finding::testText);
       }
     }
+  }
+
+  @Test
+  void shouldHaveTheEndingAndTheStandingEffectsOfEachRow() throws Exception {
+    // given
+    Model model = read(SALE.replace("PORT", String.valueOf(listen())));
+    TestRunner runner = runner(model);
+    Instant today = Instant.now();
+    List<OutcomeTable.Row> rows =
+        new OutcomeSearch(model, runner, Explorer.Limits.STANDARD, _ -> {})
+                .search(List.of(runner.run(model.tests().getFirst(), today)), _ -> true, today)
+                .rows()
+                .stream()
+                .filter(it -> !it.steps().isEmpty())
+                .toList();
+    assertEquals(
+        STATUSES.keySet(),
+        rows.stream().map(it -> it.outcome().ending()).collect(Collectors.toSet()));
+
+    try (LocalNode node = LocalNode.start(dir, FileFormat.YAML.print(model))) {
+      for (OutcomeTable.Row row : rows) {
+        mocks = read(row.test().get()).tests().getFirst().mocks();
+        calls.clear();
+        effects.clear();
+
+        // when
+        String status = node.result("{\"type\": \"sold\"}").getString("status");
+
+        // then
+        Outcome outcome = row.outcome();
+        assertEquals(STATUSES.get(outcome.ending()), status, outcome::text);
+        Map<Label, List<String>> found =
+            Map.of(Label.IN_EFFECT, tasks(false), Label.UNDONE, tasks(true));
+        found.forEach(
+            (label, tasks) ->
+                assertEquals(outcome.facts().getOrDefault(label, tasks), tasks, outcome::text));
+      }
+    }
+  }
+
+  /** Returns the tasks of {@link #SALE} whose effects the server has undone, or has not. */
+  private List<String> tasks(boolean undone) {
+    return Stream.of("hold", "mail", "ship", "charge", "bill")
+        .filter(it -> effects.containsValue("sale." + it + "{}"))
+        .filter(it -> effects.containsValue("sale.un" + it + "{}") == undone)
+        .toList();
+  }
+
+  private int listen() {
+    return vertx
+        .createHttpServer(new HttpServerOptions().setHttp2ClearTextEnabled(false))
+        .requestHandler(request -> request.bodyHandler(body -> answer(request, body.toString())))
+        .listen(0, "127.0.0.1")
+        .await()
+        .actualPort();
+  }
+
+  private static Model read(String text) {
+    return new SourceReader().read(new SourceText("shop.distric", text)).model();
+  }
+
+  private static TestRunner runner(Model model) {
+    return new TestRunner(
+        model,
+        new MatcherCompiler(DecoderLimits.STANDARD),
+        Dialects.NONE,
+        new EngineTrials(model),
+        false);
   }
 
   private static String effect(WorkflowTrials.Call call) {

@@ -41,13 +41,21 @@ record OutcomeReport(OutcomeTable table, Optional<Comparison> comparison) {
     Comparison it = comparison.get();
     List<TestReport.Case> cases = new ArrayList<>();
     if (it.updated) {
-      table.gaps().forEach((id, gap) -> cases.add(failed(it, "KEPT  " + id, 1, kept(gap), List.of())));
+      table
+          .gaps()
+          .forEach((id, gap) -> cases.add(failed(it, "KEPT  " + id, 1, kept(gap), List.of())));
     } else if (!it.existed) {
       String advice = "read the table, and then write the file with --update";
       cases.add(failed(it, "NO FILE " + it.file, 1, advice, List.of()));
     } else {
       for (Row row : it.changes.added()) {
-        cases.add(failed(it, "NEW   " + row.outcome().text(), 1, "The file lacks this ending. A test of it:", test(row)));
+        cases.add(
+            failed(
+                it,
+                "NEW   " + row.outcome().text(),
+                1,
+                "The file lacks this ending. A test of it:",
+                test(row)));
       }
       it.changes.vanished().forEach(gone -> cases.add(vanished(it, gone)));
     }
@@ -85,7 +93,8 @@ record OutcomeReport(OutcomeTable table, Optional<Comparison> comparison) {
 
   /** Returns the lines of the test of a row, with its story as a comment. */
   static List<String> test(Row row) {
-    return Stream.concat(row.comments().stream().map("// "::concat), row.test().get().lines()).toList();
+    return Stream.concat(row.comments().stream().map("// "::concat), row.test().get().lines())
+        .toList();
   }
 
   private static TestReport.Case failed(
@@ -143,7 +152,9 @@ record OutcomeReport(OutcomeTable table, Optional<Comparison> comparison) {
     }
     table
         .gaps()
-        .forEach((id, gap) -> lines.add("'%s' was not explored completely: %s".formatted(id, gap.words())));
+        .forEach(
+            (id, gap) ->
+                lines.add("'%s' was not explored completely: %s".formatted(id, gap.words())));
     lines.add(
         it.changes.isEmpty()
             ? "%s: %s, no change".formatted(it.file, TestReport.count(table.rows().size(), "row"))
@@ -183,7 +194,10 @@ record OutcomeReport(OutcomeTable table, Optional<Comparison> comparison) {
       gone.instead()
           .ifPresent(
               row ->
-                  json.name("leads_to").text(row.outcome().text()).name("test").text(row.test().get()));
+                  json.name("leads_to")
+                      .text(row.outcome().text())
+                      .name("test")
+                      .text(row.test().get()));
       json.endObject();
     }
     json.endList();

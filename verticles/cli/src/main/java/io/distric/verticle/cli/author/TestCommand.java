@@ -29,7 +29,8 @@ import picocli.CommandLine.Option;
 @Command(
     description =
         "Runs the tests in rule files without a node. Exits with 1 if a test fails, --explore has a"
-            + " finding, the outcomes differ from their file, or the coverage is too low, and with 4 if there are no tests.")
+            + " finding, the outcomes differ from their file, or the coverage is too low, and with"
+            + " 4 if there are no tests.")
 public final class TestCommand implements CliCommand {
 
   @Mixin private final RulesOption rules = new RulesOption();
@@ -61,7 +62,8 @@ public final class TestCommand implements CliCommand {
   @Option(
       names = "--stories",
       paramLabel = "N",
-      description = "Maximum number of stories for the table of outcomes, and for the checks. Default: 5000.")
+      description =
+          "Maximum number of stories for the table of outcomes, and for the checks. Default: 5000.")
   private @Nullable Integer stories;
 
   @Mixin private final OutcomeOptions outcomes = new OutcomeOptions();

@@ -17,7 +17,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Confined to one thread. Runs the tests of a model, and then the searches that begin with them. */
+/**
+ * Confined to one thread. Runs the tests of a model, and then the searches that begin with them.
+ */
 final class TestSession {
 
   private final OfflineModel read;
@@ -38,7 +40,11 @@ final class TestSession {
     this.terminal = terminal;
     this.runner =
         new TestRunner(
-            read.model(), read.compiler(), dialects, new EngineTrials(read.model()), measuresCoverage);
+            read.model(),
+            read.compiler(),
+            dialects,
+            new EngineTrials(read.model()),
+            measuresCoverage);
     for (Test test : read.model().tests()) {
       long start = System.nanoTime();
       TestOutcome outcome = runner.run(test, today);

@@ -77,7 +77,10 @@ final class EditorViews implements ViewRequests {
             .whenComplete(
                 (table, failure) -> {
                   progress.end();
-                  var _ = failure == null ? result.complete(table) : result.completeExceptionally(failure);
+                  var _ =
+                      failure == null
+                          ? result.complete(table)
+                          : result.completeExceptionally(failure);
                 });
     return result;
   }

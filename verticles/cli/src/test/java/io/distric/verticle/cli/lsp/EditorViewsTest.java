@@ -114,7 +114,8 @@ final class EditorViewsTest {
     List<String> lines = table.text().lines().toList();
     assertEquals(
         List.of(
-            "1  sale | completed | in effect: pay", "2  sale | needs an operator | undone: nothing"),
+            "1  sale | completed | in effect: pay",
+            "2  sale | needs an operator | undone: nothing"),
         table.rows().stream().limit(2).map(it -> lines.get(it.line()).strip()).toList());
     assertTrue(table.rows().get(1).test().contains("expect workflow sale failed"), table::toString);
   }

@@ -1,0 +1,223 @@
+package io.distric.verticle.cli;
+
+import static java.nio.charset.StandardCharsets.UTF_16;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** {@code distric test} with {@code --outcomes}, {@code --update} and {@code --row}. */
+final class OutcomeFileTest {
+
+  private static final String SALE =
+      """
+      workflow sale {
+        steps {
+          task charge: bank.charge undo { task refund: bank.refund }
+          wait parcel: signal("shipped") with { timeout: 3d }
+          commit
+          task bill: mail.bill
+        }
+      }
+      test "a sale" {
+        given workflow sale
+        mock bank.charge => {}  mock mail.bill => {}  mock shipped => {}
+        expect workflow sale completed
+      }
+      """;
+  private static final String CARELESS = SALE.replace("commit", "");
+  private static final String REFUNDED =
+      "sale | called off | received: shipped | in effect: nothing";
+
+  private final Console console = new Console();
+
+  @TempDir Path folder;
+  private Path table;
+
+  @BeforeEach
+  void writeTheTable() throws IOException {
+    table = folder.resolve("outcomes.txt");
+    assertEquals(0, compare(SALE, "--update"), this::printed);
+  }
+
+  @Test
+  void shouldFailWithoutAFileAndWriteNone() throws IOException {
+    // given
+    Files.delete(table);
+
+    // when
+    int code = compare(SALE);
+
+    // then
+    assertEquals(1, code, this::printed);
+    assertTrue(console.out().contains("1  sale | completed"), this::printed);
+    assertFalse(Files.exists(table));
+  }
+
+  @Test
+  void shouldReportANewRowWithItsStoryAndATest() throws IOException {
+    // given
+    Path report = folder.resolve("report.xml");
+
+    // when
+    int code = compare(CARELESS, "--junit", report.toString());
+
+    // then
+    assertEquals(1, code, this::printed);
+    for (String words :
+        List.of(
+            "NEW   " + REFUNDED, "'sale.bill' is refused", "expect workflow sale compensated")) {
+      assertTrue(console.out().contains(words), this::printed);
+      assertTrue(Files.readString(report).contains(words));
+    }
+  }
+
+  @Test
+  void shouldTellWhereTheStoryOfAVanishedRowLeads() throws IOException {
+    // given
+    assertEquals(0, compare(CARELESS, "--update"), this::printed);
+
+    // when
+    int code = compare(SALE, "-o", "json");
+
+    // then
+    assertEquals(1, code, this::printed);
+    JsonObject gone =
+        new JsonObject(console.out())
+            .getJsonObject("outcomes")
+            .getJsonArray("gone")
+            .getJsonObject(0);
+    assertEquals(REFUNDED, gone.getString("row"));
+    assertEquals(REFUNDED, Files.readAllLines(table).get(gone.getInteger("line") - 1));
+    assertEquals("sale | needs an operator | undone: nothing", gone.getString("leads_to"));
+    assertEquals(0, run(SALE + gone.getString("test")), this::printed);
+  }
+
+  @Test
+  void shouldIgnoreTheEncodingOrderSpacesAndComments() throws IOException {
+    // given
+    Files.writeString(
+        table,
+        Files.readAllLines(table).reversed().stream()
+            .filter(it -> !it.contains("#"))
+            .map(
+                it -> "\t" + it.replace(" | ", "|").replace("called off", "Called  off") + "\u00a0")
+            .collect(Collectors.joining(" # read\r\n")),
+        UTF_16);
+
+    // when
+    int code = compare(SALE);
+
+    // then
+    assertEquals(0, code, this::printed);
+  }
+
+  @Test
+  void shouldKeepCommentsAndTheRowsOfOtherWorkflows() throws IOException {
+    // given
+    String own = "sale | called off | in effect: nothing";
+    Files.writeString(table, "# Ours\nold | completed # stays\n" + own + " # agreed\n");
+
+    // when
+    int code = compare(SALE, "--update");
+
+    // then
+    assertEquals(0, code, this::printed);
+    String text = Files.readString(table);
+    assertTrue(text.startsWith("# Ours\n\nold | completed\n    # stays\n\nsale | completed"), text);
+    assertTrue(text.contains("charge is undone\n    # agreed\n"), text);
+    assertEquals(1, compare(SALE), this::printed);
+    assertTrue(console.out().contains("no test starts 'old'"), this::printed);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"completed, 3, --stories", "failed, 5000, one of its tests fails"})
+  void shouldNotUpdateAWorkflowThatWasNotExploredCompletely(
+      String ending, String stories, String reason) throws IOException {
+    // given
+    String before = Files.readString(table);
+
+    // when
+    int code = compare(CARELESS.replace("completed", ending), "--update", "--stories", stories);
+
+    // then
+    assertEquals(1, code, this::printed);
+    assertTrue(console.out().contains(reason), this::printed);
+    assertEquals(before, Files.readString(table));
+  }
+
+  @Test
+  void shouldMissNoRowIfTheLimitHasCutTheSearch() throws IOException {
+    // when
+    int code = compare(SALE, "--stories", "1");
+
+    // then
+    assertEquals(0, code, this::printed);
+    assertTrue(console.out().contains("'sale' was not explored completely"), this::printed);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"<<<<<<< HEAD", "sale | done", "workflow sale {"})
+  void shouldNameALineThatIsNoRowAndLeaveTheFile(String line) throws IOException {
+    // given
+    Files.writeString(table, "\n" + line);
+
+    // when
+    int code = compare(SALE, "--update");
+
+    // then
+    assertEquals(2, code, this::printed);
+    assertTrue(console.err().contains("outcomes.txt:2: '" + line + "' is no row"), this::printed);
+    assertEquals("\n" + line, Files.readString(table));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"3", REFUNDED})
+  void shouldPrintOnlyTheTestOfARow(String row) throws IOException {
+    // when
+    int code = run(CARELESS, "--row", row);
+
+    // then
+    assertEquals(0, code, this::printed);
+    String test = console.out();
+    assertTrue(test.contains("test \"" + REFUNDED + "\""), test);
+    assertEquals(0, run(CARELESS + test), this::printed);
+    assertEquals(1, run(SALE + test), this::printed);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"--update, 2", "--row 99, 4", "--row 1 --outcomes a.txt, 2", "--outcomes ., 2"})
+  void shouldRefuseOptionsWithoutAMeaning(String options, int code) throws IOException {
+    assertEquals(code, run(SALE, options.split(" ", -1)), this::printed);
+  }
+
+  private int compare(String text, String... options) throws IOException {
+    List<String> all = new ArrayList<>(List.of(options));
+    all.addAll(List.of("--outcomes", table.toString()));
+    return run(text, all.toArray(String[]::new));
+  }
+
+  private int run(String text, String... options) throws IOException {
+    Path file = Files.writeString(folder.resolve("app.distric"), text);
+    List<String> words = new ArrayList<>(List.of("test", "-f", file.toString()));
+    words.addAll(List.of(options));
+    return console.run(words);
+  }
+
+  private String printed() {
+    return console.out() + console.err();
+  }
+}

@@ -1,0 +1,276 @@
+package io.distric.verticle.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The rows of the table of outcomes, and their tests. */
+@Tag("slow")
+final class OutcomeTableTest {
+
+  private static final String HIRE =
+      """
+      message Booked match type == "booked" { id: string  tool: string }
+      message News match type in ["taken", "back", "off"] { type: string  id: string }
+      rule booked { on Booked  run hire { id: id, tool: tool } }
+      rule taken { on News  when type == "taken"  signal hire.taken with { key: id } }
+      rule back { on News  when type == "back"  signal hire.back with { key: id } }
+      rule off { on News  when type == "off"  signal hire.off with { key: id } }
+      workflow hire {
+        input { id: string  tool: string }
+        key input.id with { once: 30d }
+        steps {
+          task hold: bank.hold { id: input.id } undo { task release: bank.release }
+          wait start: signal("taken", "off") with { timeout: 2d }
+          if start.signal == "off" { fail gone: "off" }
+          commit
+          wait end: signal("back") with { timeout: 9d }
+          task charge: bank.charge
+          task thank: mail.thank with { optional: true }
+        }
+      }
+      test "a tool is hired" {
+        given { type: "booked", id: "h", tool: "saw" }
+        after 1d given { type: "taken", id: "h" }
+        after 1d given { type: "back", id: "h" }
+        mock bank.hold => {}  mock bank.charge => {}  mock mail.thank => {}
+        expect workflow hire completed
+      }
+      test "a hire is called off" {
+        given { type: "booked", id: "h", tool: "saw" }
+        after 1d given { type: "off", id: "h" }
+        mock bank.hold => {}  mock bank.release => {}
+        expect workflow hire started
+      }
+      """;
+
+  private static final String BATCH =
+      """
+      workflow batch {
+        steps {
+          foreach each: n in [1, 2, 3] { workflow one: entry { n: n } }
+          workflow later: audit with { detached: true }
+        }
+      }
+      workflow entry { input { n: int }  steps { task post: books.post { n: input.n } with { optional: true } } }
+      workflow audit { steps { wait seen: signal("seen")  task "a|b #": books.close } }
+      test "a batch" {
+        given workflow batch
+        mock books.post => {}  mock books.close => {}  mock seen => {}
+        expect workflow batch completed
+      }
+      """;
+
+  private static final String LOOKUP =
+      """
+      workflow sale {
+        steps {
+          task charge: http.post { url: "https://pay.example" } undo { task refund: bank.refund }
+          task stock: http.request { method: "GET", url: "https://stock.example" }
+          wait paid: signal("paid") with { timeout: 1d } on timeout {
+            task remind: mail.remind
+            continue
+          }
+        }
+      }
+      test "a sale" {
+        given workflow sale
+        mock http.post => {}  mock http.request => {}  mock paid => {}
+        expect workflow sale completed
+      }
+      """;
+
+  private static final Map<String, String> FILES =
+      Map.of("hire", HIRE, "batch", BATCH, "lookup", LOOKUP);
+
+  private final Console console = new Console();
+
+  @TempDir Path folder;
+
+  @Test
+  void shouldListEachEndingOnce() throws IOException {
+    // when
+    List<String> rows = texts(HIRE);
+
+    // then
+    assertEquals(
+        List.of(
+            "hire | completed | received: taken, back | in effect: hold, charge, thank",
+            "hire | completed | received: taken, back | in effect: hold, charge | went on without:"
+                + " thank",
+            "hire | called off | in effect: nothing",
+            "hire | called off | received: off | in effect: nothing",
+            "hire | needs an operator | undone: nothing",
+            "hire | needs an operator, because an undo has failed",
+            "hire | ignores a request with a used key but other data"),
+        rows);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = ';',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          hire; commit; ``; hire | called off | received: taken, back | in effect: nothing
+          hire; once: 30d; on_running: "skip"; hire | acts on a repeated request | done twice: hold
+          hire; with { timeout: 9d }; ``; hire | waits for ever | received: taken | in effect: hold | waiting for: back
+          hire; undo { task release: bank.release }; ``; hire | called off | in effect: hold
+          hire; steps {; defaults { strict_effects: false } steps {; hire | needs an operator | in effect: hold | undone: nothing | engine is unaware of: hold
+          """)
+  void shouldHaveARowOnlyWithoutTheSafeguard(
+      String name, String safeguard, String instead, String row) throws IOException {
+    // given
+    String safe = FILES.getOrDefault(name, "");
+
+    // when
+    List<String> rows = texts(safe.replace(safeguard, instead));
+
+    // then
+    assertTrue(rows.contains(row), () -> String.join("\n", rows));
+    assertFalse(texts(safe).contains(row));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = ';',
+      textBlock =
+          """
+          batch; batch | completed | in effect: entry.post, later
+          batch; batch | completed | in effect: entry.post (some), later | went on without: entry.post
+          batch; batch | acts on a repeated request | done twice: entry.post
+          batch; audit | waits for ever | in effect: nothing | waiting for: seen
+          batch; audit | completed | received: seen | in effect: a\\u007cb\\u0020\\u0023
+          lookup; sale | completed | received: paid | in effect: charge | engine wrongly counts: stock
+          lookup; sale | not followed to its end | needs a mock: remind
+          """)
+  void shouldHaveARow(String name, String row) throws IOException {
+    // when
+    List<String> rows = texts(FILES.getOrDefault(name, ""));
+
+    // then
+    assertTrue(rows.contains(row), () -> String.join("\n", rows));
+  }
+
+  @Test
+  void shouldShowASecondEffectAfterARetry() throws IOException {
+    // given
+    String text =
+        """
+        workflow w {
+          steps {
+            task first: crm.open undo { task shut: crm.shut }
+            commit
+            task hold: depot.hold undo { task free: depot.free }
+            task mail: mail.send with { optional: true }
+            task charge: bank.charge
+          }
+        }
+        test "a retry" {
+          given workflow w
+          after 1h given retry w
+          mock depot.hold => {}  mock mail.send => {}  mock bank.charge => {}  mock w.free => {}
+          mock crm.open => {}
+          mock w.charge => error "bad_input" with { call: 1 }
+          expect workflow w completed
+        }
+        """;
+
+    // when
+    List<String> rows = texts(text);
+
+    // then
+    assertTrue(
+        rows.stream().anyMatch(it -> it.contains("mail (twice)")), () -> String.join("\n", rows));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"hire", "batch"})
+  void shouldPrintTestsThatPassAndAddNoRow(String name) throws IOException {
+    // given
+    String text = FILES.getOrDefault(name, "");
+    List<JsonObject> rows = rows(text);
+
+    // when
+    List<String> later =
+        texts(rows.stream().map(it -> it.getString("test")).collect(Collectors.joining()) + text);
+
+    // then
+    assertEquals(0, new JsonObject(console.out()).getInteger("failed"), console::out);
+    assertEquals(rows.stream().map(it -> it.getString("row")).toList(), later);
+  }
+
+  @Test
+  void shouldLetNoPartnerRefuseAKeyThatItHasBooked() throws IOException {
+    // given
+    String text =
+        """
+        workflow rent {
+          steps {
+            task car: fleet.reserve undo { task free: fleet.free }
+            task hold: http.post { url: "https://bank.example/holds" }
+          }
+        }
+        test "a car is rented" {
+          given workflow rent
+          mock fleet.reserve => {}  mock fleet.free => {}  mock http.post => {}
+          expect workflow rent completed
+        }
+        """;
+
+    // when
+    int code = run(text, "--explore");
+
+    // then
+    assertEquals(0, code, console::out);
+  }
+
+  @Test
+  void shouldTellAFailedTestThatTheEngineIsWrong() throws IOException {
+    // when
+    var _ =
+        run(
+            LOOKUP
+                .replace("mock paid => {}", "mock paid => error \"timeout\"")
+                .replace(
+                    "mock http.post", "mock mail.remind => error \"bad_input\"  mock http.post"),
+            "--coverage 0");
+
+    // then
+    assertTrue(
+        console.out().contains("'sale.stock' has had no effect, but the engine has recorded one"),
+        console::out);
+  }
+
+  private List<String> texts(String text) throws IOException {
+    return rows(text).stream().map(it -> it.getString("row")).toList();
+  }
+
+  private List<JsonObject> rows(String text) throws IOException {
+    var _ = run(text, "-o json --outcomes " + folder.resolve("none.txt"));
+    assertFalse(console.out().isEmpty(), console::err);
+    return new JsonObject(console.out())
+        .getJsonObject("outcomes").getJsonArray("rows").stream()
+            .map(JsonObject.class::cast)
+            .toList();
+  }
+
+  private int run(String text, String options) throws IOException {
+    return console.run(
+        "test -f " + Files.writeString(folder.resolve("app.distric"), text) + " " + options);
+  }
+}
