@@ -18,6 +18,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Users copy the examples, the recipes and the projects of {@code init}, so these have no findings.
+ * The table of outcomes of each project is up to date.
  */
 @Tag("slow")
 final class ExploredExamplesTest {
@@ -47,15 +48,32 @@ final class ExploredExamplesTest {
   @MethodSource("projects")
   void shouldFindNothingInAProject(Path project) {
     // when
-    int code =
-        explore(
-            Stream.of("catalog", "tests")
-                .map(project::resolve)
-                .filter(Files::isDirectory)
-                .toList());
+    int code = explore(sources(project));
 
     // then
     assertTrue(code == 0 || console.err().contains("contains no tests"), this::printed);
+  }
+
+  @ParameterizedTest
+  @MethodSource("projects")
+  void shouldHaveTheOutcomesOfItsFile(Path project) throws IOException {
+    // given
+    Path shipped = project.resolve("outcomes.txt");
+    Path table = folder.resolve("outcomes.txt");
+    if (Files.exists(shipped)) {
+      Files.copy(shipped, table);
+    }
+
+    // when
+    int code = console.run("test --update --outcomes " + table + options(sources(project)));
+
+    // then
+    if (Files.exists(shipped)) {
+      assertEquals(0, code, this::printed);
+      assertEquals(Files.readString(table), Files.readString(shipped), "run --update, and read it");
+    } else {
+      assertTrue(printed().matches("(?s).*(contains no tests| 0 rows added).*"), this::printed);
+    }
   }
 
   @ParameterizedTest
@@ -79,17 +97,25 @@ final class ExploredExamplesTest {
     assertEquals(0, console.run("init " + project), this::printed);
 
     // when
-    int code = explore(List.of(project));
+    int code =
+        console.run(
+            "test --explore --outcomes %s -f %s"
+                .formatted(project.resolve("outcomes.txt"), project));
 
     // then
     assertEquals(0, code, this::printed);
   }
 
   private int explore(List<Path> paths) {
-    return console.run(
-        "test --explore "
-            + LIMITS
-            + paths.stream().map(it -> " -f " + it).collect(Collectors.joining()));
+    return console.run("test --explore " + LIMITS + options(paths));
+  }
+
+  private static List<Path> sources(Path project) {
+    return Stream.of("catalog", "tests").map(project::resolve).filter(Files::isDirectory).toList();
+  }
+
+  private static String options(List<Path> paths) {
+    return paths.stream().map(it -> " -f " + it).collect(Collectors.joining());
   }
 
   private String printed() {

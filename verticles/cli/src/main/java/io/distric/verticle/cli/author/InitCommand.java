@@ -34,6 +34,7 @@ public final class InitCommand implements CliCommand {
           "rules/orders.distric",
           "workflows/review.distric",
           "tests/orders.distric",
+          "outcomes.txt",
           "messages.ndjson",
           "README.md");
 
