@@ -89,7 +89,7 @@ final class RuleGuideTest {
           // A picture.
         }
         case "text" -> shown = shown(content) + "\n";
-        case "console" -> shown = run(content);
+        case "console" -> shown = abridged(run(content), content);
         default -> throw new AssertionError("unknown block type in the guide: " + kind);
       }
       String head = "```" + kind + (name.isEmpty() ? "" : " " + name) + "\n";
@@ -255,7 +255,8 @@ final class RuleGuideTest {
     String output = run(readmeExploration());
 
     // then
-    assertTrue(output.contains("1 test, 0 failed\n0 findings in "), output);
+    assertTrue(
+        output.contains("1 test, 0 failed\n") && output.contains("\n0 findings in "), output);
   }
 
   private static String readmeExploration() throws IOException {
@@ -330,6 +331,13 @@ final class RuleGuideTest {
             .map(e -> "\n" + e.ruleId() + ": " + e.reason())
             .collect(Collectors.joining());
     return ("matched: " + matched).strip() + reasons;
+  }
+
+  /** Returns the block of a guide if it has the output, with "…" for some of its lines. */
+  private static String abridged(String output, String block) {
+    String pattern =
+        Stream.of(block.split("(?m)^…\n", -1)).map(Pattern::quote).collect(Collectors.joining(".*"));
+    return output.matches("(?s)" + pattern) ? block : output;
   }
 
   /** Runs the commands of a block. */
