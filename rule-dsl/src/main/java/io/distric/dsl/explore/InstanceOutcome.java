@@ -98,6 +98,8 @@ final class InstanceOutcome {
     put(facts, Label.UNKNOWN_TO_ENGINE, disputed(disputes, true));
     put(facts, Label.ASSUMED_BY_ENGINE, disputed(disputes, false));
     if (ending == Ending.NEEDS_AN_OPERATOR) {
+      facts.put(Label.IN_EFFECT, List.of());
+    } else if (ending == Ending.HALF_DONE) {
       facts.put(Label.UNDONE, undone());
     }
     // A dead letter shows its effects to an operator, so they need not tell rows apart.
@@ -120,10 +122,17 @@ final class InstanceOutcome {
     return switch (run.ending()) {
       case COMPLETED -> Ending.COMPLETED;
       case COMPENSATED, CANCELLED -> Ending.CALLED_OFF;
-      case FAILED -> hasFailedUndo() ? Ending.UNDO_FAILED : Ending.NEEDS_AN_OPERATOR;
+      case FAILED -> deadLetter();
       case OPEN, STARTED ->
           run.trial() instanceof Trial.Refused ? Ending.UNKNOWN : Ending.WAITS_FOR_EVER;
     };
+  }
+
+  private Ending deadLetter() {
+    if (hasFailedUndo()) {
+      return Ending.UNDO_FAILED;
+    }
+    return inEffect().isEmpty() ? Ending.NEEDS_AN_OPERATOR : Ending.HALF_DONE;
   }
 
   private boolean hasFailedUndo() {

@@ -84,8 +84,7 @@ record Narration(Application application, StoryEffects effects, Run run, Map<Str
 
   private Optional<String> task(StepRun step, String name) {
     if (step.stage() == StepRun.Stage.COMPLETED) {
-      return Optional.of(name)
-          .filter(_ -> isWorthTelling(application.task(step.name())));
+      return Optional.of(name).filter(_ -> isWorthTelling(application.task(step.name())));
     }
     return Optional.of(name + (step.failed() ? failure(step) : " is interrupted"));
   }

@@ -37,8 +37,10 @@ public record Outcome(String workflow, Ending ending, Map<Label, List<String>> f
     /** The status is compensated or cancelled. */
     CALLED_OFF("called off"),
     WAITS_FOR_EVER("waits for ever"),
-    /** The instance is a dead letter. */
+    /** The instance is a dead letter without a standing effect. */
     NEEDS_AN_OPERATOR("needs an operator"),
+    /** The instance is a dead letter with standing effects. */
+    HALF_DONE("needs an operator, half done"),
     /** The instance is a dead letter, because an undo has failed. */
     UNDO_FAILED("needs an operator, because an undo has failed"),
     REPEATED_REQUEST("acts on a repeated request"),

@@ -90,6 +90,7 @@ final class ExploredStoriesTest {
           Outcome.Ending.COMPLETED, "completed",
           Outcome.Ending.CALLED_OFF, "compensated",
           Outcome.Ending.NEEDS_AN_OPERATOR, "failed",
+          Outcome.Ending.HALF_DONE, "failed",
           Outcome.Ending.UNDO_FAILED, "failed");
 
   private final Vertx vertx = Vertx.vertx();

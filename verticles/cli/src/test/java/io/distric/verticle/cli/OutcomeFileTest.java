@@ -102,7 +102,8 @@ final class OutcomeFileTest {
             .getJsonObject(0);
     assertEquals(REFUNDED, gone.getString("row"));
     assertEquals(REFUNDED, Files.readAllLines(table).get(gone.getInteger("line") - 1));
-    assertEquals("sale | needs an operator | undone: nothing", gone.getString("leads_to"));
+    assertEquals(
+        "sale | needs an operator, half done | undone: nothing", gone.getString("leads_to"));
     assertEquals(0, run(SALE + gone.getString("test")), this::printed);
   }
 

@@ -114,7 +114,8 @@ final class OutcomeTableTest {
                 + " thank",
             "hire | called off | in effect: nothing",
             "hire | called off | received: off | in effect: nothing",
-            "hire | needs an operator | undone: nothing",
+            "hire | needs an operator | in effect: nothing",
+            "hire | needs an operator, half done | undone: nothing",
             "hire | needs an operator, because an undo has failed",
             "hire | ignores a request with a used key but other data"),
         rows);
@@ -130,7 +131,7 @@ final class OutcomeTableTest {
           hire; once: 30d; on_running: "skip"; hire | acts on a repeated request | done twice: hold
           hire; with { timeout: 9d }; ``; hire | waits for ever | received: taken | in effect: hold | waiting for: back
           hire; undo { task release: bank.release }; ``; hire | called off | in effect: hold
-          hire; steps {; defaults { strict_effects: false } steps {; hire | needs an operator | in effect: hold | undone: nothing | engine is unaware of: hold
+          hire; steps {; defaults { strict_effects: false } steps {; hire | needs an operator, half done | in effect: hold | undone: nothing | engine is unaware of: hold
           """)
   void shouldHaveARowOnlyWithoutTheSafeguard(
       String name, String safeguard, String instead, String row) throws IOException {

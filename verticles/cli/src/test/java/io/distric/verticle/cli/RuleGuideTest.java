@@ -336,7 +336,9 @@ final class RuleGuideTest {
   /** Returns the block of a guide if it has the output, with "…" for some of its lines. */
   private static String abridged(String output, String block) {
     String pattern =
-        Stream.of(block.split("(?m)^…\n", -1)).map(Pattern::quote).collect(Collectors.joining(".*"));
+        Stream.of(block.split("(?m)^…\n", -1))
+            .map(Pattern::quote)
+            .collect(Collectors.joining(".*"));
     return output.matches("(?s)" + pattern) ? block : output;
   }
 

@@ -115,7 +115,7 @@ final class EditorViewsTest {
     assertEquals(
         List.of(
             "1  sale | completed | in effect: pay",
-            "2  sale | needs an operator | undone: nothing"),
+            "2  sale | needs an operator | in effect: nothing"),
         table.rows().stream().limit(2).map(it -> lines.get(it.line()).strip()).toList());
     assertTrue(table.rows().get(1).test().contains("expect workflow sale failed"), table::toString);
   }
