@@ -65,7 +65,8 @@ final class ExploredStoriesTest {
   private static final String SALE =
       """
       connection shop { url "http://127.0.0.1:PORT" }
-      rule sold { when type == "sold"  run sale }
+      message Sold match type == "sold" { type: string }
+      rule sold { on Sold  run sale }
       workflow sale {
         defaults { timeout: 3s, retry: 0 }
         steps {
