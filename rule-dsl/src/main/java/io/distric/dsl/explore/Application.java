@@ -28,6 +28,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The declarations of a model, by their names. */
@@ -75,6 +78,32 @@ final class Application {
   /** Returns whether a step starts a workflow with {@code detached}. */
   boolean isDetached(String workflow) {
     return detached.contains(workflow);
+  }
+
+  /** Returns whether several steps of a workflow and its children lead to one child. */
+  boolean isCalledTwice(String child, String root) {
+    return Stream.concat(Stream.of(root), closure(root, WorkflowCalls::reachable))
+        .flatMap(id -> workflow(id).stream())
+        .flatMap(it -> it.allSteps().stream())
+        .flatMap(it -> it instanceof Step.Child call ? Stream.of(call.workflow()) : Stream.empty())
+        .collect(Collectors.groupingBy(id -> id, Collectors.counting()))
+        .entrySet()
+        .stream()
+        .filter(it -> it.getValue() > 1)
+        .map(Map.Entry::getKey)
+        .anyMatch(
+            id ->
+                id.equals(child) || closure(id, WorkflowCalls::reachable).anyMatch(child::equals));
+  }
+
+  /** Returns a workflow, and all that it can start, also detached. */
+  Stream<String> withStarted(String id) {
+    return Stream.concat(Stream.of(id), closure(id, WorkflowCalls::started));
+  }
+
+  private Stream<String> closure(
+      String id, BiFunction<Workflow, Function<String, Optional<Workflow>>, Set<String>> follow) {
+    return workflow(id).stream().flatMap(it -> follow.apply(it, this::workflow).stream());
   }
 
   /** Returns the rules that have started, signalled or cancelled a workflow for a message. */

@@ -34,8 +34,8 @@ final class InstanceOutcome {
   private final StoryEffects effects;
   private final Run run;
 
-  /** The steps that have started, in written order, by {@code WORKFLOW.STEP}. */
-  private final Map<String, Ran> started = new LinkedHashMap<>();
+  /** The steps that have started, in written order. */
+  private final List<Ran> started = new ArrayList<>();
 
   /**
    * A step, its name in the row, and its runs.
@@ -55,6 +55,7 @@ final class InstanceOutcome {
     add(
         application.workflow(run.workflow()).orElseThrow(),
         Optional.empty(),
+        List.of(),
         run.steps().stream()
             .collect(Collectors.groupingBy(StepRun::name, HashMap::new, Collectors.toList())));
   }
@@ -68,19 +69,47 @@ final class InstanceOutcome {
         .toList();
   }
 
-  private void add(Workflow workflow, Optional<Ran> caller, Map<String, List<StepRun>> runs) {
-    String prefix = workflow.id().equals(run.workflow()) ? "" : workflow.id() + ".";
+  /**
+   * Adds the steps of a workflow, and takes their runs out of a map.
+   *
+   * @param callers the ids of the steps that have led to the workflow
+   */
+  private void add(
+      Workflow workflow,
+      Optional<Ran> caller,
+      List<String> callers,
+      Map<String, List<StepRun>> runs) {
+    String prefix = caller.map(it -> prefix(workflow, it)).orElse("");
     for (Step step : workflow.allSteps()) {
       String name = workflow.id() + "." + step.id();
-      List<StepRun> own = runs.remove(name);
-      if (own != null) {
-        Ran ran = new Ran(step, Outcome.escaped(prefix + step.id()), own, caller);
-        started.put(name, ran);
+      List<StepRun> left = runs.getOrDefault(name, List.of());
+      List<StepRun> own = left.stream().filter(it -> endAlike(it.callers(), callers)).toList();
+      if (!own.isEmpty()) {
+        runs.put(name, left.stream().filter(it -> !endAlike(it.callers(), callers)).toList());
+        Ran ran = new Ran(step, prefix + Outcome.escaped(step.id()), own, caller);
+        started.add(ran);
         if (step instanceof Step.Child child) {
-          application.workflow(child.workflow()).ifPresent(it -> add(it, Optional.of(ran), runs));
+          List<String> path = Stream.concat(callers.stream(), Stream.of(step.id())).toList();
+          application
+              .workflow(child.workflow())
+              .ifPresent(it -> add(it, Optional.of(ran), path, runs));
         }
       }
     }
+  }
+
+  /** The callers of a run also have the steps that have led to a detached workflow. */
+  private static boolean endAlike(List<String> one, List<String> other) {
+    int size = Math.min(one.size(), other.size());
+    return one.reversed().subList(0, size).equals(other.reversed().subList(0, size));
+  }
+
+  /** Two steps that call one child have different effects, such as a debit and a credit. */
+  private String prefix(Workflow child, Ran caller) {
+    return (application.isCalledTwice(child.id(), run.workflow())
+            ? caller.shown
+            : Outcome.escaped(child.id()))
+        + ".";
   }
 
   Run run() {
@@ -148,12 +177,12 @@ final class InstanceOutcome {
   }
 
   private Stream<StepRun> steps() {
-    return started.values().stream().flatMap(it -> it.runs.stream());
+    return started.stream().flatMap(it -> it.runs.stream());
   }
 
   /** Returns the names of the steps of which a run passes a test. */
   private List<String> names(BiPredicate<Step, StepRun> test) {
-    return started.values().stream()
+    return started.stream()
         .filter(ran -> ran.runs.stream().anyMatch(it -> test.test(ran.step, it)))
         .map(Ran::shown)
         .toList();
@@ -170,7 +199,7 @@ final class InstanceOutcome {
   /** Returns the signals for which a run of their wait passes a test. */
   private List<String> signals(BiPredicate<StepRun, String> test) {
     List<String> names = new ArrayList<>();
-    for (Ran ran : started.values()) {
+    for (Ran ran : started) {
       if (ran.step instanceof Step.Wait wait) {
         wait.signals().stream()
             .filter(name -> ran.runs.stream().anyMatch(it -> test.test(it, name)))
@@ -182,7 +211,7 @@ final class InstanceOutcome {
 
   private List<String> inEffect() {
     List<String> names = new ArrayList<>();
-    for (Ran ran : started.values()) {
+    for (Ran ran : started) {
       List<Long> counts = ran.runs.stream().map(it -> standing(ran.step, it)).toList();
       if (counts.stream().anyMatch(it -> it > 1)) {
         names.add(ran.shown + Outcome.TWICE);
@@ -210,9 +239,9 @@ final class InstanceOutcome {
     }
     StepRun first = ran.runs.getFirst();
     String shape = INDEX.matcher(first.place()).replaceAll("[]");
-    for (Ran loop : started.values()) {
+    for (Ran loop : started) {
       if (("." + shape).contains("." + loop.step.id() + "[]")
-          && loop.runs.getFirst().workflow().equals(first.workflow())
+          && loop.caller.equals(ran.caller)
           && (loop.has(StepRun.Stage.OPEN) || loop.has(StepRun.Stage.FAILED))) {
         return false;
       }
@@ -220,6 +249,7 @@ final class InstanceOutcome {
     Set<String> places = ran.runs.stream().map(StepRun::place).collect(Collectors.toSet());
     return steps()
         .filter(it -> it.workflow().equals(first.workflow()))
+        .filter(it -> it.callers().equals(first.callers()))
         .map(StepRun::place)
         .allMatch(it -> places.contains(it) || !INDEX.matcher(it).replaceAll("[]").equals(shape));
   }
@@ -243,7 +273,7 @@ final class InstanceOutcome {
   /** Returns what the instance has done, as one line. */
   String narration() {
     Map<String, Step> steps = new HashMap<>();
-    started.forEach((name, ran) -> steps.put(name, ran.step));
+    started.forEach(ran -> steps.put(ran.runs.getFirst().name(), ran.step));
     return new Narration(application, effects, run, steps).text();
   }
 
@@ -260,7 +290,7 @@ final class InstanceOutcome {
   /** Returns the effects that each task has had, also the undone ones, by its name in a row. */
   Map<String, List<Call>> changes() {
     Map<String, List<Call>> changes = new LinkedHashMap<>();
-    for (Ran ran : started.values()) {
+    for (Ran ran : started) {
       changes.put(
           ran.shown,
           ran.runs.stream()

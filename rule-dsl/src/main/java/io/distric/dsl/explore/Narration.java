@@ -70,8 +70,8 @@ record Narration(Application application, StoryEffects effects, Run run, Map<Str
           case null -> undo(step).orElse(null);
           case Step.Task _ -> task(step, name).orElse(null);
           case Step.Wait wait when wait.signal().isPresent() -> signal(step, wait).orElse(null);
-          case Step.Fail _ -> "gives up as '" + name + "'";
-          case Step.Finish _ -> "finishes as '" + name + "'";
+          case Step.Fail _ -> "gives up at step '" + name + "'";
+          case Step.Finish _ -> "finishes at step '" + name + "'";
           case Step.Detached start ->
               step.failed() ? name + " fails" : "starts " + start.workflow();
           default -> null;
@@ -117,7 +117,9 @@ record Narration(Application application, StoryEffects effects, Run run, Map<Str
       case COMPLETED -> step.signal().map("receives "::concat);
       case FAILED ->
           Optional.of(
-              wait.timesOut() ? "no " + signals + " in time" : "stops waiting for " + signals);
+              wait.timesOut()
+                  ? "the wait '" + name(step, step.step()) + "' ends without a signal"
+                  : "stops waiting for " + signals);
       case OPEN ->
           switch (run.ending()) {
             case OPEN -> Optional.of("waits for " + signals);

@@ -44,7 +44,7 @@ public record Outcome(String workflow, Ending ending, Map<Label, List<String>> f
     /** The instance is a dead letter, because an undo has failed. */
     UNDO_FAILED("needs an operator, because an undo has failed"),
     REPEATED_REQUEST("acts on a repeated request"),
-    DROPPED_REQUEST("ignores a request with a used key but other data"),
+    DROPPED_REQUEST("ignores a different request with the same key"),
     /** A mock is missing, or the story is too long. */
     UNKNOWN("not followed to its end");
 

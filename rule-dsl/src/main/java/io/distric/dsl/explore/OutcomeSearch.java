@@ -11,6 +11,7 @@ import io.distric.dsl.testing.TestOutcome;
 import io.distric.dsl.testing.TestRunner;
 import io.distric.dsl.testing.WorkflowTrials.Call;
 import io.distric.dsl.testing.WorkflowTrials.Run;
+import io.distric.dsl.testing.WorkflowTrials.StepRun;
 import io.distric.dsl.value.Value;
 import io.distric.dsl.value.ValueTooLargeException;
 import java.time.Instant;
@@ -62,8 +63,8 @@ public final class OutcomeSearch {
 
   private final Set<Outcome> withOutage = new HashSet<>();
 
-  /** The outcomes of the stories that have got, or will get, all disturbances. */
-  private final Set<Outcome> ofRoots = new HashSet<>();
+  /** The ends of the stories that have got, or will get, all disturbances. */
+  private final Set<List<Object>> ofRoots = new HashSet<>();
 
   /** The ways through the workflows whose remedies have failed. */
   private final Set<List<Object>> remedied = new HashSet<>();
@@ -107,7 +108,7 @@ public final class OutcomeSearch {
             List<Outcome> outcomes = note(written, written.played());
             if (!outcomes.isEmpty() && (faults == 0 || !known.containsAll(outcomes))) {
               roots.add(written);
-              ofRoots.addAll(outcomes);
+              var _ = isNewRoot(written, outcomes);
             }
           }
           roots.forEach(this::explore);
@@ -149,10 +150,19 @@ public final class OutcomeSearch {
         // The test has failed for the same reason, and has no story.
       }
       if (!result.passed()) {
-        Stream.concat(started, named(result.test())).forEach(it -> gaps.put(it, Gap.FAILING_TEST));
+        Stream.concat(started, named(result.test())).forEach(it -> noteGap(it, Gap.FAILING_TEST));
       }
     }
     return stages;
+  }
+
+  /** The stories that are missing could have started detached workflows. */
+  private void noteGap(String workflow, Gap gap) {
+    gaps.put(workflow, gap);
+    application
+        .withStarted(workflow)
+        .filter(application::isDetached)
+        .forEach(it -> gaps.put(it, gap));
   }
 
   private int attemptsMax() {
@@ -174,6 +184,7 @@ public final class OutcomeSearch {
                 switch (it) {
                   case Expectation.Ended ended -> Stream.of(ended.workflow());
                   case Expectation.Task task -> Stream.of(task.workflow());
+                  case Expectation.Run run -> Stream.of(run.workflow());
                   default -> Stream.empty();
                 });
   }
@@ -215,7 +226,9 @@ public final class OutcomeSearch {
         if (outcomes.isEmpty()) {
           continue;
         }
-        if (next.trouble() == Trouble.SILENCE && isFollowed(outcomes) && ofRoots.addAll(outcomes)) {
+        if (next.trouble() == Trouble.SILENCE
+            && isFollowed(outcomes)
+            && isNewRoot(next, outcomes)) {
           roots.add(next);
         } else if (remedied.add(way(next.played(), outcomes, undisturbed))) {
           Played remedy = next.played();
@@ -224,6 +237,24 @@ public final class OutcomeSearch {
         }
       }
     }
+  }
+
+  /** Notes a story that gets all disturbances. One row has the dead letters of several steps. */
+  private boolean isNewRoot(Experiment story, List<Outcome> outcomes) {
+    Set<String> failed =
+        story
+            .played()
+            .steps()
+            .filter(StepRun::failed)
+            .map(StepRun::name)
+            .collect(Collectors.toSet());
+    return ofRoots.addAll(
+        outcomes.stream()
+            .map(
+                it ->
+                    List.<Object>of(
+                        it, it.ending() == Outcome.Ending.HALF_DONE ? failed : Set.of()))
+            .toList());
   }
 
   private static boolean isFollowed(List<Outcome> outcomes) {
@@ -240,7 +271,7 @@ public final class OutcomeSearch {
   /** Returns the outcomes of a story; none if it is impossible, or beyond the limit. */
   private List<Outcome> play(Experiment experiment, Played undisturbed) {
     if (limits.isReached(stories, reach.work())) {
-      workflows(undisturbed).forEach(it -> gaps.put(it, Gap.LIMIT));
+      workflows(undisturbed).forEach(it -> noteGap(it, Gap.LIMIT));
       return List.of();
     }
     progress.accept(++stories);

@@ -27,11 +27,15 @@ public record OutcomeTable(
           "  completed, called off  the case is closed, and no operator looks at it",
           "  needs an operator      the case stops, and a person is shown what is in effect, and"
               + " decides",
+          "  half done              some tasks are still in effect; 'undone' names those that are"
+              + " not",
+          "  an undo has failed     one row for all undos; its steps name one of them",
           "  received               the signals that the case has taken",
           "  in effect              the tasks that were done and not undone; no other task has left"
               + " a trace",
-          "  went on without        optional tasks that have failed",
           "  (some)                 in only some elements or rounds of a loop",
+          "  went on without        optional tasks that have failed, in a loop at least once",
+          "  the same key           the same id of a case, such as an order number",
           "Below each row is the shortest of the stories that lead to it.");
 
   static final String EXAMPLE = "Example: ";

@@ -263,6 +263,7 @@ public interface WorkflowTrials {
    * @param attempts the times in which a worker has run the task
    * @param place the element or round that contains it, such as {@code each[3].}; or empty
    * @param signal the signal that has ended a wait
+   * @param callers the ids of the steps that have led to its child workflow, the outermost first
    */
   record StepRun(
       String workflow,
@@ -274,7 +275,8 @@ public interface WorkflowTrials {
       String place,
       List<Call> calls,
       Stage stage,
-      Optional<String> signal) {
+      Optional<String> signal,
+      List<String> callers) {
 
     /** The state of a run at the end of the test. */
     public enum Stage {

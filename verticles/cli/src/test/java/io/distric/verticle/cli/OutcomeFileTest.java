@@ -160,6 +160,34 @@ final class OutcomeFileTest {
     assertEquals(before, Files.readString(table));
   }
 
+  @ParameterizedTest
+  @CsvSource({"completed, 1", "failed, 5000"})
+  void shouldKeepTheRowsOfADetachedWorkflowThatOnlyADisturbanceStarts(String ending, String stories)
+      throws IOException {
+    // given
+    String text =
+        """
+        workflow sale {
+          steps {
+            wait parcel: signal("shipped") with { timeout: 3d } on timeout {
+              workflow ask: chase with { detached: true }
+              continue
+            }
+          }
+        }
+        workflow chase { steps { task call: phone.call } }
+        test "a sale" { given workflow sale  mock shipped => {}  expect workflow sale completed }
+        """;
+    assertEquals(0, compare(text, "--update"), this::printed);
+
+    // when
+    var _ = compare(text.replace("completed", ending), "--update", "--stories", stories);
+
+    // then
+    assertTrue(console.out().contains("KEPT  chase"), this::printed);
+    assertFalse(console.out().contains("no test starts"), this::printed);
+  }
+
   @Test
   void shouldMissNoRowIfTheLimitHasCutTheSearch() throws IOException {
     // when

@@ -117,7 +117,7 @@ final class OutcomeTableTest {
             "hire | needs an operator | in effect: nothing",
             "hire | needs an operator, half done | undone: nothing",
             "hire | needs an operator, because an undo has failed",
-            "hire | ignores a request with a used key but other data"),
+            "hire | ignores a different request with the same key"),
         rows);
   }
 
@@ -165,6 +165,41 @@ final class OutcomeTableTest {
 
     // then
     assertTrue(rows.contains(row), () -> String.join("\n", rows));
+  }
+
+  @Test
+  void shouldTellTheCallsOfOneChildApart() throws IOException {
+    // given
+    String text =
+        """
+        workflow move {
+          steps {
+            workflow debit: entry { n: -1 }
+            wait pause: signal("checked") with { timeout: 1d }
+            foreach each: n in [1, 2] { workflow credit: entry { n: n } }
+            wait end: signal("seen") with { timeout: 1d }
+          }
+        }
+        workflow entry { input { n: int }  steps { workflow inner: ledger { n: input.n } } }
+        workflow ledger { input { n: int }  steps { task post: books.post { n: input.n } } }
+        test "a move" {
+          given workflow move
+          mock books.post => {}  mock checked => {}  mock seen => {}
+          expect workflow move completed
+        }
+        """;
+
+    // when
+    List<String> rows = texts(text);
+
+    // then
+    assertTrue(
+        rows.containsAll(
+            List.of(
+                "move | called off | in effect: debit.inner.post",
+                "move | called off | received: checked | in effect: debit.inner.post,"
+                    + " credit.inner.post")),
+        () -> String.join("\n", rows));
   }
 
   @Test

@@ -38,6 +38,8 @@ final class TrialResults {
   /** The instances in the order of their creation. The first one is {@link #outermost}. */
   private final Map<UUID, Life> lives = new LinkedHashMap<>();
 
+  private final Map<UUID, InstanceRecord.Parent> parents = new LinkedHashMap<>();
+
   /** For each general error code, such as {@code http_5xx}: the exact code of its last failure. */
   private final Map<String, String> exactCodes = new TreeMap<>();
 
@@ -158,8 +160,9 @@ final class TrialResults {
         });
   }
 
-  /** Notes the effects in the record of the instance or a child. */
+  /** Notes the effects and the parent in the record of the instance or a child. */
   void noteEffects(InstanceRecord record) {
+    Optional.ofNullable(record.parent()).ifPresent(it -> parents.put(record.id(), it));
     Life life = lives.get(record.id());
     StandingEffects effects = StandingEffects.of(record);
     if (life != null && effects != null) {
@@ -214,7 +217,7 @@ final class TrialResults {
             outermost.from,
             outermost.until,
             outermost.trial(),
-            steps.all(),
+            steps.all(parents),
             requests,
             outermost.states,
             outermost.recorded));
@@ -229,7 +232,7 @@ final class TrialResults {
               life.from,
               life.until,
               life.trial(),
-              steps.ofChild(child.getKey(), life.workflow),
+              steps.ofChild(child.getKey(), life.workflow, parents),
               List.of(),
               life.states,
               life.recorded));

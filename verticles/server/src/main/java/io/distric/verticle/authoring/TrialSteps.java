@@ -1,6 +1,7 @@
 package io.distric.verticle.authoring;
 
 import io.distric.api.Event;
+import io.distric.api.InstanceRecord.Parent;
 import io.distric.api.Status;
 import io.distric.command.Command;
 import io.distric.dsl.ast.Options;
@@ -64,8 +65,14 @@ final class TrialSteps {
       this.at = event.time();
     }
 
-    StepRun run() {
+    StepRun run(Map<UUID, Parent> parents) {
       String place = path.substring(0, path.length() - step.length());
+      List<String> callers = new ArrayList<>();
+      for (Parent up = parents.get(instance); up != null; up = parents.get(up.instance())) {
+        if (!up.part()) {
+          callers.addFirst(id(up.step()));
+        }
+      }
       return new StepRun(
           workflow,
           step,
@@ -76,7 +83,8 @@ final class TrialSteps {
           place,
           List.copyOf(calls),
           stage,
-          signal);
+          signal,
+          List.copyOf(callers));
     }
 
     void follow(Event.TaskChanged event) {
@@ -260,19 +268,19 @@ final class TrialSteps {
   }
 
   /** Returns all steps that have started, in this order. */
-  List<StepRun> all() {
-    return started.values().stream().map(Started::run).toList();
+  List<StepRun> all(Map<UUID, Parent> parents) {
+    return started.values().stream().map(it -> it.run(parents)).toList();
   }
 
   /** Returns the steps of a child instance, and those of all workflows that it can start. */
-  List<StepRun> ofChild(UUID instance, String workflow) {
+  List<StepRun> ofChild(UUID instance, String workflow, Map<UUID, Parent> parents) {
     Set<String> inner =
         WorkflowCalls.started(
             Objects.requireNonNull(workflows.get(workflow)),
             id -> Optional.ofNullable(workflows.get(id)));
     return started.values().stream()
         .filter(step -> step.instance.equals(instance) || inner.contains(step.workflow))
-        .map(Started::run)
+        .map(it -> it.run(parents))
         .toList();
   }
 }
