@@ -38,6 +38,7 @@ public final class OutcomeFile {
 
   private static final Pattern SPACES = Pattern.compile("(?U)[\\s\\p{Cf}]+");
   private static final Pattern EXAMPLE = Pattern.compile("# ?" + OutcomeTable.EXAMPLE + "(.*)");
+  private static final Pattern STEPS = Pattern.compile("# ?" + OutcomeTable.STEPS + "(.*)");
   private static final Pattern GENERATED =
       Pattern.compile("# ?(" + OutcomeTable.EXAMPLE + "|" + OutcomeTable.STEPS + ").*");
   private static final String INDENT = "    ";
@@ -57,8 +58,23 @@ public final class OutcomeFile {
 
     /** Returns the story that the last update has written; empty if somebody has removed it. */
     public String story() {
+      return generated(EXAMPLE);
+    }
+
+    /** Returns the comments that its authors have written. */
+    public List<String> ownComments() {
       return comments.stream()
-          .flatMap(it -> EXAMPLE.matcher(OutcomeTable.oneLine(it)).results())
+          .filter(it -> !GENERATED.matcher(OutcomeTable.oneLine(it)).matches())
+          .toList();
+    }
+
+    private boolean hasExample(Row row) {
+      return story().equals(row.story()) && generated(STEPS).equals(row.steps());
+    }
+
+    private String generated(Pattern kind) {
+      return comments.stream()
+          .flatMap(it -> kind.matcher(OutcomeTable.oneLine(it)).results())
           .map(it -> it.group(1))
           .findFirst()
           .orElse("");
@@ -72,8 +88,15 @@ public final class OutcomeFile {
    */
   public record Vanished(Entry entry, Optional<Row> instead) {}
 
-  /** The differences between the file and a table. */
-  public record Changes(List<Row> added, List<Vanished> vanished) {
+  /** A row that still exists, but whose example leads to another one. */
+  public record Moved(Entry entry, Row instead) {}
+
+  /**
+   * The differences between the file and a table.
+   *
+   * @param moved concerns only comments, so it is no change
+   */
+  public record Changes(List<Row> added, List<Vanished> vanished, List<Moved> moved) {
     public boolean isEmpty() {
       return added.isEmpty() && vanished.isEmpty();
     }
@@ -165,21 +188,57 @@ public final class OutcomeFile {
             .filter(it -> !found.contains(it.getKey()))
             .map(Map.Entry::getValue)
             .filter(it -> !withGap(table, Set.of(Gap.LIMIT)).contains(it.workflow))
-            .map(it -> new Vanished(it, instead(it, table)))
+            .map(it -> new Vanished(it, instead(it, sameStories(it, table))))
+            .toList(),
+        table.rows().stream()
+            .filter(it -> !table.gaps().containsKey(it.outcome().workflow()))
+            .flatMap(it -> moved(it, table).stream())
             .toList());
+  }
+
+  private Optional<Moved> moved(Row row, OutcomeTable table) {
+    Entry entry = entries.get(key(row.outcome().text()));
+    if (entry == null || entry.hasExample(row)) {
+      return Optional.empty();
+    }
+    List<Row> stories = sameStories(entry, table);
+    return stories.stream().anyMatch(it -> it.outcome().equals(row.outcome()))
+        ? Optional.empty()
+        : instead(entry, stories).map(it -> new Moved(entry, it));
   }
 
   private boolean isNew(Row row) {
     return !entries.containsKey(key(row.outcome().text()));
   }
 
-  /** Several tests can have a story with the same words. A new row is the likely successor. */
-  private Optional<Row> instead(Entry entry, OutcomeTable table) {
-    List<Row> rows =
-        table.replay().apply(entry.story()).stream()
-            .filter(it -> workflow(it).equals(entry.workflow))
-            .toList();
-    return rows.stream().filter(this::isNew).findFirst().or(() -> rows.stream().findFirst());
+  /** Several tests can have a story with the same words, so the steps must fit too. */
+  private List<Row> sameStories(Entry entry, OutcomeTable table) {
+    return table.replay().apply(entry.story()).stream()
+        .filter(it -> workflow(it.row()).equals(entry.workflow))
+        .filter(it -> it.follows(entry.generated(STEPS)))
+        .map(OutcomeTable.Replay::row)
+        .filter(it -> entry.hasExample(it) || !isExample(it))
+        .toList();
+  }
+
+  private boolean isExample(Row row) {
+    Entry entry = entries.get(key(row.outcome().text()));
+    return entry != null && entry.hasExample(row);
+  }
+
+  /** Returns the story that keeps longest to the old steps; none if this leaves several rows. */
+  private static Optional<Row> instead(Entry entry, List<Row> stories) {
+    String steps = entry.generated(STEPS);
+    int most =
+        stories.stream()
+            .mapToInt(it -> OutcomeTable.commonSteps(steps, it.steps()))
+            .max()
+            .orElse(0);
+    List<Row> closest =
+        stories.stream().filter(it -> OutcomeTable.commonSteps(steps, it.steps()) == most).toList();
+    return closest.stream().map(Row::outcome).distinct().count() == 1
+        ? Optional.of(closest.getFirst())
+        : Optional.empty();
   }
 
   private static String workflow(Row row) {
@@ -215,8 +274,7 @@ public final class OutcomeFile {
         lines.add(row.outcome().text());
         row.comments().forEach(it -> lines.add(INDENT + "# " + it));
         Stream.ofNullable(entries.get(key(row.outcome().text())))
-            .flatMap(it -> it.comments.stream())
-            .filter(it -> !GENERATED.matcher(OutcomeTable.oneLine(it)).matches())
+            .flatMap(it -> it.ownComments().stream())
             .forEach(it -> lines.add(INDENT + it));
       }
     }

@@ -51,6 +51,8 @@ public final class OutcomeSearch {
   /** A test with more steps of the engine is so slow to disturb that it comes last. */
   private static final int LONG_TEST_STEPS = 300;
 
+  private static final String OUTAGE_TOO = " A long outage ends the same way.";
+
   private final Application application;
   private final TestRunner runner;
   private final Explorer.Limits limits;
@@ -58,8 +60,8 @@ public final class OutcomeSearch {
   private final Reach reach;
   private final Map<Outcome, OutcomeStory> shortest = new HashMap<>();
 
-  /** The shortest story for each cause and outcome, to find the story of a vanished row again. */
-  private final Map<String, Map<Outcome, OutcomeStory>> byCause = new LinkedHashMap<>();
+  /** The shortest story for each cause, test and outcome, to find the story of a row again. */
+  private final Map<String, Map<List<Object>, OutcomeStory>> byCause = new LinkedHashMap<>();
 
   private final Set<Outcome> withOutage = new HashSet<>();
 
@@ -122,7 +124,7 @@ public final class OutcomeSearch {
             .toList(),
         gaps,
         stories,
-        comment -> storiesOf(comment).map(it -> row(it, today)).toList());
+        comment -> replays(comment, today));
   }
 
   /** A repeated request has as many rows as places to stop. The furthest ones say it all. */
@@ -284,7 +286,7 @@ public final class OutcomeSearch {
       shortest.merge(story.outcome(), story, SHORTER);
       byCause
           .computeIfAbsent(OutcomeTable.oneLine(story.cause()), _ -> new LinkedHashMap<>())
-          .merge(story.outcome(), story, SHORTER);
+          .merge(List.of(experiment.stage().test().name(), story.outcome()), story, SHORTER);
       if (experiment.trouble() == Trouble.OUTAGE) {
         withOutage.add(story.outcome());
       }
@@ -292,13 +294,11 @@ public final class OutcomeSearch {
     return found.stream().map(OutcomeStory::outcome).toList();
   }
 
-  /** Returns the stories with the longest cause with which a comment begins. */
-  private Stream<OutcomeStory> storiesOf(String comment) {
-    return byCause.entrySet().stream()
-        .filter(it -> comment.startsWith(it.getKey()))
-        .max(Comparator.comparingInt(it -> it.getKey().length()))
-        .stream()
-        .flatMap(it -> it.getValue().values().stream());
+  /** Returns the stories with the cause that a comment names. */
+  private List<OutcomeTable.Replay> replays(String comment, Instant today) {
+    return byCause.getOrDefault(comment.replace(OUTAGE_TOO, ""), Map.of()).values().stream()
+        .map(it -> new OutcomeTable.Replay(row(it, today), it.lead(application)))
+        .toList();
   }
 
   /** An optional task hides an outage, so the reader should know that one leads here too. */
@@ -309,8 +309,7 @@ public final class OutcomeSearch {
             && story.outcome().facts().containsKey(Outcome.Label.SKIPPED);
     return new OutcomeTable.Row(
         story.outcome(),
-        OutcomeTable.oneLine(
-            story.cause() + (hidesOutage ? " A long outage ends the same way." : "")),
+        OutcomeTable.oneLine(story.cause() + (hidesOutage ? OUTAGE_TOO : "")),
         OutcomeTable.oneLine(story.steps(application)),
         () ->
             LanguagePrinter.print(

@@ -131,6 +131,19 @@ record OutcomeStory(Outcome outcome, Experiment experiment, int instance) {
         : InstanceOutcome.all(application, experiment.played()).get(instance).narration();
   }
 
+  /** Counts the first steps that the story shares with its test; 0 if its cause names the test. */
+  int lead(Application application) {
+    if (experiment.depth() == 0) {
+      return 0;
+    }
+    String steps = OutcomeTable.oneLine(steps(application));
+    Played written = Experiment.written(experiment.stage()).played();
+    return of(outcome.workflow(), InstanceOutcome.all(application, written)).stream()
+        .mapToInt(it -> OutcomeTable.commonSteps(steps, OutcomeTable.oneLine(it.narration())))
+        .max()
+        .orElse(0);
+  }
+
   /** Returns a test that plays the story, and expects its outcome. */
   Test test(Application application, TestRunner runner, Instant today) {
     List<Expectation> expected = expectations(application);

@@ -1,6 +1,7 @@
 package io.distric.dsl.explore;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
@@ -14,10 +15,13 @@ import java.util.function.Supplier;
  * @param rows sorted
  * @param gaps the workflows that were not explored completely
  * @param stories number of disturbed stories that were played
- * @param replay finds the rows to which the story of an older row leads
+ * @param replay finds the stories that have the words of the example of an older row
  */
 public record OutcomeTable(
-    List<Row> rows, SortedMap<String, Gap> gaps, int stories, Function<String, List<Row>> replay) {
+    List<Row> rows,
+    SortedMap<String, Gap> gaps,
+    int stories,
+    Function<String, List<Replay>> replay) {
 
   /** Explains the rows to a reader who has not read the manual. */
   public static final List<String> LEGEND =
@@ -72,9 +76,33 @@ public record OutcomeTable(
     }
   }
 
+  /**
+   * A story, which the examples of several tests can describe in the same words.
+   *
+   * @param lead number of its steps before its disturbance shows
+   */
+  public record Replay(Row row, int lead) {
+
+    /** Tells whether older steps take the same way to the disturbance. */
+    boolean follows(String older) {
+      int common = commonSteps(older, row.steps);
+      List<String> old = split(older);
+      // A step that has failed then may succeed today.
+      return old.isEmpty()
+          || common >= lead
+          || (common < old.size()
+              && old.get(common).startsWith(split(row.steps).get(common) + " "));
+    }
+  }
+
   public OutcomeTable {
     rows = List.copyOf(rows);
     gaps = Collections.unmodifiableSortedMap(new TreeMap<>(gaps));
+  }
+
+  /** Returns false if each workflow has a gap, so that an update has nothing to write. */
+  public boolean canUpdate() {
+    return gaps.isEmpty() || rows.stream().anyMatch(it -> !gaps.containsKey(it.outcome.workflow()));
   }
 
   /** Returns the legend and the numbered rows. */
@@ -92,6 +120,17 @@ public record OutcomeTable(
         (workflow, gap) ->
             lines.add("The rows of '%s' may be wrong: %s.".formatted(workflow, gap.words)));
     return lines;
+  }
+
+  /** Counts the steps with which two stories both begin. */
+  static int commonSteps(String one, String other) {
+    List<String> steps = split(one);
+    int first = Arrays.mismatch(steps.toArray(), split(other).toArray());
+    return first < 0 ? steps.size() : first;
+  }
+
+  private static List<String> split(String steps) {
+    return steps.isEmpty() ? List.of() : List.of(steps.split(", ", -1));
   }
 
   /** Names of tests and fields can contain line breaks. */

@@ -108,6 +108,71 @@ final class OutcomeFileTest {
   }
 
   @Test
+  void shouldNotShowTheStoryOfAnotherTestForAVanishedRow() throws IOException {
+    // given
+    String text =
+        """
+        workflow sale {
+          input { gift: boolean }
+          steps {
+            if input.gift { task wrap: depot.wrap }
+            task bill: mail.bill with { optional: true }
+          }
+        }
+        test "plain" {
+          given workflow sale { gift: false }  mock mail.bill => {}  expect workflow sale completed
+        }
+        """;
+    String gift =
+        """
+        test "gift" {
+          given workflow sale { gift: true }  mock mail.bill => {}  mock depot.wrap => {}
+          expect workflow sale completed
+        }
+        """;
+    assertEquals(0, compare(text + gift, "--update"), this::printed);
+
+    // when
+    int code = compare(text);
+
+    // then
+    assertEquals(1, code, this::printed);
+    assertTrue(console.out().contains("this story cannot be played again"), this::printed);
+    assertFalse(console.out().contains("leads to"), this::printed);
+  }
+
+  @Test
+  void shouldNoteAnExampleThatLeadsToAnotherRow() throws IOException {
+    // given
+    String text = SALE.replace("wait parcel", "task pack: depot.pack  wait parcel");
+    text = text.replace("mock shipped", "mock depot.pack => {}  mock shipped");
+    text = text.replace("depot.pack  wait", "depot.pack undo { task unpack: depot.unpack }  wait");
+    assertEquals(0, compare(text, "--update"), this::printed);
+
+    // when
+    int code = compare(text.replace("wait parcel", "commit  wait parcel"));
+
+    // then
+    assertEquals(0, code, this::printed);
+    assertTrue(console.out().contains("NOTE  sale | called off"), this::printed);
+    assertTrue(console.out().contains("leads to: sale | needs an operator, half"), this::printed);
+  }
+
+  @Test
+  void shouldPrintTheCommentsThatGoWithTheirRow() throws IOException {
+    // given
+    Files.writeString(table, REFUNDED + "\n# Example: Old.\n# agreed\n");
+
+    // when
+    int code = compare(SALE, "--update");
+
+    // then
+    assertEquals(0, code, this::printed);
+    assertTrue(console.out().contains("removed with its row: # agreed"), this::printed);
+    assertFalse(console.out().contains("Old."), this::printed);
+  }
+
+  @Test
   void shouldIgnoreTheEncodingOrderSpacesAndComments() throws IOException {
     // given
     Files.writeString(
@@ -157,6 +222,7 @@ final class OutcomeFileTest {
     // then
     assertEquals(1, code, this::printed);
     assertTrue(console.out().contains(reason), this::printed);
+    assertTrue(console.out().contains("outcomes.txt is not written"), this::printed);
     assertEquals(before, Files.readString(table));
   }
 
@@ -210,6 +276,7 @@ final class OutcomeFileTest {
     // then
     assertEquals(2, code, this::printed);
     assertTrue(console.err().contains("outcomes.txt:2: '" + line + "' is no row"), this::printed);
+    assertFalse(console.err().contains("delete"), this::printed);
     assertEquals("\n" + line, Files.readString(table));
   }
 

@@ -60,7 +60,7 @@ final class OutcomeOptions {
           OutcomeFile.parse(TextFiles.decode(Files.readAllBytes(file), file.toString())));
     } catch (OutcomeFile.MalformedException e) {
       throw CliException.usage(
-          "%s:%s. Correct the line, or delete the file and write it with --update"
+          "%s:%s. Correct the line, or give --outcomes the name of another file"
               .formatted(file, e.getMessage()));
     }
   }
@@ -71,7 +71,7 @@ final class OutcomeOptions {
       return new OutcomeReport(table, Optional.empty());
     }
     OutcomeFile old = kept.orElse(OutcomeFile.EMPTY);
-    if (update) {
+    if (update && table.canUpdate()) {
       AtomicFile.write(file, old.updated(table));
     }
     return new OutcomeReport(

@@ -78,6 +78,9 @@ record OutcomeReport(OutcomeTable table, Optional<Comparison> comparison) {
               details.addAll(test(row));
             });
     String story = gone.entry().story();
+    if (gone.instead().isEmpty() && !story.isEmpty()) {
+      details.add("this story cannot be played again");
+    }
     return failed(
         comparison,
         "GONE  " + gone.entry().text(),
@@ -132,6 +135,15 @@ record OutcomeReport(OutcomeTable table, Optional<Comparison> comparison) {
   }
 
   private void addSummary(Comparison it, List<String> lines) {
+    for (OutcomeFile.Moved moved : it.changes.moved()) {
+      lines.add("NOTE  " + moved.entry().text());
+      lines.add(INDENT + "The row stays, but its example was: " + moved.entry().story());
+      lines.add(INDENT + "this story leads to: " + moved.instead().outcome().text());
+    }
+    if (it.updated && !table.canUpdate()) {
+      lines.add("%s is not written: no workflow was explored completely".formatted(it.file));
+      return;
+    }
     if (it.updated) {
       List<Row> added =
           it.changes.added().stream().filter(row -> isWritten(row.outcome().workflow())).toList();
@@ -142,7 +154,10 @@ record OutcomeReport(OutcomeTable table, Optional<Comparison> comparison) {
               .toList();
       if (it.existed) {
         added.forEach(row -> lines.add("+ " + row.outcome().text()));
-        gone.forEach(row -> lines.add("- " + row.text()));
+        for (OutcomeFile.Entry row : gone) {
+          lines.add("- " + row.text());
+          row.ownComments().forEach(own -> lines.add(INDENT + "removed with its row: " + own));
+        }
       }
       it.unexplored.forEach(workflow -> lines.add(unexplored(workflow)));
       lines.add(
@@ -183,9 +198,9 @@ record OutcomeReport(OutcomeTable table, Optional<Comparison> comparison) {
     json.endObject();
   }
 
-  private static void add(Comparison it, JsonText json) {
+  private void add(Comparison it, JsonText json) {
     json.name("file").text(it.file).name("existed").bool(it.existed);
-    json.name("updated").bool(it.updated).name("new");
+    json.name("updated").bool(it.updated && table.canUpdate()).name("new");
     json.texts(it.changes.added().stream().map(row -> row.outcome().text()).toList());
     json.name("gone").list();
     for (OutcomeFile.Vanished gone : it.changes.vanished()) {
