@@ -11,6 +11,7 @@ import io.distric.dsl.print.ExpressionPrinter;
 import io.distric.dsl.source.DiagnosticCode;
 import io.distric.dsl.source.Suggestion;
 import io.distric.dsl.value.Builtin;
+import io.distric.dsl.value.TimeOperands;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -95,6 +96,9 @@ final class ExpressionChecker {
         checkCondition(c.condition());
         yield common(kind(c.then()), kind(c.otherwise()));
       }
+      case Expr.Call(var function, var arguments, _)
+          when function.equals(TimeOperands.FUNCTION) && arguments.size() == 1 ->
+          operand(arguments.getFirst());
       case Expr.Call call -> call(call);
       case Expr.Lambda lambda -> misplaced(lambda);
       case Expr.Element element -> elements.kind(element);
@@ -117,7 +121,28 @@ final class ExpressionChecker {
     if (path.segments().size() > 1 && scope.key(path.head()).values() > 1) {
       wrongKey(path, path.head());
     }
+    checkColumn(path);
     return scope.kind(path);
+  }
+
+  /** Warns of {@code table[*].name} with a name that is no column, because the list is empty. */
+  private void checkColumn(Expr.Path path) {
+    List<Expr.Segment> segments = path.segments();
+    if (segments.size() > 2
+        && segments.get(1) instanceof Expr.Segment.Any
+        && segments.get(2) instanceof Expr.Segment.Name(var name)) {
+      scope
+          .columns(new Expr.Path(segments.subList(0, 1), path.span()))
+          .filter(columns -> columns.size() > 1 && !columns.contains(name))
+          .ifPresent(
+              columns ->
+                  diagnostics.doubt(
+                      DiagnosticCode.EMPTY_COLUMN,
+                      path.span(),
+                      "table '%s' has no column '%s', so this list is empty"
+                          .formatted(path.head(), name),
+                      Suggestion.hint(name, columns)));
+    }
   }
 
   private Kind at(Expr.At at) {

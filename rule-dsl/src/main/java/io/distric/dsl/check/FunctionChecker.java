@@ -10,17 +10,18 @@ import io.distric.dsl.value.Network;
 import io.distric.dsl.value.TextFunctions;
 import io.distric.dsl.value.TimeFunctions;
 import io.distric.dsl.value.Value;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /** Checks the arguments of a built-in function: their number, their types, and constant values. */
 record FunctionChecker(ItemDiagnostics diagnostics) {
 
-  private static final Set<Builtin> WITH_ZONE =
-      Set.of(Builtin.HOUR, Builtin.MINUTE, Builtin.WEEKDAY, Builtin.DATE);
   private static final Set<Builtin> ADDING =
       Set.of(Builtin.ADD_MONTHS, Builtin.ADD_DAYS, Builtin.ADD_WORKING_DAYS);
 
@@ -57,7 +58,52 @@ record FunctionChecker(ItemDiagnostics diagnostics) {
     if (function == Builtin.ADD_WORKING_DAYS && arguments.size() > 3) {
       checkHolidays(arguments.get(3), scope);
     }
+    if (function.zonePosition() > 0 && function.zonePosition() < arguments.size()) {
+      checkDayInZone(call, arguments.get(function.zonePosition()), scope);
+    }
     return Kind.of(function);
+  }
+
+  /** Warns of a timestamp that stands for a day in UTC, and is read in another zone. */
+  private void checkDayInZone(Expr.Call call, Expr zone, Scope scope) {
+    if (defined(zone, scope) instanceof Expr.Literal(Value.Text(var name), _)
+        && TimeFunctions.zone(name).map(ZoneId::normalized).equals(Optional.of(ZoneOffset.UTC))) {
+      return;
+    }
+    Expr time = call.arguments().getFirst();
+    Optional<String> better =
+        switch (defined(time, scope)) {
+          case Expr.Call today when today.function().equals("today") ->
+              Optional.of(
+                  "for the current day in the zone, write date(now(), %s)"
+                      .formatted(ExpressionPrinter.print(zone)));
+          case Expr.Literal(Value.Time constant, _) ->
+              TimeFunctions.date(constant).map(day -> "write the day as a text: \"" + day + "\"");
+          default -> Optional.empty();
+        };
+    better.ifPresent(
+        hint ->
+            diagnostics.doubt(
+                DiagnosticCode.UTC_DAY_IN_ZONE,
+                time.span(),
+                "%s is midnight in UTC, so %s() can get another day in the zone %s"
+                    .formatted(
+                        ExpressionPrinter.shown(time),
+                        call.function(),
+                        ExpressionPrinter.shown(zone)),
+                hint));
+  }
+
+  /** Returns the expression that the name of a constant stands for, or else the argument. */
+  private static Expr defined(Expr argument, Scope scope) {
+    Set<String> followed = new HashSet<>();
+    Expr value = ExpressionPrinter.asWritten(argument);
+    while (value instanceof Expr.Path path
+        && path.segments().size() == 1
+        && followed.add(path.head())) {
+      value = scope.definition(path.head()).orElse(value);
+    }
+    return value;
   }
 
   private void checkCount(Expr.Call call, Builtin function) {
@@ -139,7 +185,7 @@ record FunctionChecker(ItemDiagnostics diagnostics) {
     if (!(argument instanceof Expr.Literal(Value.Text(String text), var span))) {
       return;
     }
-    if (WITH_ZONE.contains(function)) {
+    if (function.zonePosition() == 1) {
       checkZone(argument);
     } else if ((function == Builtin.SPLIT || function == Builtin.REPLACE)
         && !TextFunctions.isSearchable(text)) {

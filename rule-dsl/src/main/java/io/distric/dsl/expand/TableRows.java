@@ -4,6 +4,7 @@ import io.distric.dsl.ast.CompactRows;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Table;
 import io.distric.dsl.value.JsonWriter;
+import io.distric.dsl.value.Paths;
 import io.distric.dsl.value.TextFunctions;
 import io.distric.dsl.value.Value;
 import io.distric.dsl.window.SearchedRows;
@@ -17,7 +18,7 @@ public final class TableRows {
 
   /** Returns a table as a map in which {@code fx[currency]} finds the row for a value. */
   public static Value.Fields of(Table table) {
-    return SearchedRows.of(table.by(), byKey(table));
+    return new Value.Fields(new Paths.Rows(SearchedRows.of(table.by(), byKey(table))));
   }
 
   /** Returns a table as a hash map from the keys, as they are written, to the rows. */

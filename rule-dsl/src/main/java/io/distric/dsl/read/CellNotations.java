@@ -144,10 +144,17 @@ final class CellNotations {
     if (ODD_SIGN.matcher(cell).matches()) {
       return "write the number as in 0.5 or -12";
     }
-    if (DATE.matcher(cell).matches() && Times.instant(cell).isEmpty()) {
+    if (isOtherDate(cell)) {
       return "write a date as year-month-day: 2026-01-31, or 2026-01-31T12:00:00Z with a time";
     }
     return invisible(cell);
+  }
+
+  /** Whether a text is a date in a notation that the language does not read. */
+  static boolean isOtherDate(String cell) {
+    return cell.length() <= LENGTH_MAX
+        && DATE.matcher(cell).matches()
+        && Times.instant(cell).isEmpty();
   }
 
   private static boolean hasDigit(String cell) {

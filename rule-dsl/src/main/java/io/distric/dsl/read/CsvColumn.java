@@ -9,6 +9,7 @@ import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -49,6 +50,14 @@ final class CsvColumn {
 
   private String misreadHint = "";
 
+  /** Keys that are a date in another notation. */
+  private final Cells otherDates = new Cells();
+
+  /** Keys that {@link DateKeys#possibleDate can be a date}, as long as all keys are such. */
+  private final Cells possibleDates = new Cells();
+
+  private final boolean namesDateKeys;
+
   private String lastKey = "";
   private int lastLine;
   private int keys;
@@ -86,6 +95,7 @@ final class CsvColumn {
     this.name = name;
     this.key = key;
     this.separator = separator;
+    this.namesDateKeys = key && DateKeys.isNameOfDates(name);
     this.serials = DateSerials.isNameOfDates(name);
   }
 
@@ -103,7 +113,9 @@ final class CsvColumn {
       lastKey = cell;
       lastLine = line;
       keys++;
-      note(cell, line, hintForKey(cell));
+      if (!note(cell, line, hintForKey(cell))) {
+        noteDateKey(cell, line);
+      }
       return new Value.Text(cell);
     }
     if (cell.equalsIgnoreCase("true") || cell.equalsIgnoreCase("false")) {
@@ -124,6 +136,27 @@ final class CsvColumn {
       }
     }
     return number;
+  }
+
+  private void noteDateKey(String cell, int line) {
+    if (CellNotations.isOtherDate(cell)) {
+      otherDates.add(cell, line);
+    } else if (possibleDates.count == keys - 1
+        && DateKeys.possibleDate(cell, namesDateKeys).isPresent()) {
+      possibleDates.add(cell, line);
+    }
+  }
+
+  /** Returns the warning for keys that no date finds, if there are some. */
+  Optional<Doubt> dateKeys() {
+    String hint = "to find the row by a date, write year-month-day";
+    if (otherDates.count > 0) {
+      return Optional.of(doubt(otherDates, "text", hint + ", such as 2026-01-31"));
+    }
+    return possibleDates.count < keys
+        ? Optional.empty()
+        : DateKeys.possibleDate(possibleDates.first, namesDateKeys)
+            .map(date -> doubt(possibleDates, "text", hint + ": " + date));
   }
 
   private static String hintForKey(String cell) {

@@ -204,7 +204,18 @@ public final class CsvTables {
         .filter(column -> !(checksKeys && table.keys().contains(column.name())))
         .forEach(column -> doubts.addAll(column.doubts()));
     doubts.forEach(it -> warning(table, file.place(it.line()), it.found(), it.hint()));
+    if (table.by() == KeyMatch.EXACT) {
+      content.forEach(column -> column.dateKeys().ifPresent(it -> warnOfDates(table, file, it)));
+    }
     return filled;
+  }
+
+  private void warnOfDates(Table table, FileRows file, CsvColumn.Doubt doubt) {
+    DiagnosticCode code = DiagnosticCode.DATE_KEY;
+    if (!table.comments().intends(code.code())) {
+      warning(
+          code, table, file.place(doubt.line()), doubt.found(), code.unlessIntended(doubt.hint()));
+    }
   }
 
   /** Returns an empty table. It names no file, because that would mean that the file is missing. */
@@ -244,8 +255,12 @@ public final class CsvTables {
   }
 
   private void warning(Table table, String place, String found, String hint) {
+    warning(DiagnosticCode.TABLE_FILE, table, place, found, hint);
+  }
+
+  private void warning(DiagnosticCode code, Table table, String place, String found, String hint) {
     diagnostics.warning(
-        DiagnosticCode.TABLE_FILE,
+        code,
         table.span(),
         "",
         "%s of the file '%s' has %s".formatted(place, table.from().orElse(""), found),

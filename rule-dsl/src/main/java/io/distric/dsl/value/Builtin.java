@@ -131,6 +131,15 @@ public enum Builtin {
     return this == FROM_ENDPOINT || this == FROM_ROLE || this == FROM_WORKFLOW;
   }
 
+  /** The position of the optional time zone among the arguments, or -1. The time is the first. */
+  public int zonePosition() {
+    return switch (this) {
+      case HOUR, MINUTE, WEEKDAY, DATE -> 1;
+      case ADD_MONTHS, ADD_DAYS, ADD_WORKING_DAYS -> 2;
+      default -> -1;
+    };
+  }
+
   /** Whether the second argument can have the form {@code item => expression}. */
   public boolean takesLambda() {
     return needsLambda()

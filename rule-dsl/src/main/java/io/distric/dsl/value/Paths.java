@@ -7,8 +7,14 @@ import io.distric.dsl.value.Value.Fields;
 import io.distric.dsl.value.Value.Items;
 import io.distric.dsl.value.Value.Num;
 import io.distric.dsl.value.Value.Text;
+import java.util.AbstractMap;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
+import java.util.SequencedMap;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** Reads parts of values. The result is missing if the part does not exist. */
 public final class Paths {
@@ -18,6 +24,42 @@ public final class Paths {
 
   private enum Any {
     ANY
+  }
+
+  /** The rows of a table by their keys. Unlike in other maps, {@link #ANY} leads to each value. */
+  public static final class Rows extends AbstractMap<String, Value>
+      implements SequencedMap<String, Value> {
+
+    private final SequencedMap<String, Value> byKey;
+
+    public Rows(Fields table) {
+      byKey = table.fields();
+    }
+
+    @Override
+    public @Nullable Value get(@Nullable Object key) {
+      return byKey.get(key);
+    }
+
+    @Override
+    public Value getOrDefault(@Nullable Object key, Value otherwise) {
+      return byKey.getOrDefault(key, otherwise);
+    }
+
+    @Override
+    public boolean containsKey(@Nullable Object key) {
+      return byKey.containsKey(key);
+    }
+
+    @Override
+    public Set<Map.Entry<String, Value>> entrySet() {
+      return byKey.entrySet();
+    }
+
+    @Override
+    public SequencedMap<String, Value> reversed() {
+      return byKey.reversed();
+    }
   }
 
   private Paths() {}
@@ -86,16 +128,21 @@ public final class Paths {
     Value value = from;
     for (int i = first; i < steps.length; i++) {
       if (steps[i] instanceof Any) {
-        if (value instanceof Items items) {
-          for (Value element : items.elements()) {
-            collect(element, steps, i + 1, found);
-          }
+        for (Value element : elements(value)) {
+          collect(element, steps, i + 1, found);
         }
         return;
       }
       value = steps[i] instanceof String name ? field(value, name) : element(value, (int) steps[i]);
     }
     found.add(value);
+  }
+
+  private static Collection<Value> elements(Value value) {
+    if (value instanceof Items items) {
+      return items.elements();
+    }
+    return value instanceof Fields(Rows rows) ? rows.values() : List.of();
   }
 
   private static Value counted(Value target, int position, Counting counting) {

@@ -2,6 +2,7 @@ package io.distric.dsl.value;
 
 import static io.distric.dsl.value.Value.Missing.MISSING;
 
+import io.distric.dsl.meaning.DateReading;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.time.DateTimeException;
@@ -55,10 +56,25 @@ public final class TimeFunctions {
       return MISSING;
     }
     try {
-      return part.apply(time.atZone(zone.get()));
+      return part.apply(inZone(arguments[0], time, zone.get()));
     } catch (DateTimeException e) {
       return MISSING;
     }
+  }
+
+  /**
+   * A text with only a date means that day in each zone. It stays midnight in UTC where that lies
+   * on the same day, so that these results are the same at each engine level.
+   */
+  private static ZonedDateTime inZone(Value written, Instant time, ZoneId zone) {
+    ZonedDateTime local = time.atZone(zone);
+    if (!(written instanceof Value.Text(var text))
+        || text.length() != Times.DATE_LENGTH
+        || DateReading.current().inUtc()) {
+      return local;
+    }
+    LocalDate day = LocalDate.ofInstant(time, ZoneOffset.UTC);
+    return day.equals(local.toLocalDate()) ? local : day.atStartOfDay(zone);
   }
 
   /** Adds months to a time. The arguments are the time, a whole number and an optional zone. */

@@ -18,7 +18,7 @@ public final class Times {
   private static final int UNITS_MAX = 8;
 
   /** The length of {@code 2026-01-15}. */
-  private static final int DATE_LENGTH = 10;
+  static final int DATE_LENGTH = 10;
 
   /** The length of {@code 2026-01-15T12:00:00Z}. */
   private static final int COMPLETE_LENGTH_MIN = 20;

@@ -78,7 +78,7 @@ public sealed interface Value {
     /** Wraps a map that the caller must not change any more. */
     public Fields {
       fields =
-          fields instanceof Json.Encoded
+          fields instanceof Json.Encoded || fields instanceof Paths.Rows
               ? fields
               : java.util.Collections.unmodifiableSequencedMap(fields);
     }

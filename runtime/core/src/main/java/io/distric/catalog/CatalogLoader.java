@@ -69,6 +69,12 @@ final class CatalogLoader {
   /** The meaning with which the active version was read. Changed only while holding the lock. */
   private volatile InheritedMeaning activeMeaning = InheritedMeaning.NONE;
 
+  /**
+   * Whether the last activation has changed the meaning. A writer may then have prepared its
+   * version from the items of the earlier one. Used only while holding the lock.
+   */
+  private boolean hasNewMeaning;
+
   CatalogLoader(
       CatalogMachine machine,
       CatalogLanguage language,
@@ -221,7 +227,8 @@ final class CatalogLoader {
     CatalogVersion version = view.versions().getLast();
     Prepared ready = prepared;
     prepared = null;
-    if (ready == null || !ready.isOf(version) || !activeMeaning.agreesWith(inherited())) {
+    boolean changesMeaning = !activeMeaning.agreesWith(inherited());
+    if (ready == null || !ready.isOf(version) || changesMeaning || hasNewMeaning) {
       Model model = read(CatalogItems.current(view));
       ready = compile(model, version.version(), version.root());
     }
@@ -252,6 +259,7 @@ final class CatalogLoader {
     // Set only after the activation. If that fails, the changed items must be read again.
     reader = new VersionReader(language, view, ready.model, inherited());
     activeMeaning = inherited();
+    hasNewMeaning = changesMeaning;
     if (old.version() == version.version()) {
       return;
     }

@@ -714,6 +714,9 @@ public enum EngineFeature {
   /** Workflows can have the block {@code steps}. */
   WRITTEN_ORDER(11),
 
+  /** For rules and new instances, a text with only a date is that day in each time zone. */
+  DATES_AS_DAYS(12),
+
   /** Retries and effects follow from how far the request of a failed attempt got. */
   REPORTED_DELIVERY(12),
 

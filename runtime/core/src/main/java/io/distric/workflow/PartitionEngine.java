@@ -10,7 +10,6 @@ import io.distric.command.Room;
 import io.distric.command.SourceOffset;
 import io.distric.command.TaskLimit;
 import io.distric.command.WorkflowRetention;
-import io.distric.dsl.value.EarlierMeaning;
 import io.distric.dsl.value.Times;
 import io.distric.message.FirstCopy;
 import io.distric.message.ForgottenIds;
@@ -223,17 +222,12 @@ public final class PartitionEngine {
 
   /** Leaves out the budget, which a task that runs already may have started without. */
   private <T> T withMeaning(Supplier<T> decision) {
-    return EarlierMeaning.call(
-        meaning(),
+    return StoredMeaning.call(
+        state.level,
+        state.values.all(),
         state.has(EngineFeature.SHORT_TIMESTAMPS)
             ? decision
             : () -> ScopedValue.where(Times.COMPLETE_ONLY, true).call(decision::get));
-  }
-
-  private EarlierMeaning.Stage meaning() {
-    return state.has(EngineFeature.TYPED_EXPRESSIONS)
-        ? EarlierMeaning.Stage.of(StoredMeaning.ofWorkflows(state.level, state.values.all()))
-        : EarlierMeaning.Stage.LEVEL_6;
   }
 
   /** Returns the assignments of the tasks that run in some worker sessions, to send them again. */

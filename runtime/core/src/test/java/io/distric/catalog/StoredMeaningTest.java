@@ -204,6 +204,33 @@ final class StoredMeaningTest {
   }
 
   @Test
+  void shouldReadDatesInUtcUntilTheUpgradeIsFinished() throws Exception {
+    // given
+    String items =
+        """
+        const DAY = date("2027-03-05", "-05:00")
+        rule thursday { when weekday("2027-03-05", "-05:00") == 4  emit "t" }
+        workflow w { task a: core.noop { day: DAY } }
+        """;
+    catalog.meaning =
+        Optional.of(new InheritedMeaning(Meaning.CURRENT, Meaning.CURRENT, true, true));
+    catalog.done(dsl(items));
+    catalog.done(dsl(items + "rule friday { when DAY == \"2027-03-05\"  emit \"t\" }"));
+    List<String> before = matched();
+    var definition = catalog.service.reference().get().workflows().get("w");
+
+    // when
+    catalog.meaning = Optional.of(InheritedMeaning.NONE);
+    catalog.done(bundle("workflows: [{id: other, tasks: [{id: a, task: core.noop}]}]"));
+
+    // then
+    assertEquals(List.of("thursday"), before);
+    assertEquals(List.of("friday"), matched());
+    assertEquals(1, definition.version());
+    assertEquals(definition.json(), catalog.service.reference().get().workflows().get("w").json());
+  }
+
+  @Test
   void shouldKeepTheMeaningOfAnItemInAProposal() {
     // given
     CatalogItem plain = new CatalogItem(rule("a"), 0, "api", 1, 0, "{}");

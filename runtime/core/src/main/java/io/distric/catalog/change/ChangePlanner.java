@@ -125,7 +125,10 @@ public final class ChangePlanner {
       store(put.key(), Origins.API, put.source().text());
       return;
     }
-    declared = DeclaredItems.read(List.of(put.source()), language).with(meanings::of);
+    declared =
+        DeclaredItems.read(List.of(put.source()), language)
+            .with(meanings::of)
+            .withDates(meanings.inherited());
     requireReadable();
     expect(put, onlyItem(put.key()));
     store();
@@ -174,7 +177,10 @@ public final class ChangePlanner {
 
   private void bundle(CatalogChange.Bundle bundle) throws RefusedException {
     Preconditions.expect(view.current(), bundle.expected());
-    declared = DeclaredItems.read(bundle.sources(), language).with(meanings::of);
+    declared =
+        DeclaredItems.read(bundle.sources(), language)
+            .with(meanings::of)
+            .withDates(meanings.inherited());
     requireReadable();
     store();
     if (bundle.prune()) {
@@ -217,7 +223,10 @@ public final class ChangePlanner {
 
   private void folder(CatalogChange.Folder folder) throws RefusedException {
     Map<ItemKey, String> kept = memory.kept(folder);
-    declared = DeclaredItems.read(memory.changed(folder), kept, language).with(meanings::of);
+    declared =
+        DeclaredItems.read(memory.changed(folder), kept, language)
+            .with(meanings::of)
+            .withDates(meanings.inherited());
     files.putAll(kept);
     requireReadable();
     String origin = Origins.folder(folder.name());

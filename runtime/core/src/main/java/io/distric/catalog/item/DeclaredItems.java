@@ -59,7 +59,14 @@ public final class DeclaredItems {
     Map<ItemKey, Meaning> meanings = new HashMap<>();
     items.forEach(item -> meanings.put(item.key(), inherited.of(item)));
     return read(List.of(language.source(items)), language)
-        .with(key -> meanings.getOrDefault(key, Meaning.CURRENT));
+        .with(key -> meanings.getOrDefault(key, Meaning.CURRENT))
+        .withDates(inherited);
+  }
+
+  /** Lets each item read dates as the stored items do. */
+  public DeclaredItems withDates(InheritedMeaning inherited) {
+    declarations.replaceAll((_, declaration) -> inherited.withDates(declaration));
+    return this;
   }
 
   /** Gives each item a meaning, and drops the warnings that only apply to today's. */

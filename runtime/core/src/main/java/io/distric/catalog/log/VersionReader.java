@@ -48,7 +48,8 @@ public record VersionReader(
           wanted.items(chunk).stream().filter(item -> isChanged(item, known)).toList();
       Declaration.each(parse(items), changed::put);
       for (CatalogItem item : items) {
-        changed.computeIfPresent(item.key(), (_, read) -> read.with(inherited.of(item)));
+        changed.computeIfPresent(
+            item.key(), (_, read) -> inherited.withDates(read.with(inherited.of(item))));
       }
     }
     Set<ItemKey> removed = new HashSet<>();

@@ -67,6 +67,11 @@ final class LevelProcessor {
         && state.level > EngineFeature.LEVEL_MIN) {
       decision.change(state.values, StoredMeaning.OF_WORKFLOWS.set(Meaning.ofLevel(state.level)));
     }
+    if (EngineFeature.DATES_AS_DAYS.isIn(level)
+        && !state.has(EngineFeature.DATES_AS_DAYS)
+        && state.level > EngineFeature.LEVEL_MIN) {
+      decision.change(state.values, StoredMeaning.daysFrom(state.nextSequence));
+    }
   }
 
   /** Returns the plan that replaces another one, or null. */

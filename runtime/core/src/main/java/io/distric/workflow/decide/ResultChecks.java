@@ -11,7 +11,6 @@ import io.distric.dsl.task.FailIf;
 import io.distric.dsl.value.Json;
 import io.distric.dsl.value.Scope;
 import io.distric.dsl.value.Value;
-import io.distric.dsl.value.ValueBudget;
 import io.distric.dsl.value.ValueTooLargeException;
 import io.distric.protocol.ConnectionConditions;
 import io.distric.workflow.decide.draft.Failures;
@@ -123,7 +122,7 @@ final class ResultChecks {
     return new Check(
         source,
         "fail_if of connection '" + connection + "'",
-        scope -> ValueBudget.call(StepBudget.bytesMax(), () -> condition.evaluate(scope)));
+        scope -> StepBudget.evaluate(scope, () -> condition.evaluate(scope)));
   }
 
   private static boolean refusesBrokenJson(InstanceDraft instance) {

@@ -24,8 +24,15 @@ public final class DeclaredKey implements Scope {
    * @param input JSON
    * @param message JSON, or null
    * @param receivedAt time of the message in milliseconds since the epoch
+   * @param age the number of the outermost instance, see {@link StepBudget#AGE}
    */
-  public record Start(byte[] input, byte @Nullable [] message, long receivedAt) {}
+  public record Start(byte[] input, byte @Nullable [] message, long receivedAt, long age) {
+
+    /** Takes the values of an outermost instance that does not exist yet. */
+    public Start(byte[] input, byte @Nullable [] message, long receivedAt) {
+      this(input, message, receivedAt, Long.MAX_VALUE);
+    }
+  }
 
   DeclaredKey(WorkflowPlan plan, WorkflowLanguage language, Start start) {
     this.plan = plan;
@@ -70,6 +77,7 @@ public final class DeclaredKey implements Scope {
     }
     return switch (name) {
       case "input" -> input();
+      case StepBudget.AGE -> Value.Num.of(start.age);
       case WorkflowPlan.MESSAGE ->
           start.message == null ? Value.Missing.MISSING : language.parse(start.message);
       default -> plan.fixed.constants().getOrDefault(name, Value.Missing.MISSING);

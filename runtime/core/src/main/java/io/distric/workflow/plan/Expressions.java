@@ -2,6 +2,7 @@ package io.distric.workflow.plan;
 
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.compile.CompiledExpression;
+import io.distric.dsl.meaning.DateReading;
 import io.distric.dsl.value.EarlierMeaning;
 import io.distric.dsl.value.Value;
 import io.distric.dsl.value.ValueTooLargeException;
@@ -101,9 +102,10 @@ final class Expressions {
     Supplier<byte[]> json =
         () -> StepBudget.call(CONSTANT_BYTES_MAX, () -> constant.bind(_ -> Value.Missing.MISSING));
     try {
-      byte[] earlier = EarlierMeaning.call(true, json);
+      byte[] earlier = DateReading.UTC.call(() -> EarlierMeaning.call(true, json));
       return Arrays.stream(EarlierMeaning.Stage.values())
-              .allMatch(stage -> Arrays.equals(earlier, EarlierMeaning.call(stage, json)))
+              .map(stage -> DateReading.DAY.call(() -> EarlierMeaning.call(stage, json)))
+              .allMatch(other -> Arrays.equals(earlier, other))
           ? new Binding.Constant(earlier)
           : constant;
     } catch (ValueTooLargeException _) {

@@ -4,7 +4,9 @@ import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.compile.CompiledExpression;
 import io.distric.dsl.expand.WorkflowConstants;
+import io.distric.dsl.meaning.DateReading;
 import io.distric.dsl.source.Span;
+import io.distric.dsl.stored.UtcDates;
 import io.distric.dsl.value.EarlierMeaning;
 import io.distric.dsl.value.Value;
 import java.util.EnumMap;
@@ -19,12 +21,16 @@ import org.jspecify.annotations.Nullable;
 /**
  * The values that are the same in all instances of one version of a workflow. A plan outlives a
  * change of the engine level, so it has the values of each {@link EarlierMeaning}.
+ *
+ * @param byStage the values with {@link DateReading#DAY}
+ * @param withUtcDates the values with {@link DateReading#UTC}
  */
-public record FixedValues(Map<EarlierMeaning.Stage, Values> byStage) {
+public record FixedValues(
+    Map<EarlierMeaning.Stage, Values> byStage, Map<EarlierMeaning.Stage, Values> withUtcDates) {
 
   private static final Values EMPTY = new Values(null, new TreeMap<>());
 
-  static final FixedValues NONE = of(() -> EMPTY);
+  static final FixedValues NONE = of(() -> EMPTY, false);
 
   /**
    * The values of one meaning.
@@ -35,10 +41,18 @@ public record FixedValues(Map<EarlierMeaning.Stage, Values> byStage) {
   public record Values(@Nullable Value configuration, SortedMap<String, Value> constants) {}
 
   static FixedValues of(Workflow workflow, WorkflowLanguage language) {
-    return of(() -> new Values(configuration(workflow, language), constants(workflow, language)));
+    return of(
+        () -> new Values(configuration(workflow, language), constants(workflow, language)),
+        UtcDates.matterTo(List.of(workflow.configuration(), workflow.constants())));
   }
 
-  private static FixedValues of(Supplier<Values> values) {
+  private static FixedValues of(Supplier<Values> values, boolean readsDates) {
+    Map<EarlierMeaning.Stage, Values> days = DateReading.DAY.call(() -> ofEachStage(values));
+    return new FixedValues(
+        days, readsDates ? DateReading.UTC.call(() -> ofEachStage(values)) : days);
+  }
+
+  private static Map<EarlierMeaning.Stage, Values> ofEachStage(Supplier<Values> values) {
     Values current = EarlierMeaning.call(EarlierMeaning.Stage.CURRENT, values);
     Map<EarlierMeaning.Stage, Values> byStage = new EnumMap<>(EarlierMeaning.Stage.class);
     for (EarlierMeaning.Stage stage : EarlierMeaning.Stage.values()) {
@@ -46,7 +60,7 @@ public record FixedValues(Map<EarlierMeaning.Stage, Values> byStage) {
           stage == EarlierMeaning.Stage.CURRENT ? current : EarlierMeaning.call(stage, values);
       byStage.put(stage, own.equals(current) ? current : own);
     }
-    return new FixedValues(byStage);
+    return byStage;
   }
 
   /** Returns the values with today's meaning. */
@@ -55,7 +69,8 @@ public record FixedValues(Map<EarlierMeaning.Stage, Values> byStage) {
   }
 
   private Values inUse() {
-    return Objects.requireNonNull(byStage.get(EarlierMeaning.stage()));
+    Map<EarlierMeaning.Stage, Values> all = DateReading.current().inUtc() ? withUtcDates : byStage;
+    return Objects.requireNonNull(all.get(EarlierMeaning.stage()));
   }
 
   /** Returns the clause {@code configuration}, or null. */

@@ -16,7 +16,6 @@ import io.distric.dsl.print.ExpressionPrinter;
 import io.distric.dsl.source.Span;
 import io.distric.dsl.task.FailIf;
 import io.distric.dsl.value.Scope;
-import io.distric.dsl.value.ValueBudget;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.stream.Stream;
@@ -166,7 +165,7 @@ public final class Probe {
     if (variants.size() > PlanTypes.VARIANTS_MAX) {
       variants.pollFirstEntry();
     }
-    return ValueBudget.call(StepBudget.bytesMax(), () -> inspection.evaluate(scope));
+    return StepBudget.evaluate(scope, () -> inspection.evaluate(scope));
   }
 
   private Inspection prepare(VariableTypes variables) {

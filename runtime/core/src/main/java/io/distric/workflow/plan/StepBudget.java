@@ -1,6 +1,9 @@
 package io.distric.workflow.plan;
 
 import io.distric.dsl.compile.CompiledExpression;
+import io.distric.dsl.meaning.DateReading;
+import io.distric.dsl.value.Scope;
+import io.distric.dsl.value.Value;
 import io.distric.dsl.value.ValueBudget;
 import io.distric.dsl.value.ValueTooLargeException;
 import java.util.function.Supplier;
@@ -14,6 +17,9 @@ public final class StepBudget {
 
   /** The size without a limit. */
   public static final long NONE = 0;
+
+  /** The variable with the number of the outermost instance. No expression can name it. */
+  public static final String AGE = "\nage";
 
   private static final ScopedValue<Long> BYTES_MAX = ScopedValue.newInstance();
 
@@ -30,7 +36,15 @@ public final class StepBudget {
   }
 
   static CompiledExpression limit(CompiledExpression expression) {
-    return scope -> ValueBudget.call(bytesMax(), () -> expression.evaluate(scope));
+    return scope -> evaluate(scope, () -> expression.evaluate(scope));
+  }
+
+  /** Evaluates an expression with a budget, and with the {@link DateReading} of its instance. */
+  public static <T> T evaluate(Scope scope, Supplier<T> expression) {
+    long first = DateReading.current().firstInstance();
+    return first > 0 && scope.lookup(AGE) instanceof Value.Num(var age) && age.longValue() < first
+        ? DateReading.UTC.call(() -> ValueBudget.call(bytesMax(), expression))
+        : ValueBudget.call(bytesMax(), expression);
   }
 
   /** Returns the JSON that a function computes and writes. */

@@ -1,5 +1,6 @@
 package io.distric.workflow.state;
 
+import io.distric.dsl.meaning.DateReading;
 import io.distric.dsl.value.EarlierMeaning;
 import io.distric.dsl.value.Times;
 import io.distric.workflow.plan.StepBudget;
@@ -22,8 +23,8 @@ public final class DeepStack {
 
   /**
    * Returns the result of a function, which must be safe to run twice. The new thread gets the
-   * scoped value {@link Times#COMPLETE_ONLY}, the {@link StepBudget} and the {@link EarlierMeaning}
-   * of this thread.
+   * scoped value {@link Times#COMPLETE_ONLY}, the {@link StepBudget}, the {@link DateReading} and
+   * the {@link EarlierMeaning} of this thread.
    */
   public static <T> T get(Supplier<T> task) {
     try {
@@ -31,7 +32,9 @@ public final class DeepStack {
     } catch (StackOverflowError _) {
       EarlierMeaning.Stage earlier = EarlierMeaning.stage();
       long budget = StepBudget.bytesMax();
-      Supplier<T> same = () -> StepBudget.call(budget, () -> EarlierMeaning.call(earlier, task));
+      DateReading dates = DateReading.current();
+      Supplier<T> same =
+          () -> StepBudget.call(budget, () -> dates.call(() -> EarlierMeaning.call(earlier, task)));
       return join(
           CompletableFuture.supplyAsync(
               Times.COMPLETE_ONLY.isBound()

@@ -2,9 +2,13 @@ package io.distric.workflow.state;
 
 import io.distric.command.Command;
 import io.distric.command.EngineFeature;
+import io.distric.dsl.meaning.DateReading;
 import io.distric.dsl.meaning.Meaning;
+import io.distric.dsl.value.EarlierMeaning;
+import java.nio.ByteBuffer;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** The values of a partition that say which release has run its data before this one. */
 public enum StoredMeaning {
@@ -12,6 +16,9 @@ public enum StoredMeaning {
   OF_WORKFLOWS("meaning/workflows"),
   /** The release before the upgrade, which can be newer if its own upgrade was not finished. */
   OF_RULES("meaning/rules");
+
+  /** The number of the first instance that has {@link EngineFeature#DATES_AS_DAYS}. */
+  private static final String DAYS_FROM = "meaning/first-instance-with-days";
 
   private final String key;
 
@@ -31,6 +38,31 @@ public enum StoredMeaning {
   public static Meaning ofRules(int level, Map<String, byte[]> values) {
     Meaning oldest = ofWorkflows(level, values);
     return OF_RULES.in(values).filter(oldest::isBefore).orElse(oldest);
+  }
+
+  /** Returns the result of a function whose expressions have the meaning of a partition. */
+  public static <T> T call(int level, Map<String, byte[]> values, Supplier<T> function) {
+    EarlierMeaning.Stage stage =
+        EngineFeature.TYPED_EXPRESSIONS.isIn(level)
+            ? EarlierMeaning.Stage.of(ofWorkflows(level, values))
+            : EarlierMeaning.Stage.LEVEL_6;
+    return dates(level, values).call(() -> EarlierMeaning.call(stage, function));
+  }
+
+  private static DateReading dates(int level, Map<String, byte[]> values) {
+    if (!EngineFeature.DATES_AS_DAYS.isIn(level)) {
+      return DateReading.UTC;
+    }
+    byte[] first = values.get(DAYS_FROM);
+    return first == null
+        ? DateReading.DAY
+        : new DateReading(false, ByteBuffer.wrap(first).getLong());
+  }
+
+  /** Returns the command that lets the instances before a number keep {@link DateReading#UTC}. */
+  public static Command.SetValue daysFrom(long sequence) {
+    return new Command.SetValue(
+        DAYS_FROM, ByteBuffer.allocate(Long.BYTES).putLong(sequence).array(), null);
   }
 
   /** Returns the stored value. */

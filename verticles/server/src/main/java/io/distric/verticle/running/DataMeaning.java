@@ -89,12 +89,17 @@ final class DataMeaning {
     int level = partition.gauges().level();
     Map<String, byte[]> values = table.values();
     Meaning rules = isInDoubt(level, values) ? found : StoredMeaning.ofRules(level, values);
-    if (rules == null || !(knowsLevel || EngineFeature.STORED_MEANINGS.isIn(level))) {
+    boolean utcDates =
+        !EngineFeature.DATES_AS_DAYS.isIn(level) && !upgrade.reaches(EngineFeature.DATES_AS_DAYS);
+    // The rest of the log can raise the level. Until it is applied, rules could give wrong days.
+    boolean isKnown = knowsLevel || (EngineFeature.STORED_MEANINGS.isIn(level) && !utcDates);
+    if (rules == null || !isKnown) {
       return Optional.empty();
     }
     Meaning workflows = StoredMeaning.ofWorkflows(level, values);
     return Optional.of(
-        new InheritedMeaning(rules, workflows, upgrade.reaches(EngineFeature.STORED_MEANINGS)));
+        new InheritedMeaning(
+            rules, workflows, upgrade.reaches(EngineFeature.STORED_MEANINGS), utcDates));
   }
 
   private static boolean isInDoubt(int level, Map<String, byte[]> values) {
@@ -139,7 +144,8 @@ final class DataMeaning {
         isCurrent
             && !doubts
             && EngineFeature.STORED_MEANINGS.isIn(level)
-            && meaning.get().isFinal();
+            && meaning.get().isFinal()
+            && !meaning.get().utcDates();
     return isSettled ? NextRound.NEVER : LATER;
   }
 

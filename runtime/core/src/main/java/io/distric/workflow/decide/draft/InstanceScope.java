@@ -9,6 +9,7 @@ import io.distric.dsl.value.Value;
 import io.distric.workflow.plan.ChildPlans;
 import io.distric.workflow.plan.ClockCalls;
 import io.distric.workflow.plan.PlanNode;
+import io.distric.workflow.plan.StepBudget;
 import io.distric.workflow.plan.WorkflowPlan;
 import io.distric.workflow.state.instance.InstanceState;
 import io.distric.workflow.state.instance.Nesting;
@@ -89,7 +90,9 @@ public final class InstanceScope implements Scope, ChildPlans {
 
   @Override
   public Value lookup(String name) {
-    return StandingTasks.addTo(find(name), draft, name);
+    return name.equals(StepBudget.AGE)
+        ? Value.Num.of(draft.header().age())
+        : StandingTasks.addTo(find(name), draft, name);
   }
 
   private Value find(String name) {

@@ -97,7 +97,7 @@ public final class NestedHeaders {
         body
             ? Long.MAX_VALUE
             : plan.deadlineMillis(
-                Options.NONE, new DeclaredKey.Start(input, message, from.receivedAt));
+                Options.NONE, new DeclaredKey.Start(input, message, from.receivedAt, from.age()));
     TaggedFields fields =
         body ? inherited(from) : withKey(withViolations(outer, plan, input), outer, plan, input);
     if (!body && outer.has(EngineFeature.CHILD_EVENTS)) {
@@ -151,7 +151,10 @@ public final class NestedHeaders {
       TaggedFields fields, InstanceDraft outer, WorkflowPlan child, byte[] input) {
     DeclaredKey.Start start =
         new DeclaredKey.Start(
-            input, message(outer.decision(), outer.header()), outer.header().receivedAt);
+            input,
+            message(outer.decision(), outer.header()),
+            outer.header().receivedAt,
+            outer.header().age());
     String key = DeclaredKey.of(child, outer.context().level(), outer.language(), start);
     if (key != null && outer.has(EngineFeature.TYPED_KEYS)) {
       key = DeclaredKey.standard(child, key);

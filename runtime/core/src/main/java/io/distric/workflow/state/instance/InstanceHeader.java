@@ -174,7 +174,7 @@ public final class InstanceHeader implements Timed {
 
   /** Returns the values from which the key and the deadline are computed. */
   public DeclaredKey.Start startValues() {
-    return new DeclaredKey.Start(input, message, receivedAt);
+    return new DeclaredKey.Start(input, message, receivedAt, age());
   }
 
   /** Returns the properties for a retry: the instance gets its whole time again. */
@@ -205,8 +205,7 @@ public final class InstanceHeader implements Timed {
 
   /** Returns the properties with the labels that the current plan and input give. */
   public InstanceHeader relabelled(int level, WorkflowLanguage language) {
-    DeclaredKey.Start values = new DeclaredKey.Start(input, message, receivedAt);
-    TaggedFields changed = DeclaredLabels.replace(fields, plan, level, language, values);
+    TaggedFields changed = DeclaredLabels.replace(fields, plan, level, language, startValues());
     return changed.equals(fields) ? this : with(plan, deadline, changed, idempotencyKey, history);
   }
 
