@@ -36,6 +36,7 @@ final class DataMeaning {
   private final ClusterTable table;
   private final ClusterUpgrade upgrade;
   private final boolean hasRunLevel8;
+  private final int notedLevel;
 
   /** The index that the partition must reach. Before that, its level can be an earlier one. */
   private long committed = Long.MAX_VALUE;
@@ -58,18 +59,21 @@ final class DataMeaning {
    * Creates the search.
    *
    * @param hasRunLevel8 whether the release of engine level 8 has opened the data folder
+   * @param notedLevel the engine level that the data folder had reached before this start
    */
   DataMeaning(
       PartitionMachine partition,
       ReplicaGroup log,
       ClusterTable table,
       ClusterUpgrade upgrade,
-      boolean hasRunLevel8) {
+      boolean hasRunLevel8,
+      int notedLevel) {
     this.partition = partition;
     this.log = log;
     this.table = table;
     this.upgrade = upgrade;
     this.hasRunLevel8 = hasRunLevel8;
+    this.notedLevel = notedLevel;
   }
 
   /** Returns the meaning; empty while it is unknown. */
@@ -89,13 +93,13 @@ final class DataMeaning {
     int level = partition.gauges().level();
     Map<String, byte[]> values = table.values();
     Meaning rules = isInDoubt(level, values) ? found : StoredMeaning.ofRules(level, values);
-    boolean utcDates =
-        !EngineFeature.DATES_AS_DAYS.isIn(level) && !upgrade.reaches(EngineFeature.DATES_AS_DAYS);
-    // The rest of the log can raise the level. Until it is applied, rules could give wrong days.
-    boolean isKnown = knowsLevel || (EngineFeature.STORED_MEANINGS.isIn(level) && !utcDates);
-    if (rules == null || !isKnown) {
+    if (rules == null || !(knowsLevel || EngineFeature.STORED_MEANINGS.isIn(level))) {
       return Optional.empty();
     }
+    // The snapshot can be older than the upgrade, and the rest of the log may lack a leader.
+    boolean utcDates =
+        !EngineFeature.DATES_AS_DAYS.isIn(Math.max(level, notedLevel))
+            && !upgrade.reaches(EngineFeature.DATES_AS_DAYS);
     Meaning workflows = StoredMeaning.ofWorkflows(level, values);
     return Optional.of(
         new InheritedMeaning(

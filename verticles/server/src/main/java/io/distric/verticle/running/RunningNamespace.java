@@ -17,6 +17,7 @@ import io.distric.partition.PartitionMachine;
 import io.distric.partition.PartitionQueries;
 import io.distric.replica.LocalMember;
 import io.distric.replica.ReplicaGroup;
+import io.distric.replica.folder.StoredLogs;
 import io.distric.replica.supervision.Replicas;
 import io.distric.security.NodeTls;
 import io.distric.security.WorkerCertificates;
@@ -173,10 +174,15 @@ public final class RunningNamespace {
     return opened;
   }
 
-  private DataMeaning meaning() {
+  private DataMeaning meaning() throws IOException {
     ReplicaGroup log = replicas.group(Partitions.group(ClusterTable.PARTITION));
     return new DataMeaning(
-        partitions.machine(ClusterTable.PARTITION), log, table, upgrade, sweep.hasRunLevel8());
+        partitions.machine(ClusterTable.PARTITION),
+        log,
+        table,
+        upgrade,
+        sweep.hasRunLevel8(),
+        StoredLogs.level(folder.raft()));
   }
 
   public KnownDamage damage() {
