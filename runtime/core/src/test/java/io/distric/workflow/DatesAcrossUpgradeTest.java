@@ -33,11 +33,12 @@ final class DatesAcrossUpgradeTest {
           foreach each: day in [input.day] { task element: t.a { v: weekday(day, NY) } }
           workflow call: child { day: input.day }
         }
-        output { v: [weekday(input.day, NY), FIXED, configuration.day, call.result.v] }
+        output { v: [weekday(input.day, NY), FIXED, configuration.day, call.result.v,
+          call.result.fallback] }
       }
       workflow child {
-        input { day: string }
-        output { v: weekday(input.day, NY) }
+        input { day: string  fallback: int = weekday("2027-03-05", "-05:00") }
+        output { v: weekday(input.day, NY), fallback: input.fallback }
       }
       """;
 
@@ -95,7 +96,7 @@ final class DatesAcrossUpgradeTest {
     world.run(
         new Command.SendSignal(
             world.instance(), "go", TestWorld.json("{}"), "ann", "k", null, List.of()));
-    assertEquals("{'v':[%1$d,%1$d,%1$d,%1$d]}".formatted(weekday), world.output());
+    assertEquals("{'v':[%1$d,%1$d,%1$d,%1$d,%1$d]}".formatted(weekday), world.output());
     assertEquals(
         List.of(weekday, weekday, weekday),
         world.requests.stream().map(it -> Integer.valueOf(it.replaceAll(".* ", ""))).toList());

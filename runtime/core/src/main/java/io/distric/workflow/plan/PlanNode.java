@@ -394,7 +394,7 @@ public record PlanNode(
 
     /** Returns the input of the other workflow, with its defaults. */
     public byte[] input(WorkflowPlan child, Scope scope, WorkflowLanguage language) {
-      return child.inputDefaults.complete(input.bind(scope), language);
+      return child.inputDefaults.complete(input.bind(scope), language, scope);
     }
   }
 }
