@@ -56,7 +56,13 @@ public final class MessageExplainer {
 
   /** Explains with one version. {@code shadows} are the rules whose matches have no effects. */
   private record VersionExplainer(
-      long version, Explainer explainer, Set<String> shadows, Matcher matcher) {}
+      long version, Model model, Explainer explainer, Set<String> shadows, Matcher matcher) {
+
+    @SuppressWarnings("ReferenceEquality") // an upgrade replaces the model, but keeps its version
+    boolean isOutdated(ActiveCatalog active) {
+      return version == active.version() && model != active.model();
+    }
+  }
 
   MessageExplainer(
       Supplier<CatalogView> views,
@@ -308,8 +314,9 @@ public final class MessageExplainer {
   }
 
   private VersionExplainer explainerFor(long version) {
-    VersionExplainer known = last.get();
     ActiveCatalog active = reference.get();
+    VersionExplainer cached = last.get();
+    VersionExplainer known = cached == null || cached.isOutdated(active) ? null : cached;
     if (known != null && known.version == version) {
       return known;
     }
@@ -340,6 +347,7 @@ public final class MessageExplainer {
   private VersionExplainer create(long version, Model model, Matcher matcher) {
     Set<String> shadows = new HashSet<>();
     model.rules().stream().filter(Rule::shadow).map(Rule::id).forEach(shadows::add);
-    return new VersionExplainer(version, new Explainer(model, matcher, dialects), shadows, matcher);
+    return new VersionExplainer(
+        version, model, new Explainer(model, matcher, dialects), shadows, matcher);
   }
 }

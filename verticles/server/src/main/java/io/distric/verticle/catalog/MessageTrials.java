@@ -12,6 +12,7 @@ import io.distric.command.Command;
 import io.distric.config.IngestConfig;
 import io.distric.config.NodeConfig;
 import io.distric.dsl.ast.Dialects;
+import io.distric.dsl.ast.Model;
 import io.distric.dsl.explain.Explainer;
 import io.distric.dsl.explain.Explanation;
 import io.distric.dsl.match.MalformedMessage;
@@ -53,7 +54,7 @@ final class MessageTrials {
   /** The explainer of the active catalog. Creating one takes time in proportion to the rules. */
   private SoftReference<@Nullable VersionExplainer> last = new SoftReference<>(null);
 
-  private record VersionExplainer(long version, Explainer explainer) {}
+  private record VersionExplainer(Model model, Explainer explainer) {}
 
   /**
    * A request for a trial.
@@ -180,14 +181,15 @@ final class MessageTrials {
     return explainer.all(request.message(), now, request.type(), seen);
   }
 
+  @SuppressWarnings("ReferenceEquality") // an upgrade replaces the model, but keeps its version
   private Explainer explainer(Request request, ActiveCatalog catalog) {
     if (request.rules() != null) {
       return new Explainer(catalog.model(), catalog.matcher(), dialects);
     }
     VersionExplainer known = last.get();
-    if (known == null || known.version() != catalog.version()) {
+    if (known == null || known.model() != catalog.model()) {
       Explainer explainer = new Explainer(catalog.model(), catalog.matcher(), dialects);
-      known = new VersionExplainer(catalog.version(), explainer);
+      known = new VersionExplainer(catalog.model(), explainer);
       last = new SoftReference<>(known);
     }
     return known.explainer();
