@@ -2459,9 +2459,12 @@ export interface components {
             /** @description the effects of runs with batch, cooldown or on_running postpone, and of workflows whose key has once or on_running; absent if there are none */
             starts?: {
                 workflow_id: string;
-                /** @enum {string} */
-                status: "started" | "batched" | "postponed" | "cooldown" | "skipped";
-                /** @description present if once has skipped the start: whether the instance has another input */
+                /**
+                 * @description failed: other_input has made the start a dead letter, which has run no step
+                 * @enum {string}
+                 */
+                status: "started" | "batched" | "postponed" | "cooldown" | "skipped" | "failed";
+                /** @description present if once has stopped the start: whether its key was used with another input */
                 input_differs?: boolean;
                 /** Format: uuid */
                 workflow_instance_id: string;

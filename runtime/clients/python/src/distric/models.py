@@ -421,7 +421,7 @@ class Receipt(TypedDict):
 
 class ReceiptStartsItem(TypedDict):
     workflow_id: str
-    status: Literal['started', 'batched', 'postponed', 'cooldown', 'skipped']
+    status: Literal['started', 'batched', 'postponed', 'cooldown', 'skipped', 'failed']
     input_differs: NotRequired[bool]
     workflow_instance_id: str
 

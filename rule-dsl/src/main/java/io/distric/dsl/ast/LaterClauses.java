@@ -50,6 +50,10 @@ final class LaterClauses {
   static final Slot<String> ON_RUNNING =
       new Slot<>("\0on_running", LaterClauses::textLiteral, LaterClauses::text);
 
+  /** The option {@code other_input} of the key of a workflow. */
+  static final Slot<String> OTHER_INPUT =
+      new Slot<>("\0other_input", LaterClauses::textLiteral, LaterClauses::text);
+
   /** The engine that a DMN file follows. */
   static final Slot<String> ENGINE =
       new Slot<>("\0engine", LaterClauses::textLiteral, LaterClauses::text);
@@ -84,7 +88,8 @@ final class LaterClauses {
                   key, new Expr.Literal(Value.Null.NULL, Span.NONE), value, value.span()));
 
   /** The other options in the defaults of a {@link Workflow}. */
-  static final Carrier<Expr.Entry> WORKFLOW = entries(List.of(STATE, READERS, ONCE, ON_RUNNING));
+  static final Carrier<Expr.Entry> WORKFLOW =
+      entries(List.of(STATE, READERS, ONCE, ON_RUNNING, OTHER_INPUT));
 
   /** The output of a {@link Test.Expectation.Ended}. */
   static final Carrier<Expr.Entry> ENDED = entries(List.of(STATE));

@@ -263,6 +263,11 @@ public enum OptionWord {
       "Skips each further start with this key, until this time after the end of the instance:"
           + " `30d`.",
       Place.KEY),
+  OTHER_INPUT(
+      Form.SKIP_OR_FAIL,
+      "Beside `once`, for a second start with another input: `\"fail\"` makes it a dead letter."
+          + " Default: `\"skip\"`.",
+      Place.KEY),
   KEY_ON_RUNNING(
       "on_running",
       Form.SECOND_START,
@@ -415,6 +420,7 @@ public enum OptionWord {
       case DETACHED_ON_RUNNING ->
           Arrays.stream(Step.OnRunning.values()).map(Step.OnRunning::word).toList();
       case KEY_ON_RUNNING -> List.of("wait", "skip", "replace");
+      case OTHER_INPUT -> List.of("fail", "skip");
       case OVERLAP -> List.of("skip", "wait", "replace");
       case MISSED -> List.of("once", Schedule.EACH);
       default -> List.of();

@@ -14,8 +14,8 @@ import java.util.Optional;
  * @param inputs declared parameters; empty: any
  * @param configuration constant values, which expressions read as {@code configuration.KEY}
  * @param defaults the {@link #taskDefaults}, with hidden options for {@link #state}, {@link
- *     #keyOptions} and {@link #readers}. Pass it on unchanged to copy a workflow, and read {@link
- *     #taskDefaults} instead
+ *     #keyOptions}, {@link #otherInput} and {@link #readers}. Pass it on unchanged to copy a
+ *     workflow, and read {@link #taskDefaults} instead
  * @param steps the steps in the order of the source; {@link Step#after} contains the edges. One
  *     {@link Control.Sequence} if the workflow {@link #isOrdered}
  * @param onFailure what happens when a task has failed for good
@@ -219,6 +219,16 @@ public record Workflow(
   public Workflow withKeyOptions(KeyOptions options) {
     return with(LaterClauses.ONCE, options.once())
         .with(LaterClauses.ON_RUNNING, options.onRunning());
+  }
+
+  /** Returns the option {@code other_input} of the key, see {@link OptionWord#OTHER_INPUT}. */
+  public Optional<String> otherInput() {
+    return LaterClauses.WORKFLOW.find(defaults.more(), LaterClauses.OTHER_INPUT);
+  }
+
+  /** Returns the workflow with another {@link #otherInput}. */
+  public Workflow withOtherInput(Optional<String> word) {
+    return with(LaterClauses.OTHER_INPUT, word);
   }
 
   /** Returns the workflow with other {@link #taskDefaults}. */

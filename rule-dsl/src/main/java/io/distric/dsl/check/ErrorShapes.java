@@ -41,6 +41,7 @@ record ErrorShapes(Workflow workflow, CatalogShapes catalog, ShapeWarnings warni
           "foreach_no_list",
           "foreach_other_list",
           "foreach_too_long",
+          "input_differs",
           "input_invalid",
           "internal",
           "interrupted",

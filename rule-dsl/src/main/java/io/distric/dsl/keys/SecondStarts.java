@@ -82,6 +82,11 @@ public record SecondStarts(Function<String, Optional<Workflow>> workflows) {
       String message = name + " has both once and on_running";
       return Optional.of(new KeyFault(DiagnosticCode.START_CONFLICT, key.span(), message, CHOOSE));
     }
+    if (options.once().isEmpty() && workflow.otherInput().isPresent()) {
+      String message = name + " has other_input, but not once";
+      String hint = "add once: 30d in place of any on_running, or remove other_input";
+      return Optional.of(new KeyFault(DiagnosticCode.START_CONFLICT, key.span(), message, hint));
+    }
     return workflow.isOrdered() && options.equals(Workflow.KeyOptions.NONE)
         ? Optional.of(undecided(name, key, "behind the key, " + CHOOSE))
         : Optional.empty();

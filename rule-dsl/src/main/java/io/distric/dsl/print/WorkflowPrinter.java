@@ -32,6 +32,7 @@ record WorkflowPrinter(OptionsPrinter options, Workflow workflow) {
         .putUnlessEmpty("input", SchemaPrinter.fields(workflow.inputs()))
         .putIfPresent("key", workflow.key().map(Parameters::value))
         .putIfPresent("once", workflow.keyOptions().once().map(OptionsPrinter::duration))
+        .putIfPresent("other_input", workflow.otherInput().map(Value.Text::new))
         .putIfPresent(
             StartOptions.ON_RUNNING, workflow.keyOptions().onRunning().map(Value.Text::new))
         .putUnlessEmpty("labels", Parameters.entries(workflow.labels()))

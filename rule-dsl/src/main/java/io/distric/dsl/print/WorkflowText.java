@@ -49,6 +49,7 @@ record WorkflowText(LanguageLines lines, Workflow workflow) {
     List<String> with = new ArrayList<>();
     Workflow.KeyOptions options = workflow.keyOptions();
     options.once().ifPresent(it -> with.add("once: " + Times.spell(it)));
+    workflow.otherInput().ifPresent(it -> with.add("other_input: " + TextLiterals.literal(it)));
     options.onRunning().ifPresent(it -> with.add("on_running: " + TextLiterals.literal(it)));
     lines.clause("key " + ExpressionPrinter.print(key), MapText.with(with));
   }

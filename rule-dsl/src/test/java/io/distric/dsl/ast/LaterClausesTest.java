@@ -51,7 +51,7 @@ final class LaterClausesTest {
       }
 
       workflow ask {
-        key input.id with { once: 1d, on_running: "skip" }
+        key input.id with { once: 1d, other_input: "fail", on_running: "skip" }
         repeat asks: until asks.round == 2 with { max: 2 } {
           wait ok: approval("ok") with { roles: ["finance"], show: { box: 1 } }
           reply { box: 1 }

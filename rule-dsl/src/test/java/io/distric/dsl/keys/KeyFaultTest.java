@@ -23,6 +23,7 @@ final class KeyFaultTest {
           R490 | key input.id %s | '' | steps { WAIT } | WAIT
           R490 | steps { WAIT } | RUN with { key: id %s } } | '' | , on_running: "wait"
           R491 | key input.id with { once: 1d %s } WAIT | '' | , on_running: "skip" | ''
+          R491 | key input.id with { %s, other_input: "fail" } WAIT | '' | on_running: "skip" | once: 1d
           R491 | %s WAIT | RUN with { on_running: "wait" } } | ONCE | SKIP
           R491 | %s WAIT | RUN with { cooldown: 1h } } | ONCE | SKIP
           R491 | ONCE WAIT | RUN with { %s } } | key: id, batch: { quiet: 1m } | delay: 1m

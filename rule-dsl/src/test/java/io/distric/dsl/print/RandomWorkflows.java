@@ -23,8 +23,10 @@ record RandomWorkflows(
     Workflow workflow = withoutKeyOptions();
     return workflow.key().isEmpty()
         ? workflow
-        : workflow.withKeyOptions(
-            new Workflow.KeyOptions(models.maybe(models::length), models.maybe(() -> "skip")));
+        : workflow
+            .withKeyOptions(
+                new Workflow.KeyOptions(models.maybe(models::length), models.maybe(() -> "skip")))
+            .withOtherInput(models.maybe(() -> "fail"));
   }
 
   private Workflow withoutKeyOptions() {

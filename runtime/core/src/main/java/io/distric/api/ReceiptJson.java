@@ -56,7 +56,7 @@ public final class ReceiptJson {
       for (StartReceipt start : starts) {
         out.object().name("workflow_id").text(start.workflow());
         out.name("status").text(start.effect().word());
-        if (start.effect().isRepeated()) {
+        if (start.effect().isRepeated() || start.inputDiffers()) {
           out.name("input_differs").bool(start.inputDiffers());
         }
         out.name("workflow_instance_id").id(start.instance()).endObject();

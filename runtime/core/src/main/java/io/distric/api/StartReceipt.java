@@ -29,7 +29,10 @@ public record StartReceipt(String workflow, Effect effect, UUID instance) {
     /** Nothing has started, because the key has {@code once}, and the instance has used it. */
     REPEATED,
     /** The same, but the instance has another input than the run. */
-    REPEATED_WITH_OTHER_INPUT;
+    REPEATED_WITH_OTHER_INPUT,
+
+    /** The key was used with another input, and the instance is a dead letter with this run. */
+    FAILED;
 
     /** Returns whether {@code once} has skipped the start. */
     public boolean isRepeated() {
@@ -42,9 +45,9 @@ public record StartReceipt(String workflow, Effect effect, UUID instance) {
     }
   }
 
-  /** Returns whether {@code once} has skipped a start whose input is new. */
+  /** Returns whether {@code once} has stopped a start whose input is new. */
   public boolean inputDiffers() {
-    return effect == Effect.REPEATED_WITH_OTHER_INPUT;
+    return effect == Effect.REPEATED_WITH_OTHER_INPUT || effect == Effect.FAILED;
   }
 
   /** Writes a list. An empty one has no bytes, so the list must be the last part of its record. */

@@ -717,6 +717,9 @@ public enum EngineFeature {
   /** For rules and new instances, a text with only a date is that day in each time zone. */
   DATES_AS_DAYS(12),
 
+  /** The key of a workflow can have {@code other_input}. */
+  OTHER_INPUT(12),
+
   /** Retries and effects follow from how far the request of a failed attempt got. */
   REPORTED_DELIVERY(12),
 

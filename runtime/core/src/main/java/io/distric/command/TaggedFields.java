@@ -60,6 +60,9 @@ public final class TaggedFields {
     COOLDOWN(152, true),
     /** Present if a workflow has {@code once}, but no key has selected the partition of its run. */
     WITHOUT_PARTITION_KEY(500, true),
+    /** Marks a start that {@code other_input} has failed, see {@code OtherInputs}. */
+    OTHER_INPUT(540, true),
+
     /** The time for which a schedule planned the message, see {@link PlannedTime}. */
     PLANNED_TIME(9),
     /** Present if a client has run a schedule outside of its planned times. */

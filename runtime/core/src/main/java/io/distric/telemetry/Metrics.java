@@ -219,6 +219,9 @@ public final class Metrics {
   /** Counter: starts and retries of instances whose input violates its declaration. */
   public static final String INSTANCES_INVALID = "distric.instances.invalid";
 
+  /** Counter: starts with a used key and another input, by workflow and {@code other_input}. */
+  public static final String STARTS_OTHER_INPUT = "distric.starts.other.input";
+
   /** Counter: missing values and wrong types in the conditions of steps, by workflow and kind. */
   public static final String CONDITION_FAULTS = "distric.condition.faults";
 

@@ -49,6 +49,7 @@ final class OnceTest {
         - {id: daily, cron: "0 3 1 1 *", workflow: order, params: {id: all, n: 1}}
       workflows:
         - {id: order, key: {ref: input.id}, once: 30d, tasks: [{id: pay, task: core.echo}]}
+        - {id: pay, key: {ref: input.id}, once: 30d, other_input: fail, state: {n: {ref: input.n}}, tasks: [{id: t, task: core.echo}]}
         - {id: claim, key: {ref: input.id}, once: 30d, tasks: [{id: w, wait: {signal: go}}]}
       """;
 
@@ -83,6 +84,71 @@ final class OnceTest {
           grpc.call("distric.v1.Ingest", "Send", "", MessageReceipt.getDefaultInstance(), sent);
       assertHas(call.next().toString(), "status: \"skipped\"", "reason: \"input_differs\"");
     }
+  }
+
+  @Test
+  void shouldKeepARequestWithAnotherInputAsADeadLetter() throws Exception {
+    String run = "workflows/pay/run?wait=result";
+    String first = instance(post(node, run, "p", order("p", 10)));
+
+    HttpResponse<String> other = post(node, run, "p", order("p", 900));
+    HttpResponse<String> again = post(node, run, "p", order("p", 900));
+
+    String letter = instance(other);
+    assertEquals(letter, instance(again));
+    for (String receipt : List.of(other.body(), again.body())) {
+      assertHas(receipt, "\"failed\",\"input_differs\":true", "\"code\":\"input_differs\"");
+    }
+    assertHas(output(node, "instance show -o json " + letter), "900");
+    assertHas(output(node, "instance list --business-key p"), first, letter);
+    assertHas(output(node, "instance retry " + letter), "restart it with another key");
+    assertHas(output(node, "dead-letter redrive " + letter), "restart it with another key");
+    assertHas(node.get("/api/v1/workflows/pay/state?business_key=p").body(), first);
+    assertHas(node.get("/metrics").body(), "other_input=\"fail\",workflow=\"pay\"} 2");
+  }
+
+  @Test
+  void shouldLeaveATraceOfASkippedInput() throws Exception {
+    var _ = instance(place(node, "t", 1));
+
+    var _ = instance(place(node, "t", 2));
+
+    assertHas(node.get("/metrics").body(), "other_input=\"default\",workflow=\"order\"}");
+    assertHas(output(node, "doctor"), "'once' has skipped starts of 'order' that");
+  }
+
+  @Test
+  void shouldWarnInATestUnlessTheWorkflowHasChosen() throws Exception {
+    String text =
+        """
+        message Placed match n is present { id: string  n: int }
+        rule placed { on Placed  run order { id: id, n: n } }
+        workflow order { key input.id with { once: 1d%s }  steps { task t: core.noop } }
+        test "twice" {
+          given { id: "a", n: 10 }
+          given { id: "a", n: 900 }
+          expect workflow order %s
+        }
+        """;
+
+    String silent = tested(text.formatted("", "completed"));
+    String skips = tested(text.formatted(", other_input: \"skip\"", "completed"));
+    String fails =
+        tested(
+            text.formatted(", other_input: \"fail\"", "failed with { error: \"input_differs\" }"));
+
+    assertHas(silent, "with the used key 'a' was skipped, although its input differs");
+    assertFalse(skips.contains("warning") || fails.contains("warning"), skips + fails);
+    Console console = new Console();
+    assertEquals(0, console.run("explain --workflow order -f " + dir.resolve("a.distric")));
+    assertHas(console.out(), "another input is a dead letter, and runs no step");
+  }
+
+  private String tested(String text) throws Exception {
+    Console console = new Console();
+    int code = console.run("test -f " + Files.writeString(dir.resolve("a.distric"), text));
+    assertEquals(0, code, () -> console.out() + console.err());
+    return console.out() + console.err();
   }
 
   @Test

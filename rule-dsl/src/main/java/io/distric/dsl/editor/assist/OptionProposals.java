@@ -89,6 +89,9 @@ record OptionProposals(ValueProposals values, ProposalList proposals) {
   }
 
   private static boolean fits(OptionWord option, Map<String, Phrase> written) {
+    if (option == OptionWord.OTHER_INPUT && !written.containsKey(OptionWord.ONCE.word())) {
+      return false;
+    }
     return CONFLICTS.stream()
         .filter(pair -> pair.contains(option))
         .flatMap(List::stream)

@@ -8,6 +8,7 @@ import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.read.expression.ExpressionBuilder;
 import io.distric.dsl.read.mapping.AllowReader.Allowed;
+import io.distric.dsl.read.mapping.CheckedMap;
 import io.distric.dsl.read.mapping.Keys;
 import io.distric.grammar.DistricLexer;
 import io.distric.grammar.DistricParser;
@@ -16,6 +17,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import org.antlr.v4.runtime.ParserRuleContext;
 
 /** Converts the syntax tree of a workflow to the model. */
@@ -32,7 +34,7 @@ record WorkflowBuilder(ClauseParts parts, ClauseComments comments) {
     Optional<Workflow.OnFailure> onFailure = Optional.empty();
     List<Expr.Entry> output = List.of();
     Optional<Expr> key = Optional.empty();
-    Workflow.KeyOptions keyOptions = Workflow.KeyOptions.NONE;
+    UnaryOperator<Workflow> keyOptions = UnaryOperator.identity();
     List<Expr.Entry> labels = List.of();
     List<Expr.Entry> state = List.of();
     Allowed allowed = Allowed.NONE;
@@ -52,7 +54,7 @@ record WorkflowBuilder(ClauseParts parts, ClauseComments comments) {
             state = parts.entries(once("state", it, seen).map());
         case DistricParser.WorkflowKeyContext it -> {
           key = Optional.of(parts.expr(once("key", it, seen).expr()));
-          keyOptions = parts.optionsReader().key(parts.with(it.with(), "a key", Keys.KEY_OPTIONS));
+          keyOptions = keyOptions(it);
         }
         case DistricParser.WorkflowLabelsContext it ->
             labels = parts.entries(once("labels", it, seen).map());
@@ -64,7 +66,8 @@ record WorkflowBuilder(ClauseParts parts, ClauseComments comments) {
       }
     }
     parts.errors().beginPart();
-    return new Workflow(
+    Workflow workflow =
+        new Workflow(
             parts.id(tree.id(), "a workflow"),
             parts.title(tree.plainText()),
             inputs,
@@ -78,9 +81,16 @@ record WorkflowBuilder(ClauseParts parts, ClauseComments comments) {
             allowed.allow(),
             List.of(),
             comments.byClause(),
-            parts.span(tree))
-        .withState(state, allowed.readers())
-        .withKeyOptions(keyOptions);
+            parts.span(tree));
+    return keyOptions.apply(workflow.withState(state, allowed.readers()));
+  }
+
+  /** Reads the options of a key, and returns the function that adds them to its workflow. */
+  private UnaryOperator<Workflow> keyOptions(DistricParser.WorkflowKeyContext tree) {
+    CheckedMap with = parts.with(tree.with(), "a key", Keys.KEY_OPTIONS);
+    Workflow.KeyOptions options = parts.optionsReader().key(with);
+    Optional<String> otherInput = parts.optionsReader().otherInput(with);
+    return it -> it.withKeyOptions(options).withOtherInput(otherInput);
   }
 
   private static List<ParserRuleContext> clauses(DistricParser.WorkflowContext tree) {

@@ -104,11 +104,17 @@ public record OptionsReader(ReadContext context, ParameterReader parameters) {
     String once = OptionWord.ONCE.word();
     return new Workflow.KeyOptions(
         section.get(once).map(it -> context.duration(it, once)),
-        section.get(StartOptions.ON_RUNNING).flatMap(this::secondStart));
+        section.get(StartOptions.ON_RUNNING).flatMap(it -> choice(it, OptionWord.KEY_ON_RUNNING)));
   }
 
-  private Optional<String> secondStart(Node node) {
-    List<String> words = OptionWord.KEY_ON_RUNNING.texts();
+  /** Reads the option {@code other_input} of the key of a workflow. */
+  public Optional<String> otherInput(CheckedMap section) {
+    OptionWord option = OptionWord.OTHER_INPUT;
+    return section.get(option.word()).flatMap(it -> choice(it, option));
+  }
+
+  private Optional<String> choice(Node node, OptionWord option) {
+    List<String> words = option.texts();
     if (parameters.value(node) instanceof Expr.Literal(Value.Text(String word), _)
         && words.contains(word)) {
       return Optional.of(word);
@@ -116,8 +122,8 @@ public record OptionsReader(ReadContext context, ParameterReader parameters) {
     context.error(
         DiagnosticCode.BAD_VALUE,
         node,
-        "on_running of a key must be one of \"" + String.join("\", \"", words) + "\"",
-        "write it in quotes, as in on_running: \"skip\"");
+        option.word() + " of a key must be one of \"" + String.join("\", \"", words) + "\"",
+        "write it in quotes, as in " + option.word() + ": \"skip\"");
     return Optional.empty();
   }
 

@@ -55,7 +55,7 @@ final class PendingComments {
     int end = place.indexOf('/') < 0 ? place.length() : place.indexOf('/');
     return switch (place.substring(0, end)) {
       case "conditions", "all", "any", "not" -> "when";
-      case "once", "on_running" -> "key";
+      case "once", "other_input", "on_running" -> "key";
       case "inputs" -> "input" + place.substring(end);
       default -> place;
     };

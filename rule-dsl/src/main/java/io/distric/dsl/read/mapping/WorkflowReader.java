@@ -52,7 +52,8 @@ record WorkflowReader(
             Comments.NONE,
             section.node().span())
         .withState(parameters.entries(section, "state"), allowed.readers())
-        .withKeyOptions(keyOptions(section));
+        .withKeyOptions(keyOptions(section))
+        .withOtherInput(options.otherInput(section));
   }
 
   private static List<Step> body(CheckedMap section, StepReader reader) {

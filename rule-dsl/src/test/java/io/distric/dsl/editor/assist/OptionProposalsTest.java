@@ -24,6 +24,7 @@ final class OptionProposalsTest {
       """
       timeout deadline start_timeout retention delay every quiet within cpu takes at after before = 1m
       once = 30d
+      other_input = "fail"
       cooldown keep = 1m ; 1m, key: "k"
       retry priority attempts times call effects = 2
       parallel max = 2 ; 2, key: "k" ; 2, quiet: 1m

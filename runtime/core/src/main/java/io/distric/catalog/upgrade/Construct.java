@@ -333,6 +333,11 @@ public record Construct(
               "options of 'key'",
               Workflow.class,
               it -> !it.keyOptions().equals(Workflow.KeyOptions.NONE)),
+          item(
+              EngineFeature.OTHER_INPUT,
+              "the option 'other_input'",
+              Workflow.class,
+              it -> it.otherInput().isPresent()),
           runOption(EngineFeature.BUSINESS_KEYS, StartOptions.KEY),
           runOption(EngineFeature.BUSINESS_KEYS, StartOptions.ON_RUNNING),
           runOption(EngineFeature.BUSINESS_KEYS, StartOptions.PARALLEL),

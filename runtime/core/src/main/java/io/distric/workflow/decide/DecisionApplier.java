@@ -33,6 +33,7 @@ final class DecisionApplier {
   private final List<Applied.Awaited> awaited = new ArrayList<>(0);
   private final List<InstanceRecord> finished = new ArrayList<>();
   private final List<Applied.Fault> faults = new ArrayList<>(0);
+  private final List<Applied.OtherInput> otherInputs = new ArrayList<>(0);
 
   DecisionApplier(EngineState state, EntryBudget budget) {
     this.state = state;
@@ -52,6 +53,7 @@ final class DecisionApplier {
     addAll(decision.events, events);
     addAll(decision.cancellations, cancellations);
     addAll(decision.conditionFaults, faults);
+    addAll(decision.otherInputs, otherInputs);
     decision.changes.forEach(Decision.Change::apply);
     for (UnendedAttempt attempt : decision.givenUp) {
       state.unended.apply(new UnendedAttempts.GivenUp(attempt));
@@ -83,7 +85,16 @@ final class DecisionApplier {
       }
     }
     return new Applied(
-        index, outcomes, events, assignments, cancellations, awaited, finished, faults, slotsUsed);
+        index,
+        outcomes,
+        events,
+        assignments,
+        cancellations,
+        awaited,
+        finished,
+        faults,
+        otherInputs,
+        slotsUsed);
   }
 
   private void apply(InstanceDraft draft) {

@@ -20,6 +20,7 @@ import java.util.UUID;
  * @param awaited attempts whose end their workers have to confirm
  * @param finished instances that have ended
  * @param conditionFaults the missing values and wrong types that conditions have read
+ * @param otherInputs the starts whose key an instance with another input has used
  * @param slotsUsed number of slots that tasks have taken, for each reservation of worker slots in
  *     the entry
  */
@@ -32,10 +33,21 @@ public record Applied(
     List<Awaited> awaited,
     List<InstanceRecord> finished,
     List<Fault> conditionFaults,
+    List<OtherInput> otherInputs,
     int[] slotsUsed) {
 
   /** The fault of a condition in a workflow. */
   public record Fault(String workflow, ConditionFault fault) {}
+
+  /**
+   * A start that {@code once} has stopped, although its input is new.
+   *
+   * @param option the value of {@code other_input}, or {@link #DEFAULT}
+   */
+  public record OtherInput(String workflow, String key, String option) {
+    /** The workflow has no {@code other_input}, so its author may not know of the loss. */
+    public static final String DEFAULT = "default";
+  }
 
   /** An attempt that the engine has given up, and the session that runs it. */
   public record Awaited(String session, AttemptId attempt) {}

@@ -53,6 +53,11 @@ public final class DeclaredKey implements Scope {
     return plan.source.keyOptions().once().isPresent();
   }
 
+  /** Returns whether a second start with another input fails, instead of being skipped. */
+  public static boolean failsOtherInput(WorkflowPlan plan) {
+    return plan.source.otherInput().filter("fail"::equals).isPresent();
+  }
+
   /** Returns the limit that {@code on_running} of the key gives, or null. */
   public static @Nullable KeyLimit limit(WorkflowPlan plan) {
     Optional<String> word = plan.source.keyOptions().onRunning();

@@ -2,6 +2,7 @@ package io.distric.workflow.state;
 
 import io.distric.command.EngineFeature;
 import io.distric.workflow.state.instance.InstanceActivity;
+import io.distric.workflow.state.instance.InstanceHeader;
 import io.distric.workflow.state.instance.InstanceSlot;
 import io.distric.workflow.state.instance.InstanceState;
 import io.distric.workflow.state.instance.StoredInstance;
@@ -266,7 +267,7 @@ public final class DeadLetters implements StatePart<DeadLetters.Change> {
         .or(() -> Optional.ofNullable(instances.get(instance)).map(DeadLetter::of));
   }
 
-  /** Returns the dead letters with a business key, by their ids. */
+  /** Returns the dead letters that own a business key, by their ids. */
   public Stream<UUID> withKey(String workflow, String key) {
     return withKey(index.candidates(workflow, key), workflow, key);
   }
@@ -286,6 +287,12 @@ public final class DeadLetters implements StatePart<DeadLetters.Change> {
     return state.original == null
         ? withKey(index.candidates(workflow, key, code), workflow, key)
         : state.original.deadLetters.withKeyAndError(workflow, key, code);
+  }
+
+  /** See {@link DeadLetterIndex#withRequest}. */
+  public @Nullable UUID withRequest(InstanceHeader marked) {
+    String key = Objects.requireNonNull(marked.start.key());
+    return index.withRequest(marked.plan.workflow, key, marked.fields);
   }
 
   /** See {@link DeadLetterIndex#mayHave}. Any thread. */

@@ -296,6 +296,15 @@ final class DecisionConstructsTest {
   }
 
   @Test
+  void shouldNeedLevel12ForOtherInput() {
+    String yaml =
+        "workflows: [{id: w, key: a, once: 1d, other_input: fail, tasks: [{id: t, task:"
+            + " core.noop}]}]";
+
+    assertNeedsLevel(12, yaml, "the option 'other_input'");
+  }
+
+  @Test
   void shouldRefuseAWindowThatAsksAboutTheSenderUntilTheUpgradeIsFinished() {
     assertNeedsLevel(
         9,

@@ -3,7 +3,6 @@ package io.distric.verticle.authoring;
 import io.distric.api.Event;
 import io.distric.api.InstanceRecord;
 import io.distric.api.ShownState;
-import io.distric.api.StartReceipt;
 import io.distric.catalog.runs.InvalidStartException;
 import io.distric.catalog.runs.MatchedSignals;
 import io.distric.command.Command;
@@ -58,6 +57,7 @@ final class EngineTrial {
 
   private static final long KEPT_BYTES_MAX = 64 << 20;
 
+
   /** A worker that has enough slots for all tasks. */
   private static final List<Entry.SlotReservation> RESERVATIONS =
       List.of(new Entry.SlotReservation("test", "test", List.of(), 1000));
@@ -90,8 +90,8 @@ final class EngineTrial {
   private final List<String> notes = new ArrayList<>();
   private final Set<String> faults = new LinkedHashSet<>();
   private final List<Refusal> refusals = new ArrayList<>();
-  private final List<String> dropped = new ArrayList<>();
   private final LostSignals lost = new LostSignals();
+  private final DroppedRequests dropped = new DroppedRequests();
   private long numbers;
   private long calls;
   private long now;
@@ -152,10 +152,11 @@ final class EngineTrial {
         notes,
         refusals,
         Stream.concat(
-                lost.sentences(), runs.values().stream().flatMap(run -> run.warnings().stream()))
+                Stream.concat(lost.sentences(), dropped.sentences()),
+                runs.values().stream().flatMap(run -> run.warnings().stream()))
             .distinct()
             .toList(),
-        dropped);
+        dropped.workflows());
   }
 
   /** Advances the time to what is due next, and applies it. Returns false if nothing is due. */
@@ -376,11 +377,7 @@ final class EngineTrial {
       Optional.ofNullable(runs.get(ended.messageId()))
           .ifPresent(run -> run.instances().noteEffects(ended));
     }
-    if (applied.outcomes().getFirst() instanceof Outcome.Accepted accepted) {
-      accepted.starts().stream()
-          .filter(StartReceipt::inputDiffers)
-          .forEach(it -> dropped.add(it.workflow()));
-    }
+    applied.otherInputs().forEach(dropped::follow);
     for (Applied.Fault read : applied.conditionFaults()) {
       faults.add(
           "in the condition of '%s.%s', %s"

@@ -231,6 +231,16 @@ final class CoordinateMeters {
     }
   }
 
+  /** Counts the starts that {@code once} has stopped although their inputs are new. */
+  void stopped(List<Applied.OtherInput> starts) {
+    for (Applied.OtherInput it : starts) {
+      registry
+          .counter(
+              Metrics.STARTS_OTHER_INPUT, "workflow", it.workflow(), "other_input", it.option())
+          .increment();
+    }
+  }
+
   private Counter signals(SignalStatus status) {
     return registry.counter(Metrics.SIGNALS, Metrics.STATUS, status.word());
   }

@@ -246,6 +246,7 @@ final class PartitionLeader {
       meters.ended(applied.finished(), clock::toWall);
       meters.published(applied.events());
       meters.read(applied.conditionFaults());
+      meters.stopped(applied.otherInputs());
     }
     boolean gainedSlots = leads && ownTypes.withhold(state);
     if (leads && queue.isEmpty() && TaskOwners.isUndecided(machine.engine().values())) {

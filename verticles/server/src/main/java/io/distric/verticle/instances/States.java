@@ -13,6 +13,7 @@ import io.distric.dsl.ast.Workflow;
 import io.distric.verticle.gateway.PartitionGateway;
 import io.distric.verticle.refusal.RefusedException;
 import io.distric.workflow.InstanceQueries;
+import io.distric.workflow.state.instance.OtherInputs;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -29,6 +30,9 @@ record States(PartitionGateway gateway, InstanceQueries queries, Supplier<List<W
 
   /** Maximum number of pages of the history in which an ended instance is searched. */
   private static final int PAGES_MAX = 10;
+
+  /** Size of the further pages, which can begin with requests that had another input. */
+  private static final int PAGE_SIZE = 100;
 
   boolean mayRead(Client client, InstanceRecord instance) {
     return client.scope().workflows().allows(instance.workflow())
@@ -78,11 +82,15 @@ record States(PartitionGateway gateway, InstanceQueries queries, Supplier<List<W
             Set.of(), workflow, null, null, null, 0, Long.MAX_VALUE, Set.of(), null, key);
     InstanceQueries.Page page = queries.list(filter, "", 1);
     for (int read = 1;
-        read < PAGES_MAX && page.instances().isEmpty() && !page.next().isEmpty();
+        read < PAGES_MAX && owner(page).isEmpty() && !page.next().isEmpty();
         read++) {
-      page = queries.list(filter, page.next(), 1);
+      page = queries.list(filter, page.next(), PAGE_SIZE);
     }
-    return page.instances().stream().findFirst();
+    return owner(page);
+  }
+
+  private static Optional<InstanceRecord> owner(InstanceQueries.Page page) {
+    return page.instances().stream().filter(it -> !OtherInputs.isMarked(it.fields())).findFirst();
   }
 
   private static RefusedException notFound(String workflow, String key) {

@@ -14,12 +14,15 @@ public record StartReceipt(JsonMap json) implements View {
     return json.text("workflow_id");
   }
 
-  /** {@code started}, {@code batched}, {@code postponed}, {@code cooldown} or {@code skipped}. */
+  /**
+   * {@code started}, {@code batched}, {@code postponed}, {@code cooldown}, {@code skipped} or
+   * {@code failed}.
+   */
   public String status() {
     return json.text("status");
   }
 
-  /** Whether {@code once} has skipped the start, although the instance has another input. */
+  /** Whether {@code once} has stopped the start, and the key was used with another input. */
   public boolean inputDiffers() {
     return json.flag("input_differs");
   }

@@ -15,6 +15,7 @@ import io.distric.workflow.state.tables.InstanceTable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -45,6 +46,8 @@ public final class Decision {
   public final List<FollowUp> followUps = new ArrayList<>(0);
 
   public final List<Applied.Fault> conditionFaults = new ArrayList<>(0);
+
+  public final List<Applied.OtherInput> otherInputs = new ArrayList<>(0);
 
   /** The tasks and undos that a move or repair changes. Only a dry run reads this. */
   public final List<MoveEffect> consequences = new ArrayList<>(0);
@@ -98,6 +101,17 @@ public final class Decision {
   public InstanceDraft read(InstanceState instance) {
     instances.put(instance);
     return view(instance);
+  }
+
+  /** Reports a start whose key an instance with another input has used. */
+  public void reportOtherInput(InstanceHeader start) {
+    if (!has(EngineFeature.OTHER_INPUT)) {
+      // The advice to write the option could not be followed yet.
+      return;
+    }
+    String option = start.plan.source.otherInput().orElse(Applied.OtherInput.DEFAULT);
+    String key = Objects.requireNonNull(start.start.key());
+    otherInputs.add(new Applied.OtherInput(start.plan.workflow, key, option));
   }
 
   public EntryContext context() {

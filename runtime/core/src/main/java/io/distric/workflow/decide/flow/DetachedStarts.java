@@ -175,6 +175,9 @@ public final class DetachedStarts {
     Step.OnRunning onRunning = onRunning(outer, node, header.plan);
     if (id == null && onRunning != null) {
       KeyOwner owner = KeyOwner.find(state, header, lineage.outermost().header);
+      if (owner.inputDiffers()) {
+        outer.decision().reportOtherInput(header);
+      }
       Event.Failure failure = owner.failure(node.id(), onRunning);
       if (failure != null) {
         Flow.failed(outer, node.ordinal(), failure);

@@ -9,6 +9,7 @@ import io.distric.workflow.decide.draft.Failures;
 import io.distric.workflow.plan.DeclaredKey;
 import io.distric.workflow.state.EngineState;
 import io.distric.workflow.state.instance.InstanceHeader;
+import io.distric.workflow.state.instance.OtherInputs;
 import io.distric.workflow.state.messages.HomePartition;
 import io.distric.workflow.state.messages.UsedKey;
 import java.util.UUID;
@@ -25,8 +26,10 @@ import org.jspecify.annotations.Nullable;
  * @param started the instance that the step would start
  * @param id the instance that is open or a dead letter, or has used the key; null if there is none
  * @param isCertain whether other partitions cannot have a detached instance with this key
+ * @param inputDiffers whether the workflow has {@code once}, and that instance has another input
  */
-record KeyOwner(InstanceHeader started, @Nullable String id, boolean isCertain) {
+record KeyOwner(
+    InstanceHeader started, @Nullable String id, boolean isCertain, boolean inputDiffers) {
 
   /** Maximum length of a key in a message. */
   private static final int KEY_LENGTH_MAX = 100;
@@ -38,26 +41,27 @@ record KeyOwner(InstanceHeader started, @Nullable String id, boolean isCertain) 
   static KeyOwner find(EngineState state, InstanceHeader started, InstanceHeader starter) {
     String key = started.start.key();
     if (key == null) {
-      return new KeyOwner(started, null, false);
+      return new KeyOwner(started, null, false, false);
     }
-    UUID owner = owner(state, started, key);
+    boolean isOnce = DeclaredKey.isOnce(started.plan);
+    UsedKey used = isOnce ? state.usedKey(started, started.id()) : null;
+    UUID owner = isOnce ? null : owner(state, started, key);
     HomePartition home = HomePartition.of(starter.fields);
     boolean isCertain =
         home == null
             ? !KeyLimit.isPerPartition(state.values.all())
                 || key.equals(starter.fields.text(Field.MESSAGE_KEY))
             : home.isSelectedBy(key);
-    return new KeyOwner(started, owner == null ? null : owner.toString(), isCertain);
+    return used == null
+        ? new KeyOwner(started, owner == null ? null : owner.toString(), isCertain, false)
+        : new KeyOwner(
+            started, used.instance().toString(), isCertain, !used.hasInput(started.input));
   }
 
   private static @Nullable UUID owner(EngineState state, InstanceHeader started, String key) {
-    if (!DeclaredKey.isOnce(started.plan)) {
-      return started.fields.text(Field.KEY_OWNER) == null
-          ? state.openWithKey(started.plan.workflow, key)
-          : state.openOrFailedWithKey(started.plan.workflow, key);
-    }
-    UsedKey used = state.usedKey(started, started.id());
-    return used == null ? null : used.instance();
+    return started.fields.text(Field.KEY_OWNER) == null
+        ? state.openWithKey(started.plan.workflow, key)
+        : state.openOrFailedWithKey(started.plan.workflow, key);
   }
 
   /** Returns why a step fails, or null. */
@@ -77,6 +81,11 @@ record KeyOwner(InstanceHeader started, @Nullable String id, boolean isCertain) 
           "; start this workflow by a new message with this key as Message-Key, since a retry or a"
               + " restart stays in this partition";
       return new Event.Failure("wrong_partition", head + why + advice);
+    }
+    if (inputDiffers && DeclaredKey.failsOtherInput(started.plan)) {
+      String why = "instance " + id + " has used " + named + " with another input";
+      return new Event.Failure(
+          OtherInputs.CODE, head + why + "; pass another key, or skip the step");
     }
     if (id == null || onRunning == Step.OnRunning.SKIP) {
       return null;

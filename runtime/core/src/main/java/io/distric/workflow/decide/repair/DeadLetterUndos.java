@@ -14,6 +14,7 @@ import io.distric.workflow.state.effects.EffectRecord;
 import io.distric.workflow.state.effects.Undoing;
 import io.distric.workflow.state.instance.InstanceState;
 import io.distric.workflow.state.instance.KeyHistory;
+import io.distric.workflow.state.instance.OtherInputs;
 import java.util.BitSet;
 import java.util.Objects;
 import java.util.UUID;
@@ -33,6 +34,12 @@ final class DeadLetterUndos {
       refuse(decision, id, "this needs a finished upgrade; run 'distric cluster finish-upgrade'");
     } else if (failed == null) {
       refuse(decision, id, "it is not in the list of dead letters");
+    } else if (OtherInputs.isMarked(failed.header.fields)) {
+      // As a cancelled instance, it could be retried after its key has expired.
+      refuse(
+          decision,
+          id,
+          "it has run no step; discard it, or restart it with another key and without 'undo'");
     } else if (failed.effects == null) {
       refuse(
           decision,

@@ -29,6 +29,7 @@ import io.distric.workflow.state.EngineState;
 import io.distric.workflow.state.instance.InstanceHeader;
 import io.distric.workflow.state.instance.InstanceState;
 import io.distric.workflow.state.instance.KeyHistory;
+import io.distric.workflow.state.instance.OtherInputs;
 import io.distric.workflow.state.messages.UsedKey;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -69,6 +70,9 @@ public final class Retries {
 
   /** An instance with an invalid input has left its key to others. A move can make it valid. */
   private @Nullable String obstacleOfKey(InstanceState failed) {
+    if (OtherInputs.isMarked(failed.header.fields)) {
+      return "its key was used with another input; discard it, or restart it with another key";
+    }
     if (failed.header.start.key() == null
         || !DeclaredKey.isOnce(failed.header.plan)
         || !UsedKey.isLeftFreeBy(failed)) {

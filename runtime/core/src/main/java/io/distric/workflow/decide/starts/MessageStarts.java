@@ -32,6 +32,7 @@ import io.distric.workflow.state.PlanAge;
 import io.distric.workflow.state.StoredMeaning;
 import io.distric.workflow.state.instance.InstanceHeader;
 import io.distric.workflow.state.instance.InstanceState;
+import io.distric.workflow.state.instance.OtherInputs;
 import io.distric.workflow.state.messages.Broadcast;
 import io.distric.workflow.state.messages.Cooldowns;
 import io.distric.workflow.state.messages.Cooldowns.Cooldown;
@@ -63,6 +64,9 @@ public final class MessageStarts {
 
   /** The runs whose inputs an instance has got. */
   private final List<InstanceHeader> used = new ArrayList<>(1);
+
+  /** The runs whose keys were used with another input. */
+  private final List<InstanceHeader> differing = new ArrayList<>(0);
 
   private final List<Cooldown> cooldowns = new ArrayList<>(0);
   private final List<StartReceipt> receipts = new ArrayList<>(0);
@@ -153,8 +157,7 @@ public final class MessageStarts {
       InstanceHeader run, OnceStarts once, Rekeyed rekeyed, ApprovalHistory approvals) {
     StartReceipt receipt;
     if (DeclaredKey.isOnce(run.plan)) {
-      StartReceipt skipped = once.skip(run, created());
-      receipt = skipped == null ? receipt(run, create(run, approvals).header.id()) : skipped;
+      receipt = startOnce(run, once, approvals);
     } else if (looksAtOthers(run)) {
       receipt = combine(run, rekeyed, approvals);
     } else if (DeclaredKey.limit(run.plan) != null) {
@@ -164,6 +167,26 @@ public final class MessageStarts {
     }
     receipts.add(receipt);
     return receipt.instance();
+  }
+
+  private StartReceipt startOnce(InstanceHeader run, OnceStarts once, ApprovalHistory approvals) {
+    StartReceipt skipped = once.skip(run, created());
+    if (skipped == null) {
+      return receipt(run, create(run, approvals).header.id());
+    }
+    if (!skipped.inputDiffers()) {
+      return skipped;
+    }
+    differing.add(run);
+    if (!DeclaredKey.failsOtherInput(run.plan)) {
+      return skipped;
+    }
+    InstanceHeader marked = OtherInputs.marked(run);
+    UUID known = once.keeping(marked, starts.stream().map(it -> it.header).toList());
+    if (known == null) {
+      starts.add(new Start(marked, null, approvals));
+    }
+    return new StartReceipt(run.plan.workflow, Effect.FAILED, known == null ? run.id() : known);
   }
 
   /** A retry has no rule. It keeps the limit of its first start, but must not postpone another. */
@@ -348,9 +371,13 @@ public final class MessageStarts {
     return start.header.start.notBefore() <= now;
   }
 
-  /** Returns the new instances. */
+  /** Returns the new instances, without those that only keep a request with another input. */
   public List<InstanceHeader> created() {
-    return starts.stream().filter(it -> it.before == null).map(it -> it.header).toList();
+    return starts.stream()
+        .filter(it -> it.before == null)
+        .map(it -> it.header)
+        .filter(it -> !OtherInputs.isMarked(it.fields))
+        .toList();
   }
 
   /** Returns the invalid inputs, for the receipt. */
@@ -371,6 +398,7 @@ public final class MessageStarts {
         change(start, start.before);
       }
     }
+    differing.forEach(decision::reportOtherInput);
     cooldowns.forEach(cooldown -> decision.change(state.cooldowns, cooldown));
   }
 
@@ -386,11 +414,11 @@ public final class MessageStarts {
       Endings.abort(instance, Status.FAILED, new Event.Failure(code, message));
       return;
     }
-    Event.Failure withoutKey = OnceStarts.failure(instance.header());
-    if (withoutKey == null) {
+    Event.Failure ofKey = OnceStarts.failure(instance.header());
+    if (ofKey == null) {
       Starts.begin(instance);
     } else {
-      Endings.abort(instance, Status.FAILED, withoutKey);
+      Endings.abort(instance, Status.FAILED, ofKey);
     }
   }
 

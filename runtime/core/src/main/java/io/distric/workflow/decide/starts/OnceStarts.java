@@ -15,6 +15,8 @@ import io.distric.workflow.outcome.Outcome;
 import io.distric.workflow.plan.DeclaredKey;
 import io.distric.workflow.state.EngineState;
 import io.distric.workflow.state.instance.InstanceHeader;
+import io.distric.workflow.state.instance.InstanceState;
+import io.distric.workflow.state.instance.OtherInputs;
 import io.distric.workflow.state.messages.UsedKey;
 import java.util.List;
 import java.util.UUID;
@@ -41,6 +43,13 @@ record OnceStarts(EngineState state, EntryContext context, AcceptMessage message
 
   /** Returns why a new instance fails at once, or null. A schedule cannot get a refusal. */
   static Event.@Nullable Failure failure(InstanceHeader header) {
+    if (OtherInputs.isMarked(header.fields)) {
+      String why =
+          "another instance has used the key '"
+              + Failures.shortened(UsedKey.keyOf(header), KEY_LENGTH_MAX)
+              + "' with another input; discard this one, or restart it with another key";
+      return new Event.Failure(OtherInputs.CODE, explained(header, why));
+    }
     return header.start.key() == null && DeclaredKey.isOnce(header.plan)
         ? new Event.Failure("key_missing", explained(header, NO_KEY))
         : null;
@@ -68,6 +77,21 @@ record OnceStarts(EngineState state, EntryContext context, AcceptMessage message
     }
     Effect effect = used.hasInput(run.input) ? Effect.REPEATED : Effect.REPEATED_WITH_OTHER_INPUT;
     return new StartReceipt(run.plan.workflow, effect, used.instance());
+  }
+
+  /**
+   * Returns the dead letter that already keeps the request of a marked start, or null.
+   *
+   * @param others the earlier starts of the same message
+   */
+  @Nullable UUID keeping(InstanceHeader marked, List<InstanceHeader> others) {
+    return others.stream()
+        .filter(it -> OtherInputs.mark(it.fields).equals(OtherInputs.mark(marked.fields)))
+        .filter(it -> it.plan.workflow.equals(marked.plan.workflow))
+        .filter(it -> UsedKey.keyOf(it).equals(UsedKey.keyOf(marked)))
+        .map(InstanceHeader::id)
+        .findFirst()
+        .orElseGet(() -> state.deadLetters.withRequest(marked));
   }
 
   /** Returns the ended instance that the message starts again, or null. */
@@ -112,6 +136,12 @@ record OnceStarts(EngineState state, EntryContext context, AcceptMessage message
     Event.Failure invalid = InputChecks.refusal(context, header);
     if (invalid != null) {
       return invalid.message() + "; restart it with a valid input";
+    }
+    InstanceState old = state.deadLetters.get(ended);
+    if (old != null
+        && OtherInputs.isMarked(old.header.fields)
+        && key.equals(old.header.start.key())) {
+      return "its key was used with another input; discard it, or restart it with another key";
     }
     if (KeyLimit.isPerPartition(state.values.all())
         && !key.equals(run.fields().text(Field.BUSINESS_KEY))) {

@@ -8,6 +8,7 @@ import io.distric.workflow.plan.DeclaredKey;
 import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.state.instance.InstanceHeader;
 import io.distric.workflow.state.instance.InstanceState;
+import io.distric.workflow.state.instance.OtherInputs;
 import io.distric.workflow.state.steps.TaskState;
 import java.util.Arrays;
 import java.util.Objects;
@@ -34,6 +35,9 @@ public record UsedKey(String workflow, String key, long until, UUID instance, in
 
   /** Returns whether an instance has failed for its input before any step, and so uses no key. */
   public static boolean isLeftFreeBy(InstanceState instance) {
+    if (OtherInputs.isMarked(instance.header.fields)) {
+      return true;
+    }
     Event.Failure error = instance.error;
     // An undo by an operator replaces the error, and a move can remove the violations.
     boolean isInvalid =

@@ -1,10 +1,12 @@
 package io.distric.workflow.state.tables;
 
 import io.distric.api.Status;
+import io.distric.command.TaggedFields;
 import io.distric.workflow.plan.Mix;
 import io.distric.workflow.state.collections.SortedList;
 import io.distric.workflow.state.collections.SortedMerge;
 import io.distric.workflow.state.instance.InstanceState;
+import io.distric.workflow.state.instance.OtherInputs;
 import io.distric.workflow.state.views.DeadLetter;
 import io.distric.workflow.state.views.DeadLetterFilter;
 import io.distric.workflow.state.views.FailureKind;
@@ -41,7 +43,10 @@ public final class DeadLetterIndex {
   private final SortedList<Entry> byRemoval =
       new SortedList<>(Comparator.comparing(Entry::kind).thenComparing(BY_AGE));
 
-  /** Only the dead letters with a business key. */
+  /** The dead letters of {@link OtherInputs}. They are not in {@link #byKey}. */
+  private final SortedMap<KeptRequest, UUID> byRequest = new TreeMap<>();
+
+  /** Only the dead letters that own a business key. */
   private final SortedList<Entry> byKey =
       new SortedList<>(Comparator.comparingLong(Entry::keyHash).thenComparing(BY_ID));
 
@@ -81,6 +86,24 @@ public final class DeadLetterIndex {
     }
   }
 
+  private record KeptRequest(String workflow, long keyHash, String input)
+      implements Comparable<KeptRequest> {
+
+    private static final Comparator<KeptRequest> ORDER =
+        Comparator.comparingLong(KeptRequest::keyHash)
+            .thenComparing(KeptRequest::input)
+            .thenComparing(KeptRequest::workflow);
+
+    static KeptRequest of(String workflow, String key, TaggedFields fields) {
+      return new KeptRequest(workflow, hash(workflow, key), OtherInputs.mark(fields));
+    }
+
+    @Override
+    public int compareTo(KeptRequest other) {
+      return ORDER.compare(this, other);
+    }
+  }
+
   /** The number of dead letters with one cause, and the first and the last of them. */
   public record Group(int size, Entry first, Entry last) {}
 
@@ -97,7 +120,9 @@ public final class DeadLetterIndex {
             kind,
             failed.bytes,
             hash);
-    if (key != null) {
+    if (key != null && OtherInputs.isMarked(letter.fields())) {
+      byRequest.put(KeptRequest.of(letter.workflow(), key, letter.fields()), entry.id());
+    } else if (key != null) {
       byKey.add(entry);
     }
     byId.add(entry);
@@ -130,6 +155,11 @@ public final class DeadLetterIndex {
             .filter(entry -> kinds.stream().anyMatch(it -> it.find(entry) != null));
   }
 
+  /** Returns the dead letter that keeps the same request as a marked start, or null. */
+  public @Nullable UUID withRequest(String workflow, String key, TaggedFields marked) {
+    return byRequest.get(KeptRequest.of(workflow, key, marked));
+  }
+
   /** Returns false if no dead letter has a business key. Any thread. */
   public synchronized boolean mayHave(String workflow, String key) {
     return candidates(workflow, key).findAny().isPresent();
@@ -144,7 +174,10 @@ public final class DeadLetterIndex {
     byId.remove(entry);
     byCreation.remove(entry);
     byRemoval.remove(entry);
-    if (letter.businessKey() != null) {
+    String key = letter.businessKey();
+    if (key != null && OtherInputs.isMarked(letter.fields())) {
+      byRequest.remove(KeptRequest.of(letter.workflow(), key, letter.fields()));
+    } else if (key != null) {
       byKey.remove(entry);
     }
     SortedList<Entry> others = Objects.requireNonNull(byCause.get(letter.cause()));

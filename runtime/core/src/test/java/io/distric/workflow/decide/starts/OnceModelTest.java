@@ -22,9 +22,11 @@ import io.distric.workflow.decide.StartRig;
 import io.distric.workflow.outcome.Outcome;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -54,7 +56,12 @@ final class OnceModelTest {
       }
       """;
 
-  private final StartRig rig = new StartRig(TEXT);
+  private StartRig rig = new StartRig(TEXT);
+  private boolean failsOthers;
+
+  /** The dead letters of starts with another input. */
+  private final Map<Input, UUID> kept = new LinkedHashMap<>();
+
   private final Random random = new Random(0);
   private final Map<String, Use> owners = new HashMap<>();
   private final List<Use> uses = new ArrayList<>();
@@ -92,9 +99,13 @@ final class OnceModelTest {
   }
 
   @ParameterizedTest
-  @ValueSource(longs = {1, 2, 3, 4, 5, 6})
+  @ValueSource(longs = {1, 2, 3, 4, 5, 6, -1, -2, -3, -4})
   void shouldStartOnlyForAKeyWithoutAnOwner(long seed) {
     random.setSeed(seed);
+    failsOthers = seed < 0;
+    if (failsOthers) {
+      rig = new StartRig(TEXT.replace("once: 1h", "once: 1h, other_input: \"fail\""));
+    }
 
     for (int i = 0; i < ACTIONS; i++) {
       int choice = random.nextInt(10);
@@ -102,6 +113,8 @@ final class OnceModelTest {
         start(input(any(KEYS)));
       } else if (choice < 5) {
         rig.world.advance(any(List.of(1L, ONCE / 2, ONCE - 1, ONCE)));
+      } else if (choice < 6 && !kept.isEmpty()) {
+        settle(any(List.copyOf(kept.keySet())));
       } else {
         change(any(uses));
       }
@@ -119,6 +132,12 @@ final class OnceModelTest {
       return;
     }
     skips++;
+    if (failsOthers && !owner.input.equals(input)) {
+      assertEquals(Effect.FAILED, receipt.effect());
+      assertEquals(kept.computeIfAbsent(input, _ -> receipt.instance()), receipt.instance());
+      assertEquals(kept.size(), Set.copyOf(kept.values()).size());
+      return;
+    }
     Effect effect = owner.input.equals(input) ? Effect.REPEATED : Effect.REPEATED_WITH_OTHER_INPUT;
     assertEquals(new StartReceipt("main", effect, owner.id), receipt);
   }
@@ -130,6 +149,24 @@ final class OnceModelTest {
     if (input.isValid()) {
       owners.put(input.key, use);
       payments++;
+    }
+  }
+
+  /** Tries to run a kept request, and then leaves, discards or restarts it. */
+  private void settle(Input input) {
+    UUID id = kept.get(input);
+    for (Retry way : List.of(Retry.from(null), new Retry.UndoOnly(false))) {
+      assertInstanceOf(Outcome.Rejection.class, apply(new Command.RetryInstance(id, way)));
+    }
+    Input next = input(any(KEYS));
+    Outcome outcome = apply(restart(id, input, next));
+    boolean starts = next.isValid() && !next.key.equals(input.key) && owner(next.key) == null;
+    assertEquals(starts, outcome instanceof Outcome.Accepted, outcome::toString);
+    if (outcome instanceof Outcome.Accepted accepted) {
+      add(accepted.starts().getFirst(), next);
+    }
+    if (starts || random.nextInt(3) == 0) {
+      assertEquals(Outcome.Done.DONE, apply(new Command.DiscardDeadLetter(kept.remove(input))));
     }
   }
 
@@ -178,15 +215,19 @@ final class OnceModelTest {
     }
   }
 
-  private void restart(Use failed, Input input) {
+  private static Command restart(UUID failed, Input earlier, Input input) {
     Command.Run run =
         new Command.Run(
                 "", "main", 1, TestWorld.json(input.json()), Options.NONE, TaggedFields.NONE)
             .with(Field.RETRIED_BY, "ann")
-            .with(Field.BUSINESS_KEY, failed.input.key)
-            .with(Field.EARLIER_INPUT, failed.input.json().replace('\'', '"'));
-    String id = Starter.RETRY_PREFIX + failed.id;
-    Outcome outcome = apply(EngineRig.message(Starter.RETRIES, id, List.of(run), List.of()));
+            .with(Field.BUSINESS_KEY, earlier.key)
+            .with(Field.EARLIER_INPUT, earlier.json().replace('\'', '"'));
+    String id = Starter.RETRY_PREFIX + failed;
+    return EngineRig.message(Starter.RETRIES, id, List.of(run), List.of());
+  }
+
+  private void restart(Use failed, Input input) {
+    Outcome outcome = apply(restart(failed.id, failed.input, input));
     Use owner = owner(input.key);
     if (input.isValid() && (owner == null || owner.id.equals(failed.id))) {
       add(assertInstanceOf(Outcome.Accepted.class, outcome).starts().getFirst(), input);

@@ -147,6 +147,10 @@ public final class WorkflowCommand implements CliCommand {
         terminal.printError(
             "warning: nothing has started, because instance %s has this business key%s"
                 .formatted(start.instance(), start.inputDiffers() ? ", with another input" : ""));
+      } else if (start.inputDiffers()) {
+        terminal.printError(
+            "warning: this business key was used with another input, so instance %s is a dead letter"
+                .formatted(start.instance()));
       }
     }
     if (output.json()) {

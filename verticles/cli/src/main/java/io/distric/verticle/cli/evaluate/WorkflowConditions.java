@@ -50,11 +50,16 @@ record WorkflowConditions(Workflow workflow, FlowText flow, LastingEffects point
         steps.add(entry);
       }
     }
-    return JsonObject.of("workflow", workflow.id(), "steps", steps).encode();
+    JsonObject all = JsonObject.of("workflow", workflow.id(), "steps", steps);
+    workflow.otherInput().ifPresent(it -> all.put("other_input", it));
+    return all.encode();
   }
 
   String text() {
     List<String> lines = lines(workflow.body());
+    if (workflow.otherInput().filter("fail"::equals).isPresent()) {
+      lines.addFirst("a start with a used key and another input is a dead letter, and runs no step");
+    }
     workflow.onFailure().ifPresent(it -> lines.addAll(block("on failure", it.steps())));
     return lines.stream().map(VisibleText::of).collect(Collectors.joining("\n"));
   }

@@ -105,7 +105,9 @@ public final class ResultWaits {
   /** The instance that has begun a cooldown, or has used a key, may have ended long ago. */
   private static boolean hasOldInstances(Receipt receipt) {
     for (StartReceipt start : receipt.starts()) {
-      if (start.effect() == StartReceipt.Effect.COOLDOWN || start.effect().isRepeated()) {
+      if (start.effect() == StartReceipt.Effect.COOLDOWN
+          || start.effect().isRepeated()
+          || start.inputDiffers()) {
         return true;
       }
     }
