@@ -77,6 +77,14 @@ final class LaterClauses {
   /** The reply of the rounds of a loop. */
   static final Slot<Expr.MapOf> REPLY = Slot.of("\0reply", Expr.MapOf.class);
 
+  /** The option {@code keep_going} of a loop, in digits. */
+  static final Slot<Integer> KEEP_GOING =
+      new Slot<>(
+          "\0keep_going", it -> textLiteral(it.toString()), it -> text(it).map(Integer::valueOf));
+
+  /** The predecessors of a {@link Step.Foreach}. */
+  static final Carrier<String> FOREACH = lines(List.of(KEEP_GOING));
+
   /** The carried values of a {@link Step.Repeat}. */
   static final Carrier<Step.Carry> REPEAT =
       new Carrier<>(
@@ -103,15 +111,19 @@ final class LaterClauses {
   /** The payload of a {@link Step.Answer}. */
   static final Carrier<Schema.Field> ANSWER = fields(List.of(APPROVAL));
 
-  /** The roles of a {@link Test.Given}. A line break separates a key from its text. */
-  static final Carrier<String> GIVEN =
-      new Carrier<>(
-          List.of(STEP, MESSAGE_ID, TOGETHER),
-          it -> it.split("\n", 2)[0],
-          it -> Optional.of(textLiteral(it.substring(it.indexOf('\n') + 1))),
-          (key, value) -> key + "\n" + text(value).orElseThrow());
+  /** The roles of a {@link Test.Given}. */
+  static final Carrier<String> GIVEN = lines(List.of(STEP, MESSAGE_ID, TOGETHER));
 
   private LaterClauses() {}
+
+  /** A line break separates a key from its text. */
+  private static Carrier<String> lines(List<Slot<?>> slots) {
+    return new Carrier<>(
+        slots,
+        it -> it.split("\n", 2)[0],
+        it -> Optional.of(textLiteral(it.substring(it.indexOf('\n') + 1))),
+        (key, value) -> key + "\n" + text(value).orElseThrow());
+  }
 
   private static Carrier<Schema.Field> fields(List<Slot<?>> slots) {
     return new Carrier<>(

@@ -157,6 +157,11 @@ public enum OptionWord {
       Form.COUNT,
       "Maximum number of `foreach` elements that run at the same time.",
       Place.FOREACH),
+  KEEP_GOING(
+      Form.COUNT,
+      "A failed element of a `foreach` cancels no other. After this many failures, no further"
+          + " element starts.",
+      Place.FOREACH),
   EVERY(
       Form.DURATION,
       "Pause between the rounds of a `repeat`: `10s` or `0s`. Not needed if its rounds wait.",

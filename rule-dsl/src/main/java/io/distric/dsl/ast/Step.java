@@ -150,7 +150,29 @@ public sealed interface Step
       implements Step {
     public Foreach {
       steps = List.copyOf(steps);
-      after = List.copyOf(after);
+      after = LaterClauses.FOREACH.stored(after);
+    }
+
+    @Override
+    public List<String> after() {
+      return LaterClauses.FOREACH.hiding(after);
+    }
+
+    /** Returns the number of failed elements after which no further one starts. */
+    public Optional<Integer> keepGoing() {
+      return LaterClauses.FOREACH.find(after, LaterClauses.KEEP_GOING);
+    }
+
+    /** Returns the loop with another {@link #keepGoing}. */
+    public Foreach withKeepGoing(Optional<Integer> failures) {
+      var all = LaterClauses.FOREACH.with(after, LaterClauses.KEEP_GOING, failures);
+      return new Foreach(id, as, in, parallel, steps, all, optional, condition, span);
+    }
+
+    /** Returns the loop with other steps and predecessors. */
+    public Foreach withSteps(List<Step> others, List<String> before) {
+      var all = LaterClauses.FOREACH.withElements(after, before);
+      return new Foreach(id, as, in, parallel, others, all, optional, condition, span);
     }
 
     /** Creates a step without a condition. */
@@ -350,18 +372,8 @@ public sealed interface Step
         Optional<Expr> condition,
         Answer answer,
         Span span) {
-      this(
-          id,
-          signal,
-          length,
-          timeout,
-          after,
-          optional,
-          condition,
-          answer,
-          Limit.NONE,
-          Optional.empty(),
-          span);
+      Optional<Block> none = Optional.empty();
+      this(id, signal, length, timeout, after, optional, condition, answer, Limit.NONE, none, span);
     }
 
     /** Creates a step without a condition, which takes any signal with its name. */

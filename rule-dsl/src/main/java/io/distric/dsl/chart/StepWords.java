@@ -26,7 +26,14 @@ final class StepWords {
     return switch (step) {
       case Step.Task task -> task(task.type(), task.params()) + attemptLimit(task.options());
       case Step.Switch choice -> "switch on " + print(choice.on());
-      case Step.Foreach loop -> "for each " + loop.as() + " in " + print(loop.in());
+      case Step.Foreach loop ->
+          "for each "
+              + loop.as()
+              + " in "
+              + print(loop.in())
+              + loop.keepGoing()
+                  .map(it -> ", until " + it + (it == 1 ? " has" : " have") + " failed")
+                  .orElse("");
       case Step.Repeat loop -> "repeats until " + print(loop.until());
       case Step.Wait pause ->
           pause.block().map(it -> block(pause, it)).orElseGet(() -> waits(pause));

@@ -47,6 +47,14 @@ record LoopChecker(
               .formatted(loop.id(), PARALLEL_MAX, loop.parallel().orElse(1)),
           "write parallel: " + PARALLEL_MAX);
     }
+    if (loop.optional() && loop.keepGoing().isPresent()) {
+      diagnostics.error(
+          DiagnosticCode.CONFLICTING_KEYS,
+          loop.span(),
+          "'%s' has keep_going and optional, so nobody would learn of its failed elements"
+              .formatted(loop.id()),
+          "remove optional; or remove keep_going, and make the tasks inside optional");
+    }
     scope.enterLoop(loop);
     steps.run();
     scope.leaveLoop();

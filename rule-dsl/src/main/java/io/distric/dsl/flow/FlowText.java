@@ -188,8 +188,14 @@ public final class FlowText {
     if (owner.source instanceof Step.Wait) {
       return "only while " + owner.id() + " waits";
     }
-    return (owner.source instanceof Step.Foreach ? "for each element of " : "in each round of ")
-        + owner.id();
+    if (!(owner.source instanceof Step.Foreach loop)) {
+      return "in each round of " + owner.id();
+    }
+    return "for each element of "
+        + owner.id()
+        + loop.keepGoing()
+            .map(it -> ", until " + it + (it == 1 ? " has" : " have") + " failed")
+            .orElse("");
   }
 
   /** Returns whether a step that runs has only one outcome after which the workflow continues. */

@@ -48,6 +48,13 @@ public final class LastingEffects {
   /** Says what a step keeps from being undone, and how to change this; empty if nothing. */
   public Optional<String> describe(String id) {
     FlowStep point = flow.order.named(id);
+    if (point != null
+        && point.source instanceof Step.Foreach loop
+        && loop.keepGoing().isPresent()) {
+      return Optional.of(
+          "if an element fails, the completed elements and the steps before %s are not undone"
+              .formatted(id));
+    }
     List<String> kept =
         point == null ? List.of() : keptBy(point).stream().map(FlowStep::id).toList();
     return kept.isEmpty()

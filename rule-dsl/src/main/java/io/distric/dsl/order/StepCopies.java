@@ -23,7 +23,7 @@ final class StepCopies {
               it.undo(),
               it.span());
       case Step.Switch it -> ofSwitch(it, after, inner);
-      case Step.Foreach it -> ofForeach(it, after, inner.apply(it.steps()));
+      case Step.Foreach it -> it.withSteps(inner.apply(it.steps()), after);
       case Step.Repeat it -> it.withSteps(inner.apply(it.steps()), after);
       case Step.Wait it -> ofWait(it, after, inner, it.optional());
       case Step.Fail it ->
@@ -54,19 +54,6 @@ final class StepCopies {
     List<Step> otherwise = inner.apply(choice.otherwise());
     return new Step.Switch(
         choice.id(), choice.on(), cases, otherwise, after, choice.condition(), choice.span());
-  }
-
-  private static Step ofForeach(Step.Foreach loop, List<String> after, List<Step> steps) {
-    return new Step.Foreach(
-        loop.id(),
-        loop.as(),
-        loop.in(),
-        loop.parallel(),
-        steps,
-        after,
-        loop.optional(),
-        loop.condition(),
-        loop.span());
   }
 
   static Step ofWait(

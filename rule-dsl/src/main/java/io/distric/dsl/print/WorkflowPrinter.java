@@ -82,6 +82,7 @@ record WorkflowPrinter(OptionsPrinter options, Workflow workflow) {
                       .put("as", loop.as())
                       .put("in", Parameters.value(loop.in()))
                       .putIfPresent("parallel", loop.parallel().map(p -> Value.Num.of(p)))
+                      .putIfPresent("keep_going", loop.keepGoing().map(n -> Value.Num.of(n)))
                       .done())
               .put(workflow.stepsKey(), steps(loop.steps()));
       case Step.Repeat loop ->

@@ -119,7 +119,9 @@ record WorkflowText(LanguageLines lines, Workflow workflow) {
               "switch" + head + ExpressionPrinter.print(choice.on()) + tail(choice, List.of()),
               () -> cases(choice, place));
       case Step.Foreach loop -> {
-        List<String> with = loop.parallel().map(p -> "parallel: " + p).stream().toList();
+        List<String> with = new ArrayList<>();
+        loop.parallel().ifPresent(it -> with.add("parallel: " + it));
+        loop.keepGoing().ifPresent(it -> with.add("keep_going: " + it));
         String in = PrintedNames.id(loop.as()) + " in " + ExpressionPrinter.print(loop.in());
         lines.body(
             "foreach" + head + in + tail(loop, with), () -> steps(loop.steps(), body(place)));

@@ -56,6 +56,7 @@ final class LaterClausesTest {
           wait ok: approval("ok") with { roles: ["finance"], show: { box: 1 } }
           reply { box: 1 }
         }
+        foreach each: box in [1] with { keep_going: 2 } { task pack: core.noop }
       }
 
       test "ships" {

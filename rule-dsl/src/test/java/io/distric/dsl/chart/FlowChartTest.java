@@ -1,6 +1,7 @@
 package io.distric.dsl.chart;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.dsl.read.ReadResult;
 import io.distric.dsl.read.SourceReader;
@@ -46,6 +47,16 @@ final class FlowChartTest {
               commit
             }
             """));
+  }
+
+  @Test
+  void shouldNameTheLimitOfALoopThatKeepsGoing() {
+    List<ChartNode> nodes =
+        nodes("steps { foreach f: p in input.all with { keep_going: 20 } { task t: core.noop } }");
+
+    assertTrue(
+        nodes.getFirst().toString().contains("for each p in input.all, until 20 have failed"),
+        nodes::toString);
   }
 
   @Test

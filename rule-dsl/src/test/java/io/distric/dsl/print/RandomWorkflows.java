@@ -70,6 +70,20 @@ record RandomWorkflows(
     return isOrdered ? Optional.empty() : models.maybe(() -> exprs.expr(2));
   }
 
+  private Step foreach(String id, List<String> after, int depth) {
+    return new Step.Foreach(
+            id,
+            exprs.name(),
+            exprs.expr(1),
+            models.maybe(() -> 1 + random.nextInt(9)),
+            steps(depth - 1),
+            after,
+            random.nextBoolean(),
+            condition(),
+            Span.NONE)
+        .withKeepGoing(models.maybe(() -> 1 + random.nextInt(9)));
+  }
+
   private Step step(int depth) {
     String id = "s" + random.nextInt(100);
     List<String> after = isOrdered ? List.of() : exprs.list(exprs::name);
@@ -90,17 +104,7 @@ record RandomWorkflows(
               after,
               condition(),
               Span.NONE);
-      case 2 ->
-          new Step.Foreach(
-              id,
-              exprs.name(),
-              exprs.expr(1),
-              models.maybe(() -> 1 + random.nextInt(9)),
-              steps(depth - 1),
-              after,
-              random.nextBoolean(),
-              condition(),
-              Span.NONE);
+      case 2 -> foreach(id, after, depth);
       case 3 ->
           new Step.Repeat(
               id,

@@ -720,6 +720,9 @@ public enum EngineFeature {
   /** The key of a workflow can have {@code other_input}. */
   OTHER_INPUT(12),
 
+  /** A {@code foreach} can have {@code keep_going}. */
+  KEEP_GOING(12),
+
   /** Retries and effects follow from how far the request of a failed attempt got. */
   REPORTED_DELIVERY(12),
 

@@ -32,6 +32,7 @@ record OptionProposals(ValueProposals values, ProposalList proposals) {
           List.of(OptionWord.BATCH, OptionWord.START_AT),
           List.of(OptionWord.BATCH, OptionWord.COOLDOWN),
           List.of(OptionWord.ONCE, OptionWord.KEY_ON_RUNNING),
+          List.of(OptionWord.KEEP_GOING, OptionWord.OPTIONAL),
           List.of(OptionWord.RETRY, OptionWord.AT_MOST_ONCE));
 
   private static final List<Field> CONCURRENCY =

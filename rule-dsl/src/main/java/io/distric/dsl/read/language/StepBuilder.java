@@ -216,15 +216,16 @@ record StepBuilder(ClauseParts parts, ClauseComments comments, boolean isOrdered
     CheckedMap with = parts.with(more.with(), "foreach", FOREACH);
     Optional<Integer> parallel = with.count("parallel");
     return new Step.Foreach(
-        id(tree.id(0)),
-        parts.name(tree.id(1)),
-        parts.expr(tree.expr()),
-        parallel,
-        block(tree, body(place)),
-        more.after(),
-        with.isTrue(Options.OPTIONAL),
-        more.condition(),
-        span(tree));
+            id(tree.id(0)),
+            parts.name(tree.id(1)),
+            parts.expr(tree.expr()),
+            parallel,
+            block(tree, body(place)),
+            more.after(),
+            with.isTrue(Options.OPTIONAL),
+            more.condition(),
+            span(tree))
+        .withKeepGoing(with.count("keep_going"));
   }
 
   private Step repeat(StepTree tree, String place) {

@@ -283,17 +283,18 @@ record StepReader(
   private Step foreach(CheckedMap section) {
     Optional<CheckedMap> head = section.map("foreach", FOREACH_HEAD);
     return new Step.Foreach(
-        id(section),
-        head.map(s -> s.requiredName("as", "foreach")).orElse(""),
-        head.flatMap(s -> s.require("in", "foreach"))
-            .map(parameters::value)
-            .orElse(new Expr.ListOf(List.of(), section.node().span())),
-        head.flatMap(s -> s.count("parallel")),
-        tasks(section, "foreach"),
-        section.names("after"),
-        section.isTrue(Options.OPTIONAL),
-        condition(section),
-        section.node().span());
+            id(section),
+            head.map(s -> s.requiredName("as", "foreach")).orElse(""),
+            head.flatMap(s -> s.require("in", "foreach"))
+                .map(parameters::value)
+                .orElse(new Expr.ListOf(List.of(), section.node().span())),
+            head.flatMap(s -> s.count("parallel")),
+            tasks(section, "foreach"),
+            section.names("after"),
+            section.isTrue(Options.OPTIONAL),
+            condition(section),
+            section.node().span())
+        .withKeepGoing(head.flatMap(s -> s.count("keep_going")));
   }
 
   private Step repeat(CheckedMap section) {

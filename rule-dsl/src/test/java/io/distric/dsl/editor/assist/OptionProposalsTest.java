@@ -26,7 +26,7 @@ final class OptionProposalsTest {
       once = 30d
       other_input = "fail"
       cooldown keep = 1m ; 1m, key: "k"
-      retry priority attempts times call effects = 2
+      retry priority keep_going attempts times call effects = 2
       parallel max = 2 ; 2, key: "k" ; 2, quiet: 1m
       affinity idempotency_key fair capacity message sender error step id = "a"
       key = "k" ; "k", max: 1

@@ -312,6 +312,10 @@ public record Construct(
               EngineFeature.NAMED_WAITS,
               "approval",
               step -> step instanceof Step.Wait wait && wait.answer().approval().isPresent()),
+          step(
+              EngineFeature.KEEP_GOING,
+              "the option 'keep_going'",
+              step -> step instanceof Step.Foreach loop && loop.keepGoing().isPresent()),
           step(EngineFeature.OPTIONAL_STEPS, "the option 'optional'", Step::optional),
           action(EngineFeature.REPLIES, "reply", Effect.Reply.class),
           action(EngineFeature.REPLIES, "add", Effect.Add.class),

@@ -68,6 +68,7 @@ final class FollowUps {
       case FollowUp.Stop stop -> Blocks.stop(decision.draft(target), stop.reason());
       case FollowUp.Finish finish -> Finishes.stopWorkflow(decision.draft(target), finish);
       case FollowUp.StopFinished stop -> Finishes.stop(decision.draft(target), stop.reason());
+      case FollowUp.StartRunnable _ -> Flow.startRunnable(decision.draft(target));
       case FollowUp.Detach step ->
           new DetachedStarts(state).start(decision.draft(target), step.ordinal(), turn);
       case FollowUp.AdvanceBlock step -> {

@@ -45,9 +45,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PlanBuilder {
 
-  /** Maximum number of elements that a {@code foreach} processes at the same time. */
-  static final int PARALLEL_MAX = 1000;
-
   private final Workflow written;
   private final Workflow workflow;
   private final @Nullable UnnamedSteps unnamed;
@@ -231,9 +228,8 @@ public final class PlanBuilder {
     PlanBuilder inner = new PlanBuilder(this, loop);
     WorkflowPlan body = inner.buildBody(loop.steps(), loop.as(), Optional.empty());
     addReads(draft, inner, loop.as());
-    int parallel = Math.min(loop.parallel().orElse(1), PARALLEL_MAX);
     LoopReads reads = inner.loops;
-    draft.work = () -> new PlanNode.Foreach(in.get(), parallel, body, reads);
+    draft.work = () -> PlanNode.Foreach.of(loop, in.get(), body, reads);
   }
 
   private void addRepeat(Step.Repeat loop, Part part, @Nullable Branch within) {

@@ -328,11 +328,23 @@ public record PlanNode(
    *
    * @param in the list
    * @param parallel maximum number of elements that are processed at the same time
+   * @param keepGoing number of failed elements after which no further one starts; 0 if the first
+   *     one cancels the others
    * @param body the steps
    * @param reads the parts of its results and elements that expressions read
    */
-  public record Foreach(CompiledExpression in, int parallel, WorkflowPlan body, LoopReads reads)
+  public record Foreach(
+      CompiledExpression in, int parallel, int keepGoing, WorkflowPlan body, LoopReads reads)
       implements WithBody {
+    /** Maximum number of elements that run at the same time. */
+    private static final int PARALLEL_MAX = 1000;
+
+    static Foreach of(
+        Step.Foreach loop, CompiledExpression in, WorkflowPlan body, LoopReads reads) {
+      int parallel = Math.min(loop.parallel().orElse(1), PARALLEL_MAX);
+      return new Foreach(in, parallel, loop.keepGoing().orElse(0), body, reads);
+    }
+
     @Override
     public String word() {
       return "foreach";

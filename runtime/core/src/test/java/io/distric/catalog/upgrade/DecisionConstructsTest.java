@@ -296,6 +296,15 @@ final class DecisionConstructsTest {
   }
 
   @Test
+  void shouldNeedLevel12ForKeepGoing() {
+    String yaml =
+        "workflows: [{id: w, tasks: [{id: f, foreach: {as: i, in: [1], keep_going: 2}, tasks: [{id:"
+            + " t, task: core.noop}]}]}]";
+
+    assertNeedsLevel(12, yaml, "the option 'keep_going'");
+  }
+
+  @Test
   void shouldNeedLevel12ForOtherInput() {
     String yaml =
         "workflows: [{id: w, key: a, once: 1d, other_input: fail, tasks: [{id: t, task:"

@@ -83,7 +83,9 @@ final class Boundaries {
             ? !hasUndone
                 && output != null
                 && step.equals(Request.field(EngineRig.text(output), "by"))
-            : Set.of("cancelled", Endings.COMPENSATION_FAILED).contains(error.code());
+            : Set.of("cancelled", "point_of_no_return", Endings.COMPENSATION_FAILED)
+                    .contains(error.code())
+                || Endings.FAILED_ELEMENTS.matcher(error.message()).find();
     if (!right) {
       journal.broke(Rule.FINISHED_WRONGLY, step);
     }

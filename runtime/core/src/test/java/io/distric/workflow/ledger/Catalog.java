@@ -62,6 +62,17 @@ final class Catalog implements Plot {
     return this;
   }
 
+  /** Gives most loops over a list {@code keep_going}. A move can add, change or remove it. */
+  Catalog keepingGoing(SplittableRandom random) {
+    for (Step step : steps.values()) {
+      if (step.kind == Step.Kind.FOREACH && random.nextInt(5) > 0) {
+        step.optional = false;
+        step.keepGoing = List.of(random.nextInt(1, 4), random.nextInt(4), random.nextInt(4));
+      }
+    }
+    return this;
+  }
+
   @Override
   public Journal tell(Partition partition, SplittableRandom random, int firstLevel, int lastLevel) {
     return new Story(this, partition, random, firstLevel, lastLevel).run();

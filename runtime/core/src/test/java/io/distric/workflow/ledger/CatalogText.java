@@ -114,6 +114,8 @@ final class CatalogText {
         String list = step.source == null ? "" : step.source.id + ".result.list ?? ";
         String head = "foreach %s: item_%s in %s[\"a\", \"b\"]".formatted(id, id, list);
         String options = "parallel: " + step.count + optional;
+        int failures = step.keepGoing.isEmpty() ? 0 : step.keepGoing.get(version - 1);
+        options += failures == 0 ? "" : ", keep_going: " + failures;
         nested(step, indent, head, options, at + ":${item_" + id + "}");
       }
       case REPEAT -> {

@@ -9,11 +9,16 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Compares what the engine reports about instances and waits with the {@link Ledger}. */
 final class Endings {
 
   static final String COMPENSATION_FAILED = "compensation_failed";
+
+  /** Finds the loop in the error of {@code keep_going}. */
+  static final Pattern FAILED_ELEMENTS = Pattern.compile("elements of '(\\w+)' failed: ");
 
   /** The version of the outermost instance and all its child workflows. */
   int version = 1;
@@ -116,6 +121,13 @@ final class Endings {
     boolean namesEffects =
         mayFail && !place.step().onFailure.isEmpty() && error.message().contains("undo");
     boolean cancelled = instance.status() == Status.CANCELLED && error.code().equals("cancelled");
+    Matcher loop = FAILED_ELEMENTS.matcher(error.message());
+    if (loop.find() && !undosOrdered && !error.code().equals("cancelled")) {
+      if (instance.status() != Status.FAILED) {
+        journal.broke(Rule.FAILED_ELEMENTS_HIDDEN, instance.status().word());
+      }
+      expectNone(Rule.UNDONE_BEFORE_POINT, ledger.undoneBefore(catalog.step(loop.group(1))));
+    }
     if (now && upgraded) {
       ledger.forget(place.text());
     }

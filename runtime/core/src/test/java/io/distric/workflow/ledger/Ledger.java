@@ -248,6 +248,26 @@ final class Ledger {
     return effects.stream().filter(it -> WrittenOrder.keeps(it, effect, version)).toList();
   }
 
+  /** Returns the undone effects from which the last requests in a loop have gone on. */
+  List<Effect> undoneBefore(Step loop) {
+    List<Effect> undone = new ArrayList<>();
+    for (Effect last : lastByPlace.values()) {
+      List<Step> around = last.place.parts().stream().map(Place.Part::step).toList();
+      // A loop or block around it can take back its other runs.
+      if (around.contains(loop)
+          && around.subList(0, around.indexOf(loop)).stream()
+              .allMatch(it -> it.kind == Step.Kind.WORKFLOW)) {
+        last.basis.stream()
+            .filter(it -> it.equals(lastByPlace.get(it.place.text())) && wasTakenBack(it))
+            .filter(it -> it.place.fork(last.place) <= around.indexOf(loop))
+            .filter(it -> it.place.isNeededBy(it.place.fork(last.place), replaced))
+            .filter(it -> it.place.parts().stream().noneMatch(part -> part.step().equals(loop)))
+            .forEach(undone::add);
+      }
+    }
+    return undone;
+  }
+
   /** Returns the effects inside a step that stand, although they have an undo in a version. */
   List<Effect> left(String outer, int version) {
     return effects.stream()

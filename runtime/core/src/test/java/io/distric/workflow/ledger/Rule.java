@@ -10,6 +10,9 @@ enum Rule {
   UNDONE_IN_ON_FAILURE,
   /** An effect was undone before a point of no return, without the order of an operator. */
   UNDONE_BEFORE_POINT,
+  /** A loop with {@code keep_going} has failed, but has given no dead letter. */
+  FAILED_ELEMENTS_HIDDEN,
+
   /** An instance is compensated or cancelled, but an effect with an undo stands. */
   LEFT_BY_COMPENSATION,
   /** An {@code undo_on} has finished, but an effect with an undo stands. */

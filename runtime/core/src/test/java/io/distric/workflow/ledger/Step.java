@@ -68,6 +68,9 @@ final class Step {
   /** The attempts of a task, or the elements that run at the same time. */
   int count = 1;
 
+  /** The value of {@code keep_going} in each version; 0 for none. Empty for most steps. */
+  List<Integer> keepGoing = List.of();
+
   int existsSince = 1;
   int undoSince = NEVER;
   int otherBodySince = NEVER;

@@ -63,6 +63,24 @@ final class Stories {
                 .ordered(random));
   }
 
+  /** Returns stories with all repairs, whose workflows have a loop with {@code keep_going}. */
+  static Stories ofKeepGoing(int level) {
+    Set<Repairing> all = EnumSet.allOf(Repairing.class);
+    return new Stories(
+        level,
+        level,
+        random -> {
+          Catalog catalog;
+          do {
+            catalog =
+                random.nextInt(4) == 0
+                    ? Catalog.counted(random, some(all, random), level)
+                    : new Catalog(random, some(all, random), level);
+          } while (catalog.steps().stream().noneMatch(it -> it.kind == Step.Kind.FOREACH));
+          return (random.nextInt(4) == 0 ? catalog : catalog.ordered(random)).keepingGoing(random);
+        });
+  }
+
   static Stories ofAccounts(int level) {
     return new Stories(level, level, random -> new Account(random, level));
   }

@@ -31,9 +31,10 @@ final class WrittenOrder {
     return step.after.stream().mapToInt(it -> depth(it) + 1).max().orElse(0);
   }
 
-  /** Returns whether a step contains a commit. */
+  /** Returns whether a step contains a commit, or a loop whose failure acts as one. */
   static boolean hasCommit(Step outer) {
-    return outer.steps.stream().anyMatch(it -> it.afterCommit || hasCommit(it));
+    return outer.steps.stream()
+        .anyMatch(it -> it.afterCommit || !it.keepGoing.isEmpty() || hasCommit(it));
   }
 
   /**

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs a {@link Program} from top to bottom, and notes when each task starts. Times are
@@ -27,11 +28,27 @@ final class Interpreter {
   private final Set<String> results = new HashSet<>();
   private boolean continues;
 
+  /** The failure of the element that runs, if its loop has {@code keep_going}; else null. */
+  private @Nullable List<Failure> caught;
+
+  /** The first failure of each loop with {@code keep_going}, which a finish cannot hide. */
+  private final List<Failure> putOff = new ArrayList<>();
+
+  private record Failure(long time, String ending) {}
+
   record Start(long time, String task) {}
 
   Interpreter(List<Program> steps, Map<String, Long> signals, long start) {
     this.signals = new HashMap<>(signals);
     end(run(steps, start), "finish output");
+    long end = endings.firstKey();
+    Set<String> first = endings.get(end);
+    if (first.stream().anyMatch(it -> it.startsWith("finish"))) {
+      if (putOff.stream().anyMatch(it -> it.time() < end)) {
+        first.removeIf(it -> it.startsWith("finish"));
+      }
+      putOff.stream().filter(it -> it.time() <= end).forEach(it -> first.add(it.ending()));
+    }
   }
 
   private long run(List<Program> steps, long start) {
@@ -54,7 +71,7 @@ final class Interpreter {
       case Program.Switch choice -> choice.matches() ? run(choice.steps(), time) : time;
       case Program.Parallel all ->
           all.branches().stream().mapToLong(it -> run(it, time)).max().orElseThrow();
-      case Program.Loop loop -> loop(loop, time);
+      case Program.Loop loop -> loop.keepGoing() > 0 ? keepGoing(loop, time) : loop(loop, time);
       case Program.End end -> end(time, (end.fails() ? "fail " : "finish ") + end.id());
       case Program.Continue _ -> {
         continues = true;
@@ -102,7 +119,28 @@ final class Interpreter {
     return first == NEVER ? NEVER : run(loop.steps(), first + (loop.repeats() ? 1000 : 0));
   }
 
+  private long keepGoing(Program.Loop loop, long start) {
+    List<Failure> outer = caught;
+    List<Failure> failures = new ArrayList<>();
+    long time = start;
+    caught = failures;
+    for (int element = 0;
+        element < 2 && time != NEVER && failures.size() < loop.keepGoing();
+        element++) {
+      int before = failures.size();
+      time = run(loop.steps(), time);
+      time = failures.size() > before ? failures.getLast().time() : time;
+    }
+    caught = outer;
+    failures.stream().findFirst().ifPresent(putOff::add);
+    return failures.isEmpty() || time == NEVER ? time : end(time, failures.getFirst().ending());
+  }
+
   private long end(long time, String ending) {
+    if (caught != null && ending.startsWith("fail")) {
+      caught.add(new Failure(time, ending));
+      return NEVER;
+    }
     endings.computeIfAbsent(time, _ -> new HashSet<>()).add(ending);
     return NEVER;
   }

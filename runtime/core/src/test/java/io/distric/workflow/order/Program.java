@@ -19,8 +19,11 @@ sealed interface Program {
 
   record Parallel(List<List<Program>> branches) implements Program {}
 
-  /** Runs its steps twice. If it repeats, it pauses for a second between the rounds. */
-  record Loop(String id, boolean repeats, List<Program> steps) implements Program {}
+  /**
+   * Runs its steps twice. If it repeats, it pauses for a second between the rounds. A {@code
+   * keepGoing} of 0 stands for none.
+   */
+  record Loop(String id, boolean repeats, int keepGoing, List<Program> steps) implements Program {}
 
   record End(String id, boolean fails) implements Program {}
 
@@ -60,6 +63,9 @@ sealed interface Program {
       case Loop it when it.repeats ->
           "repeat %s: until %1$s.round == 2 with { every: 1s, max: 2 } %s"
               .formatted(it.id, block(it.steps));
+      case Loop it when it.keepGoing > 0 ->
+          "foreach %s: item_%1$s in [1, 2] with { keep_going: %d } %s"
+              .formatted(it.id, it.keepGoing, block(it.steps));
       case Loop it -> "foreach %s: item_%1$s in [1, 2] %s".formatted(it.id, block(it.steps));
       case End it when it.fails -> "fail %s: \"%1$s\"".formatted(it.id);
       case End it -> "finish %s: { by: \"%1$s\" }".formatted(it.id);

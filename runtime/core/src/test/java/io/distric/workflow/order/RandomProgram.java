@@ -51,8 +51,8 @@ final class RandomProgram {
     return switch (depth >= DEPTH_MAX ? -1 : random.nextInt(14)) {
       case 0, 1, 2 -> choice(depth, earlier);
       case 3 -> new Program.Parallel(branches(random.nextInt(2, 4), depth, earlier));
-      case 4 -> new Program.Loop(id(), true, block(depth, earlier));
-      case 5 -> new Program.Loop(id(), false, block(depth, new LinkedHashSet<>(earlier)));
+      case 4 -> new Program.Loop(id(), true, 0, block(depth, earlier));
+      case 5 -> foreach(depth, new LinkedHashSet<>(earlier));
       case 6, 7 -> signalWait(depth, earlier);
       case 8 -> new Program.Pause(id(), 30, random.nextBoolean() ? reliableTasks() : List.of());
       case 9 -> new Program.Switch(id(), random.nextBoolean(), block(depth, earlier));
@@ -63,6 +63,26 @@ final class RandomProgram {
         yield task;
       }
     };
+  }
+
+  /** An element that may fail has no branches, which its failure would have to stop. */
+  private Program foreach(int depth, Set<String> earlier) {
+    if (random.nextBoolean()) {
+      return new Program.Loop(id(), false, 0, block(depth, earlier));
+    }
+    List<Program> steps = new ArrayList<>(List.of(task(random.nextInt(6) == 0, false)));
+    if (depth < DEPTH_MAX && random.nextInt(4) == 0) {
+      steps.add(new Program.Loop(id(), false, 2, List.of(task(random.nextBoolean(), false))));
+    }
+    String id = id();
+    // Only the first element gets this signal, if any does.
+    signals.put(id, random.nextInt(80) * 1000L + signals.size() + 1);
+    List<Program> late = List.of(new Program.End(id(), random.nextInt(3) > 0));
+    if (random.nextBoolean()) {
+      steps.add(new Program.Wait(id, id, random.nextInt(1, 60), late));
+    }
+    steps.add(task(false, false));
+    return new Program.Loop(id(), false, random.nextInt(1, 4), steps);
   }
 
   private Program choice(int depth, Set<String> earlier) {

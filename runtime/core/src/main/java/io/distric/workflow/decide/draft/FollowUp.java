@@ -109,6 +109,9 @@ public sealed interface FollowUp {
   /** Ends an instance inside a finished workflow, see {@code Finishes.stop}. */
   record StopFinished(UUID instance, String reason) implements FollowUp {}
 
+  /** Starts the steps of an instance that were held back. */
+  record StartRunnable(UUID instance) implements FollowUp {}
+
   /** Starts the workflow of a step with {@code detached}. */
   record Detach(UUID instance, int ordinal) implements FollowUp {}
 

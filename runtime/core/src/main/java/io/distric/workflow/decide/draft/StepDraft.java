@@ -255,6 +255,12 @@ public final class StepDraft {
     fail(cause, state());
   }
 
+  /** Fails a step that was cancelled. It keeps its place among the ended steps. */
+  public void failAfterAll(Event.Failure cause) {
+    set(state().failed(state().order(), instance.now(), cause));
+    var _ = publish(state(), Status.FAILED, null, cause);
+  }
+
   /** Fails a step that cannot start. Its earlier attempts have ended, so the event names none. */
   public void failBeforeAttempt(Event.Failure cause) {
     boolean hadAttempts = state().attempt() > 0 && instance.has(EngineFeature.EFFECT_RECORD);

@@ -35,12 +35,14 @@ import org.jspecify.annotations.Nullable;
  * Finds the steps that an instance may undo by itself. The order of the plan decides, and not that
  * of the results, so parallel tasks give the same outcome in each run.
  *
- * <p>A commit keeps the steps before it. With {@code auto_undo}, a <em>lasting</em> effect keeps
- * all steps that do not wait for it: it stands, has no undo, and its step is not optional. A loop,
- * block or child that contains such a point is kept as a whole.
+ * <p>A commit, and the failure of a loop with {@code keep_going}, keep the steps before them. With
+ * {@code auto_undo}, a <em>lasting</em> effect keeps all steps that do not wait for it: it stands,
+ * has no undo, and its step is not optional. A loop, block or child that contains such a point is
+ * kept as a whole.
  */
 public final class PointsOfNoReturn {
   private static final String COMMITTED = "a commit was passed";
+  private static final String KEPT_GOING = "a loop with keep_going has failed";
 
   private final ChildPlans children;
 
@@ -82,7 +84,7 @@ public final class PointsOfNoReturn {
       later = points.beside(instance, !Causes.isCancelled(instance));
     }
     return later == null
-        ? points.limit(instance.plan(), record, hasUndosAround(instance))
+        ? points.limit(instance.plan(), record, hasUndosAround(instance) || failsForRetry(instance))
         : record.with(new UndoLimit(later, List.of()));
   }
 
@@ -163,6 +165,28 @@ public final class PointsOfNoReturn {
         && new PointsOfNoReturn(instance.scope(), isAutomatic(instance))
                 .obstacle(instance.plan(), record)
             != null;
+  }
+
+  /** Returns whether an instance fails inside a loop with {@code keep_going}. */
+  private static boolean failsForRetry(InstanceDraft nested) {
+    InstanceDraft outer = Causes.isCancelled(nested) ? null : outer(nested);
+    return outer != null
+        && (keepsGoing(outer.node(Objects.requireNonNull(nested.header().nesting).ordinal()))
+            || failsForRetry(outer));
+  }
+
+  private static boolean keepsGoing(PlanNode node) {
+    return node.work() instanceof PlanNode.Foreach loop && loop.keepGoing() > 0;
+  }
+
+  /** The record names only the step that is or contains a commit. */
+  private String whyCommitted(@Nullable PlanNode step) {
+    List<PlanNode> inside = step == null ? List.of() : step.inside(children);
+    return step != null
+            && (keepsGoing(step) || inside.stream().anyMatch(PointsOfNoReturn::keepsGoing))
+            && inside.stream().noneMatch(it -> it.unnamed() == Unnamed.COMMIT)
+        ? KEPT_GOING
+        : COMMITTED;
   }
 
   private static boolean hasUndosAround(InstanceDraft nested) {
@@ -265,7 +289,9 @@ public final class PointsOfNoReturn {
 
   private List<Point> points(@Nullable WorkflowPlan plan, EffectRecord record) {
     Set<Point> points = new LinkedHashSet<>();
-    record.commits().forEach(step -> points.add(new Point(step, true, COMMITTED)));
+    record
+        .commits()
+        .forEach(step -> points.add(new Point(step, true, whyCommitted(node(plan, step)))));
     for (Effect effect : record.own()) {
       if (effect.stands()
           && effect.undo() == null

@@ -68,6 +68,13 @@ public final class Compensation {
 
   /** Starts compensation if the instance has it, and if there is something to undo. */
   static void compensate(InstanceDraft instance) {
+    PlanNode failed = KeepGoing.failInsteadOfStop(instance);
+    if (failed != null) {
+      Event.Failure own = Objects.requireNonNull(instance.runs(failed.ordinal()).failure());
+      Event.Failure cause = NestedSteps.withFailedUndo(instance, failed, own);
+      instance.step(failed).failAfterAll(cause);
+      instance.fail(cause, failed.ordinal());
+    }
     PointsOfNoReturn.noteCommits(instance);
     EffectCounts counts = instance.record().counts();
     if (!Causes.compensates(instance)
@@ -232,7 +239,10 @@ public final class Compensation {
       case PlanNode.RunTask _, PlanNode.Detach _ -> completed;
       case PlanNode.Wait wait -> completed && !wait.signals().isEmpty();
       case PlanNode.RunNested _ ->
-          runs != null && (runs.results().size() > 0 || runs.stopped().haveEffects());
+          runs != null
+              && (runs.results().size() > 0
+                  || runs.stopped().haveEffects()
+                  || runs.failedElements().size() > 0);
       case PlanNode.Choose _, PlanNode.Fail _, PlanNode.Finish _ -> false;
     };
   }

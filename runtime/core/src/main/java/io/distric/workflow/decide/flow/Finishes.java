@@ -1,6 +1,7 @@
 package io.distric.workflow.decide.flow;
 
 import io.distric.api.Event;
+import io.distric.command.EngineFeature;
 import io.distric.workflow.decide.draft.Causes;
 import io.distric.workflow.decide.draft.Decision;
 import io.distric.workflow.decide.draft.FollowUp;
@@ -26,6 +27,9 @@ public final class Finishes {
 
   /** Starts the step. It ends the workflow when the other steps of this moment have started. */
   static void start(InstanceDraft instance, PlanNode node, PlanNode.Finish work) {
+    if (instance.has(EngineFeature.KEEP_GOING) && new HeldFinishes(instance).mustWait()) {
+      return;
+    }
     byte[] output = instance.counted(work.output().bind(instance.scope()));
     instance.step(node).await(new FollowUp.Finish(instance.id(), node.ordinal(), output));
   }

@@ -185,6 +185,7 @@ public final class NestedEnds {
 
   private static boolean isUntouched(NestedRuns runs) {
     return runs.results().size() == 0
+        && runs.failedElements().isNone()
         && (runs.failure() == null || isCancellation(runs.failure()))
         && IntStream.range(0, runs.stopped().byNumber().size())
             .mapToObj(runs.stopped()::get)
@@ -264,6 +265,11 @@ public final class NestedEnds {
     }
     EffectRecord record = report.run().record();
     EffectRecord.Cause cause = record.cause();
+    if (cause == null
+        || (Causes.wasStopped(cause) && cause.failure().details().equals(Finishing.AROUND))) {
+      // An element that has reached a finish has made up for its failure too.
+      runs = runs.with(runs.failedElements().without(end.number()));
+    }
     if (cause == null) {
       return LoopResults.add(instance, node, runs, end);
     }
@@ -277,6 +283,14 @@ public final class NestedEnds {
             && (end.status() == Status.CANCELLED || record.hasFailedUndo());
     Event.Failure error =
         record.hasFailedUndo() ? cause.failure() : Objects.requireNonNull(end.error());
+    if (KeepGoing.putsOff(instance, node, cause)) {
+      if (!record.commits().isEmpty()) {
+        // A finish can wait for a loop in this element.
+        new HeldFinishes(instance).release();
+      }
+      return runs.with(
+          runs.failedElements().with(end.number(), at(place(instance, node, end), error)));
+    }
     return runs.failure() != null || stoppedByWait
         ? runs
         : runs.failed(at(place(instance, node, end), error));

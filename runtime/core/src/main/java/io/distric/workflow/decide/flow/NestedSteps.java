@@ -24,6 +24,7 @@ import io.distric.workflow.state.instance.InstanceIds;
 import io.distric.workflow.state.instance.InstanceState;
 import io.distric.workflow.state.instance.Phase;
 import io.distric.workflow.state.steps.Carried;
+import io.distric.workflow.state.steps.FailedElements;
 import io.distric.workflow.state.steps.NestedRuns;
 import io.distric.workflow.state.steps.StoppedRun;
 import io.distric.workflow.state.steps.TaskState;
@@ -148,6 +149,7 @@ public final class NestedSteps {
     // A repeat starts one round at a time, and a child workflow is a single instance.
     int count = work instanceof Foreach ? runs.items().size() : runs.next() + 1;
     if ((runs.failure() != null && instance.has(EngineFeature.MEMORY_BUDGET))
+        || (work instanceof Foreach loop && KeepGoing.hasReachedLimit(loop, runs))
         || (runs.carried() != null && runs.carried().isLast())) {
       count = runs.next();
     }
@@ -155,7 +157,8 @@ public final class NestedSteps {
     int openMax = Math.min(parallel, runs.open().size() + (turn == Turn.NOW ? STARTS_MAX : 0));
     while (runs.open().size() < openMax && runs.next() < count) {
       int number = runs.next();
-      if (work instanceof Foreach && runs.results().get(number) != null) {
+      if (work instanceof Foreach
+          && (runs.results().get(number) != null || KeepGoing.comesLater(runs, number))) {
         runs = runs.skipped();
         continue;
       }
@@ -245,6 +248,7 @@ public final class NestedSteps {
     if (instance.phase() == Phase.SETTLING && !done) {
       Compensation.settled(instance, ordinal);
     } else if (failure != null) {
+      KeepGoing.commitIfFailed(instance, node);
       Flow.failed(instance, ordinal, withFailedUndo(instance, node, failure));
     } else if (work instanceof Repeat loop && !last) {
       planNextRound(instance, ordinal, loop);
@@ -296,11 +300,22 @@ public final class NestedSteps {
     Flow.failed(instance, ordinal, new Event.Failure(Causes.REPEAT_MAX, message));
   }
 
-  /** Starts the next round, or the next elements. If the list has ended, completes the step. */
+  /** Starts the next round, or the next elements. If the list has ended, ends the step. */
   static void nextRound(InstanceDraft instance, int ordinal) {
-    RunNested work = (RunNested) instance.node(ordinal).work();
-    if (!startNext(instance, ordinal, work)) {
-      LoopResults.complete(instance, instance.node(ordinal));
+    PlanNode node = instance.node(ordinal);
+    if (startNext(instance, ordinal, (RunNested) node.work())) {
+      return;
+    }
+    NestedRuns runs = instance.runs(ordinal);
+    if (runs.failedElements().size() > 0) {
+      Flow.failed(
+          instance, ordinal, withFailedUndo(instance, node, KeepGoing.fail(instance, node)));
+    } else if (runs.failedElements().comeFirst()) {
+      // The timer starts the other elements, unless a finish ends the workflow first.
+      instance.step(ordinal).progress(runs.with(FailedElements.NONE).again(0), instance.now() + 1);
+      new HeldFinishes(instance).release();
+    } else {
+      LoopResults.complete(instance, node);
     }
   }
 

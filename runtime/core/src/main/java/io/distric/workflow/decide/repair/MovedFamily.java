@@ -127,6 +127,7 @@ final class MovedFamily {
           "it began before an upgrade and has no record of its effects, which "
               + (header.plan.isOrdered ? "steps, " : "")
               + (header.plan.defaults.isSet(Options.AUTO_UNDO) ? "auto_undo, " : "")
+              + (allSteps(header).anyMatch(MovedFamily::keepsGoing) ? "keep_going, " : "")
               + "carry, finish, detached and clock() need; let it end in its version");
     }
     if (move.open()
@@ -173,10 +174,15 @@ final class MovedFamily {
                 step ->
                     step instanceof Step.Finish
                         || step instanceof Step.Detached
+                        || keepsGoing(step)
                         || (step instanceof Step.Repeat loop && !loop.values().isEmpty())
                         || Stream.concat(
                                 step.condition().stream(), WorkflowConstants.expressions(step))
                             .anyMatch(ClockCalls::isIn));
+  }
+
+  private static boolean keepsGoing(Step step) {
+    return step instanceof Step.Foreach loop && loop.keepGoing().isPresent();
   }
 
   /** Returns the steps of a workflow and of its child workflows. */

@@ -94,6 +94,7 @@ final class MovedProgress {
     NestedRuns changed = runs.withItems(ChunkedList.of(items), labels);
     int started =
         Math.max(runs.next(), Math.max(runs.results().size(), runs.stopped().byNumber().size()));
+    started = Math.max(started, runs.failedElements().codes().size());
     for (int i = 0; i < started; i++) {
       if (!Arrays.equals(runs.items().get(i), changed.items().get(i))
           || !runs.label(i).equals(changed.label(i))) {

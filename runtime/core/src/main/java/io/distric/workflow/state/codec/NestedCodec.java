@@ -13,6 +13,7 @@ import io.distric.workflow.state.instance.Nesting;
 import io.distric.workflow.state.steps.ApprovalHistory;
 import io.distric.workflow.state.steps.AttemptHistory;
 import io.distric.workflow.state.steps.Carried;
+import io.distric.workflow.state.steps.FailedElements;
 import io.distric.workflow.state.steps.NestedRuns;
 import io.distric.workflow.state.steps.PastAttempt;
 import io.distric.workflow.state.steps.Signal;
@@ -28,6 +29,7 @@ import java.util.SortedMap;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -69,6 +71,9 @@ public final class NestedCodec {
 
   /** Flag of a step whose {@link NestedRuns#carried} values follow its stopped instances. */
   private static final int CARRIED = 4;
+
+  /** Flag of a step whose {@link FailedElements} come last. */
+  private static final int FAILED_ELEMENTS = 8;
 
   /** The stored part of a {@link Nesting}. */
   public record Place(UUID outer, int ordinal, int number) {}
@@ -236,7 +241,8 @@ public final class NestedCodec {
       out.u8(
           (runs.isReduced() ? REDUCED : 0)
               + (runs.hasDroppedEffects() ? DROPPED_EFFECTS : 0)
-              + (carried == null ? 0 : CARRIED));
+              + (carried == null ? 0 : CARRIED)
+              + (runs.failedElements().isNone() ? 0 : FAILED_ELEMENTS));
       out.varint(runs.undone().size());
       runs.undone().forEach(out::text);
       write(out, runs.stopped(), tasks);
@@ -246,7 +252,27 @@ public final class NestedCodec {
         out.flag(carried.isLast());
         out.bytesOrNull(carried.afterFinish());
       }
+      if (!runs.failedElements().isNone()) {
+        write(out, runs.failedElements());
+      }
     }
+  }
+
+  private static void write(WireWriter out, FailedElements failed) {
+    write(out, failed.codes(), WireWriter::textOrNull);
+    out.varint(failed.sinceRetry());
+    write(out, failed.first());
+    out.flag(failed.comeFirst());
+  }
+
+  private static FailedElements readFailedElements(WireReader in) {
+    ChunkedList<String> codes = ChunkedList.of(in.list(1, in::textOrNull));
+    return new FailedElements(
+        codes,
+        (int) IntStream.range(0, codes.size()).filter(it -> codes.get(it) != null).count(),
+        in.varintIn(0, Integer.MAX_VALUE),
+        readFailure(in),
+        in.flag());
   }
 
   /**
@@ -271,12 +297,13 @@ public final class NestedCodec {
     if (tasks == null) {
       return runs.withResults(results, false);
     }
-    int flags = in.varintIn(0, REDUCED + DROPPED_EFFECTS + CARRIED);
+    int flags = in.varintIn(0, REDUCED + DROPPED_EFFECTS + CARRIED + FAILED_ELEMENTS);
     return ((flags & DROPPED_EFFECTS) == 0 ? runs : runs.withDroppedEffects())
         .withResults(results, (flags & REDUCED) != 0)
         .withUndone(in.list(1, in::text))
         .with(readStopped(in, tasks))
-        .carrying((flags & CARRIED) == 0 ? null : readCarried(in));
+        .carrying((flags & CARRIED) == 0 ? null : readCarried(in))
+        .with((flags & FAILED_ELEMENTS) == 0 ? FailedElements.NONE : readFailedElements(in));
   }
 
   private static Carried readCarried(WireReader in) {

@@ -42,6 +42,7 @@ public final class NestedRuns {
   private ChunkedList<String> undone = ChunkedList.empty();
   private long undoneBytes;
   private @Nullable Carried carried;
+  private FailedElements failedElements = FailedElements.NONE;
 
   private NestedRuns(ChunkedList<byte[]> items, ChunkedList<String> labels, long itemBytes) {
     this.items = items;
@@ -157,6 +158,11 @@ public final class NestedRuns {
     return undoFailure;
   }
 
+  /** The failures that {@code keep_going} has put off. They do not set {@link #failure}. */
+  public FailedElements failedElements() {
+    return failedElements;
+  }
+
   /** Instances that a retry can continue. */
   public StoppedRuns stopped() {
     return stopped;
@@ -176,7 +182,13 @@ public final class NestedRuns {
   /** Returns the estimated memory. */
   long bytes() {
     long carriedBytes = carried == null ? 0 : TEXT_OVERHEAD + carried.bytes();
-    return OVERHEAD + itemBytes + resultBytes + stopped.bytes() + undoneBytes + carriedBytes;
+    return OVERHEAD
+        + itemBytes
+        + resultBytes
+        + stopped.bytes()
+        + undoneBytes
+        + carriedBytes
+        + failedElements.bytes();
   }
 
   /** Returns the progress with values from a snapshot. */
@@ -199,6 +211,7 @@ public final class NestedRuns {
   /** Returns the progress for a retry that continues at an instance. */
   public NestedRuns again(int number) {
     return restored(number, List.of(), ChunkedList.empty(), null, null)
+        .with(failedElements.retried())
         .carrying(carried == null ? null : carried.withAfterFinish(null));
   }
 
@@ -278,6 +291,10 @@ public final class NestedRuns {
     return change(copy -> copy.droppedEffects = true);
   }
 
+  public NestedRuns with(FailedElements elements) {
+    return change(copy -> copy.failedElements = elements);
+  }
+
   public NestedRuns with(StoppedRuns instances) {
     return change(copy -> copy.stopped = instances);
   }
@@ -325,6 +342,7 @@ public final class NestedRuns {
     copy.undone = undone;
     copy.undoneBytes = undoneBytes;
     copy.carried = carried;
+    copy.failedElements = failedElements;
     return copy;
   }
 }

@@ -58,7 +58,8 @@ record WorkflowConditions(Workflow workflow, FlowText flow, LastingEffects point
   String text() {
     List<String> lines = lines(workflow.body());
     if (workflow.otherInput().filter("fail"::equals).isPresent()) {
-      lines.addFirst("a start with a used key and another input is a dead letter, and runs no step");
+      lines.addFirst(
+          "a start with a used key and another input is a dead letter, and runs no step");
     }
     workflow.onFailure().ifPresent(it -> lines.addAll(block("on failure", it.steps())));
     return lines.stream().map(VisibleText::of).collect(Collectors.joining("\n"));
