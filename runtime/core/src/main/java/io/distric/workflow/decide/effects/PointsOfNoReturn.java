@@ -89,6 +89,14 @@ public final class PointsOfNoReturn {
   }
 
   /**
+   * Returns the record of an instance whose stop has become the failure of a loop. It keeps all
+   * steps, because the stop would also end those that a retry has to run again.
+   */
+  public static EffectRecord keptWhole(InstanceDraft instance) {
+    return instance.record().with(new UndoLimit(KEPT_GOING, List.of()));
+  }
+
+  /**
    * Returns a point behind a nested instance that runs again after {@code retry --from}, or null.
    */
   private @Nullable String outside(InstanceDraft nested) {

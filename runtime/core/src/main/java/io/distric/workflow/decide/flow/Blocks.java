@@ -15,6 +15,7 @@ import io.distric.workflow.state.steps.TaskState;
 import io.distric.workflow.state.steps.TaskState.Stage;
 import java.util.ArrayDeque;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs the steps of {@code wait … while}. The wait is an ordinary node. Its block is a second node,
@@ -133,20 +134,40 @@ public final class Blocks {
 
   /** Ends a nested instance early, without undoing it. Running tasks with an undo may finish. */
   public static void stop(InstanceDraft instance, String reason) {
-    SignalWork.stops(instance, -1, undoesAtStop(instance));
+    boolean undoes = undoesAtStop(instance);
+    SignalWork.stops(instance, -1, undoes);
     if (instance.error() != null) {
       return;
     }
-    if (undoesAtStop(instance)) {
+    if (undoes) {
       Endings.cancel(instance, reason);
     } else {
       Endings.fail(instance, new Event.Failure(Causes.INTERRUPTED, reason));
     }
   }
 
-  /** A child workflow with {@code compensate} relies on running completely or not at all. */
+  /**
+   * A child workflow with {@code compensate} relies on running completely or not at all. But a
+   * cancellation would hide its failed elements.
+   */
   private static boolean undoesAtStop(InstanceDraft instance) {
-    return instance.plan().body == null && instance.plan().compensates;
+    return instance.plan().body == null
+        && instance.plan().compensates
+        && !KeepGoing.wouldFailAtStop(instance);
+  }
+
+  /** Returns the place of a failure, with a warning if a retry is going to leave out elements. */
+  static String placeOfFailure(
+      InstanceDraft instance, PlanNode block, @Nullable StoppedRun run, String place) {
+    if (instance.error() != null
+        || !hasEnded(instance, block)
+        || !KeepGoing.hasFailedWithElements(run)) {
+      return place;
+    }
+    return "a retry goes on behind '"
+        + owner(instance, block)
+        + "', which has ended, and runs none of these elements: "
+        + place;
   }
 
   /** Returns whether the wait of a block has got one of the signals in its undo_on. */

@@ -87,7 +87,9 @@ public final class Compensation {
       // Afterwards, Successors finds only the rounds that this compensation has undone.
       Successors.supersede(instance);
     }
-    instance.keep(PointsOfNoReturn.limited(instance).with(Undoing.UNFINISHED));
+    EffectRecord record =
+        failed == null ? PointsOfNoReturn.limited(instance) : PointsOfNoReturn.keptWhole(instance);
+    instance.keep(record.with(Undoing.UNFINISHED));
     UndoLimit limit = instance.record().limit();
     if (counts.pending() > 0 && (limit == null || !limit.steps().isEmpty())) {
       enter(instance, Transition.COMPENSATE);

@@ -1,11 +1,13 @@
 package io.distric.workflow.decide.flow;
 
 import io.distric.api.Event;
+import io.distric.command.EngineFeature;
 import io.distric.workflow.decide.draft.Causes;
 import io.distric.workflow.decide.draft.InstanceDraft;
 import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.state.effects.EffectRecord;
 import io.distric.workflow.state.effects.RunPlace;
+import io.distric.workflow.state.instance.InstanceState;
 import io.distric.workflow.state.instance.Phase;
 import io.distric.workflow.state.steps.FailedElements;
 import io.distric.workflow.state.steps.NestedRuns;
@@ -14,6 +16,7 @@ import io.distric.workflow.state.steps.TaskState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -102,12 +105,13 @@ final class KeepGoing {
    * Lets an instance fail that a {@code finish} or the end of a wait has stopped, if failed
    * elements would otherwise go unnoticed. An {@code undo_on} takes all elements back instead.
    *
-   * @return the failed step, or null
+   * @return the first failed step, or null
    */
   static @Nullable PlanNode failInsteadOfStop(InstanceDraft instance) {
     if (!Causes.isStopping(instance) || Causes.isUndoneByWait(instance)) {
       return null;
     }
+    PlanNode first = null;
     for (PlanNode node : instance.plan().nodes) {
       TaskState task = instance.find(node.ordinal());
       NestedRuns runs = NestedRuns.of(task);
@@ -117,31 +121,60 @@ final class KeepGoing {
       if (runs.failedElements().size() > 0) {
         instance.step(node).progress(runs.with(runs.failedElements().comingFirst(true)));
         var _ = fail(instance, node);
-        return node;
+        first = first == null ? node : first;
       }
-      int number = node.optional() ? -1 : failedRun(runs);
+      int number = first != null || node.optional() ? -1 : failedRun(runs);
       if (number >= 0) {
         Event.Failure inner = Objects.requireNonNull(runs.stopped().get(number)).cause();
         String place = RunPlace.of(instance.plan(), node, "", number).description();
         Event.Failure failure = new Event.Failure(inner.code(), place + ": " + inner.message());
         instance.step(node).progress(runs.failed(failure));
-        return node;
+        first = node;
       }
     }
-    return null;
+    return first;
+  }
+
+  /** Returns whether a stop would fail an open instance, see {@link #failInsteadOfStop}. */
+  static boolean wouldFailAtStop(InstanceDraft instance) {
+    if (!instance.has(EngineFeature.KEEP_GOING) || Causes.isUndoneByWait(instance)) {
+      return false;
+    }
+    boolean runsOn = instance.error() == null || Causes.isStopping(instance);
+    for (PlanNode node : instance.plan().nodes) {
+      int ordinal = node.ordinal();
+      boolean isOpen = runsOn && instance.isIn(ordinal, TaskState.Stage.NESTED);
+      if (node.optional() || !(isOpen || instance.failedTask() == ordinal)) {
+        continue;
+      }
+      if (hasFailedElements(instance.find(ordinal))) {
+        return true;
+      }
+      for (UUID id : isOpen ? instance.runs(ordinal).open() : List.<UUID>of()) {
+        InstanceState nested = instance.decision().instances.get(id);
+        if (nested != null && wouldFailAtStop(instance.decision().view(nested))) {
+          return true;
+        }
+      }
+    }
+    return false;
   }
 
   /** Returns the number of a nested instance that has failed with failed elements, or -1. */
   private static int failedRun(NestedRuns runs) {
     for (int number = 0; number < runs.stopped().byNumber().size(); number++) {
-      StoppedRun run = runs.stopped().get(number);
-      if (run != null
-          && !isStop(run.cause())
-          && run.steps().stream().anyMatch(it -> hasFailedElements(it.task()))) {
+      if (hasFailedWithElements(runs.stopped().get(number))) {
         return number;
       }
     }
     return -1;
+  }
+
+  /** Returns whether a nested instance has failed, and a loop in it has failed elements. */
+  static boolean hasFailedWithElements(@Nullable StoppedRun run) {
+    return run != null
+        && !isStop(run.cause())
+        && run.steps().stream().anyMatch(it -> hasFailedElements(it.task()));
   }
 
   private static boolean hasFailedElements(@Nullable TaskState task) {

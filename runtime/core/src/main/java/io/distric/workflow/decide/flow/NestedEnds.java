@@ -291,9 +291,12 @@ public final class NestedEnds {
       return runs.with(
           runs.failedElements().with(end.number(), at(place(instance, node, end), error)));
     }
-    return runs.failure() != null || stoppedByWait
-        ? runs
-        : runs.failed(at(place(instance, node, end), error));
+    if (runs.failure() != null || stoppedByWait) {
+      return runs;
+    }
+    String place = place(instance, node, end);
+    return runs.failed(
+        at(isBlock ? Blocks.placeOfFailure(instance, node, end.stopped(), place) : place, error));
   }
 
   public static String place(InstanceDraft outer, PlanNode node, FollowUp.Ended end) {

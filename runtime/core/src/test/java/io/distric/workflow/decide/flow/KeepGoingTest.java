@@ -231,6 +231,95 @@ final class KeepGoingTest {
     assertError("1 of 4 elements of 'each' failed");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"LOOP", OPEN + "LOOP", OPEN + "foreach outer: o in [1] { LOOP }"})
+  void shouldGiveTheDeadLetterIfAWaitStopsAChildWithTheLoop(String form) {
+    String loop = loop("keep_going: 9", ONLY_PAY + "if p == 3 { wait w: 1h }");
+    start(
+        main("wait limit: 1m while { workflow c: child }")
+            + " workflow child { steps { %s } }".formatted(form.replace("LOOP", loop)),
+        "pay 1");
+
+    world.advance(60_000);
+
+    assertEquals("failed declined", world.status());
+    assertError("1 of 4 elements of 'each' failed");
+  }
+
+  @Test
+  void shouldSayThatARetryGoesOnBehindAWaitThatHasEnded() {
+    String loop = loop("keep_going: 9", ONLY_PAY + "if p == 3 { wait w: 1h }");
+    start(main("wait limit: 1m while { " + loop + " } task last: x.last"), "pay 1");
+    world.advance(60_000);
+    assertRequests("pay 1, pay 2, pay 3");
+    assertError("a retry goes on behind 'limit', which has ended, and runs none of these elements");
+
+    world.repairAndRetry(null);
+
+    assertRequests("last");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "parallel { BOTH steps { wait s: 1m  finish done: {} } }",
+        "wait s: 1m while { parallel { BOTH } }"
+      })
+  void shouldUndoNothingBesideTheLoopWhenAStopBecomesItsFailure(String form) {
+    String both =
+        loop("keep_going: 9", ONLY_PAY + "if p == 3 { wait w: 1h }")
+                .replace(ONLY_PAY, "task pay: bank.pay { p: p } undo { task back: bank.back } ")
+            + " steps { "
+            + OPEN
+            + " wait rest: 1h }";
+    start(main(form.replace("BOTH", both)), "pay 1");
+    world.requests.clear();
+
+    world.advance(60_000);
+
+    assertEquals("failed declined", world.status());
+    assertRequests("");
+  }
+
+  @Test
+  void shouldRetryTheFailedElementsOfEachLoopBeforeAFinish() {
+    String first = loop("keep_going: 9", ONLY_PAY + "if p == 2 { wait w: 1h }");
+    String second =
+        """
+        foreach more: q in [1, 2] with { keep_going: 9 } {
+          task tip: bank.tip { q: q } undo { task back: bank.back { q: q } }
+          wait v: 10s
+          if q == 2 { wait u: 1h }
+        }
+        """;
+    String stop = "steps { wait s: 1m  finish done: { by: 0 } }";
+    start(main("parallel { " + first + second + stop + " }"), "pay 1", "tip 1");
+    world.advance(60_000);
+    world.requests.clear();
+
+    world.repairAndRetry(null);
+    world.advance(10_000);
+
+    assertRequests("pay 1, tip 1");
+    assertEquals("{'by':0}", world.output());
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "foreach outer: o in [1, 2] { if o == 1 { LOOP } else { finish done: {} } }",
+        "repeat r: until r.round == 2 with { max: 2, every: 1s } { if r.round == 1 { LOOP } else {"
+            + " finish done: {} } }"
+      })
+  void shouldFinishAfterARetryHasCompletedTheFailedElements(String form) {
+    start(main(form.replace("LOOP", loop("keep_going: 9", ONLY_PAY))), "pay 1");
+
+    world.repairAndRetry(null);
+    world.advance(1000);
+
+    assertEquals("completed", world.status());
+  }
+
   @Test
   void shouldFailForEarlierElementsAfterAMoveRemovesTheOption() {
     String steps = ONLY_PAY + "if p == 2 { wait w: 1m }";
