@@ -57,6 +57,7 @@ const KEYWORD = "keyword.control.clause.distric";
 const expectations = [
   ["message Placed match a == 1 {", { message: "keyword.declaration.distric", Placed: "entity.name.type.distric" }],
   ["steps { parallel { wait a: 1h on timeout { continue } } commit }", { steps: KEYWORD, parallel: KEYWORD, timeout: KEYWORD, continue: KEYWORD, commit: KEYWORD }],
+  ["steps { task a: t on refusal { continue } }", { refusal: KEYWORD, continue: KEYWORD }],
   ["if steps { task a: t { b: message.id, c: commit } }", { steps: "variable.other.distric", message: "variable.other.distric", commit: "variable.other.distric" }],
   ["package a.b version 3", { package: "keyword.declaration.distric", "a.b": "entity.name.namespace.distric", 3: "constant.numeric.decimal.distric" }],
   ["rule high \"Large\" {", { rule: "keyword.declaration.distric", high: "entity.name.type.distric", Large: "string.quoted.double.distric" }],

@@ -92,7 +92,8 @@ class TaskError(Exception):
     """A task raises this error to fail with a code that workflows can handle.
 
     The failure is final unless it is `retryable`. `retry_after` is the shortest wait before the
-    next attempt, in seconds. Workflows can read the fields of `details`.
+    next attempt, in seconds. Workflows can read the fields of `details`. A final failure with
+    your own code is a refusal, which runs the block `on refusal` of the task.
     """
 
     def __init__(

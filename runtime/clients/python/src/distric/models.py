@@ -296,7 +296,7 @@ class LogLine(TypedDict):
 
 
 MoveEffect = TypedDict("MoveEffect", {
-    "kind": "Literal['input', 'parameters', 'violation', 'key', 'timer', 'fire', 'skip', 'start', 'complete', 'fail', 'cancel', 'undo', 'remain', 'carry', 'missing', 'forget', 'doubt', 'repeat', 'compensate', 'keep', 'outdated', 'end', 'more', 'uncounted', 'withheld']",
+    "kind": "Literal['input', 'parameters', 'violation', 'key', 'timer', 'fire', 'skip', 'start', 'complete', 'fail', 'cancel', 'undo', 'remain', 'carry', 'missing', 'forget', 'doubt', 'repeat', 'compensate', 'keep', 'outdated', 'end', 'more', 'uncounted', 'withheld', 'refusal', 'futile']",
     "step": "NotRequired[str]",
     "detail": "NotRequired[str]",
     "from": "NotRequired[str]",

@@ -7,7 +7,7 @@ export interface TaskErrorOptions extends ErrorOptions {
   details?: Record<string, unknown> | undefined;
 }
 
-/** An expected failure of a task. Workflows can refer to its code. */
+/** An expected failure of a task. Unless it is retryable, your own code is a refusal, which runs `on refusal`. */
 export class TaskError extends Error {
   override name = "TaskError";
   readonly code: string;

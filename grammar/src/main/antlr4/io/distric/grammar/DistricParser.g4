@@ -144,7 +144,7 @@ orderedFailure: ON FAILURE LEFT_BRACE (COMPENSATE | orderedStep)* RIGHT_BRACE;
 
 /** A step that runs in written order. It has no "after", and an "if" begins the next step. */
 orderedStep
-  : (TASK | WORKFLOW) id COLON qualified map? orderedPart*
+  : (TASK | WORKFLOW) id COLON qualified map? orderedPart* onRefusal?
   | SWITCH id COLON expr orderedPart* LEFT_BRACE orderedCase* (ELSE orderedBlock)? RIGHT_BRACE
   | FOREACH id COLON id IN expr orderedPart* orderedBlock
   | REPEAT id COLON UNTIL expr orderedPart* orderedBlock
@@ -166,6 +166,9 @@ elsePart: ELSE (IF expr)? orderedBlock;
 
 /** The name is "timeout", which is no keyword. The reader checks it. */
 onTimeout: ON NAME orderedBlock;
+
+/** The name is "refusal". The reader checks it, and that the step is a task. */
+onRefusal: ON NAME orderedBlock;
 
 testClause
   : AT expr                                                                 # testAt

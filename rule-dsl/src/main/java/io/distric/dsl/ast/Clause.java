@@ -166,12 +166,18 @@ public enum Clause {
       Parent.ORDERED,
       "continue",
       "continue",
-      "Ends a path through `on timeout`. The workflow goes on without the signal."),
+      "Ends a path through `on timeout` or `on refusal`. The workflow goes on behind the wait or"
+          + " task."),
   ON_TIMEOUT(
       Parent.ORDERED_WAIT,
       "on",
       "on_timeout",
       "`on timeout { … }` runs if the signal does not arrive in time."),
+  ON_REFUSAL(
+      Parent.ORDERED_TASK,
+      "on",
+      "on_refusal",
+      "`on refusal { … }` runs if the receiver says no for good, and no effect stands."),
 
   CARRY(
       Parent.REPEAT,
@@ -254,6 +260,7 @@ public enum Clause {
     STEP("After the parameters of a step"),
     ORDERED("Further steps of a workflow with `steps`"),
     ORDERED_WAIT("After a `wait` of a workflow with `steps`"),
+    ORDERED_TASK("After a `task` of a workflow with `steps`"),
     TEST("Clauses of a test");
 
     private final String title;

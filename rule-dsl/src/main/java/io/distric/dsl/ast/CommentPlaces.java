@@ -201,6 +201,11 @@ public final class CommentPlaces {
           places.add(at + "/on_timeout");
           list(at + "/on_timeout", timed.steps());
         }
+        case Control.OnRefusal handled -> {
+          step(at, handled.task());
+          places.add(at + "/on_refusal");
+          list(at + "/on_refusal", handled.steps());
+        }
         case Step.Task _, Step.Child _, Step.Detached _, Step.Fail _, Step.Finish _ -> {}
         case Control.Continue _, Control.Commit _ -> {}
       }

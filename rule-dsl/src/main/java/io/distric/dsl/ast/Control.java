@@ -92,7 +92,27 @@ public sealed interface Control extends Step {
     }
   }
 
-  /** Ends a path through {@code on timeout}. The workflow goes on without the signal. */
+  /**
+   * A task with {@code on refusal}.
+   *
+   * @param steps the steps that run if the receiver refuses the task, and no effect stands
+   * @param span position of the block {@code on refusal}
+   */
+  record OnRefusal(Step.Task task, List<Step> steps, Span span) implements Control {
+    public OnRefusal {
+      steps = List.copyOf(steps);
+    }
+
+    @Override
+    public List<List<Step>> inside() {
+      return List.of(List.of(task), steps);
+    }
+  }
+
+  /**
+   * Ends a path through {@code on timeout} or {@code on refusal}. The workflow goes on behind the
+   * wait or task, which has no result.
+   */
   record Continue(Span span) implements Control {}
 
   /** The point of no return: a later failure does not undo the earlier steps. */

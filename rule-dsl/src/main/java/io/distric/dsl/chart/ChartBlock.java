@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -16,10 +17,15 @@ import org.jspecify.annotations.Nullable;
  * Confined to one thread. Adds the nodes that both forms of workflows have to one block of a chart.
  *
  * @param nodes the whole chart, which all its blocks share
+ * @param points tells the ids of the steps that are a point of no return
  * @param parent see {@link ChartNode#parent}
  * @param within see {@link ChartNode#within}
  */
-record ChartBlock(List<ChartNode> nodes, @Nullable String parent, @Nullable Integer within) {
+record ChartBlock(
+    List<ChartNode> nodes,
+    Predicate<String> points,
+    @Nullable String parent,
+    @Nullable Integer within) {
 
   /** Returns the nodes that lead to the first steps of the block. */
   List<Integer> entry() {
@@ -36,7 +42,7 @@ record ChartBlock(List<ChartNode> nodes, @Nullable String parent, @Nullable Inte
 
   /** Adds a label, and returns the block that begins there. */
   ChartBlock branch(Kind kind, String label, List<Integer> before) {
-    return new ChartBlock(nodes, parent, sign(kind, label, before).getFirst());
+    return new ChartBlock(nodes, points, parent, sign(kind, label, before).getFirst());
   }
 
   /** Returns a block for each list in {@link Step.Switch#inside}. */
@@ -53,14 +59,15 @@ record ChartBlock(List<ChartNode> nodes, @Nullable String parent, @Nullable Inte
 
   /** Adds a step with its undo. {@code body} adds the steps of a loop or a {@code while}. */
   List<Integer> step(Step step, List<Integer> before, BiConsumer<ChartBlock, List<Step>> body) {
-    String words = StepWords.of(step);
+    String words = StepWords.of(step) + (points.test(step.id()) ? "\npoint of no return" : "");
     List<Integer> own =
         add(new ChartNode(Kind.STEP, step.id(), before, parent, within, words, step.optional()));
     if (step instanceof Step.Task task) {
       task.undo().ifPresent(undo -> addUndo(undo, own));
+      StepWords.timeout(task.options()).ifPresent(it -> sign(Kind.DEADLINE, it, own));
     } else if (!(step instanceof Step.Switch)) {
       String id = step instanceof Step.Wait ? Step.Block.id(step.id()) : step.id();
-      step.inside().forEach(steps -> body.accept(new ChartBlock(nodes, id, null), steps));
+      step.inside().forEach(steps -> body.accept(new ChartBlock(nodes, points, id, null), steps));
     }
     return own;
   }

@@ -31,11 +31,11 @@ public record ChartNode(
   public enum Kind {
     STEP,
     IF,
-    /** One of the ways out of an {@code if}, a switch or a wait. */
+    /** One of the ways out of an {@code if}, a switch, a wait or a task. */
     BRANCH,
     /** A time-out after which the workflow goes on. */
     TIMEOUT,
-    /** A time-out that fails its wait. */
+    /** A time-out that fails its wait, or an attempt of its task. */
     DEADLINE,
     /** The label between a task and its undo. */
     UNDO,

@@ -4,10 +4,12 @@ import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.chart.ChartNode.Kind;
 import io.distric.dsl.flow.Flow;
+import io.distric.dsl.flow.LastingEffects;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 
 /**
  * Describes a workflow as it is written, for drawing. The label of a branch is a node too, so that
@@ -31,7 +33,9 @@ public final class FlowChart {
 
   private static List<ChartNode> of(
       Workflow written, List<Step> steps, BiConsumer<ChartBlock, List<Step>> form) {
-    ChartBlock main = new ChartBlock(new ArrayList<>(), null, null);
+    Predicate<String> points =
+        Flow.undoesOnFailure(written) ? new LastingEffects(new Flow(written))::isPoint : _ -> false;
+    ChartBlock main = new ChartBlock(new ArrayList<>(), points, null, null);
     form.accept(main, steps);
     List<Step> handlers = written.onFailure().map(Workflow.OnFailure::steps).orElse(List.of());
     if (!handlers.isEmpty()) {

@@ -15,7 +15,7 @@ final class OrderedChart {
 
   private final ChartBlock block;
 
-  /** The nodes that lead to a {@code continue} of the innermost {@code on timeout}. */
+  /** The nodes that lead to a {@code continue} of the innermost handler. */
   private final List<Integer> continued;
 
   private OrderedChart(ChartBlock block, List<Integer> continued) {
@@ -49,6 +49,7 @@ final class OrderedChart {
       case Control.If choice -> branches(choice, before);
       case Control.Parallel fork -> parallel(fork, before);
       case Control.OnTimeout wait -> timeout(wait, before);
+      case Control.OnRefusal task -> refusal(task, before);
       case Control.Commit _ -> block.sign(Kind.COMMIT, "commit: point of no return", before);
       case Control.Continue _ -> {
         continued.addAll(before);
@@ -83,6 +84,15 @@ final class OrderedChart {
     List<Integer> ends = new ArrayList<>(block.inTime(pause));
     List<Integer> resumed = new ArrayList<>();
     ends.addAll(fill(block.timeout(wait.pause(), pause), wait.steps(), resumed));
+    ends.addAll(resumed);
+    return ends;
+  }
+
+  private List<Integer> refusal(Control.OnRefusal handled, List<Integer> before) {
+    List<Integer> task = named(handled.task(), before);
+    List<Integer> ends = new ArrayList<>(block.sign(Kind.BRANCH, "done", task));
+    List<Integer> resumed = new ArrayList<>();
+    ends.addAll(fill(block.branch(Kind.BRANCH, "refused", task), handled.steps(), resumed));
     ends.addAll(resumed);
     return ends;
   }

@@ -24,7 +24,7 @@ final class StepWords {
 
   static String of(Step step) {
     return switch (step) {
-      case Step.Task task -> task(task.type(), task.params()) + attemptLimit(task.options());
+      case Step.Task task -> task(task.type(), task.params());
       case Step.Switch choice -> "switch on " + print(choice.on());
       case Step.Foreach loop ->
           "for each "
@@ -57,14 +57,13 @@ final class StepWords {
         .collect(Collectors.joining("", type, ""));
   }
 
-  /** A task's time-out has no edge, because it only fails an attempt, like any other error. */
-  private static String attemptLimit(Options options) {
+  /** Describes the time-out that a task sets itself. */
+  static Optional<String> timeout(Options options) {
     return options
         .timeout()
         .map(Times::spell)
         .or(() -> options.find(ComputedTimes.TIMEOUT).map(it -> print(it)))
-        .map(limit -> "\nan attempt times out after " + limit)
-        .orElse("");
+        .map(limit -> "time-out after " + limit + ": the attempt fails");
   }
 
   static String timeout(Step.Wait pause) {

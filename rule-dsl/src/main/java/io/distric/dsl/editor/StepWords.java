@@ -52,7 +52,7 @@ record StepWords(DocumentScanner scan, Consumer<Lexeme> operand) {
     return switch (word) {
       case "steps", "parallel" -> scan.ahead(1).is("{") && !expectsName();
       case "else", "commit", "continue" -> !expectsName();
-      case "timeout" -> scan.ahead(-1).is("on");
+      case "timeout", "refusal" -> scan.ahead(-1).is("on");
       // In the graph form, an 'if' can stand before the body of a loop or a switch.
       case "if" -> block.clause.equals("done") || block.step.equals("carry");
       default -> false;

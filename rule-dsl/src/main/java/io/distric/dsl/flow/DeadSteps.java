@@ -68,8 +68,8 @@ final class DeadSteps {
             step,
             "%s is not true after any outcome of the steps before it"
                 .formatted(ExpressionPrinter.shown(choice.on())),
-            "correct the condition; only an optional step can have failed here, and a time-out"
-                + " needs on timeout { … }");
+            "correct the condition; only an optional step can have failed here. A refusal needs on"
+                + " refusal { … }, and a time-out needs on timeout { … }");
       } else {
         never(
             step,

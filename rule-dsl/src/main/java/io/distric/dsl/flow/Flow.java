@@ -116,6 +116,20 @@ public final class Flow {
             .anyMatch(it -> it.isFailure() && running(step).allows(it));
   }
 
+  /** Returns a step that can run after a task has failed, but not after it has completed. */
+  public Optional<String> branchOnFailure(String task) {
+    FlowStep tried = order.named(task);
+    if (tried == null || steps.isEmpty()) {
+      return Optional.empty();
+    }
+    Outcome completed = subjects.of(tried).getFirst().outcomes.getFirst();
+    return order.steps.stream()
+        .filter(it -> !it.isUnnamed() && !it.onFailure && it.follows(tried))
+        .filter(it -> runsAfterFailure(it.id(), task) && !running(it).allows(completed))
+        .map(FlowStep::id)
+        .findFirst();
+  }
+
   /** Returns whether a failure of a workflow can run its undos. */
   public static boolean undoesOnFailure(Workflow workflow) {
     return workflow.onFailure().filter(Workflow.OnFailure::compensate).isPresent()
@@ -139,6 +153,7 @@ public final class Flow {
                 switch (kind) {
                   case IF -> "if " + ExpressionPrinter.shown(((Step.Switch) step).on());
                   case TIMEOUT -> "on timeout";
+                  case REFUSAL -> "on refusal";
                   case COMMIT -> "commit";
                 })
         .orElse(step.id());

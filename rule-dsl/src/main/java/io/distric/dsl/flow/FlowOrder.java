@@ -6,6 +6,7 @@ import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.expand.ReadPaths;
 import io.distric.dsl.expand.WorkflowConstants;
+import io.distric.dsl.order.Unnamed;
 import io.distric.dsl.task.SchedulingOptions;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -44,6 +45,10 @@ final class FlowOrder {
       return;
     }
     steps.forEach(this::addAwaited);
+    steps.stream()
+        .filter(it -> Unnamed.REFUSAL.marks(it.source))
+        .flatMap(it -> Stream.ofNullable(named(it.source.after().getFirst())))
+        .forEach(it -> it.handlesRefusal = true);
     sort();
     if (sorted.size() < steps.size() || byId.size() < steps.size()) {
       sorted.clear();

@@ -37,6 +37,9 @@ final class FlowStep {
   /** The indexes of all steps that have ended when it starts. */
   final BitSet before = new BitSet();
 
+  /** Whether the step is a task with {@code on refusal}. */
+  boolean handlesRefusal;
+
   /** The index after those of the steps inside it. */
   int end;
 
@@ -67,7 +70,7 @@ final class FlowStep {
     return source instanceof Step.Switch;
   }
 
-  /** Returns whether it stands for an {@code if}, {@code on timeout} or {@code commit}. */
+  /** Returns whether it stands for an {@code if}, a handler or a {@code commit}. */
   boolean isUnnamed() {
     return Unnamed.is(source);
   }

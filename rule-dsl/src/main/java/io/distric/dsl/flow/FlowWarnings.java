@@ -94,7 +94,13 @@ public final class FlowWarnings {
                     schedule.span(),
                     "after a stop or a pause, schedule '%s' runs '%s' only for the last missed time"
                         .formatted(schedule.id(), task.id()),
-                    "add with { missed: \"each\", overlap: \"wait\" }, or missed: \"once\" if one"
-                        + " run is enough"));
+                    "add with { missed: \"each\"%s }, or missed: \"once\" if one run is enough"
+                        .formatted(canOverlap(schedule) ? ", overlap: \"wait\"" : "")));
+  }
+
+  /** The starts of a workflow with {@code once} cannot have the option {@code overlap}. */
+  private boolean canOverlap(Schedule schedule) {
+    return workflows.stream()
+        .noneMatch(it -> it.id().equals(schedule.workflow()) && it.keyOptions().once().isPresent());
   }
 }

@@ -8,6 +8,7 @@ import io.distric.dsl.source.DiagnosticCode;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -17,7 +18,7 @@ import java.util.stream.Stream;
 public final class LastingEffects {
 
   private final Flow flow;
-  private final Surroundings surroundings;
+  private final boolean isCancelledByRule;
 
   /** The steps before {@code on failure}; none without {@code auto_undo}. */
   private final List<FlowStep> main;
@@ -29,20 +30,27 @@ public final class LastingEffects {
     this(flow, new Surroundings(model));
   }
 
+  /** Takes the flow of a workflow whose children are unknown, so that each can have an undo. */
+  public LastingEffects(Flow flow) {
+    this(flow, it -> it instanceof Step.Child || hasUndo(it), false);
+  }
+
   LastingEffects(Flow flow, Surroundings surroundings) {
+    this(
+        flow,
+        it -> surroundings.firstIn(it, LastingEffects::hasUndo).isPresent(),
+        surroundings.isCancelledByRule(flow.workflow));
+  }
+
+  private LastingEffects(Flow flow, Predicate<Step> containsUndo, boolean isCancelledByRule) {
     boolean isAutomatic =
         Flow.undoesOnFailure(flow.workflow)
             && flow.workflow.onFailure().filter(Workflow.OnFailure::compensate).isEmpty();
     this.flow = flow;
-    this.surroundings = surroundings;
+    this.isCancelledByRule = isCancelledByRule;
     this.main = flow.steps.stream().filter(it -> isAutomatic && !it.onFailure).toList();
     this.undoable =
-        main.stream()
-            .filter(
-                it ->
-                    it.isTaskOrStart()
-                        && surroundings.firstIn(it.source, LastingEffects::hasUndo).isPresent())
-            .toList();
+        main.stream().filter(it -> it.isTaskOrStart() && containsUndo.test(it.source)).toList();
   }
 
   /** Says what a step keeps from being undone, and how to change this; empty if nothing. */
@@ -60,8 +68,22 @@ public final class LastingEffects {
     return kept.isEmpty()
         ? Optional.empty()
         : Optional.of(
-            "a later failure or cancellation does not undo %s; to change this, give %s optional: true or an undo, or read_only: true if it only reads"
-                .formatted(String.join(", ", kept), id));
+            "a later failure or cancellation does not undo %s; %s"
+                .formatted(String.join(", ", kept), remedy(id)));
+  }
+
+  /** Returns whether a step keeps another one from being undone. */
+  public boolean isPoint(String id) {
+    FlowStep step = flow.order.named(id);
+    return step != null && !keptBy(step).isEmpty();
+  }
+
+  /** Advises the author of a task that is a point of no return. */
+  public static String remedy(String task) {
+    return ("give '%s' an undo, or write 'commit' behind it if the effects must stay. If it only"
+            + " reads, give it read_only: true. With optional: true, the workflow goes on without"
+            + " it, and nobody is told of its failure")
+        .formatted(task);
   }
 
   /** Warns of each point behind which the author plans an end, without a {@code commit}. */
@@ -82,12 +104,7 @@ public final class LastingEffects {
           .findFirst()
           .ifPresent(
               message ->
-                  slips.add(
-                      DiagnosticCode.END_BEHIND_POINT,
-                      point,
-                      message,
-                      "to let the undos run, give '%s' optional: true or an undo, or read_only: true if it only reads; to keep the effects, write 'commit' behind it"
-                          .formatted(point.id())));
+                  slips.add(DiagnosticCode.END_BEHIND_POINT, point, message, remedy(point.id())));
     }
   }
 
@@ -178,8 +195,7 @@ public final class LastingEffects {
   }
 
   private boolean isPlannedEnd(FlowStep step) {
-    return step.failsWorkflow()
-        || (step.source instanceof Step.Wait && surroundings.isCancelledByRule(flow.workflow));
+    return step.failsWorkflow() || (step.source instanceof Step.Wait && isCancelledByRule);
   }
 
   private static String message(FlowStep point, FlowStep kept, FlowStep end) {

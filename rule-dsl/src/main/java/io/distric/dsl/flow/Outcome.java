@@ -34,7 +34,9 @@ record Outcome(Subject subject, Kind kind, String name, int number) {
     STEPS_ENDED("ends with its steps"),
     CASE("chooses "),
     TIMED_OUT("times out"),
-    /** Only optional steps have this outcome, because no step follows another failure. */
+    /**
+     * Only optional and refused steps have this outcome, because no step follows another failure.
+     */
     FAILED("fails"),
     ENDS_WORKFLOW("ends the workflow"),
     SKIPPED("is skipped"),
@@ -55,6 +57,9 @@ record Outcome(Subject subject, Kind kind, String name, int number) {
 
   /** Returns the rest of a sentence about the subject, such as "times out". */
   String phrase() {
+    if (kind == Kind.FAILED && subject.step != null && subject.step.handlesRefusal) {
+      return "is refused";
+    }
     return kind.phrase + (kind == Kind.SIGNAL ? quoted() : name);
   }
 

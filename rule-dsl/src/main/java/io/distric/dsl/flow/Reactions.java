@@ -76,7 +76,8 @@ final class Reactions {
 
   private void add(Reads.Read each, Reads reads) {
     FlowStep step = each.step();
-    if (step != null && Unnamed.TIMEOUT.marks(step.source) && !outcome.isFailure()) {
+    boolean isHandler = step != null && step.isUnnamed() && !Unnamed.IF.marks(step.source);
+    if (isHandler && !outcome.isFailure()) {
       return;
     }
     if (step != null && each.decides()) {

@@ -117,7 +117,7 @@ final class Subjects {
   private List<Subject> subjects(FlowStep step) {
     Subject own = new Subject(step, List.of(step.id()));
     addOutcomesOfRun(step, own);
-    if (step.source.optional() && canFail(step.source)) {
+    if (step.handlesRefusal || (step.source.optional() && canFail(step.source))) {
       boolean timesOut = step.source instanceof Step.Wait wait && wait.timesOut();
       add(own, timesOut ? Kind.TIMED_OUT : Kind.FAILED, "");
     }

@@ -8,8 +8,9 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * Removes {@code continue} from a block {@code on timeout}. If steps follow a choice that contains
- * one, they move into the only branch that reaches them. Any other {@code continue} stays.
+ * Removes {@code continue} from a block {@code on timeout} or {@code on refusal}. If steps follow a
+ * choice that contains one, they move into the only branch that reaches them. Any other {@code
+ * continue} stays.
  */
 final class Continues {
 

@@ -39,7 +39,7 @@ public final class GraphForm {
     return new GraphForm().graph(written);
   }
 
-  /** Returns the position of each {@code continue} that cannot end a block {@code on timeout}. */
+  /** Returns the position of each {@code continue} that cannot end its block. */
   public static List<Span> misplacedContinues(Workflow written) {
     GraphForm form = new GraphForm();
     var _ = form.graph(written);
@@ -86,7 +86,12 @@ public final class GraphForm {
       case Control.If choice -> append(choice(choice, 0, after), graph);
       case Control.OnTimeout handled -> {
         graph.add(StepCopies.ofWait(handled.pause(), after, this::chain, true));
-        yield append(handler(handled), graph);
+        String wait = handled.pause().id();
+        yield append(handler(Unnamed.TIMEOUT, wait, handled.steps(), handled.span()), graph);
+      }
+      case Control.OnRefusal(var task, var steps, var span) -> {
+        graph.add(StepCopies.of(task, after, this::chain));
+        yield append(handler(Unnamed.REFUSAL, task.id(), steps, span), graph);
       }
       case Control.Commit(Span span) -> append(commit(after, span), graph);
       case Control.Continue(Span span) -> {
@@ -118,18 +123,17 @@ public final class GraphForm {
     return new Step.Switch(id, branch.condition(), cases, otherwise, after, branch.span());
   }
 
-  private Step handler(Control.OnTimeout handled) {
-    String wait = handled.pause().id();
-    Span span = handled.span();
+  /** Returns the switch that runs some steps if a wait or task has failed. */
+  private Step handler(Unnamed kind, String owner, List<Step> steps, Span span) {
     Expr status =
-        new Expr.Path(List.of(new Expr.Segment.Name(wait), new Expr.Segment.Name("status")), span);
+        new Expr.Path(List.of(new Expr.Segment.Name(owner), new Expr.Segment.Name("status")), span);
     Expr failed = new Expr.Literal(new Value.Text("failed"), span);
     return new Step.Switch(
-        unique("on timeout of " + wait),
+        unique((kind == Unnamed.TIMEOUT ? "on timeout of " : "on refusal of ") + owner),
         new Expr.Binary(Expr.BinaryOperator.EQUAL, status, failed, span),
-        Unnamed.TIMEOUT.cases(chain(Continues.removed(handled.steps()))),
+        kind.cases(chain(Continues.removed(steps))),
         List.of(),
-        List.of(wait),
+        List.of(owner),
         span);
   }
 

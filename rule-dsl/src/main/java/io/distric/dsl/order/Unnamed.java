@@ -19,6 +19,8 @@ public enum Unnamed {
   IF,
   /** A block {@code on timeout}. The switch follows only its wait. */
   TIMEOUT,
+  /** A block {@code on refusal}. The switch follows only its task. */
+  REFUSAL,
   /** A {@code commit}. The switch has no steps. */
   COMMIT;
 

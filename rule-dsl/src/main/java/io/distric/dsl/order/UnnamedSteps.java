@@ -16,8 +16,8 @@ import java.util.stream.Stream;
  * The {@link Unnamed} steps of a workflow. Immutable.
  *
  * <p>Their ids change with their text, so named steps identify them in another version. These
- * <i>anchors</i> are the steps inside an {@code if}, the wait of an {@code on timeout}, and the
- * steps before a {@code commit}.
+ * <i>anchors</i> are the steps inside an {@code if}, the wait or task of a handler, and the steps
+ * before a {@code commit}.
  */
 public final class UnnamedSteps {
 
@@ -51,10 +51,10 @@ public final class UnnamedSteps {
     return switch (kind) {
       case IF -> new Part(kind, step, first, names.size());
       case COMMIT -> new Part(kind, step, 0, first);
-      case TIMEOUT -> {
+      case TIMEOUT, REFUSAL -> {
         handlers.put(step.after().getFirst(), step);
-        int wait = names.lastIndexOf(step.after().getFirst());
-        yield new Part(kind, step, wait, wait + 1);
+        int owner = names.lastIndexOf(step.after().getFirst());
+        yield new Part(kind, step, owner, owner + 1);
       }
     };
   }
@@ -64,9 +64,11 @@ public final class UnnamedSteps {
     return Optional.ofNullable(parts.get(id));
   }
 
-  /** Returns the switch with the block {@code on timeout} of a wait. */
-  public Optional<Step> handler(String wait) {
-    return Optional.ofNullable(handlers.get(wait));
+  /**
+   * Returns the switch with the {@code on timeout} of a wait, or the {@code on refusal} of a task.
+   */
+  public Optional<Step> handler(String owner) {
+    return Optional.ofNullable(handlers.get(owner));
   }
 
   /** An unnamed step. */
@@ -89,8 +91,10 @@ public final class UnnamedSteps {
       return kind;
     }
 
-    /** Returns the id of the wait of an {@code on timeout}. */
-    public String waitId() {
+    /**
+     * Returns the id of the wait of an {@code on timeout}, or the task of an {@code on refusal}.
+     */
+    public String ownerId() {
       return names.get(from);
     }
 

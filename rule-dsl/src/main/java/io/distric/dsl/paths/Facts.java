@@ -1,5 +1,6 @@
 package io.distric.dsl.paths;
 
+import io.distric.dsl.ast.Control;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Expr.Segment;
 import io.distric.dsl.ast.Schema;
@@ -97,6 +98,12 @@ final class Facts {
     return field(path).equals(WorkflowConstants.EFFECT_STANDS)
         ? choices.none()
         : hidden.getOrDefault(path.head(), choices.none());
+  }
+
+  boolean handlesRefusal(Step.Task task) {
+    return workflow.allSteps().stream()
+        .anyMatch(
+            it -> it instanceof Control.OnRefusal block && block.task().id().equals(task.id()));
   }
 
   Optional<Ending> step(String id) {

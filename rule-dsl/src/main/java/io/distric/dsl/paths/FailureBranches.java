@@ -67,13 +67,17 @@ final class FailureBranches {
       return;
     }
     informed.put(task.id(), facts.choices.all());
+    String remedy =
+        task.optional()
+            ? "remove 'optional' and this test, and move the steps for a refusal to the task: task"
+                + " %s: … on refusal { … continue }; each other failure then fails the workflow"
+            : "first test %s.effect_stands, and leave the case to an operator if it is true";
     faults.add(
         fault(
             path,
-            ("first stop if that is possible: if %1$s.status == \"failed\" and %1$s.effect_stands {"
-                    + " fail unsure: \"unclear\" }. If the task only reads, give it"
-                    + " read_only: true; if its effect does not matter, strict_effects: false")
-                .formatted(task.id())));
+            remedy.formatted(task.id())
+                + ". If the task only reads, give it read_only: true; if its effect does not"
+                + " matter, strict_effects: false"));
   }
 
   /** Checks the optional tasks of the graph form that ask for it with {@code strict_effects}. */

@@ -219,6 +219,11 @@ record MissingValues(Facts facts, Conditions conditions, List<Fault> faults) {
       return step + (Facts.field(gap.path).equals("error") ? "completes" : "ends without a signal");
     }
     if (gap.runs.overlaps(ending.failed())) {
+      if (ending.step() instanceof Step.Task task
+          && !gap.runs.overlaps(ending.doubtful())
+          && facts.handlesRefusal(task)) {
+        return step + "is refused";
+      }
       return step
           + (ending.step() instanceof Step.Wait wait && wait.timesOut()
               ? "times out"

@@ -77,6 +77,12 @@ public final class PathErrors {
   }
 
   private void checkBlock(Step step) {
+    if (step instanceof Control.OnRefusal(var task, _, var span) && task.optional()) {
+      bad(
+          span,
+          "'%s' has both 'optional' and 'on refusal'".formatted(task.id()),
+          "remove 'optional'; to go on after a refusal, end the block with 'continue'");
+    }
     if (!(step instanceof Control.OnTimeout(var wait, _, var span))) {
       return;
     }
@@ -101,8 +107,8 @@ public final class PathErrors {
   private void reportContinue(Span span) {
     bad(
         span,
-        "'continue' can only end a path through 'on timeout', outside of loops, 'parallel' and"
-            + " 'while'",
+        "'continue' can only end a path through 'on timeout' or 'on refusal', outside of the loops,"
+            + " 'parallel' and 'while' in it",
         "write it as the last step of its path; to leave out steps, put them into an 'if' or"
             + " 'else'");
   }

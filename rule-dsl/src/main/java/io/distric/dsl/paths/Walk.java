@@ -29,7 +29,7 @@ final class Walk {
   private final MissingValues values;
   private final FailureBranches failures;
 
-  /** The runs that have left the innermost {@code on timeout} with {@code continue}. */
+  /** The runs that have left the innermost handler with {@code continue}. */
   private Runs continued;
 
   /** The ids of the steps that run one at a time, and have nothing optional around them. */
@@ -127,6 +127,7 @@ final class Walk {
           block.branches().stream().map(it -> step(it, reaching)).reduce(reaching, Runs::and);
       case Control.If choice -> branches(choice.branches(), choice.otherwise(), reaching);
       case Control.OnTimeout block -> onTimeout(block, reaching);
+      case Control.OnRefusal block -> onRefusal(block, reaching);
       case Control.Commit _ -> reaching;
       case Control.Continue _ -> {
         continued = continued.or(reaching);
@@ -284,6 +285,33 @@ final class Walk {
                   .formatted(block.pause().signal().orElse(""))));
     }
     leaving = leaving.or(continued).or(ending.completed());
+    continued = outer;
+    return leaving;
+  }
+
+  /** The refused runs have no effect. Each other failure of the task ends its run. */
+  private Runs onRefusal(Control.OnRefusal block, Runs reaching) {
+    Step.Task task = block.task();
+    Runs answered = work(task, reaching);
+    Runs completed = answered.some();
+    Runs refused = answered.without(completed);
+    Ending stopped = Ending.of(task, reaching, answered);
+    Runs failed = stopped.failed().or(refused);
+    facts.add(
+        new Ending(task, reaching, completed, failed, completed, stopped.doubtful(), Map.of()));
+    Runs outer = continued;
+    continued = facts.choices.none();
+    if (!steps(block.steps(), refused).isEmpty()) {
+      faults.add(
+          new Fault(
+              DiagnosticCode.BAD_BLOCK,
+              block.span(),
+              "a path through 'on refusal' of '%s' goes on as if the task had completed"
+                  .formatted(task.id()),
+              "end each path with 'finish' or 'fail'; to go on behind the task without its result,"
+                  + " write 'continue'"));
+    }
+    Runs leaving = completed.or(continued);
     continued = outer;
     return leaving;
   }

@@ -141,6 +141,11 @@ record WorkflowPrinter(OptionsPrinter options, Workflow workflow) {
               .putAll(step(timed.pause()))
               .put("on_timeout", steps(timed.steps()))
               .done();
+      case Control.OnRefusal handled ->
+          new MapBuilder()
+              .putAll(step(handled.task()))
+              .put("on_refusal", steps(handled.steps()))
+              .done();
       case Control.Continue _ -> MapBuilder.single("continue", Value.Bool.TRUE);
       case Control.Commit _ -> MapBuilder.single("commit", Value.Bool.TRUE);
     };

@@ -150,6 +150,11 @@ record WorkflowText(LanguageLines lines, Workflow workflow) {
         String below = place + "/on_timeout";
         lines.furtherBody(below, "on timeout", () -> steps(timed.steps(), below + "/"));
       }
+      case Control.OnRefusal handled -> {
+        step(handled.task(), place);
+        String below = place + "/on_refusal";
+        lines.furtherBody(below, "on refusal", () -> steps(handled.steps(), below + "/"));
+      }
       case Control.Continue _ -> lines.line("continue");
       case Control.Commit _ -> lines.line("commit");
     }

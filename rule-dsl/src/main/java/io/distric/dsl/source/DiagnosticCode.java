@@ -163,7 +163,7 @@ public enum DiagnosticCode {
   DEFAULT_TOO_LATE("R453", "a duration in the defaults of a workflow reads a step"),
   BAD_CARRY("R472", "a carried value has a reserved name, or no first value"),
   RESULT_CAN_BE_MISSING("R480", "a step that is read may have no result"),
-  BAD_BLOCK("R481", "on timeout, continue or commit is incomplete or misplaced"),
+  BAD_BLOCK("R481", "on timeout, on refusal, continue or commit is incomplete or misplaced"),
   EFFECT_UNTESTED("R482", "a branch on a failure does not test effect_stands"),
   UNDOS_UNDECIDED("R483", "a workflow with carry or while does not choose auto_undo"),
   MESSAGE_UNCHECKED("R484", "a rule passes unchecked messages to a workflow with steps"),
@@ -271,6 +271,7 @@ public enum DiagnosticCode {
   ROW_FROM_ITSELF("R870", "a workflow writes a live row that is computed from the same row"),
   LATE_ANSWER("R880", "an answer can reach the next instance with its key"),
   END_BEHIND_POINT("R881", "a fail or cancellation comes behind a point of no return"),
+  REFUSAL_SUGGESTED("R882", "the failure of an optional task decides a branch"),
   RAW_VALUE_IN_BODY("R885", "a value in a body of JSON or XML text is not escaped"),
   BODY_FORMAT("R886", "a body does not fit its format");
 

@@ -4,6 +4,7 @@ import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Test;
 import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.check.WorkflowCalls;
+import io.distric.dsl.flow.LastingEffects;
 import io.distric.dsl.match.MalformedMessage;
 import io.distric.dsl.source.Span;
 import io.distric.dsl.testing.WorkflowTrials.Refusal;
@@ -134,8 +135,8 @@ record PlayedStory(TestScript script, TestExpressions expressions, WorkflowTrial
         .flatMap(error -> LASTING.matcher(error.sentence()).results())
         .map(
             it ->
-                "'%s' is a point of no return of workflow '%s'; to let the earlier undos run, give it optional: true or an undo, or read_only: true if it only reads"
-                    .formatted(it.group(2), it.group(1)))
+                "'%s' is a point of no return of workflow '%s'; %s"
+                    .formatted(it.group(2), it.group(1), LastingEffects.remedy(it.group(2))))
         .distinct()
         .limit(SHOWN_MAX)
         .toList();

@@ -34,6 +34,11 @@ final class ControlTest {
         // From top to bottom.
         steps {
           task quote: shop.quote
+          task refusal: shop.ask undo { task back: shop.back } on refusal {
+            // The second shop.
+            task other: shop.ask { why: refusal.error.code }
+            continue
+          }
           if input.amount > 5000 {
             // A person decides.
             wait review: approval("reviewed") with { timeout: 1d } on timeout {
@@ -89,7 +94,7 @@ final class ControlTest {
     // then
     Workflow order = model.workflows().getFirst();
     assertEquals(
-        List.of("Task", "If", "Parallel", "Commit", "Repeat", "Switch"),
+        List.of("Task", "OnRefusal", "If", "Parallel", "Commit", "Repeat", "Switch"),
         order.body().stream().map(it -> it.getClass().getSimpleName()).toList());
     assertTrue(order.allSteps().stream().allMatch(it -> it.condition().isEmpty()));
     assertEquals(Optional.of(Duration.ofDays(30)), order.keyOptions().once());
@@ -155,6 +160,12 @@ final class ControlTest {
           steps { if x {} else {} else if y {} }              | would never run
           steps { wait a: 1s on timout { continue } }         | expected 'timeout'
           steps { task a: t on timeout { continue } }         | at the end of a wait
+          steps { wait a: 1s on refusal { continue } }        | at the end of a task
+          steps { workflow a: w on refusal { continue } }     | cannot have 'on refusal'
+          steps { task a: t undo { task b: t on refusal { continue } } } | an undo cannot have
+          steps { task a: t on refusal { continue } undo { task b: t } } | a task has this order
+          steps { task a: t on failure { compensate } }       | must follow the block
+          task a: t on refusal { continue }                   | only a task inside the block
           steps { paralel { task a: t } }                     | did you mean
           steps { if x = 1 { task a: t } }                    | not a comparison operator
           steps { if x AND y { task a: t } }                  | not an operator
@@ -185,6 +196,8 @@ final class ControlTest {
           steps: [{commit: false}]                  | can only be true
           steps: [commit]                           | {commit: true}
           steps: [], once: 1d                       | needs the key 'key'
+          tasks: [{id: a, task: t, on_refusal: []}] | has no key 'on_refusal'
+          steps: [{id: a, task: t, undo: {id: b, task: t, on_refusal: []}}] | has no key 'on_refusal'
           tasks: [{id: a, wait: {for: 1s}, on_timeout: []}] | has no key 'on_timeout'
           """)
   void shouldExplainAMistakeInYaml(String keys, String expected) {

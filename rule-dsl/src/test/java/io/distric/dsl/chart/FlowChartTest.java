@@ -194,13 +194,47 @@ final class FlowChartTest {
   }
 
   @Test
-  void shouldNameTheTimeoutOfATask() {
+  void shouldShowTheTimeoutOfATask() {
+    String chart = "[] a\n[a] time-out after %s: the attempt fails\n[a] end\n";
+    assertEquals(chart.formatted("10s"), chart("task a: core.noop with { timeout: 10s }"));
     assertEquals(
-        "core.noop\nan attempt times out after 10s",
-        nodes("task a: core.noop with { timeout: 10s }").getFirst().detail());
+        chart.formatted("input.limit"),
+        chart("steps { task a: core.noop with { timeout: input.limit } }"));
+  }
+
+  @Test
+  void shouldLeadARefusalThroughItsBlock() {
     assertEquals(
-        "core.noop\nan attempt times out after input.limit",
-        nodes("task a: core.noop with { timeout: input.limit }").getFirst().detail());
+        """
+        [] first
+        [first] done
+        [first] refused
+        [refused] second
+        [done, second] ship
+        """,
+        chart("steps { task first: x.y on refusal { task second: x.y continue } task ship: x.y }"));
+  }
+
+  @Test
+  void shouldMarkOnlyTheTasksThatKeepAnEarlierEffect() {
+    String steps =
+        """
+        steps {
+          task greet: x.y
+          task charge: x.y undo { task refund: x.z }
+          task look: x.y with { read_only: true }
+          task mail: x.y with { optional: true }
+          task ship: x.y
+        }
+        """;
+
+    List<String> points =
+        nodes(steps).stream()
+            .filter(it -> String.valueOf(it.detail()).endsWith("\npoint of no return"))
+            .map(ChartNode::label)
+            .toList();
+
+    assertEquals(List.of("ship"), points);
   }
 
   private static List<ChartNode> nodes(String body) {

@@ -61,6 +61,7 @@ final class KeywordsTest {
     // Words with a meaning only in tests, options and wait steps, and units.
     known.addAll(Set.of("completed", "failed", "compensated", "cancelled", "open", "started"));
     known.addAll(Set.of("exponential", "fixed", "prefer", "require", "secret", "signal", "mvel"));
+    known.add("refusal");
     known.addAll(Set.of("ns", "us", "ms", "Ki", "Mi", "Gi"));
 
     // then

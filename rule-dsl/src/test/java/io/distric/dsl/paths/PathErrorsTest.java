@@ -63,6 +63,10 @@ final class PathErrorsTest {
           R412 | task a: x.y task b: x.y undo { task c: x.y { v: %s.result.id } } | b | a
           R412 | task b: x.y undo { task c: x.y { v: %s } } task a: x.y | a.result.id | b.result.id ?? input.n
           R480 | task a: x.y task b: x.y } on failure { if b.status == "%s" { USE } | cancelled | completed
+          R480 | task a: x.y on refusal { %s } USE | continue | STOP
+          R480 | task a: x.y on refusal { task u: x.y { v: a.%s.code } STOP } | result | error
+          R480 | task a: x.y on refusal { task b: x.y continue } task u: x.y { v: a.result.v %s } | '' | ?? b.result.v
+          R480 | task a: x.y on refusal { continue } %s | USE | if a.status == "completed" { USE } else { task b: x.y { v: a.error.code } }
           R405 | %s | USE task a: x.y | task a: x.y USE
           R405 | %s { task a: x.y USE } | parallel | steps
           """)
@@ -82,6 +86,12 @@ final class PathErrorsTest {
           R481 | WAIT on timeout { if input.n > 1 { continue } %s } | '' | STOP
           R481 | %s on timeout { STOP } | wait w: signal("x") | WAIT
           R481 | foreach l: x in input.xs { if x > 1 { %s } task t: x.y } | continue | STOP
+          R481 | task a: x.y on refusal { task t: x.y %s } | '' | continue
+          R481 | task a: x.y on refusal { if input.n > 1 { continue } %s } | '' | STOP
+          R481 | task a: x.y on refusal { %s } | '' | continue
+          R481 | %s on refusal { continue } | TRY | task a: x.y
+          R481 | task a: x.y on refusal { foreach l: x in input.xs { task t: x.y %s } STOP } | continue | ''
+          R482 | %s | TRY if a.status == "failed" { task b: x.y } | task a: x.y on refusal { task b: x.y continue }
           R481 | UNDOABLE %s | } on failure { commit | commit
           R482 | TRY if a.status == "failed" %s { task b: x.y } | '' | and not a.effect_stands
           R482 | TRY if a.status == "failed" { %s task b: x.y } | '' | if a.effect_stands { STOP }

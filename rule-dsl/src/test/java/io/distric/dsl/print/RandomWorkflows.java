@@ -50,11 +50,12 @@ record RandomWorkflows(
   }
 
   private Step control(int depth) {
-    return switch (random.nextInt(depth == 0 ? 2 : 7)) {
+    return switch (random.nextInt(depth == 0 ? 2 : 8)) {
       case 0 -> new Control.Commit(Span.NONE);
       case 1 -> new Control.Continue(Span.NONE);
       case 2 -> new Control.Sequence(steps(depth - 1), Span.NONE);
       case 3 -> new Control.Parallel(steps(depth - 1), Span.NONE);
+      case 5 -> new Control.OnRefusal(task("refusal", List.of()), steps(depth - 1), Span.NONE);
       case 4 -> new Control.OnTimeout(pause("timeout", List.of()), steps(depth - 1), Span.NONE);
       default ->
           new Control.If(
@@ -212,7 +213,7 @@ record RandomWorkflows(
         .toList();
   }
 
-  private Step task(String id, List<String> after) {
+  private Step.Task task(String id, List<String> after) {
     return new Step.Task(
         id,
         "core.noop",

@@ -723,6 +723,9 @@ public enum EngineFeature {
   /** A {@code foreach} can have {@code keep_going}. */
   KEEP_GOING(12),
 
+  /** Tasks in {@code steps} can have a block {@code on refusal}. */
+  REFUSAL_BLOCKS(12),
+
   /** Retries and effects follow from how far the request of a failed attempt got. */
   REPORTED_DELIVERY(12),
 

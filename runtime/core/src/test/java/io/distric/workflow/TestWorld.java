@@ -58,6 +58,9 @@ public final class TestWorld {
   /** Error codes of requests that fail. With {@code timeout}, they have their effect. */
   public final Map<String, String> failing = new HashMap<>();
 
+  /** The same for single attempts. Each code is used once. */
+  public final Map<String, ArrayDeque<String>> failingInTurn = new HashMap<>();
+
   /** Answers to requests whose keys the server ignores. */
   public final Map<String, String> reads = new HashMap<>();
 
@@ -192,7 +195,8 @@ public final class TestWorld {
     requests.add(request);
     attempts.add(task.task() + " " + task.attempt());
     keys.put(request, task.idempotencyKey());
-    String code = failing.get(request);
+    ArrayDeque<String> codes = failingInTurn.get(request);
+    String code = codes == null || codes.isEmpty() ? failing.get(request) : codes.remove();
     if (!reads.containsKey(request)
         && !answers.containsKey(task.idempotencyKey())
         && (code == null || code.equals("timeout"))) {

@@ -115,11 +115,19 @@ public final class Hovers {
         switch (word.text()) {
           case "if", "else" -> Clause.BRANCH;
           case "steps" -> context.subject().equals("workflow") ? Clause.STEPS : Clause.SEQUENCE;
-          case "on" -> isBefore(document, word, "timeout") ? Clause.ON_TIMEOUT : Clause.ON_FAILURE;
+          case "on" -> handler(document, word);
+          case "refusal" -> Clause.ON_REFUSAL;
           case "timeout" -> Clause.ON_TIMEOUT;
           default -> null;
         };
     return Optional.ofNullable(clause).map(Clause::help);
+  }
+
+  private static Clause handler(Document document, Lexeme on) {
+    if (isBefore(document, on, "refusal")) {
+      return Clause.ON_REFUSAL;
+    }
+    return isBefore(document, on, "timeout") ? Clause.ON_TIMEOUT : Clause.ON_FAILURE;
   }
 
   private static Optional<String> setting(Document document, Lexeme word) {

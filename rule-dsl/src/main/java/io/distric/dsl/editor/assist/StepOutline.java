@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A step of a workflow as it is written, possibly with errors. The clauses {@code on failure},
- * {@code on timeout}, {@code else}, {@code carry} and {@code reply} count as steps, and so does an
- * undo task.
+ * {@code on timeout}, {@code on refusal}, {@code else}, {@code carry} and {@code reply} count as
+ * steps, and so does an undo task.
  *
  * @param outer the step that contains this one; null on the top level
  * @param isOrdered whether its workflow has the block {@code steps}
@@ -49,6 +49,17 @@ record StepOutline(Phrase phrase, @Nullable StepOutline outer, boolean isOrdered
 
   boolean isOnFailure() {
     return is("on") && outer == null;
+  }
+
+  /** The word that follows {@code on}, which depends on the step before it. */
+  String handlerWord() {
+    if (outer == null) {
+      return "failure";
+    }
+    boolean followsTask =
+        outer.inner().filter(it -> it.start() < start()).reduce((_, last) -> last).stream()
+            .anyMatch(it -> it.is("task"));
+    return followsTask ? "refusal" : "timeout";
   }
 
   String name() {

@@ -61,7 +61,7 @@ final class WorkflowProposals {
         values.inMap(clause.braces(), Shape.UNKNOWN);
       }
       case "labels", "configuration", "input" -> values.inMap(clause.braces(), Shape.UNKNOWN);
-      case "on" -> proposals.missing(clause, step.isOnFailure() ? "failure" : "timeout");
+      case "on" -> proposals.missing(clause, step.handlerWord());
       case "if", "else" -> inBranch(step);
       case "steps", "parallel" -> {}
       case "key" -> {
@@ -125,6 +125,8 @@ final class WorkflowProposals {
     }
     if (!last.signals().isEmpty()) {
       proposals.clause(Clause.ON_TIMEOUT, 1);
+    } else if (last.is("task")) {
+      proposals.clause(Clause.ON_REFUSAL, 1);
     }
   }
 

@@ -59,7 +59,7 @@ public final class StepDepth {
 
   /** Counts the levels on the ways to each {@code continue} that leaves a step. */
   private static int levelsAroundContinue(Step step) {
-    if (step instanceof Control.OnTimeout) {
+    if (step instanceof Control.OnTimeout || step instanceof Control.OnRefusal) {
       return 0;
     }
     List<Step> inner = step.inside().stream().flatMap(List::stream).toList();

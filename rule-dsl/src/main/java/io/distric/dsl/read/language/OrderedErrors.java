@@ -27,6 +27,20 @@ final class OrderedErrors {
   static final Set<String> STEPS =
       Keys.joined(Clause.keywords(Clause.Parent.STEPS), Clause.keywords(Clause.Parent.ORDERED));
 
+  /** Says where the blocks that begin with {@code on} belong. */
+  static final String HANDLERS =
+      "write on timeout { … } at the end of a wait, or on refusal { … } at the end of a task";
+
+  private static final Sentence REFUSED_UNDO =
+      sentence(
+          "an undo cannot have 'on refusal': if it is refused, the instance is a dead letter",
+          "to handle a refusal of the task itself, write the block behind undo { … }");
+
+  private static final Sentence REFUSAL_IN_GRAPH =
+      sentence(
+          "only a task inside the block 'steps' can have 'on refusal'",
+          "write steps { task … on refusal { … } }");
+
   private static final Sentence AFTER =
       sentence(
           "a workflow with 'steps' has no 'after': its steps run in written order",
@@ -55,8 +69,14 @@ final class OrderedErrors {
     if (!isOrdered(rule)) {
       return isIfWithBlock(parser, found) ? Optional.of(IF_IN_GRAPH) : inGraph(found, expected);
     }
-    if (rule instanceof DistricParser.OnTimeoutContext && found.getType() == DistricLexer.FAILURE) {
+    boolean isHandler =
+        rule instanceof DistricParser.OnTimeoutContext
+            || rule instanceof DistricParser.OnRefusalContext;
+    if (isHandler && found.getType() == DistricLexer.FAILURE) {
       return Optional.of(EARLY_FAILURE);
+    }
+    if (rule instanceof DistricParser.UndoContext && found.getType() == DistricLexer.ON) {
+      return Optional.of(REFUSED_UNDO);
     }
     if (expected.contains(DistricLexer.NAME)) {
       return Optional.empty();
@@ -107,6 +127,9 @@ final class OrderedErrors {
 
   private static Optional<Sentence> inGraph(Token found, IntervalSet expected) {
     boolean followsOn = expected.size() == 1 && expected.contains(DistricLexer.FAILURE);
+    if (followsOn && found.getText().equals("refusal")) {
+      return Optional.of(REFUSAL_IN_GRAPH);
+    }
     return followsOn && found.getText().equals("timeout")
         ? Optional.of(
             sentence(
@@ -159,7 +182,8 @@ final class OrderedErrors {
 
   private static String hint(String word) {
     return switch (word) {
-      case "on", "on_timeout" -> "write on timeout { … } at the end of a wait";
+      case "on", "on_timeout", "on_refusal" -> HANDLERS;
+      case "undo" -> "a task has this order: with { … } undo { … } on refusal { … }";
       case "else", "elif", "elsif", "elseif" -> "write if a { … } else if b { … } else { … }";
       case "with", "while" -> "a wait has this order: with { … } while { … } on timeout { … }";
       case "compensate" -> "write it directly in on failure { … }";

@@ -73,7 +73,7 @@ record StepBuilder(ClauseParts parts, ClauseComments comments, boolean isOrdered
     // One error is reported for each step.
     parts.errors().beginPart();
     return switch (tree.start().getType()) {
-      case DistricLexer.TASK -> task(tree);
+      case DistricLexer.TASK -> withRefusal(task(tree), tree, place + "/on_refusal");
       case DistricLexer.WORKFLOW -> child(tree);
       case DistricLexer.SWITCH -> choice(tree, place);
       case DistricLexer.FOREACH -> foreach(tree, place);
@@ -134,22 +134,35 @@ record StepBuilder(ClauseParts parts, ClauseComments comments, boolean isOrdered
       return pause;
     }
     comments.clause(place, part);
-    Token word = part.NAME().getSymbol();
-    if (!word.getText().equals("timeout")) {
+    expect("timeout", part.NAME().getSymbol());
+    return new Control.OnTimeout(pause, block(new StepTree(part), place + "/"), parts.span(part));
+  }
+
+  private Step withRefusal(Step.Task task, StepTree tree, String place) {
+    var part = tree.rule().getRuleContext(DistricParser.OnRefusalContext.class, 0);
+    if (part == null) {
+      return task;
+    }
+    comments.clause(place, part);
+    expect("refusal", part.NAME().getSymbol());
+    return new Control.OnRefusal(task, block(new StepTree(part), place + "/"), parts.span(part));
+  }
+
+  private void expect(String name, Token word) {
+    if (!word.getText().equals(name)) {
       parts.report(
           DiagnosticCode.CLAUSE_SYNTAX,
           word,
-          "expected 'timeout', but found '" + word.getText() + "'",
-          "write on timeout { … }");
+          "expected '" + name + "', but found '" + word.getText() + "'",
+          OrderedErrors.HANDLERS);
     }
-    return new Control.OnTimeout(pause, block(new StepTree(part), place + "/"), parts.span(part));
   }
 
   private String id(DistricParser.IdContext tree) {
     return parts.id(tree, "a step");
   }
 
-  private Step task(StepTree tree) {
+  private Step.Task task(StepTree tree) {
     StepParts more = StepParts.of(tree, "a task", "with, undo", parts);
     return new Step.Task(
         id(tree.id(0)),
@@ -172,6 +185,14 @@ record StepBuilder(ClauseParts parts, ClauseComments comments, boolean isOrdered
 
   private Step child(StepTree tree) {
     StepParts more = StepParts.of(tree, "a step with workflow", "with", parts);
+    var handler = tree.rule().getRuleContext(DistricParser.OnRefusalContext.class, 0);
+    if (handler != null) {
+      parts.report(
+          DiagnosticCode.CLAUSE_SYNTAX,
+          handler.getStart(),
+          "a step with workflow cannot have 'on " + handler.NAME().getText() + "'",
+          OrderedErrors.HANDLERS + ", inside that workflow");
+    }
     String id = id(tree.id(0));
     String workflow = parts.name(tree.qualified());
     List<Expr.Entry> params = parts.entries(tree.map());

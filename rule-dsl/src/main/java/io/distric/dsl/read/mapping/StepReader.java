@@ -62,6 +62,8 @@ record StepReader(
   private static final Set<String> IF = Keys.joined(BRANCH, Keys.of("else_if", "else"));
   private static final String ON_TIMEOUT = "on_timeout";
   private static final Set<String> ORDERED_WAIT = Keys.joined(WAIT, Keys.of(ON_TIMEOUT));
+  private static final String ON_REFUSAL = "on_refusal";
+  private static final Set<String> ORDERED_TASK = Keys.joined(TASK, Keys.of(ON_REFUSAL));
 
   /** Creates a reader of the graph form. */
   StepReader(
@@ -118,7 +120,7 @@ record StepReader(
       return Optional.empty();
     }
     return switch (kind.get()) {
-      case "task" -> of(node, "a task", TASK).map(this::task);
+      case "task" -> of(node, "a task", isOrdered ? ORDERED_TASK : TASK).map(this::withRefusal);
       case "switch" -> of(node, "a task with switch", SWITCH).map(this::choice);
       case "foreach" -> of(node, "a task with foreach", FOREACH).map(this::foreach);
       case "repeat" -> of(node, "a task with repeat", REPEAT).map(this::repeat);
@@ -200,7 +202,15 @@ record StepReader(
         .orElse(pause);
   }
 
-  private Step task(CheckedMap section) {
+  private Step withRefusal(CheckedMap section) {
+    Step.Task task = task(section);
+    return section
+        .get(ON_REFUSAL)
+        .<Step>map(it -> new Control.OnRefusal(task, steps(section, ON_REFUSAL), it.span()))
+        .orElse(task);
+  }
+
+  private Step.Task task(CheckedMap section) {
     String id = id(section);
     return new Step.Task(
         id,

@@ -28,7 +28,7 @@ final class OrderedStepsTest {
           switch a: 1 { case 1 { task b: x.y } }
           if not b.result.ok {
             wait c: signal("go") with { timeout: 1h } on timeout {
-              task d: x.y
+              task d: x.y on refusal { continue }
               continue
             }
           } else if b.result.late {
@@ -89,7 +89,11 @@ final class OrderedStepsTest {
           """
           |                                                   ; steps task  ; if commit
           steps { task a: t } |                               ; on output   ; task steps
-          steps { task a: t | }                               ; if undo     ; after continue on else
+          steps { task a: t | }                               ; if undo on  ; after continue else
+          steps { task a: t on | }                            ; refusal     ; timeout
+          steps { wait a: signal("s") on | }                  ; timeout     ; refusal
+          steps { task a: t on refusal { | } }                ; continue    ; compensate
+          steps { task a: t on refusal { task b: t { v: | } } task c: t } ; a ; b c
           steps { if true {} else {} | }                      ; if task     ; else
           steps { wait a: signal("s") on timeout { | } }      ; finish      ; compensate
           steps { task a: t } on failure { task b: t | }      ; parallel    ; after finish commit
@@ -118,7 +122,9 @@ final class OrderedStepsTest {
     "if not, first block",
     "b.result.ok, task `b`",
     "on timeout, does not arrive",
-    "continue, without the signal",
+    "on refusal, says no",
+    "refusal {, says no",
+    "continue, behind the wait",
     "commit, no return",
     "parallel {, at once",
     "parallel:, Maximum number",

@@ -16,7 +16,8 @@ public final class TaskException extends RuntimeException {
   private final String details;
 
   /**
-   * Creates a final failure: the task gets no other attempt.
+   * Creates a final failure: the task gets no other attempt. With your own code, it is a refusal,
+   * which runs the block {@code on refusal} of the task.
    *
    * @param code 1 to 128 characters, for example {@code out_of_stock}
    */

@@ -64,6 +64,7 @@ public record Construct(
           kind(EngineFeature.ALL_STEPS, ItemKind.DESCRIPTOR),
           kind(EngineFeature.SCHEDULES, ItemKind.SCHEDULE),
           item(EngineFeature.WRITTEN_ORDER, "'steps'", Workflow.class, Workflow::isOrdered),
+          step(EngineFeature.REFUSAL_BLOCKS, "'on refusal'", Control.OnRefusal.class::isInstance),
           item(
               EngineFeature.LAST_DAY_OF_MONTH,
               "'L' for the last day",

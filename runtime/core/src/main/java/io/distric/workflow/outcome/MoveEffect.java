@@ -64,6 +64,10 @@ public record MoveEffect(
     DOUBT,
     /** A task can run again although its effect stands or is possible, see {@link Repeats}. */
     REPEAT,
+    /** If a task with a possible effect is refused, its block {@code on refusal} runs. */
+    REFUSAL,
+    /** The retry reaches the same {@code fail} again. The detail says what to do instead. */
+    FUTILE,
     /** A restart first undoes an effect. The detail names the undo task. */
     COMPENSATE,
     /** A detached instance stays beside the new instance. The detail names it. */

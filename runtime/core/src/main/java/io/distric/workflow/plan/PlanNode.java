@@ -49,7 +49,7 @@ public record PlanNode(
     boolean readsClock,
     Work work) {
 
-  /** The {@link #kind} of an {@code if} block and of a block {@code on timeout}. */
+  /** The {@link #kind} of an {@code if} block and of a handler such as {@code on timeout}. */
   public static final String UNNAMED_CHOICE = "'(choice)'";
 
   /** The {@link #kind} of a {@code commit}. */
@@ -67,9 +67,9 @@ public record PlanNode(
     return unnamed() == Unnamed.COMMIT ? "commit" : id;
   }
 
-  /** Returns whether the node is an {@code if} block or a block {@code on timeout}. */
+  /** Returns whether the node is an {@code if} block or a handler. */
   public boolean isUnnamedChoice() {
-    return unnamed() == Unnamed.IF || unnamed() == Unnamed.TIMEOUT;
+    return unnamed() != null && unnamed() != Unnamed.COMMIT;
   }
 
   /** Returns the work of a node that runs a task. */

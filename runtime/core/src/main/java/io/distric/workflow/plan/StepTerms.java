@@ -261,6 +261,7 @@ public final class StepTerms {
             .flatMap(List::stream)
             .toList();
     String text = task.type() + entries.stream().map(Expr.Entry::key).toList();
+    text += plan.handlesRefusal(task.id()) ? " on refusal" : "";
     return hash(
         task.optional() ? text + limits(options) + limits(workflow.taskDefaults()) : text,
         Stream.concat(entries.stream().map(Expr.Entry::value), options.idempotencyKey().stream())

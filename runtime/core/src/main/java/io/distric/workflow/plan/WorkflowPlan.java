@@ -9,6 +9,7 @@ import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.compile.CompiledExpression;
 import io.distric.dsl.expand.WorkflowConstants;
+import io.distric.dsl.order.Unnamed;
 import io.distric.dsl.order.UnnamedSteps;
 import io.distric.dsl.source.Span;
 import io.distric.dsl.task.SchedulingOptions;
@@ -352,7 +353,13 @@ public final class WorkflowPlan {
 
   /** Returns the steps in the block {@code on timeout} of a wait, at any depth. */
   public List<Step> onTimeout(String wait) {
-    return unnamed == null ? List.of() : Step.all(unnamed.handler(wait).stream().toList());
+    Optional<Step> block = unnamed == null ? Optional.empty() : unnamed.handler(wait);
+    return Step.all(block.filter(Unnamed.TIMEOUT::marks).stream().toList());
+  }
+
+  /** Returns whether a step is a task with a block {@code on refusal}. */
+  public boolean handlesRefusal(String step) {
+    return unnamed != null && unnamed.handler(step).filter(Unnamed.REFUSAL::marks).isPresent();
   }
 
   /** Returns the step that corresponds to a step of another version, or null. */

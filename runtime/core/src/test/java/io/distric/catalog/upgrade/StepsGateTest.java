@@ -45,6 +45,22 @@ final class StepsGateTest {
   }
 
   @Test
+  void shouldRefuseOnRefusalAtLevel11() {
+    // given
+    String text =
+        "workflows: [{id: w, steps: [{id: t, task: x.y, on_refusal: [{continue: true}]}]}]";
+    harness.level = 11;
+
+    // when
+    Problem problem = harness.refused(CatalogHarness.bundle(text));
+    harness.level = 12;
+    harness.done(CatalogHarness.bundle(text));
+
+    // then
+    assertTrue(problem.detail().contains("'on refusal'"), problem.detail());
+  }
+
+  @Test
   void shouldRefuseReadOnlyUntilTheUpgradeIsFinished() {
     // given
     String reading = "workflows: [{id: w, tasks: [{id: t, task: core.noop, read_only: true}]}]";

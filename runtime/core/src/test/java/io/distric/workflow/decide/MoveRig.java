@@ -18,6 +18,7 @@ import io.distric.workflow.TestWorld;
 import io.distric.workflow.outcome.MoveEffect;
 import io.distric.workflow.outcome.MovePreview;
 import io.distric.workflow.outcome.Outcome;
+import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Objects;
 import java.util.SortedMap;
@@ -58,6 +59,13 @@ public final class MoveRig {
     TestWorld world = new TestWorld(workflows, level);
     Stream.of(requests).forEach(request -> world.failing.put(request, "no_luck"));
     return new MoveRig(world, input);
+  }
+
+  /** Starts an instance in which the first attempts of a request fail with these codes in turn. */
+  public static MoveRig answering(String workflows, String request, List<String> codes) {
+    TestWorld world = new TestWorld(workflows);
+    world.failingInTurn.put(request, new ArrayDeque<>(codes));
+    return new MoveRig(world, "{}");
   }
 
   /** Returns the predicted effects, or the reason and the message of the rejection. */

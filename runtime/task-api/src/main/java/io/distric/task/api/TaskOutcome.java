@@ -39,7 +39,10 @@ public sealed interface TaskOutcome {
     return new Failed(code, message, true);
   }
 
-  /** The attempt failed, and another one cannot succeed. */
+  /**
+   * The attempt failed, and another one cannot succeed. With your own code, this is a refusal,
+   * which runs the block {@code on refusal} of the task.
+   */
   static TaskOutcome rejected(String code, String message) {
     return new Failed(code, message, false);
   }

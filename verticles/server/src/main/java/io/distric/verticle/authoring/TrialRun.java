@@ -471,8 +471,13 @@ final class TrialRun {
     }
     return answer.fault().isEmpty()
         ? new Command.CompleteTask(assignment.task(), assignment.attempt(), answer.result())
-        : core.failure(
-            assignment, answer.fault().get(), "the test's mock of " + assignment.type() + " fails");
+        : MockedErrors.of(
+            core.failure(
+                assignment,
+                answer.fault().get(),
+                "the test's mock of " + assignment.type() + " fails"),
+            catalog.workflows().get(steps.workflow(assignment.task())),
+            assignment.step());
   }
 
   private Report sleepReport(Assignment assignment, long now) {

@@ -133,7 +133,9 @@ public final class DeadLetters {
         .map(why -> ProblemCode.NOT_POSSIBLE.problem("instance " + id + " " + why));
   }
 
-  /** Returns for each dead letter what a {@link #retry} would accept or repeat. */
+  /**
+   * Returns for each dead letter what a {@link #retry} would accept or repeat, and its prospects.
+   */
   Map<UUID, List<MoveEffect>> risks(
       Set<UUID> ids, NamePatterns allowed, boolean confirmed, Client client) {
     if (confirmed) {
@@ -156,7 +158,9 @@ public final class DeadLetters {
                           .filter(
                               it ->
                                   it.kind() == MoveEffect.Kind.DOUBT
-                                      || it.kind() == MoveEffect.Kind.REPEAT)
+                                      || it.kind() == MoveEffect.Kind.REPEAT
+                                      || it.kind() == MoveEffect.Kind.REFUSAL
+                                      || it.kind() == MoveEffect.Kind.FUTILE)
                           .toList()));
     }
     return risks;

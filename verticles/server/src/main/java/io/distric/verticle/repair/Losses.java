@@ -52,19 +52,39 @@ public final class Losses {
   }
 
   /**
-   * Returns the effects that add, drop or forget values of loops or signals, the doubts and the
-   * repeats.
+   * Returns the effects that add, drop or forget values of loops or signals, the doubts, the
+   * repeats, and the prospects of a retry.
    */
   public static List<MoveEffect> among(List<MoveEffect> effects) {
     Set<Kind> kinds =
-        EnumSet.of(Kind.CARRY, Kind.MISSING, Kind.FORGET, Kind.DOUBT, Kind.UNCOUNTED, Kind.REPEAT);
+        EnumSet.of(
+            Kind.CARRY,
+            Kind.MISSING,
+            Kind.FORGET,
+            Kind.DOUBT,
+            Kind.UNCOUNTED,
+            Kind.REPEAT,
+            Kind.REFUSAL,
+            Kind.FUTILE);
     return effects.stream().filter(it -> kinds.contains(it.kind())).toList();
   }
 
   /** Returns one warning for each kind, since an answer has only room for a few. */
   public static List<String> warnings(List<MoveEffect> effects) {
     List<String> warnings = new ArrayList<>();
+    List<String> futile =
+        texts(effects, Kind.FUTILE, it -> "at '" + it.step() + "', " + it.detail());
+    if (!futile.isEmpty()) {
+      warnings.add(joined(futile, "; "));
+    }
     warningOfRepeats(effects).ifPresent(warnings::add);
+    List<String> refusals = texts(effects, Kind.REFUSAL, MoveEffect::step);
+    if (!refusals.isEmpty()) {
+      warnings.add(
+          "if these tasks are refused, their 'on refusal' runs, although an earlier attempt may"
+              + " have had its effect: "
+              + joined(refusals, ", "));
+    }
     List<String> doubts = texts(effects, Kind.DOUBT, MoveEffect::detail);
     if (!doubts.isEmpty()) {
       warnings.add(

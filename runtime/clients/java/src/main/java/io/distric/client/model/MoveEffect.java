@@ -16,7 +16,8 @@ public record MoveEffect(JsonMap json) implements View {
    * fire}, {@code skip}, {@code start}, {@code complete}, {@code fail}, {@code cancel}, {@code
    * undo}, {@code remain}, {@code carry}, {@code missing}, {@code forget}, {@code doubt}, {@code
    * repeat}, {@code compensate}, {@code keep}, {@code outdated}, {@code uncounted}, {@code
-   * withheld}, {@code end} and {@code more}. Newer nodes can send other kinds.
+   * withheld}, {@code refusal}, {@code futile}, {@code end} and {@code more}. Newer nodes can send
+   * other kinds.
    */
   public String kind() {
     return json.text("kind");

@@ -147,6 +147,11 @@ public final class StepDraft {
     }
   }
 
+  /** Lets the failure that follows run the block {@code on refusal} of the task. */
+  public void markRefused() {
+    set(state().refused());
+  }
+
   /** Plans the next attempt after one that has failed. */
   public void retryAt(long time, Event.Failure cause) {
     // A task that has waited in vain has had no attempt that could be listed.

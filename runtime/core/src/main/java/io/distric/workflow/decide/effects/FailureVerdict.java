@@ -32,6 +32,10 @@ public record FailureVerdict(Kind kind, boolean isReported) {
     NOT_PROCESSED(Request.End.NO_EFFECT),
     /** The receiver has said no for good, as with status 402. */
     REFUSED(Request.End.REFUSED),
+    /** The same, and the task has a block {@code on refusal} for this. See {@link Refusals}. */
+    HANDLED_REFUSAL(Request.End.REFUSED),
+    /** The same, but the refusal proves little, because an earlier attempt may have acted. */
+    REFUSED_BEHIND_DOUBT(Request.End.NO_EFFECT),
     /** The receiver has ended its work with a bad result, and may have acted. */
     BAD_RESULT(Request.End.UNKNOWN),
     /** The receiver may have acted, and may still work on the request. */
@@ -109,7 +113,7 @@ public record FailureVerdict(Kind kind, boolean isReported) {
     return switch (kind) {
       case NOT_SENT -> retryable;
       case BLOCKED -> false;
-      case NOT_PROCESSED, REFUSED -> selected;
+      case NOT_PROCESSED, REFUSED, HANDLED_REFUSAL, REFUSED_BEHIND_DOUBT -> selected;
       // Behind a 303, the code is that of the GET, and says nothing about the request before it.
       case BAD_RESULT, IN_DOUBT -> selected && !isReported;
     };

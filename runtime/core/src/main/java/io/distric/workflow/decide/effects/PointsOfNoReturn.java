@@ -80,12 +80,25 @@ public final class PointsOfNoReturn {
     }
     PointsOfNoReturn points = new PointsOfNoReturn(instance.scope(), isAutomatic(instance));
     String later = Causes.isUndoneByWait(instance) ? null : points.outside(instance);
+    if (later == null && !Causes.isUndoneByWait(instance)) {
+      later = contested(instance);
+    }
     if (later == null && points.automatic) {
       later = points.beside(instance, !Causes.isCancelled(instance));
     }
     return later == null
         ? points.limit(instance.plan(), record, hasUndosAround(instance) || failsForRetry(instance))
         : record.with(new UndoLimit(later, List.of()));
+  }
+
+  /** A contested effect also keeps the effects of the instances that its failure cancels. */
+  private static @Nullable String contested(InstanceDraft instance) {
+    String why = Refusals.contestedIn(instance.record());
+    InstanceDraft outer = Causes.isCancelled(instance) ? outer(instance) : null;
+    for (; why == null && outer != null; outer = outer(outer)) {
+      why = Refusals.areHandledIn(outer) ? Refusals.contestedIn(outer.record()) : null;
+    }
+    return why;
   }
 
   /**

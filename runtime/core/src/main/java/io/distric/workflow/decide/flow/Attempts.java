@@ -12,6 +12,7 @@ import io.distric.protocol.HostSession;
 import io.distric.workflow.decide.draft.Causes;
 import io.distric.workflow.decide.draft.InstanceDraft;
 import io.distric.workflow.decide.effects.FailureVerdict;
+import io.distric.workflow.decide.effects.Refusals;
 import io.distric.workflow.decide.effects.Requests;
 import io.distric.workflow.decide.effects.Resets;
 import io.distric.workflow.decide.values.SchedulingValues;
@@ -83,8 +84,12 @@ public final class Attempts {
     PlanNode node = instance.node(ordinal);
     FailureVerdict verdict =
         FailureVerdict.of(instance, node, exactCode, retryable, fault.delivery());
+    boolean handles = instance.plan().handlesRefusal(node.id());
+    if (handles && !fault.retry().orElse(false)) {
+      verdict = Refusals.judge(instance, node, verdict, exactCode);
+    }
     boolean earlier =
-        (retryable || verdict.isUnsent())
+        (retryable || verdict.isUnsent() || handles)
             && instance.has(EngineFeature.UNDO_OF_EARLIER_ATTEMPTS)
             && instance.task(ordinal).mayHaveTakenEffect();
     instance.step(ordinal).mayHaveTakenEffect(earlier || verdict.leavesEffect());
@@ -94,7 +99,11 @@ public final class Attempts {
         instance.has(EngineFeature.RETRY_BY_ERROR_CODE)
             ? policy.retries(cause.code(), exactCode, retryable && !mayHaveCompleted)
             : retryable && policy.retries(cause.code());
-    if (fault.retry().orElse(verdict.repeats(instance, node, retryable, selected))) {
+    boolean repeats = fault.retry().orElse(verdict.repeats(instance, node, retryable, selected));
+    if (!repeats || !allowsRetry(instance, ordinal)) {
+      cause = Refusals.end(instance, node, verdict, cause);
+    }
+    if (repeats) {
       retryOrFail(
           instance, ordinal, cause, Math.min(fault.retryAfterMillis(), RETRY_AFTER_MILLIS_MAX));
     } else {

@@ -149,7 +149,7 @@ public final class Flow {
 
   private static boolean isOptional(InstanceDraft instance, int ordinal) {
     return instance.has(EngineFeature.OPTIONAL_STEPS)
-        && instance.node(ordinal).tolerates(instance.task(ordinal).error());
+        && instance.task(ordinal).isTolerated(instance.node(ordinal));
   }
 
   /** Starts the steps of {@code on_failure}, after compensation. */
@@ -309,7 +309,7 @@ public final class Flow {
     instance.step(node).choose(branch, result);
   }
 
-  /** Decides an {@code if} or {@code on timeout}, or passes a commit. Returns false if it fails. */
+  /** Decides an {@code if} or a handler, or passes a commit. Returns false if it fails. */
   private static boolean chooseUnnamed(
       InstanceDraft instance, PlanNode node, PlanNode.Choose choice) {
     UnnamedSteps.Part written = Objects.requireNonNull(choice.written());
@@ -319,7 +319,7 @@ public final class Flow {
     Value value =
         switch (written.kind()) {
           case IF -> choice.on().evaluate(instance.scope());
-          case TIMEOUT -> Value.Bool.of(hasFailed(instance, written.waitId()));
+          case TIMEOUT, REFUSAL -> Value.Bool.of(hasFailed(instance, written.ownerId()));
           case COMMIT -> Value.Bool.TRUE;
         };
     if (value instanceof Value.Bool(boolean isTrue)) {

@@ -158,6 +158,7 @@ final class AnswerReaders {
       hash = Mix.mix(hash, terms.timeout(node.id()));
     }
     String kind = node == null ? "" : node.kind() + node.optional();
+    kind += node != null && value.plan.handlesRefusal(node.id()) ? " on refusal" : "";
     return Mix.mix(Mix.mix(hash, Source.hash(value.data)), kind);
   }
 

@@ -2,6 +2,7 @@ package io.distric.workflow.decide.repair;
 
 import io.distric.command.EngineFeature;
 import io.distric.dsl.order.Unnamed;
+import io.distric.workflow.decide.draft.StepSet;
 import io.distric.workflow.decide.effects.MoveRefusals;
 import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.plan.PlanNode.Part;
@@ -82,6 +83,38 @@ public final class MoveObstacles {
     return task.stage() == Stage.RUNNING && node.ordinal() != old.ordinal()
         ? "is running, and has another position in that version; try again when the step has ended"
         : null;
+  }
+
+  /**
+   * Returns why the failure of a task would mean something else in the new version, or null.
+   *
+   * @param running whether the steps are running; if not, only a retry continues them
+   */
+  static @Nullable String ofRefusals(StepSet steps, Part part, boolean running) {
+    for (PlanNode node : steps.plan.nodes) {
+      TaskState task = steps.tasks[node.ordinal()];
+      if (task == null || task.stage() != Stage.FAILED || node.part() != part) {
+        continue;
+      }
+      String step = "step '" + steps.prefix + node.id() + "' ";
+      boolean handles = steps.plan.handlesRefusal(node.id());
+      if (task.isRefused() && !handles) {
+        return step + "was refused, and has no 'on refusal' in that version; keep the block";
+      }
+      if (handles && !task.isRefused() && part == Part.MAIN && (running || isPassed(steps, node))) {
+        return step
+            + "has failed as an optional task, and has 'on refusal' in that version; let the"
+            + " instance end in its version";
+      }
+    }
+    return null;
+  }
+
+  private static boolean isPassed(StepSet steps, PlanNode node) {
+    return steps.plan.followers(node.ordinal()).stream()
+        .filter(it -> it != node.ordinal())
+        .mapToObj(it -> steps.tasks[it])
+        .anyMatch(it -> it != null && (it.startedAt() != 0 || it.stage() == Stage.COMPLETED));
   }
 
   private static boolean hasNeverRun(TaskState task) {

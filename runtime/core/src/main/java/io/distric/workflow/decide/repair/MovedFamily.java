@@ -246,6 +246,7 @@ final class MovedFamily {
         next.view(moved).scope(),
         steps -> {
           boolean running = steps.outer == null && move.open() && moved.phase == Phase.MAIN;
+          refuse(old, MoveObstacles.ofRefusals(steps, Part.MAIN, running));
           InsertedSteps main = new InsertedSteps(steps, Part.MAIN, running);
           main.skip(run, decision.now(), inserted);
           if (steps.outer == null) {
@@ -253,6 +254,7 @@ final class MovedFamily {
           }
         });
     if (move.open() && moved.phase == Phase.ON_FAILURE) {
+      refuse(old, MoveObstacles.ofRefusals(own, Part.ON_FAILURE, true));
       new InsertedSteps(own, Part.ON_FAILURE, true).skip(run, decision.now(), inserted);
     }
     return own.writtenTo(moved);

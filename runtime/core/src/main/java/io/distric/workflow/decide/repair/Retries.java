@@ -158,6 +158,7 @@ public final class Retries {
           && state.has(EngineFeature.NAMED_REPEATS)
           && !rules.retriesOnlyUndos(failed)) {
         decision.consequences.addAll(RepeatedEffects.of(reset, decision.view(next).scope()));
+        decision.consequences.addAll(RetryProspects.of(next, decision.view(reset)));
       }
       Starts.retry(decision.draft(SignalWork.retried(decision, failed, reset, anew)), state.keys);
     }

@@ -37,7 +37,10 @@ public record Effect(
   /** A step has started a detached workflow. The key of the request is the id of its instance. */
   public static final int START = 16;
 
-  public static final int FLAGS_MAX = 31;
+  /** A refusal behind a doubt has failed the instance. Nothing is undone until an operator acts. */
+  public static final int CONTESTED = 32;
+
+  public static final int FLAGS_MAX = 63;
 
   private static final long OVERHEAD = 120;
 
@@ -105,6 +108,11 @@ public record Effect(
 
   public Effect superseded() {
     return new Effect(step, request, since, order, flags | SUPERSEDED, values, undo);
+  }
+
+  public Effect contested(boolean is) {
+    int others = flags & ~CONTESTED;
+    return new Effect(step, request, since, order, is ? others | CONTESTED : others, values, undo);
   }
 
   public Effect ofEarlierRun() {

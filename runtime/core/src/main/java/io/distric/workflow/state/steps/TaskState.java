@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
  *     #extensionMillis}
  * @param order position among the ended tasks of its instance, from 1; 0: not ended
  * @param branch for a completed switch, the index of the chosen branch; for a task without a
- *     result, twice its {@link #connection}, plus {@link #MAY_HAVE_TAKEN_EFFECT} or 0; for an open
- *     wait, twice its {@link #opening}
+ *     result, twice its {@link #connection}, plus {@link #MAY_HAVE_TAKEN_EFFECT} or 0, plus {@link
+ *     #REFUSED} or 0; for an open wait, twice its {@link #opening}
  * @param mark depends on the stage. Ready: position in the queue. Waiting: time of the next
  *     attempt. Running: time at which the attempt times out. Paused: end of the wait. Nested: start
  *     of the next round. Reset: earliest start. Ended: planned time of an attempt that did not
@@ -53,6 +53,11 @@ public record TaskState(
 
   /** Value of {@code branch}: the last attempt returned no result, but may have had an effect. */
   static final int MAY_HAVE_TAKEN_EFFECT = 1;
+
+  /**
+   * Part of {@code branch}: the task has failed by a refusal that its {@code on refusal} handles.
+   */
+  private static final int REFUSED = 1 << 24;
 
   /** Estimated memory of a task without its result, in bytes. */
   private static final long OVERHEAD = 80;
@@ -161,9 +166,24 @@ public record TaskState(
       // A retry must not go on behind a finish.
       case COMPLETED -> !(node.work() instanceof PlanNode.Finish);
       case SKIPPED -> error == null;
-      case FAILED -> node.tolerates(error);
+      case FAILED -> isTolerated(node);
       case READY, WAITING, RUNNING, CANCELLED, PAUSED, NESTED, RESET -> false;
     };
+  }
+
+  /** Returns whether the workflow goes on although the step has failed. */
+  public boolean isTolerated(PlanNode node) {
+    return isRefused() || node.tolerates(error);
+  }
+
+  /** Returns whether a refusal has sent the instance into the {@code on refusal} of this task. */
+  public boolean isRefused() {
+    return stage == Stage.FAILED && (branch & REFUSED) != 0;
+  }
+
+  /** Returns a running task that is about to fail in this way. */
+  public TaskState refused() {
+    return copy(attempt, order, 2 * connection() + REFUSED, runs);
   }
 
   public static TaskState ready(@Nullable TaskState before, long position) {
@@ -190,7 +210,7 @@ public record TaskState(
 
   /** Returns which of its connections a task without a result has chosen, from 0. */
   public int connection() {
-    return branch / 2;
+    return (branch & ~REFUSED) / 2;
   }
 
   public TaskState withConnection(int choice) {

@@ -44,7 +44,7 @@ public enum FailureKind {
           && !(node.work() instanceof PlanNode.Fail)
           && task != null
           && task.stage() == TaskState.Stage.FAILED
-          && !node.tolerates(task.error())) {
+          && !task.isTolerated(node)) {
         return true;
       }
     }

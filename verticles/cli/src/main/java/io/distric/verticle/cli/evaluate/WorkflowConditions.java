@@ -76,6 +76,10 @@ record WorkflowConditions(Workflow workflow, FlowText flow, LastingEffects point
           addNamed(timed.pause(), lines);
           lines.addAll(block("on timeout", timed.steps()));
         }
+        case Control.OnRefusal handled -> {
+          addNamed(handled.task(), lines);
+          lines.addAll(block("on refusal", handled.steps()));
+        }
         case Control.Continue _ -> lines.add("continue");
         case Control.Commit _ -> lines.add("commit");
         default -> addNamed(step, lines);

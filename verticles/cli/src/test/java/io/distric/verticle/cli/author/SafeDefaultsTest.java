@@ -107,8 +107,8 @@ final class SafeDefaultsTest {
     String text = exitCode == 0 ? console.out() + console.err() : console.out();
     assertEquals(exitCode, found, text);
     assertTrue(
-        text.matches("(?s).*confirm.*point of no return.*optional: true or an undo.*"), text);
-    assertTrue(exitCode == 0 || text.contains("to let the earlier undos run"), text);
+        text.matches("(?s).*confirm.*point of no return.*an undo.*commit.*nobody is told.*"), text);
+    assertTrue(exitCode == 0 || text.contains("is a point of no return of workflow"), text);
   }
 
   private void expectPass(String story) throws IOException {

@@ -1,0 +1,149 @@
+package io.distric.workflow.decide.effects;
+
+import io.distric.api.Event;
+import io.distric.dsl.ast.TaskError;
+import io.distric.dsl.order.Unnamed;
+import io.distric.dsl.task.FailIf;
+import io.distric.dsl.task.TaskDescriptions;
+import io.distric.workflow.decide.draft.InstanceDraft;
+import io.distric.workflow.decide.effects.FailureVerdict.Kind;
+import io.distric.workflow.plan.PlanNode;
+import io.distric.workflow.state.effects.Effect;
+import io.distric.workflow.state.effects.EffectRecord;
+import io.distric.workflow.state.effects.EndedRun;
+import io.distric.workflow.state.instance.Phase;
+import java.util.Arrays;
+import java.util.Objects;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides whether the block {@code on refusal} of a task runs.
+ *
+ * <p>A refusal behind a doubt proves little: the lost attempt may have booked, and so have caused
+ * the refusal. The effect is then <em>contested</em>, and the instance fails without any undo. An
+ * operator's retry forgets the doubts of the task, so the next refusal runs the block.
+ */
+public final class Refusals {
+
+  /**
+   * Final errors of nodes and built-in tasks that are no {@link TaskError}, and a proxy's login.
+   */
+  private static final Set<String> NOT_OF_RECEIVER =
+      Set.of(
+          "http_3xx",
+          "http_407",
+          "unexpected_status",
+          "isolation_unavailable",
+          "chain_too_deep",
+          "message_refused");
+
+  private static final Pattern SQL_STATE = Pattern.compile("sql_[0-9A-Z]{5}");
+
+  /** A violated constraint, and the errors that procedures raise. The others are our own. */
+  private static final Pattern SQL_REFUSAL = Pattern.compile("sql_(23...|45000|P0001)");
+
+  private static final String CONTESTED =
+      "; 'on refusal' has not run, because an earlier attempt may have had its effect. Ask the"
+          + " receiver: if it has, use 'distric instance retry --complete', and else a plain retry";
+
+  private Refusals() {}
+
+  /** Refines the verdict about the running attempt of a task that has the block. */
+  public static FailureVerdict judge(
+      InstanceDraft instance, PlanNode node, FailureVerdict verdict, String exactCode) {
+    boolean saysNo =
+        verdict.kind() == Kind.REFUSED
+            ? isOfReceiver(exactCode)
+            : verdict.kind() == Kind.NOT_PROCESSED
+                && (exactCode.equals(FailIf.REFUSED) || isRefusedMail(node, verdict, exactCode));
+    if (!saysNo) {
+      return verdict;
+    }
+    boolean inDoubt =
+        instance.task(node.ordinal()).mayHaveTakenEffect() && last(instance, node).stands();
+    Kind kind = inDoubt ? Kind.REFUSED_BEHIND_DOUBT : Kind.HANDLED_REFUSAL;
+    return new FailureVerdict(kind, verdict.isReported());
+  }
+
+  /** The final reply of a mail server has the code of a wrong parameter, but is an answer. */
+  private static boolean isRefusedMail(PlanNode node, FailureVerdict verdict, String code) {
+    return verdict.isReported()
+        && node.task().type().equals(TaskDescriptions.SMTP_SEND)
+        && code.equals(TaskError.BAD_INPUT.code());
+  }
+
+  /** Returns whether a final error with this exact code can be a refusal by the receiver. */
+  public static boolean isOfReceiver(String code) {
+    return !NOT_OF_RECEIVER.contains(code)
+        && TaskError.of(code).filter(it -> it != TaskError.HTTP_4XX).isEmpty()
+        && (!SQL_STATE.matcher(code).matches() || SQL_REFUSAL.matcher(code).matches());
+  }
+
+  /**
+   * Notes the recorded verdict about the last attempt of a task. Returns the error of the task.
+   *
+   * <p>An instance that is already ending takes no branch. Its retry asks the receiver again.
+   */
+  public static Event.Failure end(
+      InstanceDraft instance, PlanNode node, FailureVerdict verdict, Event.Failure cause) {
+    if (instance.phase() == Phase.SETTLING) {
+      return cause;
+    }
+    if (verdict.kind() == Kind.HANDLED_REFUSAL && !hasEffect(instance.record(), node)) {
+      instance.step(node).markRefused();
+    } else if (verdict.kind() == Kind.REFUSED_BEHIND_DOUBT && instance.phase() == Phase.MAIN) {
+      instance.keep(instance.record().with(last(instance, node).contested(true)));
+      return new Event.Failure(cause.code(), cause.message() + CONTESTED, cause.details());
+    }
+    return cause;
+  }
+
+  private static Effect last(InstanceDraft instance, PlanNode node) {
+    return Objects.requireNonNull(instance.record().last(node.id()));
+  }
+
+  /** After {@code retry --from}, the effect of an earlier run can stand. */
+  private static boolean hasEffect(EffectRecord record, PlanNode node) {
+    return record.own().candidatesOfStep(node.id()).stream()
+        .anyMatch(it -> it.step().equals(node.id()) && it.stands() && !isOfEarlierFailure(it));
+  }
+
+  private static boolean isOfEarlierFailure(Effect effect) {
+    return effect.is(Effect.ON_FAILURE) && effect.is(Effect.SUPERSEDED);
+  }
+
+  /** Says why a contested effect in a record, at any depth, stops all undos; null without one. */
+  static @Nullable String contestedIn(EffectRecord record) {
+    for (Effect effect : record.own()) {
+      if (effect.is(Effect.CONTESTED) && effect.stands()) {
+        return "'"
+            + effect.step()
+            + "' was refused, but an earlier attempt may have had its effect";
+      }
+    }
+    for (EndedRun run : record.ended().list()) {
+      String why = run.place().onFailure() ? null : contestedIn(run.record());
+      if (why != null) {
+        return why;
+      }
+    }
+    return null;
+  }
+
+  /** Returns whether the workflow of an instance or one of its children has the block. */
+  static boolean areHandledIn(InstanceDraft instance) {
+    return Arrays.stream(instance.plan().nodes)
+        .flatMap(it -> Stream.concat(Stream.of(it), it.inside(instance.scope()).stream()))
+        .anyMatch(it -> it.unnamed() == Unnamed.REFUSAL);
+  }
+
+  /** Returns the record with which an operator's retry goes on. */
+  static EffectRecord settled(EffectRecord record) {
+    return contestedIn(record) == null
+        ? record
+        : record.mapAll(each -> each.mapOwn(it -> it.contested(false)));
+  }
+}
