@@ -73,6 +73,12 @@ final class Catalog implements Plot {
     return this;
   }
 
+  /** Gives some tasks in {@code steps} a block {@code on refusal}. */
+  Catalog withFallbacks(SplittableRandom random) {
+    Fallbacks.add(step(MAIN), steps, repairs.contains(Repairing.MOVE_TO_NEW_STEP), random);
+    return this;
+  }
+
   @Override
   public Journal tell(Partition partition, SplittableRandom random, int firstLevel, int lastLevel) {
     return new Story(this, partition, random, firstLevel, lastLevel).run();

@@ -153,6 +153,7 @@ final class CatalogText {
     // Without a retry of its own, a task in steps gets the automatic one.
     String attempts =
         ordered && task.count > 1 ? "priority: 5" : "retry: { attempts: " + task.count + " }";
+    attempts = task.fallback == null ? attempts : "retry: { attempts: 3 }";
     String options = attempts + (task.optional ? ", optional: true" : "");
     if (task.ownKey) {
       options += ", idempotency_key: \"" + Request.ownKey(at, task.values, form) + "\"";
@@ -165,6 +166,16 @@ final class CatalogText {
       undo += version >= task.otherUndoSince ? ", form: \"new ${input.v}\"" : "";
       String inner = line.formatted(task.undoId(), Request.UNDO, undo, "", attempts);
       line(indent, "  undo { " + inner + " }");
+    }
+    if (task.fallback != null && version >= task.handledSince) {
+      line(indent, "on refusal {");
+      task(
+          task.fallback,
+          indent + "  ",
+          at.substring(0, at.lastIndexOf('/') + 1) + task.fallback.id);
+      String end = "fail %s: \"%s\"".formatted(task.failId(), Fallbacks.DECLINED);
+      line(indent + "  ", task.givesUp ? end : "continue");
+      line(indent, "}");
     }
   }
 

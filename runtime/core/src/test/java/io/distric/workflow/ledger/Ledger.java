@@ -86,6 +86,10 @@ final class Ledger {
     }
     effect.made |= arrives;
     lastByPlace.put(effect.place.text(), effect);
+    // A task that is asked again can succeed, and then needs none of the tasks in its block.
+    for (Step next = effect.place.step().fallback; next != null; next = next.fallback) {
+      lastByPlace.remove(effect.place.beside(next));
+    }
     return effect;
   }
 

@@ -35,6 +35,11 @@ final class LedgerSimulationTest {
   }
 
   @Test
+  void shouldKeepTheRulesOfRefusals() {
+    Stories.ofRefusals(EngineFeature.LEVEL_MAX).expectNoFault(first, Cases.of(600, 10_000));
+  }
+
+  @Test
   void shouldNotLetAMoveAddAnUndoBeforeAPointOfNoReturn() {
     Stories.ofSteps(EngineFeature.LEVEL_MAX).expectNoFault(1_001_010, 1);
   }

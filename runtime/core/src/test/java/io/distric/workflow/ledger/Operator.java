@@ -150,14 +150,17 @@ final class Operator {
     boolean previews = random.nextInt(4) == 0;
     boolean possible = previews && world.acceptsDryRun(move);
     String name = "move --to " + version + (retry ? " --retry" : "");
-    boolean moved = world.apply(name, move, () -> moved(name, version));
+    boolean moved = world.apply(name, move, () -> moved(name, version, retry));
     if (previews && possible != moved) {
       world.journal.broke(Rule.DRY_RUN_DIFFERS, "the dry run said " + possible);
     }
     return moved;
   }
 
-  private void moved(String name, int version) {
+  private void moved(String name, int version, boolean retries) {
+    if (retries) {
+      world.fallbacks.retried();
+    }
     world.endings.version = version;
     world.endings.mayLackUndos = true;
     world.journal.versions.add(version);
@@ -166,6 +169,7 @@ final class Operator {
 
   private void retried(String name) {
     world.failedSteps.clear();
+    world.fallbacks.retried();
     world.repaired(name);
   }
 

@@ -34,11 +34,13 @@ final class Provider {
   private final SplittableRandom random;
   private final Ledger ledger;
   private final Journal journal;
+  private final Fallbacks fallbacks;
   private int faultPercent;
   private int undoFaultPercent;
   private boolean healthy;
 
-  Provider(SplittableRandom random, Ledger ledger, Journal journal) {
+  Provider(SplittableRandom random, Ledger ledger, Fallbacks fallbacks, Journal journal) {
+    this.fallbacks = fallbacks;
     this.random = random;
     this.ledger = ledger;
     this.journal = journal;
@@ -59,12 +61,16 @@ final class Provider {
    * @param failure names the failure for which a task of {@code on failure} runs; else empty
    * @param level the engine level, from which on the worker may say how far the request got
    */
-  Answer call(Assignment task, Request request, String failure, int level) {
-    Fate fate = fate(request);
+  Answer call(Assignment task, Request request, String failure, int level, int version) {
+    boolean denies = !healthy && fallbacks.mayDeny(request, version) && random.nextBoolean();
+    Fate fate = denies ? Fate.REFUSED : fate(request);
     boolean arrives = fate == Fate.ANSWERED || fate == Fate.ANSWER_LOST;
     int line = journal.lines.size();
     Effect effect =
         request.undoes() ? ledger.undo(request, arrives) : ledger.make(request, arrives, failure);
+    if (!request.undoes() && effect != null) {
+      fallbacks.sent(effect, fate == Fate.REFUSED, arrives || fate == Fate.REQUEST_LOST);
+    }
     int id = effect == null ? 0 : effect.id;
     String result = fate == Fate.ANSWERED ? result(request, id) : "";
     journal.lines.add(line, "    #" + id + " " + request + " -> " + fate + " " + result);

@@ -65,6 +65,12 @@ enum Rule {
   SIGNAL_OVERTAKEN,
   /** One claim has two standing payments with different keys. */
   PAID_TWICE,
+  /** A block {@code on refusal} has run without a refusal, or by itself behind a doubt. */
+  BLOCK_WITHOUT_CLEAR_REFUSAL,
+  /** A block {@code on refusal} has run although an effect of its task stands. */
+  BLOCK_BESIDE_EFFECT,
+  /** An effect was undone after a refusal behind a doubt, before an operator has acted. */
+  UNDONE_BEHIND_DOUBT,
   /** The instance does not end although all requests succeed. */
   NO_END,
   INTERNAL_ERROR

@@ -65,6 +65,15 @@ final class Step {
   /** Whether a workflow has a {@code finish}. */
   boolean mayFinish;
 
+  /** The task in the block {@code on refusal} of this one, or null. */
+  @Nullable Step fallback;
+
+  /** The task in whose block {@code on refusal} this one stands, or null. */
+  @Nullable Step refused;
+
+  /** Whether its block {@code on refusal} ends with {@code fail} instead of {@code continue}. */
+  boolean givesUp;
+
   /** The attempts of a task, or the elements that run at the same time. */
   int count = 1;
 
@@ -76,6 +85,7 @@ final class Step {
   int otherBodySince = NEVER;
   int otherUndoSince = NEVER;
   int compensatesSince = NEVER;
+  int handledSince = NEVER;
 
   Step(String id, Kind kind) {
     this.id = id;
@@ -84,6 +94,10 @@ final class Step {
 
   String undoId() {
     return "undo_" + id;
+  }
+
+  String failId() {
+    return "declined_" + id;
   }
 
   /** Returns whether this step waits for another one, directly or through others. */

@@ -52,15 +52,20 @@ final class Stories {
 
   /** Returns stories with all repairs, whose workflows have {@code steps}. */
   static Stories ofSteps(int level) {
+    return new Stories(level, level, random -> ordered(random, level));
+  }
+
+  /** Returns such stories in which tasks have a block {@code on refusal}. */
+  static Stories ofRefusals(int level) {
+    return new Stories(level, level, random -> ordered(random, level).withFallbacks(random));
+  }
+
+  private static Catalog ordered(SplittableRandom random, int level) {
     Set<Repairing> all = EnumSet.allOf(Repairing.class);
-    return new Stories(
-        level,
-        level,
-        random ->
-            (random.nextInt(4) == 0
-                    ? Catalog.counted(random, some(all, random), level)
-                    : new Catalog(random, some(all, random), level))
-                .ordered(random));
+    return (random.nextInt(4) == 0
+            ? Catalog.counted(random, some(all, random), level)
+            : new Catalog(random, some(all, random), level))
+        .ordered(random);
   }
 
   /** Returns stories with all repairs, whose workflows have a loop with {@code keep_going}. */

@@ -172,10 +172,18 @@ final class Story {
   /** Retries the instance. If that has not helped, says that effects were undone by hand. */
   private boolean repairAtEnd(int number) {
     prepareRepair();
+    if (world.errorCode.equals(Fallbacks.DECLINED) && skipFail()) {
+      return true;
+    }
     if (number <= 2 || !world.errorCode.equals(Endings.COMPENSATION_FAILED)) {
       return operator.retry(null) || skipUndo();
     }
     return skipUndo() || (number <= 4 && operator.retry(null));
+  }
+
+  private boolean skipFail() {
+    return catalog.steps().stream()
+        .anyMatch(it -> it.givesUp && operator.replace(it.failId(), false));
   }
 
   private boolean skipUndo() {

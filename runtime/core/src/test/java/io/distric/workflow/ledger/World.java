@@ -51,6 +51,8 @@ final class World {
   private final Catalog catalog;
   private final Boundaries boundaries;
   private final SplittableRandom random;
+  final Fallbacks fallbacks;
+
   private final Partition partition;
   private final String messageId;
   private final Map<UUID, Request> sent = new HashMap<>();
@@ -59,6 +61,9 @@ final class World {
   private @Nullable Backup backup;
   private @Nullable UUID instance;
   private boolean restored;
+
+  /** The effect whose report the engine is processing. */
+  private @Nullable Effect reported;
 
   private record Backup(
       byte[] snapshot, int session, Status status, String errorCode, int version) {}
@@ -70,7 +75,8 @@ final class World {
     this.ledger = new Ledger(journal);
     this.endings = new Endings(catalog, ledger, journal);
     this.boundaries = new Boundaries(catalog, journal);
-    this.provider = new Provider(random, ledger, journal);
+    this.fallbacks = new Fallbacks(journal);
+    this.provider = new Provider(random, ledger, fallbacks, journal);
     this.partition = partition;
     this.messageId = "m" + random.nextInt(Integer.MAX_VALUE);
   }
@@ -134,7 +140,9 @@ final class World {
   /** A dry run leaves the counted effects that it names to the operator. */
   private void named(MoveEffect effect) {
     List<String> path = CountedEffects.steps(effect.step());
-    if (path.size() > 1 && effect.kind() != MoveEffect.Kind.REPEAT) {
+    if (path.size() > 1
+        && effect.kind() != MoveEffect.Kind.REPEAT
+        && effect.kind() != MoveEffect.Kind.REFUSAL) {
       journal.add("    the dry run names " + effect.step() + ": " + effect.detail());
       ledger.forget(catalog.step(path.getLast()));
     }
@@ -157,6 +165,7 @@ final class World {
   private void read(Event event) {
     endings.read(event);
     boundaries.read(event);
+    fallbacks.read(event, reported);
     Event.Failure error = null;
     if (event instanceof Event.InstanceChanged changed) {
       error = changed.error();
@@ -183,13 +192,15 @@ final class World {
     sent.put(task.task(), request);
     boolean alerts = request.place().step().inOnFailure;
     String failure = alerts ? endings.run(task.instance()) : "";
-    running.add(provider.call(task, request, failure, partition.engine.gauges().level()));
+    int level = partition.engine.gauges().level();
+    running.add(provider.call(task, request, failure, level, endings.version));
     Effect effect = running.getLast().effect();
     if (!request.undoes()) {
       endings.sent(request);
       boundaries.sent(request);
     } else if (effect != null) {
       endings.undone(effect);
+      fallbacks.undone(effect);
     }
     String earlier = timeline == null ? request.key() : timeline.add(request, lost);
     if (restored && !earlier.equals(request.key())) {
@@ -204,7 +215,9 @@ final class World {
     if (report != null) {
       Effect effect = answer.effect();
       String name = "report " + answer.task().step() + " #" + (effect == null ? 0 : effect.id);
+      reported = effect;
       apply(name, report, () -> learned(answer));
+      reported = null;
     }
   }
 

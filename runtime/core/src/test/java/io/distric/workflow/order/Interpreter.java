@@ -64,6 +64,7 @@ final class Interpreter {
   private long run(Program step, long time) {
     return switch (step) {
       case Program.Task task -> task(task, time);
+      case Program.Asked task -> ask(task, time);
       case Program.Pause pause ->
           Math.max(run(pause.meanwhile(), time), time + pause.seconds() * 1000L);
       case Program.Wait wait -> await(wait, time);
@@ -87,6 +88,28 @@ final class Interpreter {
       results.add(task.id());
     }
     return task.fails() && !task.optional() ? end(end, "fail " + task.id()) : end;
+  }
+
+  private long ask(Program.Asked task, long start) {
+    long time = start;
+    for (int i = 0; i < task.replies().size(); i++) {
+      starts.add(new Start(time, task.id()));
+      time += task.seconds() * 1000L;
+    }
+    Program.Reply last = task.replies().getLast();
+    if (last == Program.Reply.DONE) {
+      results.add(task.id());
+      return time;
+    }
+    if (last == Program.Reply.WRONG_LOGIN) {
+      return end(time, "fail http_401");
+    }
+    if (task.replies().contains(Program.Reply.DOUBT)) {
+      return end(time, "fail " + task.id());
+    }
+    long end = run(task.onRefusal(), time);
+    continues = false;
+    return end;
   }
 
   private long await(Program.Wait wait, long time) {

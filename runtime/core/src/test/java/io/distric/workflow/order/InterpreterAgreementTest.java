@@ -128,7 +128,27 @@ final class InterpreterAgreementTest {
       assertTrue(step.matches("(s\\d+(\\[\\w+])?\\.?)+"), step);
     }
 
+    private void answer(Assignment attempt, Program.Asked task) {
+      starts.add(new Start(now(), task.id()));
+      UUID id = attempt.task();
+      int number = attempt.attempt();
+      Command report =
+          switch (task.replies().get(number - 1)) {
+            case DONE -> new Command.CompleteTask(id, number, OK);
+            case REFUSED -> new Command.FailTask(id, number, task.id(), "no", false);
+            case WRONG_LOGIN -> new Command.FailTask(id, number, "http_401", "who?", false);
+            case BUSY -> new Command.FailTask(id, number, "http_503", "later", true);
+            case DOUBT -> new Command.FailTask(id, number, "http_504", "unknown", true);
+          };
+      planned.add(new Planned(now() + task.seconds() * 1000L, report));
+    }
+
     private void work(Assignment attempt) {
+      Program.Asked asked = program.asked.get(attempt.step());
+      if (asked != null) {
+        answer(attempt, asked);
+        return;
+      }
       Program.Task task = Objects.requireNonNull(program.tasks.get(attempt.step()));
       starts.add(new Start(now(), task.id()));
       Command report =

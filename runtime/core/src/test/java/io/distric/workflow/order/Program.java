@@ -8,6 +8,19 @@ sealed interface Program {
 
   record Task(String id, int seconds, boolean fails, boolean optional) implements Program {}
 
+  /** A task with {@code on refusal}. Its worker gives the answers in turn. */
+  record Asked(String id, int seconds, List<Reply> replies, List<Program> onRefusal)
+      implements Program {}
+
+  /** What a worker answers. The task is repeated after the last two. */
+  enum Reply {
+    DONE,
+    REFUSED,
+    WRONG_LOGIN,
+    BUSY,
+    DOUBT
+  }
+
   record Pause(String id, int seconds, List<Program> meanwhile) implements Program {}
 
   /** A wait for a signal. Without steps, it has no block {@code on timeout}. */
@@ -49,6 +62,9 @@ sealed interface Program {
     return switch (this) {
       case Task it ->
           "task %s: x.y with { timeout: 1d, optional: %s }".formatted(it.id, it.optional);
+      case Asked it ->
+          "task %s: x.y with { timeout: 1d, retry: { attempts: 9, backoff: 0s } }".formatted(it.id)
+              + part("on refusal", it.onRefusal);
       case Pause it -> "wait %s: %ds".formatted(it.id, it.seconds) + part("while", it.meanwhile);
       case Wait it ->
           "wait %s: signal(\"%s\") with { timeout: %ds }".formatted(it.id, it.signal, it.seconds)

@@ -1,6 +1,7 @@
 package io.distric.workflow.order;
 
 import io.distric.workflow.order.Program.Condition;
+import io.distric.workflow.order.Program.Reply;
 import io.distric.workflow.order.Program.Task;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -17,6 +18,8 @@ final class RandomProgram {
   private static final int DEPTH_MAX = 3;
 
   final Map<String, Task> tasks = new TreeMap<>();
+
+  final Map<String, Program.Asked> asked = new TreeMap<>();
 
   /** When each signal arrives, in milliseconds. None arrives together with a time-out. */
   final Map<String, Long> signals = new TreeMap<>();
@@ -48,7 +51,7 @@ final class RandomProgram {
   }
 
   private Program entry(int depth, Set<String> earlier) {
-    return switch (depth >= DEPTH_MAX ? -1 : random.nextInt(14)) {
+    return switch (depth >= DEPTH_MAX ? -1 : random.nextInt(16)) {
       case 0, 1, 2 -> choice(depth, earlier);
       case 3 -> new Program.Parallel(branches(random.nextInt(2, 4), depth, earlier));
       case 4 -> new Program.Loop(id(), true, 0, block(depth, earlier));
@@ -56,6 +59,7 @@ final class RandomProgram {
       case 6, 7 -> signalWait(depth, earlier);
       case 8 -> new Program.Pause(id(), 30, random.nextBoolean() ? reliableTasks() : List.of());
       case 9 -> new Program.Switch(id(), random.nextBoolean(), block(depth, earlier));
+      case 10, 11 -> asked(depth, earlier);
       default -> {
         boolean optional = random.nextInt(4) == 0;
         Task task = task(random.nextInt(optional ? 2 : 50) == 0, optional);
@@ -124,6 +128,29 @@ final class RandomProgram {
           default -> new Program.Continue();
         });
     return new Program.Wait(id, id, random.nextInt(1, 20), handler);
+  }
+
+  private Program asked(int depth, Set<String> earlier) {
+    String id = id();
+    earlier.add(id);
+    List<Reply> replies = new ArrayList<>();
+    while (replies.size() < 2 && random.nextInt(3) == 0) {
+      replies.add(random.nextInt(3) == 0 ? Reply.DOUBT : Reply.BUSY);
+    }
+    Reply no = random.nextInt(12) == 0 ? Reply.WRONG_LOGIN : Reply.REFUSED;
+    replies.add(random.nextInt(3) == 0 ? Reply.DONE : no);
+    List<Program> handler = new ArrayList<>();
+    if (random.nextInt(3) == 0) {
+      handler.add(new Program.If(condition(earlier), List.of(new Program.Continue()), List.of()));
+    }
+    handler.addAll(block(depth, earlier));
+    handler.add(
+        random.nextInt(6) == 0
+            ? new Program.End(id(), random.nextBoolean())
+            : new Program.Continue());
+    Program.Asked task = new Program.Asked(id, random.nextInt(1, 9), replies, handler);
+    asked.put(id, task);
+    return task;
   }
 
   private Condition condition(Set<String> earlier) {
