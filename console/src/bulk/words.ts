@@ -67,6 +67,8 @@ export const EFFECTS: Record<string, string> = {
   outdated: 'its instance keeps the old input',
   uncounted: 'stands, but one loop has not counted it',
   withheld: 'its signal is not sent again',
+  refusal: 'a refusal runs its block, although its effect is possible',
+  futile: 'fails again',
   end: 'the instance ends',
   more: 'further effects are not listed',
 };

@@ -49,6 +49,9 @@ export class Path {
     const onlyIf = (taken: boolean): Visit => ({ passage: taken ? 'passed' : 'bypassed', taken });
     if (station.kind === 'undo' || station.kind === 'on_failure') return onlyIf(this.hasRun(station));
     if (station.kind === 'timeout' || station.kind === 'deadline') return onlyIf(hasTimedOut(source));
+    if (station.kind === 'branch' && source && !['wait', 'switch'].includes(source.type)) {
+      return this.visitAnswer(station, source, passage);
+    }
     if (station.kind === 'branch' && source?.type !== 'wait') return this.visitBranch(station, passage);
     if (station.kind === 'branch' && hasTimedOut(source)) return onlyIf(false);
     if (station.kind === 'step' && station.step?.type !== 'switch') return visitStep(station, passage);
@@ -60,6 +63,15 @@ export class Path {
     const passages = after.map((it) => this.visits.get(it)?.passage);
     if (passages.includes('held')) return 'held';
     return passages.length === 0 || passages.includes('passed') ? 'passed' : 'bypassed';
+  }
+
+  /** A task with `on refusal` has two branches. Only the steps behind a failure show that it was a refusal. */
+  private visitAnswer(branch: Station, task: Step, passage: Passage): Visit {
+    const failed = task.status === 'failed';
+    if ((branch.label === 'refused') !== failed) return { passage: failed || passage === 'passed' ? 'bypassed' : passage, taken: false };
+    if (!failed) return { passage, taken: passage === 'passed' && this.includes(branch.after[0]) };
+    const followed = [...this.stations.values()].some((it) => it.after.includes(branch.position) && hasStarted(it));
+    return followed || this.hasRun(branch) ? { passage: 'passed', taken: true } : { passage: 'held', taken: false };
   }
 
   /** If nested conditions have skipped the same steps, several branches are possible, and none counts as taken. */

@@ -8,7 +8,7 @@ const KEYWORDS = new Set(
   enabled shadow tags let when except set remove run emit signal cancel add reply uncount fail live stop with input configuration
   defaults task switch case else foreach repeat until wait compensate after undo if output failure from key over where
   then hit row rows allow request labels state while given mock expect no match and or not in is by late
-  message steps parallel commit continue finish carry timeout always accept`.split(/\s+/),
+  message steps parallel commit continue finish carry timeout refusal always accept`.split(/\s+/),
 );
 
 const tokens = StreamLanguage.define({
