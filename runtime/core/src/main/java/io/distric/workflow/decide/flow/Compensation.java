@@ -125,12 +125,28 @@ public final class Compensation {
         started = Undos.start(instance, effect);
       } else if (run != null) {
         boolean whole = instance.record().undoes(run.place().step()) && !run.place().onFailure();
-        started = Undos.reopen(instance, run, whole ? Extent.ALL : Extent.UNFINISHED);
+        UndoLimit reached = whole ? reachedLimit(run.record()) : null;
+        if (reached == null) {
+          started = Undos.reopen(instance, run, whole ? Extent.ALL : Extent.UNFINISHED);
+        } else {
+          Undos.abandon(instance, run.place(), "it is before a point of no return: " + reached.point());
+        }
       } else {
         end(instance);
         return;
       }
     }
+  }
+
+  /**
+   * Returns the limit of a run that has nothing left to undo within it, or null. After {@code cancel
+   * --now}, the instance around such a run has no limit, and would open it again without end.
+   */
+  private static @Nullable UndoLimit reachedLimit(EffectRecord run) {
+    EffectRecord undoing = run.with(Undoing.UNFINISHED);
+    return lastPending(undoing) == null && undoing.ended().lastToUndo(true, undoing::undoes) == null
+        ? run.limit()
+        : null;
   }
 
   private static @Nullable Effect lastPending(EffectRecord record) {
