@@ -7,8 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The commands for authors, on workflows with {@code on refusal}. */
 final class RefusalStoriesTest {
@@ -23,6 +26,35 @@ final class RefusalStoriesTest {
           }
           task ship: shop.ship { payment: first.result.id ?? second.result.id }
         }
+      }
+      """;
+
+  private static final String PAYROLL =
+      """
+      workflow payroll {
+        input { month: string  people: list<{ id: string, iban: string, amount: decimal }> }
+        key input.month with { once: 60d, other_input: "fail" }
+        steps {
+          foreach each: person in input.people with { keep_going: 20 } {
+            task pay: bank.transfer { to: person.iban, amount: person.amount } on refusal {
+              task tell: hr.tell { person: person.id, why: pay.error.code }
+              continue
+            }
+          }
+        }
+      }
+      test "a refusal and a doubt" {
+        given workflow payroll { month: "may", people: [
+          { id: "ann", iban: "A", amount: 1 }, { id: "bob", iban: "B", amount: 2 },
+          { id: "cy", iban: "C", amount: 3 }] }
+        mock payroll.pay => error "closed" with { call: 1 }
+        mock payroll.pay => error "http_504" with { call: 2 }
+        mock payroll.pay => {} with { call: 3 }
+        mock hr.tell => {}
+        expect task payroll.tell { person: "ann", why: "closed" }
+        expect task payroll.tell with { times: 1 }
+        expect task payroll.pay { to: "C", amount: 3 }
+        expect workflow payroll failed
       }
       """;
 
@@ -64,6 +96,26 @@ final class RefusalStoriesTest {
 
     // then
     assertEquals(0, code, console.out() + console.err());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"yaml", "json"})
+  void shouldRunAPayrollAndConvertItBack(String form) throws IOException {
+    // given
+    Path source = file(PAYROLL);
+
+    // when
+    String text = printed("convert --to " + form + " " + source);
+    Path converted = Files.writeString(folder.resolve("converted." + form), text);
+    Path back = folder.resolve("back.distric");
+    Files.writeString(back, printed("convert --to dsl " + converted));
+
+    // then
+    assertEquals(text, printed("convert --to " + form + " " + back));
+    for (Path path : List.of(source, converted, back)) {
+      var _ = printed("check --strict -f " + path);
+      var _ = printed("test -f " + path);
+    }
   }
 
   @Test
@@ -141,6 +193,12 @@ final class RefusalStoriesTest {
     // then
     assertTrue(printed.contains("add " + advice), printed);
     assertEquals(0, console.run("check --pedantic -f " + file(text.formatted(advice))));
+  }
+
+  private static String printed(String command) {
+    Console fresh = new Console();
+    assertEquals(0, fresh.run(command), () -> fresh.out() + fresh.err());
+    return fresh.out();
   }
 
   private Path file(String text) throws IOException {
