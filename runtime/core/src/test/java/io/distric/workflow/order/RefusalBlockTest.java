@@ -27,6 +27,9 @@ final class RefusalBlockTest {
   private static final String LOOP = "foreach each: n in [1] { %s }";
   private static final String CHILD = "workflow c: c {} } } workflow c { steps { %s";
 
+  private static final String GOING =
+      "foreach each: n in [1, 2] with { keep_going: 5 } { if n == 1 { %s } }";
+
   /** The first attempt of {@code P} is in doubt, and the second one is refused. */
   private static final String TWICE =
       "P with { retry: { attempts: 2, backoff: 0s, on: ['timeout'] } }";
@@ -61,6 +64,7 @@ final class RefusalBlockTest {
         "effect_unknown",
         "unexpected_status",
         "isolation_unavailable",
+        "tables_full",
         "sql_42601",
         "sql_28000"
       })
@@ -140,6 +144,7 @@ final class RefusalBlockTest {
       strings = {
         "%s",
         LOOP,
+        GOING,
         CHILD,
         "parallel { foreach other: m in [1] { D undo { W } wait w: 1h } steps { wait v: 1s %s } }",
         "%s } on failure { compensate"
@@ -181,6 +186,49 @@ final class RefusalBlockTest {
     assertEquals(key, rig.world.keys.get("P"));
     assertEquals("compensated no", rig.world.status());
     assertEquals("APPPBWU", String.join("", rig.world.requests));
+  }
+
+  @Test
+  void shouldKeepADoubtAcrossAnAnswerThatIsNoRefusal() {
+    // given
+    String task = "P with { retry: { attempts: 3, backoff: 0s, on: ['timeout', 'http_407'] } }";
+
+    // when
+    MoveRig rig =
+        answering(
+            "A undo { U } " + task + " on refusal { B continue }",
+            "timeout",
+            "http_407",
+            "declined");
+
+    // then
+    assertEquals("failed declined", rig.world.status());
+    assertEquals("APPP", String.join("", rig.world.requests));
+  }
+
+  @Test
+  void shouldNameAnOlderDoubtIfAMoveAddsTheBlock() {
+    // given
+    MoveRig rig = answering(TWICE, "timeout", "declined", "declined");
+
+    // when
+    String preview = rig.moveAndRetry(tasks(TWICE + " on refusal { B continue }"));
+
+    // then
+    assertTrue(preview.contains("refusal P an earlier attempt may have had its effect"), preview);
+  }
+
+  @Test
+  void shouldNotAdviseToRepeatTheCompletedElementsOfALoopThatKeepsGoing() {
+    // given
+    MoveRig rig = answering(GOING.formatted("P on refusal { fail no: 'no' }"), "declined");
+
+    // when
+    String preview = rig.preview(new Retry.Continue());
+
+    // then
+    assertTrue(preview.contains("would also repeat the completed elements"), preview);
+    assertFalse(preview.contains("use --from"), preview);
   }
 
   @Test

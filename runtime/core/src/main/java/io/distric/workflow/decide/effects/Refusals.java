@@ -11,6 +11,7 @@ import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.state.effects.Effect;
 import io.distric.workflow.state.effects.EffectRecord;
 import io.distric.workflow.state.effects.EndedRun;
+import io.distric.workflow.state.effects.Request;
 import io.distric.workflow.state.instance.Phase;
 import java.util.Arrays;
 import java.util.Objects;
@@ -37,6 +38,7 @@ public final class Refusals {
           "http_407",
           "unexpected_status",
           "isolation_unavailable",
+          "tables_full",
           "chain_too_deep",
           "message_refused");
 
@@ -95,7 +97,10 @@ public final class Refusals {
     if (verdict.kind() == Kind.HANDLED_REFUSAL && !hasEffect(instance.record(), node)) {
       instance.step(node).markRefused();
     } else if (verdict.kind() == Kind.REFUSED_BEHIND_DOUBT && instance.phase() == Phase.MAIN) {
-      instance.keep(instance.record().with(last(instance, node).contested(true)));
+      // An answer between the doubt and the refusal, such as 407, can have denied the effect.
+      Effect last = last(instance, node);
+      Request possible = last.request().ended(Request.End.UNKNOWN);
+      instance.keep(instance.record().with(last.with(possible, last.order()).contested(true)));
       return new Event.Failure(cause.code(), cause.message() + CONTESTED, cause.details());
     }
     return cause;

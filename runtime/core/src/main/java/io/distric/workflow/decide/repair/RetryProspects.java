@@ -8,6 +8,7 @@ import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.plan.StepReads;
 import io.distric.workflow.state.effects.Effect;
 import io.distric.workflow.state.effects.EffectRecord;
+import io.distric.workflow.state.effects.Request;
 import io.distric.workflow.state.instance.InstanceState;
 import io.distric.workflow.state.steps.TaskState;
 import java.util.ArrayList;
@@ -66,8 +67,9 @@ final class RetryProspects {
 
   private static boolean isAskedInDoubt(StepSet steps, PlanNode node, EffectRecord record) {
     Effect last = steps.plan.handlesRefusal(node.id()) ? record.last(node.id()) : null;
+    // Before a move has added the block, a refusal can have denied the effect.
     return last != null
-        && last.stands()
+        && last.with(last.request().ended(Request.End.UNKNOWN), last.order()).stands()
         && last.request().isInDoubt()
         && !isFinished(steps, node.ordinal());
   }
@@ -111,6 +113,11 @@ final class RetryProspects {
       return "the retry fails here again; restart the instance with another input, move it or"
           + " discard it";
     }
+    if (keepsGoing(steps.outer)) {
+      return ("the retry keeps the outcome of '%s', and fails here again; --from would also repeat"
+              + " the completed elements, so handle this element in a new instance")
+          .formatted(cause);
+    }
     StepSet.Outer outermost = steps.outer;
     while (outermost != null && outermost.steps().outer != null) {
       outermost = outermost.steps().outer;
@@ -119,6 +126,12 @@ final class RetryProspects {
     return "the retry keeps the outcome of '%s', and fails here again; to run it again, use --from %s"
             .formatted(cause, from)
         + (outermost == null ? "" : ", which starts all of '" + from + "' again");
+  }
+
+  private static boolean keepsGoing(StepSet.@Nullable Outer outer) {
+    return outer != null
+        && ((outer.node().work() instanceof PlanNode.Foreach loop && loop.keepGoing() > 0)
+            || keepsGoing(outer.steps().outer));
   }
 
   private static String stepId(StepSet.Outer outer) {
