@@ -259,6 +259,38 @@ final class RefusalBlockTest {
     assertEquals("PPC", String.join("", rig.world.requests));
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"timeout declined timeout declined", "http_504 http_504"})
+  void shouldKeepTheDoubtOfAnElementIfAnOperatorCompletesAnother(String codes) {
+    for (String last : List.of("complete", "retry")) {
+      // given
+      String loop = "foreach each: n in [1, 2] with { keep_going: 5 } { %s }";
+      MoveRig rig =
+          answering(loop.formatted(TWICE + " on refusal { B continue }"), codes.split(" "));
+      rig.world.failing.put("P", "declined");
+
+      // when
+      String preview = rig.preview(new Retry.Repair("each[0].P", "{}"));
+      rig.complete("each[0].P", "{}");
+
+      // then
+      assertFalse(preview.contains("refusal each"), preview);
+      assertFalse(rig.world.requests.contains("B"));
+      assertTrue(rig.world.error().contains("'on refusal' has not run"), rig.world.error());
+
+      // when
+      if (last.equals("retry")) {
+        rig.world.retry(null);
+      } else {
+        rig.complete("each[1].P", "{}");
+      }
+
+      // then
+      assertEquals("completed", rig.world.status());
+      assertEquals(last.equals("retry"), rig.world.requests.contains("B"));
+    }
+  }
+
   @Test
   void shouldIgnoreADoubtAboutATaskThatOnlyReads() {
     // given

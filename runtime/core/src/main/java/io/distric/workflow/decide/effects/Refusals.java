@@ -25,7 +25,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A refusal behind a doubt proves little: the lost attempt may have booked, and so have caused
  * the refusal. The effect is then <em>contested</em>, and the instance fails without any undo. An
- * operator's retry forgets the doubts of the task, so the next refusal runs the block.
+ * operator's retry forgets the doubts of the task, so the next refusal runs the block. The repair
+ * of another step does not: the operator can name only one, and has not decided about this task.
  */
 public final class Refusals {
 
@@ -64,8 +65,9 @@ public final class Refusals {
     if (!saysNo) {
       return verdict;
     }
+    Effect last = last(instance, node);
     boolean inDoubt =
-        instance.task(node.ordinal()).mayHaveTakenEffect() && last(instance, node).stands();
+        (instance.task(node.ordinal()).mayHaveTakenEffect() && last.stands()) || isContested(last);
     Kind kind = inDoubt ? Kind.REFUSED_BEHIND_DOUBT : Kind.HANDLED_REFUSAL;
     return new FailureVerdict(kind, verdict.isReported());
   }
@@ -120,10 +122,14 @@ public final class Refusals {
     return effect.is(Effect.ON_FAILURE) && effect.is(Effect.SUPERSEDED);
   }
 
+  private static boolean isContested(Effect effect) {
+    return effect.is(Effect.CONTESTED) && effect.stands() && effect.request().isInDoubt();
+  }
+
   /** Says why a contested effect in a record, at any depth, stops all undos; null without one. */
   static @Nullable String contestedIn(EffectRecord record) {
     for (Effect effect : record.own()) {
-      if (effect.is(Effect.CONTESTED) && effect.stands()) {
+      if (isContested(effect)) {
         return "'"
             + effect.step()
             + "' was refused, but an earlier attempt may have had its effect";
@@ -146,9 +152,17 @@ public final class Refusals {
   }
 
   /** Returns the record with which an operator's retry goes on. */
-  static EffectRecord settled(EffectRecord record) {
+  public static EffectRecord settled(EffectRecord record) {
     return contestedIn(record) == null
         ? record
         : record.mapAll(each -> each.mapOwn(it -> it.contested(false)));
+  }
+
+  /** Returns a record in which the doubt about a task, if it has one, outlasts a repair. */
+  public static EffectRecord unsettled(EffectRecord record, String task) {
+    Effect last = record.last(task);
+    return last != null && isContested(last.contested(true))
+        ? record.with(last.contested(true))
+        : record;
   }
 }

@@ -79,7 +79,6 @@ public final class Resets {
     }
     EffectRecord record =
         Objects.requireNonNull(failed.effects).withCause(null).handled(false).withoutLimit();
-    record = Refusals.settled(record);
     record = anew.isEmpty() ? record : ofEarlierRun(record, header.plan, anew);
     return failed.withSteps(tasks).with(past).with(record).retryingSteps();
   }

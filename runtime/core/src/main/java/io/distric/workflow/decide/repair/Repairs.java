@@ -10,6 +10,7 @@ import io.distric.workflow.decide.draft.Failures;
 import io.distric.workflow.decide.draft.InstanceDraft;
 import io.distric.workflow.decide.draft.StepSet;
 import io.distric.workflow.decide.effects.FailedUndos;
+import io.distric.workflow.decide.effects.Refusals;
 import io.distric.workflow.decide.effects.Requests;
 import io.distric.workflow.decide.effects.Resets;
 import io.distric.workflow.decide.effects.UncountedRounds;
@@ -161,6 +162,25 @@ final class Repairs {
       boolean shows = record != null && node.part() == Part.UNDO;
       if (shows ? repaired.contains(place) : isNamed(node.id(), place)) {
         replace(steps, node, task);
+      }
+    }
+    if (continues) {
+      keepDoubts(steps);
+    }
+  }
+
+  /** The other tasks run again too, but the operator has not ruled out their effects. */
+  private void keepDoubts(StepSet steps) {
+    for (PlanNode node : steps.plan.nodes) {
+      TaskState task = steps.tasks[node.ordinal()];
+      if (record != null
+          && task != null
+          && node.part() == Part.MAIN
+          && !task.isFinished(node)
+          && steps.plan.handlesRefusal(node.id())) {
+        UnaryOperator<EffectRecord> change = it -> Refusals.unsettled(it, node.id());
+        StepSet.Outer outer = steps.outer;
+        record = outer == null ? change.apply(record) : inRun(record, outer.run().id(), change);
       }
     }
   }

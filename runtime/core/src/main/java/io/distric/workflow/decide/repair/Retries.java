@@ -11,6 +11,7 @@ import io.distric.workflow.decide.draft.Doubts;
 import io.distric.workflow.decide.draft.EffectRules;
 import io.distric.workflow.decide.draft.EntryContext;
 import io.distric.workflow.decide.draft.InstanceDraft;
+import io.distric.workflow.decide.effects.Refusals;
 import io.distric.workflow.decide.effects.Resets;
 import io.distric.workflow.decide.flow.Replacements;
 import io.distric.workflow.decide.flow.SignalWork;
@@ -143,6 +144,9 @@ public final class Retries {
     InstanceHeader header = failed.header.retriedAt(decision.now(), history);
     InstanceState next = failed.with(header).with(failed.attempts.with(verdict.approvals()));
     next = HeldAnswers.dropped(decision, next, anew);
+    if (next.effects != null && !rules.retriesOnlyUndos(failed)) {
+      next = next.with(Refusals.settled(next.effects));
+    }
     if (retry.way() instanceof Retry.Repair repair && state.has(EngineFeature.REPAIRS)) {
       next = new Repairs(decision, rules, repair, retry.requester()).apply(next, state.values);
     }
