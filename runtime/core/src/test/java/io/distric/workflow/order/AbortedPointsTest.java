@@ -46,7 +46,8 @@ final class AbortedPointsTest {
     assertEquals(List.of("A", "M"), rig.world.effects);
 
     // when
-    rig.apply(new Command.RetryInstance(rig.world.instance(), rig.sender, new Retry.UndoOnly(false)));
+    rig.apply(
+        new Command.RetryInstance(rig.world.instance(), rig.sender, new Retry.UndoOnly(false)));
 
     // then
     assertEquals(List.of("A", "M", "U"), rig.world.effects);

@@ -129,7 +129,8 @@ public final class Compensation {
         if (reached == null) {
           started = Undos.reopen(instance, run, whole ? Extent.ALL : Extent.UNFINISHED);
         } else {
-          Undos.abandon(instance, run.place(), "it is before a point of no return: " + reached.point());
+          Undos.abandon(
+              instance, run.place(), "it is before a point of no return: " + reached.point());
         }
       } else {
         end(instance);
@@ -139,8 +140,9 @@ public final class Compensation {
   }
 
   /**
-   * Returns the limit of a run that has nothing left to undo within it, or null. After {@code cancel
-   * --now}, the instance around such a run has no limit, and would open it again without end.
+   * Returns the limit of a run that has nothing left to undo within it, or null. After {@code
+   * cancel --now}, the instance around such a run has no limit, and would open it again without
+   * end.
    */
   private static @Nullable UndoLimit reachedLimit(EffectRecord run) {
     EffectRecord undoing = run.with(Undoing.UNFINISHED);
