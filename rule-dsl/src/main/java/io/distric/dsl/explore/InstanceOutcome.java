@@ -119,6 +119,9 @@ final class InstanceOutcome {
   Outcome outcome() {
     Map<Label, List<String>> facts = new EnumMap<>(Label.class);
     Ending ending = ending();
+    if (ending == Ending.KEPT_REQUEST) {
+      return new Outcome(run.workflow(), ending, facts);
+    }
     if (ending == Ending.UNKNOWN) {
       put(facts, Label.WITHOUT_MOCK, withoutMock());
       return new Outcome(run.workflow(), ending, facts);
@@ -157,7 +160,17 @@ final class InstanceOutcome {
     };
   }
 
+  /** A step that starts a detached workflow can fail with the same code. */
+  static boolean isKeptRequest(Run run) {
+    return run.steps().isEmpty()
+        && run.trial() instanceof Trial.Ended ended
+        && ended.error().filter(it -> it.code().equals("input_differs")).isPresent();
+  }
+
   private Ending deadLetter() {
+    if (isKeptRequest(run)) {
+      return Ending.KEPT_REQUEST;
+    }
     if (hasFailedUndo()) {
       return Ending.UNDO_FAILED;
     }

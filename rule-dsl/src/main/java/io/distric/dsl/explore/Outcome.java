@@ -43,6 +43,8 @@ public record Outcome(String workflow, Ending ending, Map<Label, List<String>> f
     HALF_DONE("needs an operator, half done"),
     /** The instance is a dead letter, because an undo has failed. */
     UNDO_FAILED("needs an operator, because an undo has failed"),
+    /** The instance is the dead letter of {@code other_input: "fail"}. */
+    KEPT_REQUEST("needs an operator, for a different request with the same key"),
     REPEATED_REQUEST("acts on a repeated request"),
     DROPPED_REQUEST("ignores a different request with the same key"),
     /** A mock is missing, or the story is too long. */

@@ -178,6 +178,8 @@ final class OutcomeDisturbances {
       Experiment tried, String workflow, Playback.Message first) {
     Played result = tried.played();
     return result.playback().dropped().contains(workflow)
+        || result.runs().stream()
+            .anyMatch(it -> it.workflow().equals(workflow) && InstanceOutcome.isKeptRequest(it))
         || (keys(result, workflow).equals(keys(played, workflow))
             && result
                 .message(story.nextId())

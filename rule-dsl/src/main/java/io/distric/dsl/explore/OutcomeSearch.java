@@ -213,7 +213,9 @@ public final class OutcomeSearch {
             .filter(it -> !it.fields().isEmpty())
             .toList();
     boolean repeats =
-        Set.copyOf(requests).size() < requests.size() || !played.playback().dropped().isEmpty();
+        Set.copyOf(requests).size() < requests.size()
+            || !played.playback().dropped().isEmpty()
+            || played.runs().stream().anyMatch(InstanceOutcome::isKeptRequest);
     return ofTasks + ofOperators + (repeats ? 1 : 0);
   }
 

@@ -1,5 +1,6 @@
 package io.distric.dsl.explore;
 
+import io.distric.dsl.ast.Control;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Locality;
 import io.distric.dsl.ast.Options;
@@ -108,8 +109,19 @@ record TaskDisturbances(Application application, Reach reach, Played played, Rec
         .orElse(Duration.ofMinutes(5));
   }
 
+  /** A worker's own code is final in a mock only at a task with {@code on refusal}. */
   private String refusal(String task) {
-    return application.task(task).isHttp() ? "http_422" : TaskError.BAD_INPUT.code();
+    TaskFacts facts = application.task(task);
+    if (facts.isHttp()) {
+      return "http_422";
+    }
+    return handlesRefusal(facts) ? OWN_REFUSAL : TaskError.BAD_INPUT.code();
+  }
+
+  private static boolean handlesRefusal(TaskFacts task) {
+    return task.workflow().allSteps().stream()
+        .anyMatch(
+            it -> it instanceof Control.OnRefusal block && block.task().id().equals(task.id()));
   }
 
   /** Returns whether an error says that the partner has not carried out a request, and will not. */
@@ -160,16 +172,20 @@ record TaskDisturbances(Application application, Reach reach, Played played, Rec
               task,
               new Answer.Detailed(
                   new Answer.Fault(code), Optional.empty(), Optional.of(true), false)),
-          new Change.Other(
-              Trouble.DOUBT,
-              "treat a failure of '%s' as a possible effect: undo it, or test its effect_stands%s"
-                  .formatted(
-                      task,
-                      Application.isOn(facts.workflow(), Options.STRICT_EFFECTS)
-                          ? ""
-                          : "; set strict_effects: true")),
+          new Change.Other(Trouble.DOUBT, cureOfDoubt(facts)),
           "Task '%s' has its effect, but fails with %s.".formatted(task, code));
     }
+  }
+
+  private static String cureOfDoubt(TaskFacts task) {
+    String cure =
+        task.workflow().isOrdered() && task.owner().optional() && !task.isUndo()
+            ? "remove 'optional' from '%s', and move the steps for a refusal into its 'on refusal'"
+            : "treat a failure of '%s' as a possible effect: undo it, or test its effect_stands";
+    return cure.formatted(task.name())
+        + (Application.isOn(task.workflow(), Options.STRICT_EFFECTS)
+            ? ""
+            : "; set strict_effects: true");
   }
 
   /** Lets each call of a task fail without an effect. Only the table of outcomes tries this. */
@@ -191,6 +207,22 @@ record TaskDisturbances(Application application, Reach reach, Played played, Rec
           new Change.Other(Trouble.OUTAGE, "let the workflow wait for the end of the outage"),
           "The service of task '%s' is down until the retries end.".formatted(task));
     }
+    if (handlesRefusal(facts)) {
+      refuseBehindDoubt(task);
+    }
+  }
+
+  /** The lost call has no effect, because a sound partner does not refuse a booked key. */
+  private void refuseBehindDoubt(String task) {
+    Answer result = Story.mock(task, played.calls(task).getLast().result()).answer();
+    Answer lost = new Answer.Detailed(result, Optional.of(1), Optional.of(false), true);
+    Answer refused =
+        new Answer.Detailed(
+            new Answer.Fault(refusal(task)), Optional.of(2), Optional.empty(), false);
+    receiver.add(
+        with(task, lost).plus(new Test.Mock(task, refused, Span.NONE)),
+        new Change.Other("let an operator ask the receiver of '" + task + "'"),
+        "The worker of task '%s' is lost, and the next attempt is refused.".formatted(task));
   }
 
   private Story with(String task, Answer answer) {

@@ -57,7 +57,6 @@ final class EngineTrial {
 
   private static final long KEPT_BYTES_MAX = 64 << 20;
 
-
   /** A worker that has enough slots for all tasks. */
   private static final List<Entry.SlotReservation> RESERVATIONS =
       List.of(new Entry.SlotReservation("test", "test", List.of(), 1000));
