@@ -114,6 +114,13 @@ final class FlowStep {
     return before.get(other.index);
   }
 
+  /** Returns whether the step is in {@code on refusal} of a task, which then has no effect. */
+  boolean isInRefusalOf(FlowStep task) {
+    return parent != null
+        && ((Unnamed.REFUSAL.marks(parent.source) && parent.source.after().contains(task.id()))
+            || parent.isInRefusalOf(task));
+  }
+
   /** Returns whether two steps are in different cases of a switch. */
   boolean isAlternativeOf(FlowStep other) {
     FlowStep own = outermostWithout(other);

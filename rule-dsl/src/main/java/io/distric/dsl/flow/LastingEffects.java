@@ -217,8 +217,11 @@ public final class LastingEffects {
         .toList();
   }
 
+  /** A refused task counts as not run, because it has no effect. */
   private boolean canBothRun(FlowStep one, FlowStep other) {
-    return !one.isAlternativeOf(other) && !flow.running(one).and(flow.running(other)).isNever();
+    return !one.isAlternativeOf(other)
+        && !other.isInRefusalOf(one)
+        && !flow.running(one).and(flow.running(other)).isNever();
   }
 
   private static boolean hasUndo(Step step) {

@@ -70,7 +70,8 @@ final class FailureBranches {
     String remedy =
         task.optional()
             ? "remove 'optional' and this test, and move the steps for a refusal to the task: task"
-                + " %s: … on refusal { … continue }; each other failure then fails the workflow"
+                + " %s: … on refusal { … continue }; each other failure then fails the workflow, or"
+                + " only its element in a foreach with keep_going"
             : "first test %s.effect_stands, and leave the case to an operator if it is true";
     faults.add(
         fault(
