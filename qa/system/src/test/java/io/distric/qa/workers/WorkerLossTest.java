@@ -57,7 +57,8 @@ final class WorkerLossTest {
   void shouldStartTheTasksOfAKilledWorkerElsewhere() throws Exception {
     // given
     // The host of the calls does not answer, so it gets only nine tenths of the slots.
-    LocalWorker killed = LocalWorker.start("w1", coordinators, SLOTS, String.valueOf(TASKS * 7 / 6));
+    LocalWorker killed =
+        LocalWorker.start("w1", coordinators, SLOTS, String.valueOf(TASKS * 7 / 6));
     submit(TASKS);
     int more = TASKS + 10;
     try (var _ = LocalWorker.start("w2", coordinators, SLOTS, String.valueOf(more + 9));

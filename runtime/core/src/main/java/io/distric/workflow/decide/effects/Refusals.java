@@ -14,8 +14,8 @@ import io.distric.workflow.state.effects.EndedRun;
 import io.distric.workflow.state.effects.Request;
 import io.distric.workflow.state.instance.Phase;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -33,8 +33,8 @@ public final class Refusals {
   /**
    * Final errors of nodes and built-in tasks that are no {@link TaskError}, and a proxy's login.
    */
-  private static final Set<String> NOT_OF_RECEIVER =
-      Set.of(
+  private static final List<String> NOT_OF_RECEIVER =
+      List.of(
           "http_3xx",
           "http_407",
           "unexpected_status",

@@ -124,8 +124,10 @@ final class RetryProspects {
       outermost = outermost.steps().outer;
     }
     String from = outermost == null ? cause : stepId(outermost);
-    return "the retry keeps the outcome of '%s', and fails here again; to run it again, use --from %s"
-            .formatted(cause, from)
+    return "the retry keeps the outcome of '"
+        + cause
+        + "', and fails here again; to run it again, use --from "
+        + from
         + (outermost == null ? "" : ", which starts all of '" + from + "' again");
   }
 
