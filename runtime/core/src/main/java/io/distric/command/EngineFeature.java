@@ -720,6 +720,9 @@ public enum EngineFeature {
   /** The key of a workflow can have {@code other_input}. */
   OTHER_INPUT(12),
 
+  /** A record of effects notes which rounds were undone, so the rounds behind them get new keys. */
+  UNDONE_ROUNDS(12),
+
   /** A {@code foreach} can have {@code keep_going}. */
   KEEP_GOING(12),
 

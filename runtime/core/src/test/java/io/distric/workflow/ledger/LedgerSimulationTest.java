@@ -60,6 +60,11 @@ final class LedgerSimulationTest {
   }
 
   @Test
+  void shouldGiveLaterRoundsNewKeysIfARetryRepeatsTheUndoOfAChild() {
+    Stories.ofKeepGoing(EngineFeature.LEVEL_MAX).expectNoFault(1_000_808, 1);
+  }
+
+  @Test
   void shouldKeepTheRulesOfAccounts() {
     Stories.ofAccounts(EngineFeature.LEVEL_MAX).expectNoFault(first, Cases.of(100, 3000));
   }

@@ -2,6 +2,7 @@ package io.distric.workflow.decide.effects;
 
 import io.distric.api.Event;
 import io.distric.workflow.decide.draft.Causes;
+import io.distric.workflow.decide.draft.EntryContext;
 import io.distric.workflow.decide.draft.Failures;
 import io.distric.workflow.decide.draft.InstanceDraft;
 import io.distric.workflow.plan.PlanNode;
@@ -119,7 +120,10 @@ public final class FailedUndos {
    * @param chosen gets the id and the place of each failed undo, such as {@code each[3].refund}
    */
   public static EffectRecord doneByHand(
-      EffectRecord record, String prefix, BiPredicate<String, String> chosen) {
+      EntryContext context,
+      EffectRecord record,
+      String prefix,
+      BiPredicate<String, String> chosen) {
     if (!record.hasFailedUndo()) {
       return record;
     }
@@ -131,10 +135,14 @@ public final class FailedUndos {
       }
     }
     for (EndedRun run : failedRuns(record)) {
-      EndedRun next = run.with(doneByHand(run.record(), prefix + run.place().name() + ".", chosen));
+      EndedRun next =
+          run.with(doneByHand(context, run.record(), prefix + run.place().name() + ".", chosen));
       if (next.counts().undone() > run.counts().undone()) {
         changed = changed.with(next);
-        changed = run.since() == 0 ? changed : changed.withUndone(run.place().step(), run.since());
+        changed =
+            run.since() == 0
+                ? changed
+                : Successors.noteUndone(context, changed, run.place(), run.since());
       }
     }
     return changed;

@@ -107,7 +107,8 @@ public final class HandOvers {
     if (old != null
         && counts.undone() > old.record().counts().undone()
         && (firstSince > 0 || hasRunAddedUndo(old.record(), inner))) {
-      record = record.withUndone(ended.place().step(), firstSince > 0 ? firstSince : old.order());
+      int stood = firstSince > 0 ? firstSince : old.order();
+      record = Successors.noteUndone(outer.context(), record, ended.place(), stood);
     }
     boolean reopened = old != null && inner.isReopened();
     int order = old != null && reopened ? old.order() : record.position() + 1;

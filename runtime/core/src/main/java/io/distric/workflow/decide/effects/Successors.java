@@ -1,6 +1,7 @@
 package io.distric.workflow.decide.effects;
 
 import io.distric.command.EngineFeature;
+import io.distric.workflow.decide.draft.EntryContext;
 import io.distric.workflow.decide.draft.InstanceDraft;
 import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.plan.WorkflowPlan;
@@ -9,12 +10,18 @@ import io.distric.workflow.state.effects.CountedKey;
 import io.distric.workflow.state.effects.Effect;
 import io.distric.workflow.state.effects.EffectRecord;
 import io.distric.workflow.state.effects.EndedRun;
+import io.distric.workflow.state.effects.RunPlace;
 import io.distric.workflow.state.effects.Undoing;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
@@ -24,7 +31,18 @@ import java.util.stream.IntStream;
  */
 public final class Successors {
 
+  /** The key of a round in {@link EffectRecord#undoneSince}: its number and its loop. */
+  private static final Pattern ROUND = Pattern.compile("(\\d+) (.+)");
+
   private Successors() {}
+
+  /** Notes that effects of a nested instance were undone which had stood from a position on. */
+  static EffectRecord noteUndone(
+      EntryContext context, EffectRecord record, RunPlace place, int since) {
+    boolean byRound =
+        place.kind() == RunPlace.Kind.ROUND && context.has(EngineFeature.UNDONE_ROUNDS);
+    return record.withUndone(byRound ? place.number() + " " + place.step() : place.step(), since);
+  }
 
   /** Supersedes the successors of the effects that were undone since the last call. */
   public static void supersede(InstanceDraft instance) {
@@ -34,6 +52,15 @@ public final class Successors {
     }
     // For each step: the position after which its effects went on from an undone one.
     Map<String, Integer> after = new TreeMap<>();
+    for (Map.Entry<String, NavigableMap<Integer, Integer>> loop : undoneRounds(record).entrySet()) {
+      PlanNode node = instance.plan().named(loop.getKey());
+      if (node != null) {
+        addFollowers(after, instance, node, Collections.min(loop.getValue().values()));
+        if (node.work() instanceof PlanNode.Repeat) {
+          record = laterRounds(record, node.id(), loop.getValue());
+        }
+      }
+    }
     for (Map.Entry<String, Integer> undone : record.undoneSince().toMap().entrySet()) {
       String path = undone.getKey();
       CountedEffects many =
@@ -41,6 +68,7 @@ public final class Successors {
       PlanNode node =
           instance.plan().named(many == null ? path : CountedEffects.steps(path).getFirst());
       if (node == null) {
+        // The key is that of a round, or a move has removed the step.
         continue;
       }
       // Counted effects that were undone by hand have stood since the first of them.
@@ -49,15 +77,13 @@ public final class Successors {
               ? List.of()
               : many.keys().list().stream().filter(it -> !it.superseded()).toList();
       int since = keys.stream().mapToInt(CountedKey::order).reduce(undone.getValue(), Math::min);
-      instance.plan().followers(node.ordinal()).stream()
-          .filter(ordinal -> ordinal != node.ordinal())
-          .forEach(it -> after.merge(instance.node(it).id(), since, Math::min));
+      addFollowers(after, instance, node, since);
       if (node.work() instanceof PlanNode.Repeat) {
         int round =
             many == null
                 ? undoneRound(instance, node)
                 : keys.stream().mapToInt(CountedKey::number).min().orElse(Integer.MAX_VALUE);
-        record = laterRounds(record, node.id(), since, round);
+        record = laterRounds(record, node.id(), new TreeMap<>(Map.of(round, since)));
       }
       if (many != null) {
         record =
@@ -71,6 +97,27 @@ public final class Successors {
     instance.keep(
         supersede(record, (step, order) -> order > after.getOrDefault(step, Integer.MAX_VALUE))
             .withoutUndoneSince());
+  }
+
+  /** Returns, for each loop, its undone rounds with the positions from which they had stood. */
+  private static Map<String, NavigableMap<Integer, Integer>> undoneRounds(EffectRecord record) {
+    Map<String, NavigableMap<Integer, Integer>> loops = new TreeMap<>();
+    for (Map.Entry<String, Integer> undone : record.undoneSince().toMap().entrySet()) {
+      Matcher round = ROUND.matcher(undone.getKey());
+      if (round.matches()) {
+        loops
+            .computeIfAbsent(round.group(2), _ -> new TreeMap<>())
+            .put(Integer.parseInt(round.group(1)), undone.getValue());
+      }
+    }
+    return loops;
+  }
+
+  private static void addFollowers(
+      Map<String, Integer> after, InstanceDraft instance, PlanNode node, int since) {
+    instance.plan().followers(node.ordinal()).stream()
+        .filter(ordinal -> ordinal != node.ordinal())
+        .forEach(it -> after.merge(instance.node(it).id(), since, Math::min));
   }
 
   /**
@@ -98,7 +145,10 @@ public final class Successors {
     return path.equals(undonePath);
   }
 
-  /** Returns the first round that a compensation has undone, or else the one that ended last. */
+  /**
+   * Guesses the round of an undo from before {@link EngineFeature#UNDONE_ROUNDS}: the first one
+   * that compensates, or else the one that ended last.
+   */
   private static int undoneRound(InstanceDraft instance, PlanNode loop) {
     boolean compensates = instance.record().undoing() != Undoing.NONE;
     List<EndedRun> rounds =
@@ -111,13 +161,32 @@ public final class Successors {
         .orElse(Integer.MAX_VALUE);
   }
 
-  private static EffectRecord laterRounds(EffectRecord record, String loop, int since, int round) {
-    return counted(record, (step, order) -> step.equals(loop) && order > since, round)
+  /**
+   * Supersedes each round that has ended while an earlier one stood that is undone now.
+   *
+   * @param undone the numbers of the undone rounds, with the positions from which they had stood
+   */
+  private static EffectRecord laterRounds(
+      EffectRecord record, String loop, NavigableMap<Integer, Integer> undone) {
+    NavigableMap<Integer, Integer> earliest = new TreeMap<>();
+    int first = Integer.MAX_VALUE;
+    for (Map.Entry<Integer, Integer> round : undone.entrySet()) {
+      first = Math.min(first, round.getValue());
+      earliest.put(round.getKey(), first);
+    }
+    int since = first;
+    BiPredicate<Integer, Integer> isBehind =
+        (number, order) -> {
+          Map.Entry<Integer, Integer> before = earliest.lowerEntry(number);
+          return before != null && order > before.getValue();
+        };
+    return counted(
+            record,
+            (step, order) -> step.equals(loop) && order > since,
+            key -> isBehind.test(key.number(), key.order()))
         .mapEnded(
             run ->
-                run.place().step().equals(loop)
-                        && run.place().number() > round
-                        && run.order() > since
+                run.place().step().equals(loop) && isBehind.test(run.place().number(), run.order())
                     ? all(run)
                     : run);
   }
@@ -142,21 +211,21 @@ public final class Successors {
    * @param chosen gets the step and the position of each entry
    */
   private static EffectRecord supersede(EffectRecord record, BiPredicate<String, Integer> chosen) {
-    return counted(record, chosen, -1)
+    return counted(record, chosen, _ -> true)
         .mapOwn(effect -> chosen.test(effect.step(), effect.order()) ? effect.superseded() : effect)
         .mapEnded(run -> chosen.test(run.place().step(), run.order()) ? all(run) : run);
   }
 
-  /** Supersedes the chosen counted effects of the runs after a number. */
+  /** Supersedes some keys of the chosen counted effects. */
   private static EffectRecord counted(
-      EffectRecord record, BiPredicate<String, Integer> chosen, int number) {
+      EffectRecord record, BiPredicate<String, Integer> chosen, Predicate<CountedKey> keys) {
     return record.mapCounted(
         (path, effects) -> {
           String step = CountedEffects.steps(path).getFirst();
           return chosen.test(step, effects.order())
               ? effects
                   .supersededAgain()
-                  .supersede(key -> key.number() > number && chosen.test(step, key.order()))
+                  .supersede(key -> keys.test(key) && chosen.test(step, key.order()))
               : effects;
         });
   }

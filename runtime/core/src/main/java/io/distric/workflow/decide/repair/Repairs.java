@@ -82,7 +82,7 @@ final class Repairs {
     record =
         instance.effects == null
             ? null
-            : FailedUndos.doneByHand(instance.effects, "", this::isNamed);
+            : FailedUndos.doneByHand(decision.context(), instance.effects, "", this::isNamed);
     if (decision.has(EngineFeature.CUT_ROUNDS)) {
       own.edit(decision.view(instance).scope(), this::noteDroppedRound);
     }

@@ -82,8 +82,8 @@ public final class EffectRecord {
   }
 
   /**
-   * The steps with undone effects whose successors are not superseded yet, each with the position
-   * from which these effects had stood.
+   * The steps and rounds with undone effects whose successors are not superseded yet, each with the
+   * position from which these effects had stood.
    */
   public SortedTree<String, Integer> undoneSince() {
     return undoneSince;

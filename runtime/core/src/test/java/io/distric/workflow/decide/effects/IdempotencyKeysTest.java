@@ -13,6 +13,8 @@ import io.distric.workflow.TestWorld;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -318,8 +320,66 @@ final class IdempotencyKeysTest {
     assertEquals(renewed, !Objects.equals(first, world.keys.get("mail 2")));
   }
 
+  @ParameterizedTest
+  @CsvSource({"11, 1, 1", "12, 1, 1 2 3", "12, 2, 2 3", "12, 3, 3"})
+  void shouldGiveNewKeysFromTheRoundOnWhoseFailedUndoIsRepeated(
+      int level, int undone, String renewed) {
+    // given
+    TestWorld world =
+        new TestWorld(
+            """
+            workflow main {
+              steps {
+                foreach each: n in [1] {
+                  repeat r: until r.round == 3 with { every: 1s, max: 3 } {
+                    workflow stay: night { round: r.round }
+                  }
+                }
+                task mail: shop.call
+                task close: shop.call
+              }
+            }
+            workflow night {
+              task book: shop.call { round: input.round }
+                undo { task cancel: shop.call { round: input.round } }
+              task pay: shop.call { round: input.round } after book
+              on failure { compensate }
+            }
+            """,
+            level);
+    world.failing.put("close", "refused");
+    world.start("{}");
+    passTime(world);
+    Map<String, String> before = Map.copyOf(world.keys);
+    world.failing.put("pay " + undone, "refused");
+    world.failing.put("cancel " + undone, "refused");
+    world.retry("each");
+    passTime(world);
+    assertEquals("failed compensation_failed", world.status());
+
+    // when
+    world.repairAndRetry(null);
+    world.retry(null);
+    passTime(world);
+
+    // then
+    assertEquals("completed", world.status());
+    assertEquals(
+        List.of("cancel " + undone),
+        world.effects.stream().filter(it -> it.startsWith("cancel")).toList());
+    assertEquals(
+        renewed,
+        Stream.of("1", "2", "3")
+            .filter(it -> !Objects.equals(before.get("book " + it), world.keys.get("book " + it)))
+            .collect(Collectors.joining(" ")));
+  }
+
   private static void passRounds(TestWorld world) {
     world.run(new Command.SendSignal(world.instance(), "go", TestWorld.json("{}"), "ann"));
+    passTime(world);
+  }
+
+  private static void passTime(TestWorld world) {
     for (int second = 0; second < 4; second++) {
       world.advance(1000);
     }
