@@ -83,7 +83,9 @@ public final class Successors {
             many == null
                 ? undoneRound(instance, node)
                 : keys.stream().mapToInt(CountedKey::number).min().orElse(Integer.MAX_VALUE);
-        record = laterRounds(record, node.id(), new TreeMap<>(Map.of(round, since)));
+        NavigableMap<Integer, Integer> guessed = new TreeMap<>();
+        guessed.put(round, since);
+        record = laterRounds(record, node.id(), guessed);
       }
       if (many != null) {
         record =
