@@ -155,6 +155,8 @@ final class PathErrorsTest {
           R881 | UNDOABLE task m: x.y STOP %s | '' | } on failure { compensate
           R881 | if input.n > 1 { UNDOABLE } %s { task m: x.y } STOP | steps | else
           R881 | %s { task m: x.y UNDOABLE } STOP | parallel | steps
+          R881 | UNDOABLE task m: x.y %s { STOP } | steps | on refusal
+          R881 | UNDOABLE %s { task m: x.y STOP } | steps | on refusal
           R804 | foreach l: x in input.xs { if x > 1 { %s } task t: x.y } | finish done: {} | STOP
           R408 | if input.n > 1 { %s } task t: x.y | '' | STOP
           """)

@@ -61,7 +61,7 @@ final class FlowAdviceTest {
    * @param advice a pattern for the output of the command
    * @param harm a pattern for the ending and the row of an outcome that the owner cannot accept
    */
-  private record Case(String command, String advice, String before, String after, String harm) {
+  record Case(String command, String advice, String before, String after, String harm) {
     @Override
     public String toString() {
       return advice;
