@@ -264,9 +264,8 @@ final class RefusalBlockTest {
   void shouldKeepTheDoubtOfAnElementIfAnOperatorCompletesAnother(String codes) {
     for (String last : List.of("complete", "retry")) {
       // given
-      String loop = "foreach each: n in [1, 2] with { keep_going: 5 } { %s }";
-      MoveRig rig =
-          answering(loop.formatted(TWICE + " on refusal { B continue }"), codes.split(" "));
+      String loop = "foreach each: n in [1, 2] with { keep_going: 5 } { ";
+      MoveRig rig = answering(loop + TWICE + " on refusal { B continue } }", codes.split(" "));
       rig.world.failing.put("P", "declined");
 
       // when
