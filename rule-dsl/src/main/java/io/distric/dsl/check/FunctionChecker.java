@@ -64,7 +64,7 @@ record FunctionChecker(ItemDiagnostics diagnostics) {
     return Kind.of(function);
   }
 
-  /** Warns of a timestamp that stands for a day in UTC, and is read in another zone. */
+  /** Warns of a timestamp that means a day in UTC, and is read in another zone. */
   private void checkDayInZone(Expr.Call call, Expr zone, Scope scope) {
     if (defined(zone, scope) instanceof Expr.Literal(Value.Text(var name), _)
         && TimeFunctions.zone(name).map(ZoneId::normalized).equals(Optional.of(ZoneOffset.UTC))) {
@@ -94,7 +94,7 @@ record FunctionChecker(ItemDiagnostics diagnostics) {
                 hint));
   }
 
-  /** Returns the expression that the name of a constant stands for, or else the argument. */
+  /** Returns the expression of a named constant, or else the argument. */
   private static Expr defined(Expr argument, Scope scope) {
     Set<String> followed = new HashSet<>();
     Expr value = ExpressionPrinter.asWritten(argument);

@@ -28,7 +28,7 @@ public record Outcome(String workflow, Ending ending, Map<Label, List<String>> f
   static final String SOME = " (some)";
   static final String TWICE = " (twice)";
 
-  /** Characters that could be taken for a part of the table. */
+  /** Characters that separate the parts of the table. */
   private static final Pattern SPECIAL = Pattern.compile("[^\\p{L}\\p{N}_./-]");
 
   /** The second cell of a row. */
@@ -107,7 +107,7 @@ public record Outcome(String workflow, Ending ending, Map<Label, List<String>> f
     return names.isEmpty() ? "nothing" : String.join(", ", names);
   }
 
-  /** Returns a name of the rules as it stands in a row. */
+  /** Returns a name from the rules as a row spells it. */
   static String escaped(String name) {
     return SPECIAL
         .matcher(name)

@@ -82,7 +82,7 @@ public final class OutcomeFile {
   }
 
   /**
-   * A row that no story has any more.
+   * A row of the file to which no story leads.
    *
    * @param instead the row to which its story leads
    */

@@ -20,8 +20,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * What the partners, the other systems, have done in a story. It follows from the mocks alone.
- * Calls of a task with one idempotency key have one effect. The belief of the engine is {@link
+ * The effects that the partners have carried out in a story. It follows from the mocks alone. Calls
+ * of a task with one idempotency key have one effect. The belief of the engine is {@link
  * WorkflowTrials.Recorded}, and {@link #disputed} compares the two.
  */
 public final class StoryEffects {

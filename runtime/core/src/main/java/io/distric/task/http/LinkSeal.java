@@ -33,7 +33,7 @@ public final class LinkSeal {
   /** For a request without a secret in its address. */
   static final LinkSeal NONE = new LinkSeal(Collections.emptySortedMap(), false);
 
-  /** Slows down somebody who reads a link, and guesses its secret. */
+  /** Makes each guess of the secret behind a link slow. */
   private static final int ITERATIONS = 10_000;
 
   private static final int KEY_BYTES = 16;

@@ -10,9 +10,9 @@ import io.distric.workflow.state.effects.Request;
 import java.util.List;
 
 /**
- * What a failed attempt means for the effect of its task, and for a retry. It follows from the
- * {@link Delivery} that the worker reports, and without one from the error code. It says nothing
- * about earlier attempts, see {@link Request#isInDoubt}.
+ * Judges a failed attempt: the effect of its task, and a retry. It follows from the {@link
+ * Delivery} that the worker reports, and without one from the error code. It says nothing about
+ * earlier attempts, see {@link Request#isInDoubt}.
  *
  * @param isReported whether the worker has said how far its request got
  */
