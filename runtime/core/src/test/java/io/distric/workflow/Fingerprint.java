@@ -1,5 +1,6 @@
 package io.distric.workflow;
 
+import io.distric.api.Event;
 import io.distric.cause.Cause;
 import io.distric.codec.WireWriter;
 import io.distric.command.LogLines;
@@ -61,9 +62,15 @@ public final class Fingerprint {
 
   private static long ofComponents(Record record) {
     return Arrays.stream(record.getClass().getRecordComponents())
+        .filter(component -> !isOnlyForTrials(record, component))
         .mapToLong(component -> of(read(record, component)))
         .filter(part -> part != 0)
         .reduce(0, Fingerprint::mix);
+  }
+
+  /** No node stores or sends the signal of this event. Only {@code distric test} reads it. */
+  private static boolean isOnlyForTrials(Record record, RecordComponent component) {
+    return record instanceof Event.TaskChanged && component.getName().equals("signal");
   }
 
   private static @Nullable Object read(Record record, RecordComponent component) {
