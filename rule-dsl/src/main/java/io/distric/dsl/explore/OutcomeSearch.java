@@ -286,9 +286,11 @@ public final class OutcomeSearch {
     List<OutcomeStory> found = OutcomeStory.all(application, experiment, undisturbed);
     for (OutcomeStory story : found) {
       shortest.merge(story.outcome(), story, SHORTER);
-      byCause
-          .computeIfAbsent(OutcomeTable.oneLine(story.cause()), _ -> new LinkedHashMap<>())
-          .merge(List.of(experiment.stage().test().name(), story.outcome()), story, SHORTER);
+      for (String comment : List.of(story.cause(), story.cause() + OUTAGE_TOO)) {
+        byCause
+            .computeIfAbsent(OutcomeTable.oneLine(comment), _ -> new LinkedHashMap<>())
+            .merge(List.of(experiment.stage().test().name(), story.outcome()), story, SHORTER);
+      }
       if (experiment.trouble() == Trouble.OUTAGE) {
         withOutage.add(story.outcome());
       }
@@ -298,7 +300,7 @@ public final class OutcomeSearch {
 
   /** Returns the stories with the cause that a comment names. */
   private List<OutcomeTable.Replay> replays(String comment, Instant today) {
-    return byCause.getOrDefault(comment.replace(OUTAGE_TOO, ""), Map.of()).values().stream()
+    return byCause.getOrDefault(comment, Map.of()).values().stream()
         .map(it -> new OutcomeTable.Replay(row(it, today), it.lead(application)))
         .toList();
   }

@@ -2,7 +2,6 @@ package io.distric.dsl.explore;
 
 import io.distric.dsl.ast.Comments;
 import io.distric.dsl.ast.Expr;
-import io.distric.dsl.ast.TaskError;
 import io.distric.dsl.ast.Test;
 import io.distric.dsl.ast.Test.Expectation;
 import io.distric.dsl.explore.Experiment.Change;
@@ -114,14 +113,11 @@ record OutcomeStory(Outcome outcome, Experiment experiment, int instance) {
     return calls.size() - calls.stream().map(Call::params).distinct().count();
   }
 
-  /**
-   * Returns the disturbances, or else the name of the test. Only the test names a worker's code.
-   */
+  /** Returns the disturbances, or else the name of the test. */
   String cause() {
     return experiment.depth() == 0
         ? "As in the test \"" + experiment.stage().test().name() + "\"."
-        : String.join(" ", experiment.sentences())
-            .replace("fails with " + TaskError.PLUGIN_ERROR.code() + ".", "then reports an error.");
+        : String.join(" ", experiment.sentences());
   }
 
   /** Returns what the instance has done; empty if the outcome is about a request. */

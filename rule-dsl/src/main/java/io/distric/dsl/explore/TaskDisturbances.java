@@ -173,7 +173,9 @@ record TaskDisturbances(Application application, Reach reach, Played played, Rec
               new Answer.Detailed(
                   new Answer.Fault(code), Optional.empty(), Optional.of(true), false)),
           new Change.Other(Trouble.DOUBT, cureOfDoubt(facts)),
-          "Task '%s' has its effect, but fails with %s.".formatted(task, code));
+          code.equals(TaskError.PLUGIN_ERROR.code())
+              ? "Task '%s' has its effect, but then reports an error.".formatted(task)
+              : "Task '%s' has its effect, but fails with %s.".formatted(task, code));
     }
   }
 

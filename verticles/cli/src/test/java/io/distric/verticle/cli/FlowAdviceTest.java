@@ -137,21 +137,7 @@ final class FlowAdviceTest {
             "called_off .*(hold|debit)"));
   }
 
-  static Stream<Case> ofOptions() {
-    String body = "steps { " + DEBIT + "task credit: x.act undo { task recall: x.act } }";
-    String safe = APPLICATION.formatted(KEY + body, "");
-    String graph =
-        KEY
-            + "defaults { retry: { attempts: 5 }, strict_effects: true } "
-            + DEBIT
-            + "task credit: x.act after debit undo { task recall: x.act } ";
-    String other = "given { type: \"asked\", id: \"a\", n: 2 }";
-    String numbered =
-        APPLICATION
-            .formatted(KEY + body, other)
-            .replace("{ id: string }", "{ id: string  n?: int }")
-            .replace("{ id: id }", "{ id: id, n: n }")
-            .replace("expect workflow w completed", "expect task w.debit");
+  static Stream<Case> ofSchedules() {
     String schedule =
         """
         schedule nightly "0 2 * * *" run bill { day: day } %s
@@ -168,7 +154,25 @@ final class FlowAdviceTest {
             "R862.*add with \\{ missed: \"each\" }",
             schedule.formatted(""),
             schedule.formatted("with { missed: \"each\" }"),
-            "repeated_request|.*twice"),
+            "repeated_request|.*twice"));
+  }
+
+  static Stream<Case> ofOptions() {
+    String body = "steps { " + DEBIT + "task credit: x.act undo { task recall: x.act } }";
+    String safe = APPLICATION.formatted(KEY + body, "");
+    String graph =
+        KEY
+            + "defaults { retry: { attempts: 5 }, strict_effects: true } "
+            + DEBIT
+            + "task credit: x.act after debit undo { task recall: x.act } ";
+    String other = "given { type: \"asked\", id: \"a\", n: 2 }";
+    String numbered =
+        APPLICATION
+            .formatted(KEY + body, other)
+            .replace("{ id: string }", "{ id: string  n?: int }")
+            .replace("{ id: id }", "{ id: id, n: n }")
+            .replace("expect workflow w completed", "expect task w.debit");
+    return Stream.of(
         new Case(
             EXPLORE,
             "cure: .*once: 30d",
@@ -203,7 +207,7 @@ final class FlowAdviceTest {
   }
 
   @ParameterizedTest
-  @MethodSource({"ofBranches", "ofPoints", "ofOptions"})
+  @MethodSource({"ofBranches", "ofPoints", "ofSchedules", "ofOptions"})
   void shouldCompileAndHaveNoHarmfulOutcomeAfterTheAdvice(Case advised) throws IOException {
     // given
     var _ = run(advised.command, advised.before);

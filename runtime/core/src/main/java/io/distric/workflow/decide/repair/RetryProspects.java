@@ -115,9 +115,10 @@ final class RetryProspects {
           + " discard it";
     }
     if (keepsGoing(steps.outer)) {
-      return ("the retry keeps the outcome of '%s', and fails here again; --from would also repeat"
-              + " the completed elements, so handle this element in a new instance")
-          .formatted(cause);
+      return "the retry keeps the outcome of '"
+          + cause
+          + "', and fails here again; --from would also repeat"
+          + " the completed elements, so handle this element in a new instance";
     }
     StepSet.Outer outermost = steps.outer;
     while (outermost != null && outermost.steps().outer != null) {
