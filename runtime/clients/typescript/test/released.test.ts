@@ -55,3 +55,12 @@ test("the comparison accepts only optional fields as additions to the items of a
   assert.deepEqual(breaks(released, fact('a: string; b?: string; c?: Schemas["C"] | null;')), []);
   assert.equal(breaks(released, fact("a: string; b?: string | null;")).length, 1);
 });
+
+test("the comparison lets a union of texts in the items of a list grow, but not shrink", () => {
+  const fact = (words: string) => [`Receipt.starts can be { status: ${words}; }[]`];
+  const released = fact('"a" | "b"');
+
+  const counts = ['"a" | "b" | "c"', '"a" | "c"', '"a" | "b" | null'].map((it) => breaks(released, fact(it)).length);
+
+  assert.deepEqual(counts, [0, 1, 1]);
+});

@@ -30,12 +30,18 @@ export function ofModules(files: string[]): string[] {
 /** Returns the facts that are missing, and new arguments and options that old programs would have to pass. */
 export function breaks(released: string[], current: string[]): string[] {
   const [old, present] = [new Set(released), new Set(current)];
-  const isKept = (line: string) => present.has(line) || current.some((it) => withoutNewFields(it, line) === line);
+  const isKept = (line: string) =>
+    present.has(line) || current.some((it) => withoutNewWords(withoutNewFields(it, line), line) === line);
   const missing = released.filter((line) => !line.includes(REQUIRES) && !isKept(line));
   const required = current.filter(
     (line) => line.includes(REQUIRES) && !old.has(line) && old.has(line.replace(/ .*/, " exists")),
   );
   return [...missing.map((line) => `missing: ${line}`), ...required.map((line) => `new: ${line}`)];
+}
+
+/** Removes the words that a nested union of texts has gained since a release. Unions at the top grow in the same way. */
+function withoutNewWords(line: string, released: string): string {
+  return line.replace(/(?<=") \| "\w+"/g, (word) => (released.includes(word) ? word : ""));
 }
 
 /** Removes the optional fields that a nested object type has gained since a release. */
