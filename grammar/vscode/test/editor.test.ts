@@ -55,8 +55,9 @@ test('a project with the command on the PATH', async (t) => {
   await t.test('the test view runs tests, and shows a failure at its line', () => runTests(ui));
   await t.test('an error is shown, and completion corrects it', () => complete(ui));
   await t.test('a rename reaches the tests', () => rename(ui));
-  await t.test('the graph follows the typing', () => draw(ui));
+  // Before the graph opens: its frame would get the focus when the outcomes close, and take the next key.
   await t.test('the outcomes of a workflow open beside it, and a row opens as a test', () => showOutcomes(ui));
+  await t.test('the graph follows the typing', () => draw(ui));
   await t.test('a moved file counts once, although its tab stays open', async () => {
     await ui.command('File: Save All Files');
     await ui.goTo('stories.distric', 1, 1);
