@@ -25,13 +25,19 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 final class DataCommandTest {
 
+  /** The sample of 2.1.0 has a gap in its journal on purpose. */
+  private static final Path DAMAGED = Path.of("../../qa/released/e453b130a/data.zip");
+
   @TempDir private Path dir;
 
   private final Console console = new Console();
 
   static List<Path> samples() throws IOException {
     try (Stream<Path> files = Files.walk(Path.of("../../qa/released"), 2)) {
-      return files.filter(it -> it.endsWith("data.zip") || it.endsWith("format-2.zip")).toList();
+      return files
+          .filter(it -> it.endsWith("data.zip") || it.endsWith("format-2.zip"))
+          .filter(it -> !it.equals(DAMAGED))
+          .toList();
     }
   }
 
@@ -44,6 +50,16 @@ final class DataCommandTest {
     // then
     assertEquals(0, exit, console.out() + console.err());
     assertTrue(console.out().startsWith("Found no damage"), console.out());
+  }
+
+  @Test
+  void shouldFindTheGapInTheDamagedDataOfARelease() throws IOException {
+    // when
+    int exit = console.run("data check --data " + unpack(DAMAGED));
+
+    // then
+    assertEquals(3, exit, console.out() + console.err());
+    assertTrue(console.out().contains("lacks the records of log entries 13 to 13"), console.out());
   }
 
   @ParameterizedTest
