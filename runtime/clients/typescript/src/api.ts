@@ -4659,6 +4659,11 @@ export interface components {
              * @description messages a second at each of its coordinators; 0: no limit
              */
             rate_per_second: number;
+            /**
+             * Format: int32
+             * @description its number of partitions
+             */
+            partitions?: number;
             /** @description only in the answer to a creation: secrets, settings and folders that apply to it because of its name */
             inherits?: string[];
             /**
@@ -9575,6 +9580,11 @@ export interface operations {
                     name: string;
                     /** @description node ids; without them, the cluster chooses up to three */
                     coordinators?: string[];
+                    /**
+                     * Format: int32
+                     * @description its number of partitions, which cannot be changed; that of the namespace default if absent
+                     */
+                    partitions?: number;
                     /** @description fields that select the partition of a message without a key; the list cannot be changed */
                     partition_by?: string[];
                     /**

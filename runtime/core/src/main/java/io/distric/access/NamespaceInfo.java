@@ -16,6 +16,7 @@ import java.util.stream.Stream;
  * @param ratePerSecond maximum number of messages per second; 0: no limit
  * @param createdAt time of its creation in milliseconds since the epoch
  * @param partitionBy the fields that its first leader stores as {@code coordinate.partitionBy}
+ * @param partitions its number of partitions, or {@link #AS_CLUSTER}
  */
 public record NamespaceInfo(
     String name,
@@ -26,7 +27,14 @@ public record NamespaceInfo(
     int memoryPercent,
     int ratePerSecond,
     long createdAt,
-    List<String> partitionBy) {
+    List<String> partitionBy,
+    int partitions) {
+
+  /** In place of a number of partitions: the namespace has as many as {@code default}. */
+  public static final int AS_CLUSTER = 0;
+
+  /** Maximum number of partitions that a request can give a new namespace. */
+  public static final int PARTITIONS_MAX = 16;
 
   /** Name of the namespace that each cluster has. */
   public static final String DEFAULT = "default";
@@ -62,7 +70,7 @@ public record NamespaceInfo(
     partitionBy = List.copyOf(partitionBy);
   }
 
-  /** Creates an entry that names no partition fields. */
+  /** Creates an entry that has the partitions of its cluster, and no partition fields. */
   public NamespaceInfo(
       String name,
       String id,
@@ -73,7 +81,40 @@ public record NamespaceInfo(
       int ratePerSecond,
       long createdAt) {
     this(
-        name, id, coordinators, leaving, state, memoryPercent, ratePerSecond, createdAt, List.of());
+        name,
+        id,
+        coordinators,
+        leaving,
+        state,
+        memoryPercent,
+        ratePerSecond,
+        createdAt,
+        List.of(),
+        AS_CLUSTER);
+  }
+
+  /** Returns its number of partitions in a cluster whose {@code default} has some number. */
+  public int partitionsIn(int ofCluster) {
+    return partitions == AS_CLUSTER ? ofCluster : partitions;
+  }
+
+  /**
+   * Returns this entry with a choice of partitions. The number of the cluster is not stored, so
+   * that older releases can read the entry.
+   */
+  public NamespaceInfo partitioned(List<String> fields, int count, int ofCluster) {
+    int stored = count == ofCluster ? AS_CLUSTER : count;
+    return new NamespaceInfo(
+        name,
+        id,
+        coordinators,
+        leaving,
+        state,
+        memoryPercent,
+        ratePerSecond,
+        createdAt,
+        fields,
+        stored);
   }
 
   /** Returns whether a text has the form of a name. */
@@ -112,7 +153,8 @@ public record NamespaceInfo(
         memoryPercent,
         ratePerSecond,
         createdAt,
-        partitionBy);
+        partitionBy,
+        partitions);
   }
 
   NamespaceInfo settled() {
@@ -125,7 +167,8 @@ public record NamespaceInfo(
         memoryPercent,
         ratePerSecond,
         createdAt,
-        partitionBy);
+        partitionBy,
+        partitions);
   }
 
   NamespaceInfo restored(String newId, String node) {
@@ -138,11 +181,12 @@ public record NamespaceInfo(
         memoryPercent,
         ratePerSecond,
         createdAt,
-        partitionBy);
+        partitionBy,
+        partitions);
   }
 
   NamespaceInfo limited(int percent, int rate) {
     return new NamespaceInfo(
-        name, id, coordinators, leaving, state, percent, rate, createdAt, partitionBy);
+        name, id, coordinators, leaving, state, percent, rate, createdAt, partitionBy, partitions);
   }
 }

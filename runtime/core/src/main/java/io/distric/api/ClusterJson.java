@@ -127,6 +127,7 @@ public final class ClusterJson {
     out.name("leaving").texts(namespace.leaving());
     out.name("memory_percent").number(namespace.memoryPercent());
     out.name("rate_per_second").number(namespace.ratePerSecond());
+    out.name("partitions").number(namespace.partitions());
     out.name("created_at").timeOrNothing(namespace.createdAt());
     margin(out, namespace.margin());
   }

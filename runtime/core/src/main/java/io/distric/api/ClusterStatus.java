@@ -189,6 +189,7 @@ public record ClusterStatus(
       List<String> leaving,
       int memoryPercent,
       int ratePerSecond,
+      int partitions,
       long createdAt,
       Margin margin) {
 

@@ -73,8 +73,7 @@ public record RestoredNamespace(
     try {
       String node = IdentityFile.read(data).nodeId();
       BackupInfo info = fill(backup, namespace, new RestoredData(part, node, hold));
-      requireSamePartitions(info, data);
-      requireLevel(part, data);
+      requireLevel(info, part, data);
       Optional<NamespaceBudget> budget = budget(info, memoryPercent);
       if (budget.isPresent()) {
         DurableFile.replace(part.resolve(BUDGET), budget.get().text());
@@ -133,23 +132,29 @@ public record RestoredNamespace(
     return target.finish(backup);
   }
 
-  private static void requireSamePartitions(BackupInfo info, Path data) throws IOException {
-    long saved = RestoredData.partitions(info.logs().keySet());
-    long present = RestoredData.partitions(StoredLogs.names(data.resolve("raft")));
-    if (saved != present) {
-      throw new IOException(
-          ("namespace '%s' has %d partitions, but the cluster of '%s' has %d; restore it into a"
-                  + " cluster with coordinate.partitions=%2$d")
-              .formatted(info.namespace(), saved, data, present));
-    }
+  /** Returns the number of partitions in its data. */
+  public int partitions() throws IOException {
+    return partitions(folder);
+  }
+
+  private static int partitions(Path data) throws IOException {
+    return (int) RestoredData.partitions(StoredLogs.names(data.resolve("raft")));
   }
 
   /** Older coordinators could not open the namespace, and the cluster could not return to them. */
-  private static void requireLevel(Path restored, Path data) throws IOException {
+  private static void requireLevel(BackupInfo info, Path restored, Path data) throws IOException {
     int present = StoredLogs.level(data.resolve("raft"));
     // Without a note, or at the lowest level, the cluster is new and raises its level by itself.
     if (present <= EngineFeature.LEVEL_MIN || present >= EngineFeature.LEVEL_MAX) {
       return;
+    }
+    if (partitions(restored) != partitions(data)
+        && !EngineFeature.NAMESPACE_PARTITIONS.isIn(present)) {
+      throw new IOException(
+          ("namespace '%s' has %d partitions, but the cluster of '%s' has %d. Nothing was restored."
+               + " Finish the upgrade with 'distric cluster finish-upgrade', or restore it into a"
+               + " cluster with coordinate.partitions=%2$d")
+              .formatted(info.namespace(), partitions(restored), data, partitions(data)));
     }
     try (RestoredState state = new RestoredState(restored)) {
       int needed = state.openFirst().gauges().level();

@@ -723,6 +723,9 @@ public enum EngineFeature {
   /** A record of effects notes which rounds were undone, so the rounds behind them get new keys. */
   UNDONE_ROUNDS(12),
 
+  /** A namespace can have another number of partitions than its cluster. */
+  NAMESPACE_PARTITIONS(12),
+
   /** A {@code foreach} can have {@code keep_going}. */
   KEEP_GOING(12),
 

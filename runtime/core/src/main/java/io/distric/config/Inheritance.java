@@ -19,7 +19,7 @@ enum Inheritance {
       ingest: instances inflightBytesMax messageBytesMax waitTimeoutMax unmatchedBytesMax
       evaluate: instances slice
       facts: windowBytesMax idBytesMax keptBytesMax tableBytesMax
-      coordinate: partitions entriesInflightMax entryBytesMax entryCommandsMax openBytesMax
+      coordinate: entriesInflightMax entryBytesMax entryCommandsMax openBytesMax
       coordinate: proposalTimeout dedupBytesMax deadLetterBytesMax keptSignalBytesMax leaseDuration
       execute: heartbeat grace
       replica: host port electionTimeoutMin electionTimeoutMax snapshotLogBytes snapshotInterval
@@ -96,7 +96,7 @@ enum Inheritance {
   DERIVED(
       """
       node: data clusterId
-      coordinate: partitionBy
+      coordinate: partitions partitionBy
       secrets: dir
       replica: skipEntries
       catalog: dir

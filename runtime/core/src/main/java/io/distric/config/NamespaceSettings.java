@@ -27,6 +27,7 @@ public final class NamespaceSettings {
    * @param folder data folder of the namespace
    * @param grpcAddresses its {@code cluster.coordinators}
    * @param partitionBy the fields that were named at its creation
+   * @param partitions its number of partitions
    * @throws IOException if the file of the namespace is invalid; the message is for the operator
    */
   public static NodeConfig derive(
@@ -34,7 +35,8 @@ public final class NamespaceSettings {
       Scope scope,
       Path folder,
       List<String> grpcAddresses,
-      List<String> partitionBy)
+      List<String> partitionBy,
+      int partitions)
       throws IOException {
     String name = scope.name();
     Map<String, Object> values = values(node, scope);
@@ -45,6 +47,7 @@ public final class NamespaceSettings {
     }
     values.put("node.data", folder.toString());
     values.put("node.clusterId", scope.id());
+    values.put("coordinate.partitions", partitions);
     values.put("coordinate.partitionBy", String.join(",", partitionBy));
     values.put("cluster.coordinators", String.join(",", grpcAddresses));
     values.put("replica.skipEntries", node.replica().skipEntriesOf(name));

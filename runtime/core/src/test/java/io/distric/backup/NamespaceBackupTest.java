@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.distric.replica.folder.StoredLogs;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -175,6 +176,7 @@ class NamespaceBackupTest {
         "--namespace pay",
         () -> RestoredFolder.create(BackupFile.at(pay), empty, "", false, false));
     Files.writeString(data.resolve("raft/groups"), "1 tasks-0\n2 tasks-1\n");
+    StoredLogs.noteLevel(data.resolve("raft"), 11);
     assertRefused(
         "partitions=1",
         () ->

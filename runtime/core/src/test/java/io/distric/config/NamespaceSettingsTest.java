@@ -168,6 +168,7 @@ final class NamespaceSettingsTest {
         new Scope("fraud", "id-1", () -> percent.get() / 100.0, MessageRate.NONE),
         dir,
         List.of("a:1", "b:2"),
-        List.of());
+        List.of(),
+        node.coordinate().partitions());
   }
 }

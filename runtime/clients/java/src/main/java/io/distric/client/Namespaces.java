@@ -70,7 +70,28 @@ public final class Namespaces {
    */
   public Namespace create(
       String name, List<String> coordinators, Limits limits, List<String> partitionBy) {
+    return send(name, coordinators, limits.fields(), partitionBy);
+  }
+
+  /**
+   * Creates a namespace with its own number of partitions.
+   *
+   * @param partitionBy fields such as {@code data.id}; the list can be empty
+   * @param partitions from 1 to 16; the number cannot be changed
+   */
+  public Namespace create(
+      String name,
+      List<String> coordinators,
+      Limits limits,
+      List<String> partitionBy,
+      int partitions) {
     Map<String, Object> body = limits.fields();
+    body.put("partitions", partitions);
+    return send(name, coordinators, body, partitionBy);
+  }
+
+  private Namespace send(
+      String name, List<String> coordinators, Map<String, Object> body, List<String> partitionBy) {
     body.put("name", name);
     if (!partitionBy.isEmpty()) {
       body.put("partition_by", partitionBy);

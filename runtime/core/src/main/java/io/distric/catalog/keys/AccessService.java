@@ -5,6 +5,7 @@ import io.distric.access.AuditDetails;
 import io.distric.access.AuditText;
 import io.distric.access.Client;
 import io.distric.access.Logins;
+import io.distric.access.NamespaceInfo;
 import io.distric.access.ReviewStep;
 import io.distric.access.Role;
 import io.distric.access.Sha256;
@@ -168,6 +169,11 @@ public final class AccessService {
         && !create.info().partitionBy().isEmpty()
         && !upgrade.allowsPartitionFields()) {
       return Optional.of(upgradeUnfinished("partition fields"));
+    }
+    if (change instanceof TokenChange.CreateNamespace create
+        && create.info().partitions() != NamespaceInfo.AS_CLUSTER
+        && !upgrade.allowsNamespacePartitions()) {
+      return Optional.of(upgradeUnfinished("namespaces with their own number of partitions"));
     }
     Problem refusal = allowsNamespaces() ? null : state().refusal(change);
     return refusal == null ? write(author, what, change) : Optional.of(refusal);

@@ -32,6 +32,9 @@ final class NamespaceCodec {
   /** Follows the state if the entry ends with partition fields, which need engine level 10. */
   private static final String WITH_FIELDS = "+";
 
+  /** Follows the state if the entry ends with a number of partitions, which needs level 12. */
+  private static final String WITH_COUNT = "#";
+
   private NamespaceCodec() {}
 
   static void write(DataOutputStream out, NamespaceList list) throws IOException {
@@ -103,12 +106,17 @@ final class NamespaceCodec {
     FieldCodec.write(out, info.id());
     FieldCodec.writeAll(out, info.coordinators(), FieldCodec::write);
     FieldCodec.writeAll(out, info.leaving(), FieldCodec::write);
-    FieldCodec.write(out, info.state().name() + (info.partitionBy().isEmpty() ? "" : WITH_FIELDS));
+    boolean hasCount = info.partitions() != NamespaceInfo.AS_CLUSTER;
+    String marks = (info.partitionBy().isEmpty() ? "" : WITH_FIELDS) + (hasCount ? WITH_COUNT : "");
+    FieldCodec.write(out, info.state().name() + marks);
     out.writeInt(info.memoryPercent());
     out.writeInt(info.ratePerSecond());
     out.writeLong(info.createdAt());
     if (!info.partitionBy().isEmpty()) {
       FieldCodec.writeAll(out, info.partitionBy(), FieldCodec::write);
+    }
+    if (hasCount) {
+      out.writeInt(info.partitions());
     }
   }
 
@@ -123,11 +131,12 @@ final class NamespaceCodec {
         id,
         coordinators,
         leaving,
-        state(state.replace(WITH_FIELDS, "")),
+        state(state.replace(WITH_FIELDS, "").replace(WITH_COUNT, "")),
         in.readInt(),
         in.readInt(),
         in.readLong(),
-        state.endsWith(WITH_FIELDS) ? FieldCodec.readAll(in, FieldCodec::read) : List.of());
+        state.contains(WITH_FIELDS) ? FieldCodec.readAll(in, FieldCodec::read) : List.of(),
+        state.endsWith(WITH_COUNT) ? in.readInt() : NamespaceInfo.AS_CLUSTER);
   }
 
   private static List<String> readNodes(DataInputStream in) throws IOException {

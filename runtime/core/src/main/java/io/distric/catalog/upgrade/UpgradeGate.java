@@ -77,6 +77,11 @@ public final class UpgradeGate {
     return available.test(EngineFeature.PARTITION_FIELDS);
   }
 
+  /** Returns whether all coordinators take the number of partitions from the namespace. */
+  public boolean allowsNamespacePartitions() {
+    return available.test(EngineFeature.NAMESPACE_PARTITIONS);
+  }
+
   /** Returns whether all coordinators know namespaces. */
   public boolean allowsNamespaces() {
     return available.test(EngineFeature.NAMESPACES);

@@ -152,6 +152,30 @@ final class NamespaceChangesTest {
   }
 
   @Test
+  void shouldKeepThePartitionsOfANamespaceThroughAllChanges() throws Exception {
+    // given
+    NamespaceInfo plain =
+        new NamespaceInfo("pay", "1", List.of("n1"), List.of(), NamespaceInfo.State.READY, 4, 0, 7);
+    TokenChange creation = new CreateNamespace(plain.partitioned(List.of("id"), 4, 1));
+    harness.level = 11;
+    assertEquals(ProblemCode.UPGRADE_UNFINISHED.code(), change(creation));
+    harness.level = 12;
+
+    // when
+    change(creation);
+    change(new PlaceNamespace("1", List.of("n3")));
+    change(new TokenChange.SettleNamespace("1", List.of("n3")));
+    change(new LimitNamespace("1", 9, 100));
+    change(new TokenChange.RestoreNamespace("1", "2", "n1"));
+
+    // then
+    assertEquals(
+        List.of("2", 4, List.of("id")),
+        List.of(pay().id(), pay().partitionsIn(1), pay().partitionBy()));
+    assertEquals(access.state(), CatalogHarness.restored(harness.machine).access());
+  }
+
+  @Test
   void shouldTellAnIdThatARestoreReplacedFromADeletedOne() throws Exception {
     // given
     create("pay", "1", 4, "n1");

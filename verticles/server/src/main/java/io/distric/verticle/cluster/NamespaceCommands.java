@@ -70,10 +70,18 @@ public final class NamespaceCommands {
   /** The limits that a request names. See {@link NamespaceInfo}. */
   public record Limits(OptionalInt memoryPercent, OptionalInt ratePerSecond) {}
 
+  /**
+   * The partitions that a request names.
+   *
+   * @param count empty: as many as {@code default} has
+   * @param fields select the partition of a message
+   */
+  public record Partitioning(OptionalInt count, List<String> fields) {}
+
   /** Returns all namespaces, {@code default} first. Does not block. */
   public List<ClusterStatus.Namespace> list() {
     List<NamespaceInfo> others = List.copyOf(access.state().namespaces().values());
-    NamespaceSpread spread = new NamespaceSpread(others, cluster.zones(self));
+    NamespaceSpread spread = new NamespaceSpread(others, cluster.zones(self), self.partitions());
     List<String> members = cluster.members("catalog");
     int taken = members.stream().mapToInt(spread::memoryPercent).max().orElse(0);
     NamespaceInfo own = entry(NamespaceInfo.DEFAULT, members, State.READY, ALL_PERCENT - taken);
@@ -104,6 +112,7 @@ public final class NamespaceCommands {
         sorted(info.leaving()),
         info.memoryPercent(),
         info.ratePerSecond(),
+        info.partitionsIn(self.partitions()),
         info.createdAt(),
         survival.margin(cluster.zones(self)));
   }
@@ -118,10 +127,9 @@ public final class NamespaceCommands {
    * are connected.
    *
    * @param nodes its coordinators; empty: the cluster chooses them
-   * @param partitionBy the fields that select the partitions of its messages
    */
   public ClusterStatus.Namespace create(
-      Author author, String name, List<String> nodes, Limits limits, List<String> partitionBy)
+      Author author, String name, List<String> nodes, Limits limits, Partitioning partitioning)
       throws InterruptedException {
     long deadline = System.nanoTime() + TIMEOUT_NANOS;
     RollCall.Answers answers = rollCall.call();
@@ -131,8 +139,8 @@ public final class NamespaceCommands {
       info = access.state().namespaces().get(name);
       if (info == null
           || !repeats(info, nodes, limits)
-          || !info.partitionBy().equals(partitionBy)) {
-        info = plan(name, nodes, limits, partitionBy, answers);
+          || !info.equals(partitioned(info, partitioning))) {
+        info = partitioned(plan(name, nodes, limits, answers), partitioning);
         enter(author, info, deadline);
       }
     } finally {
@@ -141,6 +149,11 @@ public final class NamespaceCommands {
     awaitCreation(info.id(), deadline);
     unconfirmed.remove(info.id());
     return describe(withId(info.id()));
+  }
+
+  private NamespaceInfo partitioned(NamespaceInfo info, Partitioning wanted) {
+    int ofCluster = self.partitions();
+    return info.partitioned(wanted.fields(), wanted.count().orElse(ofCluster), ofCluster);
   }
 
   private boolean repeats(NamespaceInfo begun, List<String> nodes, Limits limits) {
@@ -152,11 +165,7 @@ public final class NamespaceCommands {
 
   /** Returns the entry of a new namespace. */
   private NamespaceInfo plan(
-      String name,
-      List<String> nodes,
-      Limits limits,
-      List<String> partitionBy,
-      RollCall.Answers answers) {
+      String name, List<String> nodes, Limits limits, RollCall.Answers answers) {
     List<String> members = cluster.members("catalog");
     if (!ClusterView.isMajority(answers.running(), members)) {
       throw new RefusedException(
@@ -201,8 +210,7 @@ public final class NamespaceCommands {
         State.CREATING,
         percent,
         limits.ratePerSecond().orElse(0),
-        System.currentTimeMillis(),
-        partitionBy);
+        System.currentTimeMillis());
   }
 
   /** Prefers the coordinators that answer. A stopped one joins later, which is better than none. */
@@ -281,7 +289,8 @@ public final class NamespaceCommands {
         access.state().namespaces().values().stream()
             .filter(other -> !other.name().equals(name))
             .toList(),
-        cluster.zones(self));
+        cluster.zones(self),
+        self.partitions());
   }
 
   /** The status of the members that answer, including this one. */

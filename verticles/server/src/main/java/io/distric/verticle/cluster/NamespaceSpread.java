@@ -14,8 +14,9 @@ import java.util.stream.Stream;
  * Chooses coordinators so that the namespaces and their leaders are distributed evenly.
  *
  * @param others the namespaces that are placed already
+ * @param partitions the number of partitions of {@code default}
  */
-record NamespaceSpread(List<NamespaceInfo> others, Zones zones) {
+record NamespaceSpread(List<NamespaceInfo> others, Zones zones, int partitions) {
 
   private static final int COORDINATORS = 3;
 
@@ -25,7 +26,7 @@ record NamespaceSpread(List<NamespaceInfo> others, Zones zones) {
 
   /**
    * Returns up to three of the candidates. It prefers those with room, then different zones, then
-   * the zones for leaders, and then those with the fewest namespaces.
+   * the zones for leaders, and then those with the fewest partitions.
    */
   List<String> choose(List<String> candidates, int memoryPercent) {
     List<String> left = new ArrayList<>(candidates);
@@ -35,7 +36,8 @@ record NamespaceSpread(List<NamespaceInfo> others, Zones zones) {
         Comparator.comparing((String node) -> !hasRoom(node, memoryPercent))
             .thenComparingInt(node -> Collections.frequency(usedZones, zones.of(node)))
             .thenComparing(zones.bestFirst())
-            .thenComparingLong(node -> heldBy(node).count())
+            .thenComparingInt(
+                node -> heldBy(node).mapToInt(it -> it.partitionsIn(partitions)).sum())
             .thenComparing(Comparator.naturalOrder());
     while (chosen.size() < COORDINATORS && !left.isEmpty()) {
       String next = Collections.min(left, bestFirst);

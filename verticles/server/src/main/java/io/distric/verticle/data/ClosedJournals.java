@@ -9,10 +9,15 @@ import io.distric.storage.journal.StoredRetention;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Confined to one thread. The journals of a namespace before the node opens them. */
 public final class ClosedJournals implements DiskUser {
+
+  private static final Pattern PARTITION = Pattern.compile("tasks-([0-9]{1,3})");
 
   private final Path folder;
   private final NodeConfig config;
@@ -32,12 +37,22 @@ public final class ClosedJournals implements DiskUser {
             dir,
             isDefault,
             List.of(new JournalFiles.Closed(dir.resolve(DecisionJournal.FOLDER))),
-            IntStream.range(0, config.coordinate().partitions())
+            IntStream.range(0, partitions(dir))
                 .<JournalFiles>mapToObj(
                     p -> new JournalFiles.Closed(dir.resolve(Partitions.group(p))))
                 .toList(),
             0,
             new Losses(dir, new UnstoredDecisions(), config.scope().clock()));
+  }
+
+  /** A namespace can have another number than the node, so the folders decide. */
+  private static int partitions(Path journals) {
+    String[] names = journals.toFile().list();
+    return Stream.of(names == null ? new String[0] : names)
+        .map(PARTITION::matcher)
+        .filter(Matcher::matches)
+        .mapToInt(name -> Integer.parseInt(name.group(1)) + 1)
+        .reduce(1, Math::max);
   }
 
   @Override

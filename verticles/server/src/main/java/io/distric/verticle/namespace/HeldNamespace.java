@@ -231,7 +231,8 @@ final class HeldNamespace {
             host.budgets().scopeOf(placement.info()),
             dir,
             host.home().config.cluster().addresses(),
-            placement.info().partitionBy());
+            placement.info().partitionBy(),
+            placement.info().partitionsIn(host.partitions()));
     host.folders().takeRestored(id);
     DataFolder data = openFolder(id);
     if (isRemoved()) {

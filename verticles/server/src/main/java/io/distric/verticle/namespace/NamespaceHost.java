@@ -78,7 +78,13 @@ record NamespaceHost(
 
   private NodeConfig settings(String name, String id) throws IOException {
     Scope scope = new Scope(name, id, () -> 0, MessageRate.NONE);
-    return NamespaceSettings.derive(home.config, scope, folders.of(id), List.of(), List.of());
+    return NamespaceSettings.derive(
+        home.config, scope, folders.of(id), List.of(), List.of(), partitions());
+  }
+
+  /** Returns the number of partitions of {@code default}. */
+  int partitions() {
+    return home.config.coordinate().partitions();
   }
 
   String node() {

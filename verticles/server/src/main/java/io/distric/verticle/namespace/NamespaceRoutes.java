@@ -33,6 +33,7 @@ final class NamespaceRoutes implements Routes {
   private static final String COORDINATORS = "coordinators";
   private static final String MEMORY = "memory_percent";
   private static final String RATE = "rate_per_second";
+  private static final String PARTITIONS = "partitions";
   private static final String PARTITION_BY = "partition_by";
   private static final String FROM = "from";
   private static final String CONFIRM = "confirm";
@@ -75,7 +76,7 @@ final class NamespaceRoutes implements Routes {
 
   private void create(Call call) {
     Author author = call.author();
-    Set<String> keys = Set.of(NAME, COORDINATORS, MEMORY, RATE, PARTITION_BY);
+    Set<String> keys = Set.of(NAME, COORDINATORS, MEMORY, RATE, PARTITIONS, PARTITION_BY);
     JsonBody.read(call, BODY_BYTES_MAX, keys, threads, CREATED, body -> create(author, body));
   }
 
@@ -86,9 +87,12 @@ final class NamespaceRoutes implements Routes {
           "invalid name '%s'; %s".formatted(name, NamespaceInfo.NAME_FORM), NAME);
     }
     List<String> nodes = body.fields().fields().containsKey(COORDINATORS) ? nodes(body) : List.of();
+    var partitioning =
+        new NamespaceCommands.Partitioning(
+            number(body, PARTITIONS, 1, NamespaceInfo.PARTITIONS_MAX), partitionBy(body));
     JsonText out = new JsonText(256).object();
     ClusterJson.namespaceFields(
-        out, commands.create(author, name, nodes, limits(body), partitionBy(body)));
+        out, commands.create(author, name, nodes, limits(body), partitioning));
     return out.name("inherits").texts(remains.of(name)).endObject();
   }
 

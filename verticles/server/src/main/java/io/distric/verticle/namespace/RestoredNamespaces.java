@@ -90,7 +90,8 @@ final class RestoredNamespaces {
   }
 
   /** Returns why the data has to wait. */
-  private Optional<String> enter(RestoredNamespace restored) throws InterruptedException {
+  private Optional<String> enter(RestoredNamespace restored)
+      throws IOException, InterruptedException {
     NamespaceList list = access.state().namespaceList();
     if (list.withId(restored.id()).isPresent()) {
       return Optional.empty();
@@ -113,18 +114,19 @@ final class RestoredNamespaces {
     return refused;
   }
 
-  private NamespaceInfo added(RestoredNamespace restored) {
+  private NamespaceInfo added(RestoredNamespace restored) throws IOException {
     NamespaceBudget budget =
         restored.budget().orElse(new NamespaceBudget(NamespaceCommands.MEMORY_PERCENT, 0));
     return new NamespaceInfo(
-        restored.name(),
-        restored.id(),
-        List.of(node),
-        List.of(),
-        NamespaceInfo.State.READY,
-        budget.memoryPercent(),
-        budget.ratePerSecond(),
-        InstantSource.system().millis());
+            restored.name(),
+            restored.id(),
+            List.of(node),
+            List.of(),
+            NamespaceInfo.State.READY,
+            budget.memoryPercent(),
+            budget.ratePerSecond(),
+            InstantSource.system().millis())
+        .partitioned(List.of(), restored.partitions(), host.partitions());
   }
 
   private Optional<String> change(String name, TokenChange change) throws InterruptedException {

@@ -21,7 +21,7 @@ final class NamespaceSpreadTest {
   void shouldGiveEachNodeEachPositionEquallyOften() {
     // when
     for (int i = 0; i < 6; i++) {
-      NamespaceSpread spread = new NamespaceSpread(placed, Zones.NONE);
+      NamespaceSpread spread = new NamespaceSpread(placed, Zones.NONE, 1);
       place(spread.order(spread.choose(SIX, 4)), 4);
     }
 
@@ -36,6 +36,21 @@ final class NamespaceSpreadTest {
   }
 
   @Test
+  void shouldPreferNodesWithFewerPartitions() {
+    // given
+    place(List.of("n1", "n2", "n3"), 4);
+    placed.set(0, placed.getFirst().partitioned(List.of(), 8, 2));
+    place(List.of("n4", "n5", "n6"), 4);
+    place(List.of("n4", "n5", "n6"), 4);
+
+    // when
+    List<String> chosen = new NamespaceSpread(placed, Zones.NONE, 2).choose(SIX, 4);
+
+    // then
+    assertEquals(List.of("n4", "n5", "n6"), chosen);
+  }
+
+  @Test
   void shouldPreferNodesWithEnoughMemory() {
     // given
     place(List.of("n1"), 78);
@@ -43,7 +58,7 @@ final class NamespaceSpreadTest {
     place(List.of("n2", "n3", "n4"), 4);
 
     // when
-    List<String> chosen = new NamespaceSpread(placed, Zones.NONE).choose(SIX.subList(0, 4), 4);
+    List<String> chosen = new NamespaceSpread(placed, Zones.NONE, 1).choose(SIX.subList(0, 4), 4);
 
     // then
     assertEquals(List.of("n2", "n3", "n4"), chosen);
@@ -56,7 +71,7 @@ final class NamespaceSpreadTest {
 
     // when
     List<String> chosen =
-        new NamespaceSpread(placed, zones("a", "a", "b", "c", "home", "home")).choose(SIX, 4);
+        new NamespaceSpread(placed, zones("a", "a", "b", "c", "home", "home"), 1).choose(SIX, 4);
 
     // then
     assertEquals(List.of("n5", "n1", "n3"), chosen);
@@ -69,7 +84,7 @@ final class NamespaceSpreadTest {
 
     // when
     List<String> chosen =
-        new NamespaceSpread(placed, zones("a", "a", "a", "b", "b", "home")).choose(SIX, 4);
+        new NamespaceSpread(placed, zones("a", "a", "a", "b", "b", "home"), 1).choose(SIX, 4);
 
     // then
     assertEquals(List.of("n1", "n4", "n2"), chosen);

@@ -48,6 +48,18 @@ final class DiskWatchTest {
   }
 
   @Test
+  void shouldDeleteEventsOfAPartitionThatOnlyItsNamespaceHas() throws Exception {
+    // given
+    fill("shop", "tasks-3", 50);
+
+    // when
+    checkWithFree(2);
+
+    // then
+    assertEquals(42, left("shop", "tasks-3"));
+  }
+
+  @Test
   void shouldDeleteTheDecisionsOfTheNamespaceThatHasMost() throws Exception {
     // given
     fill("default", DECISIONS, 12);

@@ -45,6 +45,11 @@ public record Namespace(JsonMap json) implements View {
     return (int) json.number("rate_per_second");
   }
 
+  /** Its number of partitions. Empty if the node runs an older release. */
+  public OptionalLong partitions() {
+    return json.findNumber("partitions");
+  }
+
   /**
    * The secrets, settings and folders of the coordinators that apply to it because of its name.
    * Only the answer to its creation describes them.

@@ -24,6 +24,7 @@ import io.distric.verticle.diagnosis.StoredExcess;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -48,7 +49,7 @@ public final class NamespaceCommand implements CliCommand {
               + " cluster chooses up to three coordinators, --memory is 4, and --rate is 0."
         },
         arguments = "NAME",
-        options = COMMON + " --on --memory --rate --partition-by",
+        options = COMMON + " --on --memory --rate --partitions --partition-by",
         example = "fraud --memory 10")
     create,
 
@@ -116,6 +117,15 @@ public final class NamespaceCommand implements CliCommand {
       paramLabel = "N",
       description = "Messages a second at each of its coordinators; 0 means no limit.")
   private @Nullable Integer rate;
+
+  @Option(
+      names = "--partitions",
+      paramLabel = "N",
+      description =
+          "Its number of partitions, from 1 to "
+              + NamespaceInfo.PARTITIONS_MAX
+              + ". It cannot be changed. Default: as many as the namespace default has.")
+  private @Nullable Integer partitions;
 
   @Option(
       names = "--partition-by",
@@ -189,7 +199,10 @@ public final class NamespaceCommand implements CliCommand {
         partitionBy == null
             ? List.of()
             : Stream.of(partitionBy.split(",", -1)).map(String::strip).toList();
-    Namespace namespace = namespaces().create(created, coordinators, limits, fields);
+    Namespace namespace =
+        partitions == null
+            ? namespaces().create(created, coordinators, limits, fields)
+            : namespaces().create(created, coordinators, limits, fields, partitions);
     print(terminal, output, List.of(namespace));
     warn(
         terminal,
@@ -413,15 +426,20 @@ public final class NamespaceCommand implements CliCommand {
       }
       rows.add(row);
     }
-    new ItemList(
-            "name",
-            "state",
-            "coordinators",
-            "leaving",
-            "memory_percent",
-            "rate_per_second",
-            "survives_failures")
-        .print(terminal, output, rows);
+    List<String> columns =
+        new ArrayList<>(
+            List.of(
+                "name",
+                "state",
+                "coordinators",
+                "leaving",
+                "memory_percent",
+                "rate_per_second",
+                "survives_failures"));
+    if (namespaces.stream().anyMatch(it -> it.partitions().orElse(1) > 1)) {
+      columns.add("partitions");
+    }
+    new ItemList(columns.toArray(String[]::new)).print(terminal, output, rows);
   }
 
   /** Joins without spaces, so that tools such as awk see one column. */
