@@ -20,6 +20,9 @@ public final class LastingEffects {
   private final Flow flow;
   private final boolean isCancelledByRule;
 
+  /** Returns a step, and those of the child workflow that it runs. */
+  private final Function<Step, List<Step>> withChildSteps;
+
   /** The steps before {@code on failure}; none without {@code auto_undo}. */
   private final List<FlowStep> main;
 
@@ -32,21 +35,27 @@ public final class LastingEffects {
 
   /** Takes the flow of a workflow whose children are unknown, so that each can have an undo. */
   public LastingEffects(Flow flow) {
-    this(flow, it -> it instanceof Step.Child || hasUndo(it), false);
+    this(flow, it -> it instanceof Step.Child || hasUndo(it), false, List::of);
   }
 
   LastingEffects(Flow flow, Surroundings surroundings) {
     this(
         flow,
         it -> surroundings.firstIn(it, LastingEffects::hasUndo).isPresent(),
-        surroundings.isCancelledByRule(flow.workflow));
+        surroundings.isCancelledByRule(flow.workflow),
+        surroundings::allIn);
   }
 
-  private LastingEffects(Flow flow, Predicate<Step> containsUndo, boolean isCancelledByRule) {
+  private LastingEffects(
+      Flow flow,
+      Predicate<Step> containsUndo,
+      boolean isCancelledByRule,
+      Function<Step, List<Step>> withChildSteps) {
     boolean isAutomatic =
         Flow.undoesOnFailure(flow.workflow)
             && flow.workflow.onFailure().filter(Workflow.OnFailure::compensate).isEmpty();
     this.flow = flow;
+    this.withChildSteps = withChildSteps;
     this.isCancelledByRule = isCancelledByRule;
     this.main = flow.steps.stream().filter(it -> isAutomatic && !it.onFailure).toList();
     this.undoable =
@@ -76,6 +85,42 @@ public final class LastingEffects {
   public boolean isPoint(String id) {
     FlowStep step = flow.order.named(id);
     return step != null && !keptBy(step).isEmpty();
+  }
+
+  /**
+   * Returns the tasks without an undo that can run in a replaced instance and again in its
+   * successor, also those of children. A task with its own idempotency key is not among them.
+   */
+  public List<Step> repeatedBySuccessor() {
+    return flow.steps.stream()
+        .filter(it -> !it.onFailure && it.isTaskOrStart() && !stopsSuccessor(it))
+        .flatMap(it -> withChildSteps.apply(it.source).stream())
+        .filter(
+            it ->
+                it instanceof Step.Task task
+                    && Flow.hasEffect(task)
+                    && task.undo().isEmpty()
+                    && task.options().idempotencyKey().isEmpty())
+        .distinct()
+        .toList();
+  }
+
+  /** Returns whether a point keeps an effect with an undo whenever a step has run. */
+  private boolean stopsSuccessor(FlowStep step) {
+    Predicate<FlowStep> isSure = it -> alwaysRunsBefore(it, step);
+    return flow.steps.stream()
+            .anyMatch(it -> flow.isUndone(it) && isSure.test(it) && flow.isCommitted(it, step))
+        || main.stream()
+            .filter(point -> point.equals(step) || isSure.test(point))
+            .anyMatch(point -> keptBy(point).stream().anyMatch(isSure));
+  }
+
+  private static boolean alwaysRunsBefore(FlowStep first, FlowStep later) {
+    FlowStep parent = first.parent;
+    return later.follows(first)
+        && first.source.condition().isEmpty()
+        && !first.source.optional()
+        && (parent == null || (parent.contains(later) && !first.isAlternativeOf(later)));
   }
 
   /** Advises the author of a task that is a point of no return. */

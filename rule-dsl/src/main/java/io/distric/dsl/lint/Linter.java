@@ -43,6 +43,7 @@ public final class Linter {
     new ValidityLint(expanded, findings).check();
     model.workflows().forEach(workflow -> new CarryLint(workflow, findings).check());
     model.workflows().forEach(workflow -> new RefusalLint(workflow, findings).check());
+    new ReplaceLint(expanded, findings).check();
     for (InheritedOptions.Finding it : InheritedOptions.of(model)) {
       if (it.code() != DiagnosticCode.OPTION_LOST) {
         InheritedOptions.Place at = it.cause();

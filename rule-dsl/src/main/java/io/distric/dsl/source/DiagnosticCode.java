@@ -272,6 +272,7 @@ public enum DiagnosticCode {
   LATE_ANSWER("R880", "an answer can reach the next instance with its key"),
   END_BEHIND_POINT("R881", "a fail or cancellation comes behind a point of no return"),
   REFUSAL_SUGGESTED("R882", "the failure of an optional task decides a branch"),
+  REPEATED_BY_REPLACE("R884", "a replacing start repeats a task that has no undo"),
   RAW_VALUE_IN_BODY("R885", "a value in a body of JSON or XML text is not escaped"),
   BODY_FORMAT("R886", "a body does not fit its format");
 

@@ -720,6 +720,12 @@ public enum EngineFeature {
   /** The key of a workflow can have {@code other_input}. */
   OTHER_INPUT(12),
 
+  /** Instances of a version without {@code once} keep their keys if the catalog has it. */
+  KEYS_OF_OLDER_VERSIONS(12),
+
+  /** The record of effects tells whether a dead letter stops a start with {@code "replace"}. */
+  REPLACEMENTS_BY_RECORD(12),
+
   /** A record of effects notes which rounds were undone, so the rounds behind them get new keys. */
   UNDONE_ROUNDS(12),
 

@@ -1,6 +1,5 @@
 package io.distric.protocol;
 
-import io.distric.command.Command;
 import io.distric.dsl.ast.Configured;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.expand.Connections;
@@ -10,19 +9,16 @@ import io.distric.dsl.read.ReadLimits;
 import io.distric.dsl.source.Diagnostics;
 import io.distric.dsl.task.FailIf;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The settings {@code fail_if} of the connections, as values in the state of each partition. The
- * engine cannot read the catalog, so the leader copies them there, as texts of expressions.
+ * The settings {@code fail_if} of the connections, as values in the state of each partition. These
+ * {@link CatalogValues} are texts of expressions.
  */
 public final class ConnectionConditions {
-  private static final String PREFIX = "fail-if/";
+  static final String PREFIX = "fail-if/";
 
   /** The printed text can have more brackets than the checked source. */
   private static final ReadLimits LIMITS = new ReadLimits(256, 10_000, 1);
@@ -45,23 +41,6 @@ public final class ConnectionConditions {
           .ifPresent(text -> values.put(key(each.name()), text.getBytes(StandardCharsets.UTF_8)));
     }
     return values;
-  }
-
-  /** Returns the commands that bring the stored values in line with the wanted ones. */
-  public static List<Command> changes(
-      Map<String, byte[]> wanted, SortedMap<String, byte[]> stored) {
-    List<Command> changes = new ArrayList<>();
-    stored.tailMap(PREFIX).keySet().stream()
-        .takeWhile(key -> key.startsWith(PREFIX))
-        .filter(key -> !wanted.containsKey(key))
-        .forEach(key -> changes.add(new Command.SetValue(key, null, null)));
-    wanted.forEach(
-        (key, text) -> {
-          if (!Arrays.equals(text, stored.get(key))) {
-            changes.add(new Command.SetValue(key, text, null));
-          }
-        });
-    return changes;
   }
 
   /** Returns the cases in a stored value. */

@@ -110,6 +110,11 @@ public final class EngineRig {
     return apply(new Entry(now, log.size() * 7919L, reservations, definitions, List.of(commands)));
   }
 
+  /** Applies an entry that only has definitions. */
+  public void define(List<Entry.Definition> definitions) {
+    apply(new Entry(now, log.size() * 7919L, List.of(), definitions, List.of()));
+  }
+
   Applied apply(Entry entry) {
     byte[] bytes = EntryCodec.encode(entry, EntryCodec.FORMAT_2);
     log.add(bytes);

@@ -47,9 +47,8 @@ final class KeyEdits {
     if (isOnce(old)) {
       return "the used keys stay for their time, and count again after a rollback";
     }
-    return old.key().isPresent()
-        ? "to keep the keys of its open instances and dead letters, move them to this version"
-        : "once protects only the starts from now on";
+    return "its open instances and dead letters keep the business keys that they have; check"
+               + " whether senders can still repeat the starts of ended ones";
   }
 
   private static boolean isOnce(Workflow workflow) {

@@ -404,4 +404,9 @@ public final class WorkflowPlan {
   public boolean isHostRun() {
     return version >= Entry.Definition.HOST_RUN_VERSION_MIN;
   }
+
+  /** Returns whether it has {@code auto_undo}, so that its tasks can be points of no return. */
+  public boolean undoesUpToPoints() {
+    return compensates && source.onFailure().filter(Workflow.OnFailure::compensate).isEmpty();
+  }
 }

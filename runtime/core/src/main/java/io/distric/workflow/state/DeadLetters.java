@@ -1,6 +1,7 @@
 package io.distric.workflow.state;
 
 import io.distric.command.EngineFeature;
+import io.distric.command.TaggedFields;
 import io.distric.workflow.state.instance.InstanceActivity;
 import io.distric.workflow.state.instance.InstanceHeader;
 import io.distric.workflow.state.instance.InstanceSlot;
@@ -18,6 +19,7 @@ import io.distric.workflow.state.views.DeadLetterFilter;
 import io.distric.workflow.state.views.DeadLetterGroup;
 import io.distric.workflow.state.views.FailureKind;
 import io.distric.workflow.state.views.InstanceCounts;
+import io.distric.workflow.state.views.StandingPoint;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -184,7 +186,7 @@ public final class DeadLetters implements StatePart<DeadLetters.Change> {
     state.definitions.opened(failed.header, 0);
     DeadLetter letter = DeadLetter.of(failed);
     instances.put(failed);
-    countedBytes += counted(index.add(failed, letter));
+    countedBytes += counted(index.add(failed, letter, hasStandingPoint(failed)));
     state.unusedSignals.stay(failed);
     if (failed.bytes > LISTED_BYTES_MAX) {
       large.put(letter.instance(), letter);
@@ -193,6 +195,12 @@ public final class DeadLetters implements StatePart<DeadLetters.Change> {
       unwritten.add(failed);
       unwrittenBytes += failed.bytes;
     }
+  }
+
+  private boolean hasStandingPoint(InstanceState failed) {
+    TaggedFields fields = failed.header.fields;
+    return failed.header.start.key() != null
+        && StandingPoint.isIn(failed, workflow -> state.definitions.child(fields, workflow));
   }
 
   /** Returns a dead letter, or null. It stays on disk. */
@@ -287,6 +295,13 @@ public final class DeadLetters implements StatePart<DeadLetters.Change> {
     return state.original == null
         ? withKey(index.candidates(workflow, key, code), workflow, key)
         : state.original.deadLetters.withKeyAndError(workflow, key, code);
+  }
+
+  /** Does the same for the dead letters with a business key and a {@link StandingPoint}. */
+  public Stream<UUID> withKeyAndPoint(String workflow, String key) {
+    return state.original == null
+        ? withKey(index.candidatesWithPoint(workflow, key), workflow, key)
+        : state.original.deadLetters.withKeyAndPoint(workflow, key);
   }
 
   /** See {@link DeadLetterIndex#withRequest}. */

@@ -232,6 +232,13 @@ public final class DefinitionTable implements StatePart<DefinitionTable.Use> {
     return uses.get(new Key(workflow, version));
   }
 
+  /** Returns the plan of a child workflow, in the version that the fields of an instance name. */
+  @Nullable WorkflowPlan child(TaggedFields fields, String workflow) {
+    Long version = ChildWorkflows.of(fields).versions().get(workflow);
+    Use use = version == null ? null : get(workflow, version);
+    return use == null ? null : use.at(PlanAge.of(fields)).plan;
+  }
+
   /** Adds a definition, unless it exists. Invalid definitions are added without a plan. */
   public void add(Entry.Definition definition, long index) {
     if (!has(definition.workflow(), definition.version())) {

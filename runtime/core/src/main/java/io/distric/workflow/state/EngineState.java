@@ -5,6 +5,7 @@ import io.distric.command.EngineFeature;
 import io.distric.command.EngineLimits;
 import io.distric.command.Spellings;
 import io.distric.protocol.HttpNeeds;
+import io.distric.protocol.OnceTimes;
 import io.distric.workflow.plan.DeclaredKey;
 import io.distric.workflow.plan.WorkflowLanguage;
 import io.distric.workflow.plan.WorkflowPlan;
@@ -45,6 +46,7 @@ import io.distric.workflow.state.tables.NestedLoad;
 import io.distric.workflow.state.tables.OutermostLoad;
 import io.distric.workflow.state.tables.TimerHeap;
 import io.distric.workflow.state.views.LimitReasons;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -75,7 +77,7 @@ public final class EngineState {
   public final TimerHeap timers;
   public final BusinessKeys keys;
   public final Cooldowns cooldowns = new Cooldowns();
-  public final UsedKeys usedKeys = new UsedKeys();
+  public final UsedKeys usedKeys = new UsedKeys(this::currentOnce);
 
   public final TaskLimits taskLimits = new TaskLimits(SnapshotSection.TASK_LIMITS);
   public final TaskLimits connectionLimits = new TaskLimits(SnapshotSection.CONNECTION_LIMITS);
@@ -258,6 +260,12 @@ public final class EngineState {
                     .filter(it -> !it.instance().equals(ignored)))
         .or(() -> firstUse(deadLetters.withKey(workflow, key), ignored))
         .orElseGet(() -> original == null ? null : original.usedKey(like, ignored));
+  }
+
+  private Optional<Duration> currentOnce(String workflow) {
+    return has(EngineFeature.KEYS_OF_OLDER_VERSIONS)
+        ? OnceTimes.find(values.all(), workflow)
+        : Optional.empty();
   }
 
   private Optional<UsedKey> firstUse(Stream<UUID> ids, UUID ignored) {

@@ -9,6 +9,7 @@ import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.compile.DecisionEvaluator;
 import io.distric.dsl.expand.WorkflowConstants;
 import io.distric.dsl.testing.WorkflowTrials;
+import io.distric.protocol.CatalogValues;
 import io.distric.protocol.ConnectionConditions;
 import io.distric.task.run.TaskRegistry;
 import io.distric.task.run.TaskRunner;
@@ -46,7 +47,7 @@ public final class EngineTrials implements WorkflowTrials {
         new TrialCatalog(
             workflows,
             ActiveConnections.of(model),
-            ConnectionConditions.changes(ConnectionConditions.of(model), new TreeMap<>()),
+            CatalogValues.changes(ConnectionConditions.of(model), new TreeMap<>()),
             signals,
             core,
             new DecisionEvaluator(model, 0),

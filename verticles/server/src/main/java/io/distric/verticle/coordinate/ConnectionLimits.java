@@ -6,7 +6,7 @@ import io.distric.catalog.CatalogReference;
 import io.distric.command.Command;
 import io.distric.command.EngineFeature;
 import io.distric.command.TaskLimit;
-import io.distric.protocol.ConnectionConditions;
+import io.distric.protocol.CatalogValues;
 import io.distric.protocol.PartnerValues;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,7 +18,7 @@ import java.util.TreeSet;
 import java.util.function.Supplier;
 
 /**
- * Compares the limits and {@code fail_if} of connections in the replicated state with those of the
+ * Compares the limits of connections and the {@link CatalogValues} in the state with those of the
  * catalog, and the {@link PartnerValues} also with the workers. Confined to the partition's
  * context.
  */
@@ -31,11 +31,11 @@ final class ConnectionLimits {
   private final int partitions;
   private Map<String, Long> comparedSlots = Map.of();
   private String hosts = "";
-  private Map<String, byte[]> conditions = Map.of();
+  private Map<String, byte[]> catalogValues = Map.of();
   private Map<String, TaskLimit> wanted = Map.of();
   private long version = -1;
 
-  /** Whether changes of {@code fail_if} wait until the catalog of this node has caught up. */
+  /** Whether changes of values wait until the catalog of this node has caught up. */
   private boolean postponed;
 
   ConnectionLimits(
@@ -57,6 +57,10 @@ final class ConnectionLimits {
         || (EngineFeature.ROOM_FOR_PARTNERS.isIn(level) && !slots.get().equals(comparedSlots));
   }
 
+  List<Command> changesIfOutdated(int level) {
+    return isOutdated(level) ? changes(level) : List.of();
+  }
+
   private boolean hasNewCatalog() {
     return catalogs.isLoaded()
         && (catalogs.get().version() != version || (postponed && !catalogs.isBehind()));
@@ -70,7 +74,7 @@ final class ConnectionLimits {
     if (hasNewCatalog()) {
       ActiveCatalog active = catalogs.get();
       wanted = ActiveConnections.limits(active.model());
-      conditions = ConnectionConditions.of(active.model());
+      catalogValues = CatalogValues.of(active.model());
       hosts = PartnerValues.hosts(active.model());
       version = active.version();
     }
@@ -78,8 +82,8 @@ final class ConnectionLimits {
       return List.of();
     }
     // The command that raises the level can still be on its way, and the first result can follow
-    // it at once. Only the catalog of an upgraded cluster has conditions.
-    List<Command> changes = changedConditions(behind);
+    // it at once. Only the catalog of an upgraded cluster has such values.
+    List<Command> changes = changedValues(behind);
     if (EngineFeature.CONNECTION_LIMITS.isIn(level)) {
       changes.addAll(changedLimits());
     }
@@ -89,10 +93,10 @@ final class ConnectionLimits {
     return changes;
   }
 
-  /** A lagging catalog only adds conditions: the stored ones can be from a newer version. */
-  private List<Command> changedConditions(boolean behind) {
+  /** A lagging catalog only adds values: the stored ones can be from a newer version. */
+  private List<Command> changedValues(boolean behind) {
     SortedMap<String, byte[]> current = values.get();
-    List<Command> changes = new ArrayList<>(ConnectionConditions.changes(conditions, current));
+    List<Command> changes = new ArrayList<>(CatalogValues.changes(catalogValues, current));
     postponed =
         behind
             && changes.removeIf(

@@ -166,6 +166,8 @@ final class PartitionLeader {
       long now = System.nanoTime();
       batch.reports().forEach(report -> workers.ended(report, now));
     }
+    // The values of a catalog version go before the commands that follow it.
+    connectionLimits.changesIfOutdated(state.level()).forEach(this::addOwn);
     queue.add(work);
     scheduleSubmit();
   }
@@ -411,9 +413,8 @@ final class PartitionLeader {
       // The engine level (a version of its behaviour) is set first, so that all instances use it.
       updateSettings();
     }
-    if (leads && connectionLimits.isOutdated(state.level())) {
-      // A new limit goes before the first messages of its catalog version.
-      connectionLimits.changes(state.level()).forEach(this::addOwn);
+    if (leads) {
+      connectionLimits.changesIfOutdated(state.level()).forEach(this::addOwn);
     }
     while (leads && !queue.isEmpty() && canSubmit()) {
       boolean onDisk = machine.engine().memory().instancesOnDisk() > 0;

@@ -1,7 +1,6 @@
 package io.distric.workflow.decide.effects;
 
 import io.distric.command.EngineFeature;
-import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.order.Unnamed;
 import io.distric.workflow.decide.draft.Causes;
 import io.distric.workflow.decide.draft.InstanceDraft;
@@ -169,7 +168,7 @@ public final class PointsOfNoReturn {
 
   /** Limits a workflow that has ended, and compensates by its own setting. */
   public static EffectRecord limited(EffectRecord record, WorkflowPlan plan, ChildPlans children) {
-    return new PointsOfNoReturn(children, isAutomatic(plan)).limit(plan, record, false);
+    return new PointsOfNoReturn(children, plan.undoesUpToPoints()).limit(plan, record, false);
   }
 
   /** Does the same for the steps that an {@code undo_on} undoes. */
@@ -227,13 +226,8 @@ public final class PointsOfNoReturn {
   /** The innermost workflow that asks for undos decides, unless an {@code undo_on} orders them. */
   private static boolean isAutomatic(InstanceDraft instance) {
     InstanceDraft outer = instance.plan().compensates ? null : outer(instance);
-    return (outer == null ? isAutomatic(instance.plan()) : isAutomatic(outer))
+    return (outer == null ? instance.plan().undoesUpToPoints() : isAutomatic(outer))
         && !Causes.isUndoneByWait(instance);
-  }
-
-  private static boolean isAutomatic(WorkflowPlan plan) {
-    return plan.compensates
-        && plan.source.onFailure().filter(Workflow.OnFailure::compensate).isEmpty();
   }
 
   /**

@@ -11,12 +11,14 @@ import io.distric.workflow.state.EngineState;
 import io.distric.workflow.state.instance.InstanceHeader;
 import io.distric.workflow.state.instance.InstanceState;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A start with {@code on_running: "replace"} expects that the old instance has undone its tasks.
- * Behind a point of no return, these effects stay, and the new instance would repeat them. So it
- * fails before its first step, until an operator has dealt with the old one.
+ * Behind a point of no return, these effects stay, and the new instance would repeat them. It would
+ * also repeat a point that is in doubt. So it fails before its first step, until an operator has
+ * dealt with the old one.
  */
 public final class Replacements {
 
@@ -49,17 +51,23 @@ public final class Replacements {
         || !state.has(EngineFeature.SAFE_DEFAULTS)) {
       return null;
     }
-    return state
-        .deadLetters
-        .withKeyAndError(header.plan.workflow, key, Causes.POINT_OF_NO_RETURN)
+    String workflow = header.plan.workflow;
+    boolean byRecord = state.has(EngineFeature.REPLACEMENTS_BY_RECORD);
+    Stream<UUID> behindPoint =
+        byRecord
+            ? state.deadLetters.withKeyAndPoint(workflow, key)
+            : state.deadLetters.withKeyAndError(workflow, key, Causes.POINT_OF_NO_RETURN);
+    return behindPoint
         .filter(old -> !restarts(header, old))
         .findFirst()
         .map(
             old ->
                 "this instance would repeat the effects of instance "
                     + old
-                    + ", which has the same business key and was cancelled behind its point of no"
-                    + " return; undo or discard that instance, and then retry this one")
+                    + ", which has the same business key and "
+                    + (byRecord ? "has stopped at or" : "was cancelled")
+                    + " behind its point of no return; undo or discard that instance, and then"
+                    + " retry this one")
         .orElse(null);
   }
 

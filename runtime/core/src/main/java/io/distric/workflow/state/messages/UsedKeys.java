@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -48,6 +49,21 @@ public final class UsedKeys implements StatePart<UsedKeys.Change> {
   private int size;
   private long entryBytes;
 
+  private final Function<String, Optional<Duration>> currentTimes;
+
+  /**
+   * Creates a table without keys.
+   *
+   * @param currentTimes gives a workflow's time for the instances of versions without {@code once}
+   */
+  public UsedKeys(Function<String, Optional<Duration>> currentTimes) {
+    this.currentTimes = currentTimes;
+  }
+
+  UsedKeys() {
+    this(_ -> Optional.empty());
+  }
+
   /** A change of the keys. */
   sealed interface Change {}
 
@@ -71,12 +87,13 @@ public final class UsedKeys implements StatePart<UsedKeys.Change> {
     }
   }
 
-  private static Optional<UsedKey> keyOf(InstanceState instance, long now) {
+  private Optional<UsedKey> keyOf(InstanceState instance, long now) {
     InstanceHeader header = instance.header;
     if (header.nesting != null || header.start.key() == null) {
       return Optional.empty();
     }
-    Optional<Duration> once = header.plan.source.keyOptions().once();
+    Optional<Duration> once =
+        header.plan.source.keyOptions().once().or(() -> currentTimes.apply(header.plan.workflow));
     return once.filter(_ -> !UsedKey.isLeftFreeBy(instance))
         .map(time -> time.compareTo(ONCE_MAX) > 0 ? ONCE_MAX : time)
         .map(time -> UsedKey.of(header, now + time.toMillis()));

@@ -34,6 +34,9 @@ public final class DeadLetterIndex {
   private static final Comparator<Entry> BY_ID =
       Comparator.comparingLong(Entry::high).thenComparingLong(Entry::low);
 
+  private static final Comparator<Entry> BY_KEY =
+      Comparator.comparingLong(Entry::keyHash).thenComparing(BY_ID);
+
   private static final Comparator<Entry> BY_AGE =
       Comparator.comparingLong(Entry::failedAt).thenComparingLong(Entry::sequence);
 
@@ -47,8 +50,10 @@ public final class DeadLetterIndex {
   private final SortedMap<KeptRequest, UUID> byRequest = new TreeMap<>();
 
   /** Only the dead letters that own a business key. */
-  private final SortedList<Entry> byKey =
-      new SortedList<>(Comparator.comparingLong(Entry::keyHash).thenComparing(BY_ID));
+  private final SortedList<Entry> byKey = new SortedList<>(BY_KEY);
+
+  /** Those of them whose point of no return stops a successor. */
+  private final SortedList<Entry> withPoint = new SortedList<>(BY_KEY);
 
   /** No list is empty. */
   private final SortedMap<DeadLetter.Cause, SortedList<Entry>> byCause =
@@ -107,7 +112,7 @@ public final class DeadLetterIndex {
   /** The number of dead letters with one cause, and the first and the last of them. */
   public record Group(int size, Entry first, Entry last) {}
 
-  public synchronized Entry add(InstanceState failed, DeadLetter letter) {
+  public synchronized Entry add(InstanceState failed, DeadLetter letter, boolean hasPoint) {
     FailureKind kind = FailureKind.of(failed);
     String key = letter.businessKey();
     long hash = key == null ? 0 : hash(letter.workflow(), key);
@@ -125,6 +130,9 @@ public final class DeadLetterIndex {
     } else if (key != null) {
       byKey.add(entry);
     }
+    if (hasPoint) {
+      withPoint.add(entry);
+    }
     byId.add(entry);
     byCreation.add(entry);
     byRemoval.add(entry);
@@ -138,9 +146,17 @@ public final class DeadLetterIndex {
 
   /** Returns the entries that can have a business key, by their ids. */
   public Stream<Entry> candidates(String workflow, String key) {
-    long hash = hash(workflow, key);
+    return withHash(byKey, hash(workflow, key));
+  }
+
+  /** Returns only those whose point of no return stops a successor. */
+  public Stream<Entry> candidatesWithPoint(String workflow, String key) {
+    return withHash(withPoint, hash(workflow, key));
+  }
+
+  private static Stream<Entry> withHash(SortedList<Entry> entries, long hash) {
     Entry start = new Entry(Long.MIN_VALUE, Long.MIN_VALUE, 0, 0, FailureKind.ERROR, 0, hash);
-    Iterable<Entry> rest = () -> byKey.after(start);
+    Iterable<Entry> rest = () -> entries.after(start);
     return StreamSupport.stream(rest.spliterator(), false).takeWhile(it -> it.keyHash == hash);
   }
 
@@ -171,6 +187,9 @@ public final class DeadLetterIndex {
 
   public synchronized Entry remove(DeadLetter letter) {
     Entry entry = Objects.requireNonNull(find(letter.instance()));
+    if (withPoint.find(entry) != null) {
+      withPoint.remove(entry);
+    }
     byId.remove(entry);
     byCreation.remove(entry);
     byRemoval.remove(entry);

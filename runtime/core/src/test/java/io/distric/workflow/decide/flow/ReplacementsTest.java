@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.api.InstanceRecord;
 import io.distric.command.Command;
+import io.distric.command.EngineFeature;
 import io.distric.command.Retry;
 import io.distric.command.Starter;
 import io.distric.command.TaggedFields;
@@ -17,7 +18,11 @@ import io.distric.workflow.outcome.Outcome;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A start with {@code "replace"} does not repeat the effects that a point of no return keeps. */
 final class ReplacementsTest {
@@ -100,6 +105,103 @@ final class ReplacementsTest {
 
     // then
     assertEquals("completed", world.record(restarted).status().word());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "charge ship mail, mail=refused, true",
+    "charge ship mail, ship=timeout, true",
+    "charge commit mail, mail=refused, true",
+    "charge ship hold mail, mail=refused release=refused, true",
+    "child, mail=refused, true",
+    "loop, mail=refused, true",
+    "ship mail, ship=timeout, true",
+    "ship mail, mail=refused, false",
+    "charge ship mail, ship=refused, false",
+    "charge ship mail, ship=refused refund=refused, false",
+    "charge ship mail, charge=timeout refund=refused, false",
+    "note mail, note=timeout mail=refused, false"
+  })
+  void shouldDecideByTheRecordOfAFailedInstance(String steps, String failures, boolean isStopped) {
+    // given
+    TestWorld failed = failedWorld(steps, failures, EngineFeature.LEVEL_MAX);
+    UUID first = failed.instance();
+    List<String> requests = List.copyOf(failed.requests);
+
+    // when
+    failed.start("{}");
+
+    // then
+    assertEquals(isStopped ? "failed already_running" : "completed", failed.status());
+    assertEquals(isStopped, requests.equals(failed.requests));
+    assertTrue(!isStopped || failed.error().contains(first.toString()));
+  }
+
+  @Test
+  void shouldStartAfterAnOperatorHasUndoneTheFailedInstance() {
+    // given
+    TestWorld failed = failedWorld("charge ship mail", "ship=timeout", EngineFeature.LEVEL_MAX);
+    failed.run(new Command.RetryInstance(failed.instance(), new Retry.UndoOnly(false)));
+
+    // when
+    failed.start("{}");
+
+    // then
+    assertEquals("completed", failed.status());
+  }
+
+  @Test
+  void shouldKeepTheDecisionOfTheEarlierLevelUntilTheUpgrade() {
+    // given
+    int level = EngineFeature.REPLACEMENTS_BY_RECORD.level();
+    TestWorld failed = failedWorld("charge ship mail", "mail=refused", level - 1);
+    failed.start("{}");
+    assertEquals("completed", failed.status());
+
+    // when
+    failed.run(new Command.RaiseLevel(level));
+    failed.start("{}");
+
+    // then
+    assertEquals("failed already_running", failed.status());
+  }
+
+  /** Runs an instance with failures, which then end. */
+  private static TestWorld failedWorld(String steps, String failures, int level) {
+    String text =
+        """
+        workflow main {
+          key "a" with { on_running: "replace" }
+          steps { %s }
+        }
+        workflow part { steps { %s } }
+        """
+            .formatted(text(steps), text("charge ship mail"));
+    TestWorld failed = new TestWorld(text, level);
+    for (String failure : failures.split(" ", -1)) {
+      String[] taskAndCode = failure.split("=", 2);
+      failed.failing.put(taskAndCode[0], taskAndCode[1]);
+    }
+    failed.start("{}");
+    failed.advance(MoveRig.DAY);
+    failed.failing.clear();
+    return failed;
+  }
+
+  private static String text(String steps) {
+    return Stream.of(steps.split(" ", -1))
+        .map(
+            step ->
+                switch (step) {
+                  case "charge" -> "task charge: x.y undo { task refund: x.y }";
+                  case "hold" -> "task hold: x.y undo { task release: x.y }";
+                  case "note" -> "task note: x.y with { optional: true }";
+                  case "commit" -> step;
+                  case "child" -> "workflow sub: part";
+                  case "loop" -> "foreach lines: line in [1] { " + text("charge ship mail") + " }";
+                  default -> "task " + step + ": x.y";
+                })
+        .collect(Collectors.joining("\n"));
   }
 
   private UUID replaceFirst() {

@@ -16,7 +16,11 @@ import io.distric.command.Retry;
 import io.distric.command.Starter;
 import io.distric.command.TaggedFields;
 import io.distric.command.TaggedFields.Field;
+import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.Options;
+import io.distric.dsl.read.SourceReader;
+import io.distric.dsl.source.SourceText;
+import io.distric.protocol.CatalogValues;
 import io.distric.workflow.EngineRig;
 import io.distric.workflow.TestWorld;
 import io.distric.workflow.decide.StartRig;
@@ -184,6 +188,53 @@ final class OnceStartsTest {
     UUID id = instance(rig.send(EngineRig.message("schedule", "s", List.of(run), List.of())));
 
     assertEquals("key_missing", Objects.requireNonNull(rig.world.record(id).error()).code());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"11, true, started", "12, true, skipped", "12, false, started"})
+  void shouldKeepTheKeyOfAnInstanceThatIsOpenWhenOnceIsAdded(
+      int level, boolean hasOnceAtTheEnd, String effect) {
+    // given
+    String without = MAIN.replace("with { once: 1h }", "");
+    rig = new StartRig(RULES + without, level);
+    rig.send(ORDER);
+    follow(MAIN);
+    follow(hasOnceAtTheEnd ? MAIN : without);
+    rig.world.advance(MINUTE);
+    follow(MAIN);
+
+    // when
+    rig.world.advance(HOUR - 1);
+
+    // then
+    assertEquals(effect, effects(rig.send(ORDER)));
+  }
+
+  @Test
+  void shouldKeepTheKeyOfAnOlderDeadLetterForTheNewTime() {
+    // given
+    rig = new StartRig(RULES + MAIN.replace("with { once: 1h }", ""));
+    rig.world.failing.put("pay 1", "refused");
+    UUID first = instance(rig.send(ORDER));
+    follow(MAIN);
+
+    // when
+    rig.world.run(new Command.DiscardDeadLetter(first));
+
+    // then
+    rig.world.advance(HOUR - 1);
+    assertSkips(ORDER, Effect.REPEATED, first);
+    rig.world.advance(1);
+    assertEquals("started", effects(rig.send(ORDER)));
+  }
+
+  /** Does what a leader does when the catalog gets another version of the workflow. */
+  private void follow(String workflow) {
+    rig.world.rig.define(rig.world.nextVersion(workflow));
+    rig.version++;
+    Model model = new SourceReader().read(new SourceText("a.distric", workflow)).model();
+    CatalogValues.changes(CatalogValues.of(model), rig.world.rig.engine.values())
+        .forEach(rig.world::run);
   }
 
   @Test
