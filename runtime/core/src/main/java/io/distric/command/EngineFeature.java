@@ -717,6 +717,9 @@ public enum EngineFeature {
   /** For rules and new instances, a text with only a date is that day in each time zone. */
   DATES_AS_DAYS(12),
 
+  /** A coordinator with a certificate accepts TLS on its HTTP port, also without http.tls. */
+  TLS_ON_HTTP_PORT(12),
+
   /** The key of a workflow can have {@code other_input}. */
   OTHER_INPUT(12),
 

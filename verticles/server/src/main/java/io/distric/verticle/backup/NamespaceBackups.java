@@ -159,7 +159,7 @@ public final class NamespaceBackups {
       here.upload(upload, order);
       return;
     }
-    // The port for clients may have no TLS, so the key of the cluster is not sent there.
+    // The request may have no TLS, and must then not have the key of the cluster.
     long end = clock.millis() + Tickets.LIFETIME.toMillis();
     String ticket =
         tickets
@@ -192,7 +192,7 @@ public final class NamespaceBackups {
 
   private HttpURLConnection request(
       Holder holder, String namespace, BackupRoutes.Order order, String query) throws IOException {
-    boolean tls = fronts.config().http().tls();
+    boolean tls = holder.usesTls(fronts.config());
     URI uri =
         URI.create(
             "%s://%s/api/v1/backup?history=%b%s"

@@ -4,9 +4,12 @@ import io.distric.access.NamespaceInfo;
 import io.distric.api.Problem;
 import io.distric.api.ProblemCode;
 import io.distric.catalog.keys.AccessService;
+import io.distric.command.EngineFeature;
+import io.distric.config.NodeConfig;
 import io.distric.verticle.link.Destination;
 import io.distric.verticle.link.Hosting;
 import io.distric.verticle.link.LinkVerticle;
+import io.distric.verticle.link.PeerStatus;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -34,8 +37,20 @@ public final class NamespaceDirectory {
    * @param http address for HTTP; empty while the coordinator is not connected
    * @param tcp address for frames over TCP; empty while the coordinator is not connected
    * @param answers whether it is connected, and serves the namespace
+   * @param engineLevel newest level that it supports; 0 while it is not connected
    */
-  public record Holder(String node, String grpc, String http, String tcp, boolean answers) {}
+  public record Holder(
+      String node, String grpc, String http, String tcp, boolean answers, int engineLevel) {
+
+    /**
+     * Returns whether the HTTP requests of this node to the holder use TLS. The holder has reported
+     * its level over TLS, so nobody in the network can force plain HTTP.
+     */
+    public boolean usesTls(NodeConfig own) {
+      return own.http().tls()
+          || (own.tls().enabled() && EngineFeature.TLS_ON_HTTP_PORT.isIn(engineLevel));
+    }
+  }
 
   /** Returns the namespaces other than {@code default}, by their names. */
   public Map<String, NamespaceInfo> all() {
@@ -45,12 +60,13 @@ public final class NamespaceDirectory {
   /** Returns the other holders whose address is known. Those that answer come first. */
   public List<Holder> holders(NamespaceInfo namespace) {
     Map<String, String> addresses = link.peerAddresses();
-    Map<String, Hosting> reports = new HashMap<>();
-    link.peers().forEach(peer -> reports.put(peer.node(), peer.hosting()));
+    Map<String, PeerStatus> reports = new HashMap<>();
+    link.peers().forEach(peer -> reports.put(peer.node(), peer));
     List<Holder> holders = new ArrayList<>();
     for (String node : namespace.holders()) {
       String grpc = addresses.get(node);
-      Hosting report = reports.getOrDefault(node, Hosting.NONE);
+      PeerStatus peer = reports.get(node);
+      Hosting report = peer == null ? Hosting.NONE : peer.hosting();
       if (grpc != null) {
         holders.add(
             new Holder(
@@ -58,7 +74,8 @@ public final class NamespaceDirectory {
                 grpc,
                 withPort(grpc, report.httpPort()),
                 withPort(grpc, report.tcpPort()),
-                report.serves(namespace.id())));
+                report.serves(namespace.id()),
+                peer == null ? 0 : peer.engineLevel()));
       }
     }
     holders.sort(Comparator.comparing(holder -> !holder.answers()));

@@ -1,8 +1,6 @@
 package io.distric.verticle.diagnosis;
 
 import io.distric.cause.FindingTopic;
-import io.distric.cause.ReleasedTexts;
-import io.distric.config.NodeConfig;
 import io.distric.dsl.value.Times;
 import io.distric.verticle.diagnosis.Diagnosis.Report;
 import java.time.Duration;
@@ -58,19 +56,6 @@ public final class BackupFindings {
         what,
         "remove the cause; the cluster tries again by itself, at most backup.every later",
         FindingTopic.BACKUP);
-  }
-
-  /** Finds namespaces that can cross the network without the TLS that the nodes have. */
-  static Optional<Finding> transport(NodeConfig config, int namespaces, int coordinators) {
-    boolean plain = config.backup().enabled() && config.tls().enabled() && !config.http().tls();
-    return plain && namespaces > 1 && coordinators > 1
-        ? Optional.of(
-            new Finding(
-                false,
-                ReleasedTexts.UNENCRYPTED_BACKUPS,
-                "set http.tls, unless each namespace is on all coordinators",
-                FindingTopic.BACKUP))
-        : Optional.empty();
   }
 
   /** Returns whether the cluster has stored a failure. */

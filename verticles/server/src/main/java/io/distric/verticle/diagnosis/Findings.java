@@ -6,7 +6,6 @@ import io.distric.client.json.JsonMap;
 import io.distric.client.model.Endpoint;
 import io.distric.client.model.OpenPoint;
 import io.distric.client.model.SecretReport;
-import io.distric.config.NodeConfig;
 import io.distric.verticle.diagnosis.Diagnosis.Report;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -95,11 +94,6 @@ public final class Findings {
   /** Adds why the last scheduled backup failed. */
   public void addBackupFailure(String what) {
     found.add(BackupFindings.failure(what));
-  }
-
-  /** Adds a hint if scheduled backups can send namespaces without encryption. */
-  public void addBackupTransport(NodeConfig config, int namespaces, int coordinators) {
-    BackupFindings.transport(config, namespaces, coordinators).ifPresent(found::add);
   }
 
   /** Describes the age of the last good backup; empty without scheduled backups. */

@@ -140,7 +140,7 @@ record DoctorRoute(
     }
     findings.add(new SecretReport(Json.parseObject(secretReport.toString())));
     findings.addPauses(Json.parseObject(pauses.list(Findings.PAUSES_MAX).toString()));
-    addBackups(cluster, answers, findings);
+    addBackups(findings);
     hints(oldCopies.inStores(withNamespaces)).forEach(findings::add);
     return findings.list();
   }
@@ -153,15 +153,11 @@ record DoctorRoute(
     return cluster.copy().put("node_id", node).put(field, new JsonArray(refused));
   }
 
-  private void addBackups(JsonObject cluster, Coordinators.Answers answers, Findings findings) {
+  private void addBackups(Findings findings) {
     BackupState.of(namespace)
         .map(BackupState::failure)
         .filter(failure -> !failure.isEmpty())
         .ifPresent(findings::addBackupFailure);
-    findings.addBackupTransport(
-        namespace.config,
-        cluster.getJsonArray("namespaces", new JsonArray()).size(),
-        answers.byNode().size() + answers.missing().size());
   }
 
   private static List<Finding> hints(List<OldCopies.Copy> copies) {

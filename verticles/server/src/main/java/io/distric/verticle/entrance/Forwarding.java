@@ -9,6 +9,7 @@ import io.distric.verticle.http.HttpResponses;
 import io.distric.verticle.http.KeyGate;
 import io.distric.verticle.http.Refused;
 import io.distric.verticle.vertx.Requests;
+import io.distric.verticle.vertx.ServerTls;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpClient;
@@ -135,6 +136,7 @@ final class Forwarding {
         new RequestOptions()
             .setHost(server.host().replaceAll("[\\[\\]]", ""))
             .setPort(server.port())
+            .setSsl(holder.usesTls(config))
             .setMethod(request.method())
             .setURI(request.uri());
     String ip = directory.ipOf(holder);
@@ -152,9 +154,12 @@ final class Forwarding {
               .setConnectTimeout(CONNECT_MILLIS_MAX)
               .setKeepAliveTimeout(KEEP_ALIVE_SECONDS)
               .setTcpKeepAlive(true);
-      if (config.http().tls()) {
+      if (config.tls().enabled()) {
         // Without the certificate of this node, so that the request does not get its roles.
-        options.setSsl(true).setTrustOptions(TrustOptions.wrap(gate.tls().trustManager()));
+        options
+            .setSsl(true)
+            .setSslEngineOptions(ServerTls.engine())
+            .setTrustOptions(TrustOptions.wrap(gate.tls().trustManager()));
       }
       PoolOptions pool =
           new PoolOptions()

@@ -192,9 +192,9 @@ public final class KeyGate {
     return new Client(key == null ? Client.ANONYMOUS : Client.WITH_NODE_KEY, Role.all());
   }
 
-  /** Returns the certificate of the node. Call it only if {@code http.tls} is set. */
+  /** Returns the certificate of the node. Call it only if the section {@code tls} is set. */
   public NodeTls tls() {
-    return Objects.requireNonNull(tls, "http.tls is set, but the certificate was not loaded");
+    return Objects.requireNonNull(tls, "TLS is set, but the certificate was not loaded");
   }
 
   /** Returns true if clients need a key. */

@@ -5,12 +5,15 @@ import io.distric.verticle.entrance.Entrances;
 import io.distric.verticle.entrance.Fronts;
 import io.distric.verticle.http.ClientPorts;
 import io.distric.verticle.http.HttpPort;
+import io.distric.verticle.http.OptionalTls;
 import io.distric.verticle.http.Refused;
 import io.distric.verticle.ingest.batch.IngestParts;
 import io.distric.verticle.ingest.tcp.FramePort;
 import io.distric.verticle.vertx.Drain;
 import io.vertx.core.Future;
+import io.vertx.core.Handler;
 import io.vertx.core.VerticleBase;
+import io.vertx.core.http.HttpConnection;
 import java.time.Duration;
 
 /** The servers for clients on one event loop, for HTTP and TCP. All namespaces share them. */
@@ -45,13 +48,17 @@ public final class IngestVerticle extends VerticleBase {
   public Future<?> start() {
     IngestEntrance ofDefault = new IngestEntrance(vertx, context, instance, setup);
     entrances = new Entrances<>(context, fronts.directory(), ofDefault);
+    Handler<HttpConnection> tls = OptionalTls.of(vertx, setup.config(), setup.gate());
     http =
         new HttpPort(
             vertx,
             setup.config(),
             setup.gate(),
             fronts.http(vertx, entrances),
-            ofDefault::openFastPath);
+            connection -> {
+              tls.handle(connection);
+              ofDefault.openFastPath(connection);
+            });
     frames = new FramePort(vertx, ofDefault.parts(), this::partsForFrames);
     // HTTP comes first, in case both have the same port.
     return http.open(ports.httpSocket(), "http.port").compose(open -> frames.open(ports));

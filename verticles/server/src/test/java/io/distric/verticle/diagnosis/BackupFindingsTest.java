@@ -3,13 +3,10 @@ package io.distric.verticle.diagnosis;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.distric.config.ConfigLoader;
 import io.distric.verticle.diagnosis.Diagnosis.Report;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 final class BackupFindingsTest {
@@ -28,26 +25,6 @@ final class BackupFindingsTest {
   void shouldReportACoordinatorWithoutTheSettings() {
     assertEquals(List.of(), BackupFindings.of(List.of(WITHOUT)));
     assertTrue(BackupFindings.of(List.of(aged(1), WITHOUT)).getFirst().problem());
-  }
-
-  @Test
-  void shouldHintAtNamespacesThatTravelWithoutTls() {
-    Map<String, String> keys = new HashMap<>(Map.of("backup.target", "b", "backup.keyFile", "k"));
-    keys.putAll(
-        Map.of(
-            "tls.certificateFile",
-            "c",
-            "tls.keyFile",
-            "k",
-            "tls.authoritiesFile",
-            "a",
-            "tls.coordinators",
-            "n"));
-
-    assertTrue(BackupFindings.transport(ConfigLoader.with(keys), 2, 3).isPresent());
-    assertTrue(BackupFindings.transport(ConfigLoader.with(keys), 1, 3).isEmpty());
-    keys.put("http.tls", "true");
-    assertTrue(BackupFindings.transport(ConfigLoader.with(keys), 2, 3).isEmpty());
   }
 
   private static Report aged(int seconds) {
