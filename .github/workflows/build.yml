@@ -1,4 +1,5 @@
 # Runs the lanes of scripts/checks/table.py side by side, and keeps the site and the packages that they build.
+# The job `containers` uses Docker and an ARM machine, which the lanes do not need.
 # For a tag, it attaches the packages to a draft of a release.
 name: Build
 
@@ -73,9 +74,43 @@ jobs:
           path: target/release
           if-no-files-found: error
 
+  containers:
+    strategy:
+      fail-fast: false
+      matrix:
+        runner: [ubuntu-24.04, ubuntu-24.04-arm]
+    runs-on: ${{ matrix.runner }}
+    timeout-minutes: 90
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          persist-credentials: false
+          # The test of the packages takes the libraries of the releases from git.
+          fetch-depth: 0
+      - uses: ./.github/actions/tools
+      - run: scripts/release --unchecked
+      - run: scripts/docker-test
+      # On x86-64, the lanes run the tests of the next two steps.
+      - name: Test the packages, except the extension, which has no native code
+        if: runner.arch == 'ARM64'
+        run: |
+          sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
+          sudo --preserve-env env "PATH=$PATH" scripts/package-test target/release \
+            licences scan jar tarball authorities debian image container deploy kubernetes maven python typescript java vertx
+      - name: Test the sandbox, whose system calls depend on the processor
+        if: runner.arch == 'ARM64'
+        run: sudo --preserve-env env "PATH=$PATH" scripts/test runtime/core/src/main/java/io/distric/task/isolation -Dtest.excluded=long
+      - uses: actions/upload-artifact@v6
+        if: runner.arch == 'ARM64'
+        with:
+          name: packages-arm
+          retention-days: 14
+          path: target/release
+          if-no-files-found: error
+
   release:
     if: github.ref_type == 'tag'
-    needs: lane
+    needs: [lane, containers]
     runs-on: ubuntu-24.04
     timeout-minutes: 30
     permissions:

@@ -38,6 +38,7 @@ NEEDS = {
 WITHOUT_SHARD = {
     "scripts/dmn-tck": "needs the cases of the DMN TCK, which belong to another project",
     "scripts/model-check": "needs XGBoost, LightGBM and a data set",
+    "scripts/docker-test": "needs a Docker engine; the workflow for GitHub runs it",
     "scripts/benchmark": "measures speed, which depends on the machine",
     "scripts/conformance": "WorkersIT runs this suite for each library",
     "scripts/crash-test": "runs CrashIT with a chosen number of rounds",
@@ -185,6 +186,8 @@ SHARDS = [
           f"{OF_CLIENTS} scripts/benchmarks/restate", "npm typescript"),
     Shard("extension-lint", "lint", "grammar/vscode/verify lint", OF_EXTENSION, "npm"),
     Shard("format", "lint", "config/tools/format --check", "*.java pom.xml config/tools", "jdk"),
+    Shard("workflow", "lint", '"$(config/tools/find-actionlint)" .github/workflows/*.yml',
+          ".github config/tools", "actionlint"),
     Shard("scripts", "lint", f"{PYTHON} scripts", ".", "python"),
 
     # The parts of `mvn verify -Pchecks` that no later lane has. .ci/run calls that command instead.

@@ -208,6 +208,7 @@ def test_a_change_of_the_engine_runs_each_shard_that_starts_a_node():
         "chart",
         "extension-lint",
         "extension-package",
+        "workflow",
     }
 
 
