@@ -2,12 +2,10 @@ package io.distric.replica;
 
 import io.distric.storage.DurableFile;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 
 /**
  * The file with the first members of a log that several nodes create at once. Ratis stores the
@@ -16,8 +14,6 @@ import java.util.regex.Pattern;
  */
 public final class FirstMembers {
 
-  private static final Pattern LINES = Pattern.compile("(\\S+:\\d+ .+\\n)*");
-
   private FirstMembers() {}
 
   /**
@@ -25,12 +21,7 @@ public final class FirstMembers {
    * members: a log that has run knows them, and a new one waits for its leader.
    */
   public static Optional<List<Member>> read(Path dir, String log) throws IOException {
-    Path file = file(dir, log);
-    if (!Files.exists(file)) {
-      return Optional.empty();
-    }
-    String text = new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
-    return Optional.of(LINES.matcher(text).matches() ? Member.listOf(text) : List.of());
+    return Member.readAll(file(dir, log));
   }
 
   /** Stores the members with which a log is created. */

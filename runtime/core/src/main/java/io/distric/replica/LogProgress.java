@@ -5,7 +5,7 @@ import java.util.Map;
 /**
  * How far a member has come in a replicated log, and what it knows of the others.
  *
- * @param term term of the last entry that it has applied
+ * @param term term of the last entry that it has, and knows as committed
  * @param index index of this entry; -1: none
  * @param confirmed for each other member, the last committed entry that this member had on its disk
  */
@@ -15,7 +15,7 @@ public record LogProgress(long term, long index, Map<String, Long> confirmed) {
     confirmed = Map.copyOf(confirmed);
   }
 
-  /** Whether a log with this last entry lacks entries that the member has applied. */
+  /** Whether a log with this last entry lacks entries that the member knows as committed. */
   public boolean isAheadOf(long lastTerm, long lastIndex) {
     return term > lastTerm || (term == lastTerm && index > lastIndex);
   }

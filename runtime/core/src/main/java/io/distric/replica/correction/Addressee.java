@@ -1,9 +1,11 @@
 package io.distric.replica.correction;
 
+import io.distric.replica.AddressBook;
 import io.distric.replica.LocalMember;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
@@ -33,13 +35,19 @@ public final class Addressee implements ServerInterceptor {
   static final Metadata.Key<byte[]> MEMBER =
       Metadata.Key.of("distric-member-bin", Metadata.BINARY_BYTE_MARSHALLER);
 
+  /** The address of the caller in the headers, and that of this member in the answer to a ping. */
+  static final Metadata.Key<byte[]> ADDRESS =
+      Metadata.Key.of("distric-address-bin", Metadata.BINARY_BYTE_MARSHALLER);
+
   /** Whether a connection has carried a request for another member. */
   private static final Attributes.Key<AtomicBoolean> MISLED = Attributes.Key.create("misled");
 
   private final ByteString node;
   private final byte[] identity;
+  private final AddressBook addresses;
 
-  public Addressee(LocalMember local) {
+  public Addressee(LocalMember local, AddressBook addresses) {
+    this.addresses = addresses;
     this.node = ByteString.copyFromUtf8(local.nodeId());
     this.identity = identity(local.clusterId(), local.nodeId());
   }
@@ -47,6 +55,15 @@ public final class Addressee implements ServerInterceptor {
   /** Two clusters in one network can have the same node ids. */
   static byte[] identity(String cluster, String node) {
     return (cluster + "/" + node).getBytes(StandardCharsets.UTF_8);
+  }
+
+  /** Returns the address that the sender of headers or trailers states; older releases omit it. */
+  public static Optional<String> statedAddress(Metadata sent) {
+    return Optional.ofNullable(sent.get(ADDRESS)).map(it -> new String(it, StandardCharsets.UTF_8));
+  }
+
+  static void stateAddress(Metadata sent, AddressBook addresses) {
+    sent.put(ADDRESS, addresses.own().getBytes(StandardCharsets.UTF_8));
   }
 
   /** Adds this filter and the method for pings. The filter runs before those that a server has. */
@@ -68,9 +85,11 @@ public final class Addressee implements ServerInterceptor {
   /**
    * Older releases keep a connection after a refusal. They replace it when a ping gets no answer.
    */
-  private static <Q> ServerCall.Listener<Q> answerPing(ServerCall<Q, ?> call) {
+  private <Q> ServerCall.Listener<Q> answerPing(ServerCall<Q, ?> call) {
     if (!misled(call).get()) {
-      call.close(Status.UNIMPLEMENTED, new Metadata());
+      Metadata trailers = new Metadata();
+      stateAddress(trailers, addresses);
+      call.close(Status.UNIMPLEMENTED, trailers);
     }
     return new ServerCall.Listener<>() {};
   }

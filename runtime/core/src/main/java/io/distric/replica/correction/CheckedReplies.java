@@ -1,5 +1,7 @@
 package io.distric.replica.correction;
 
+import io.distric.replica.AddressBook;
+import io.distric.replica.Member;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -34,21 +36,31 @@ public final class CheckedReplies implements ClientInterceptor {
 
   private final String cluster;
   private final ByteString member;
+  private final String address;
+  private final AddressBook addresses;
   private volatile String stranger = "";
 
-  private CheckedReplies(String cluster, RaftPeer member) {
+  private CheckedReplies(String cluster, RaftPeer member, AddressBook addresses) {
     this.cluster = cluster;
     this.member = member.getId().toByteString();
+    this.address = member.getAddress();
+    this.addresses = addresses;
   }
 
-  /** Adds a check to each client that a server creates. Call it before the server starts. */
-  public static void addTo(RaftServer server, String cluster) {
+  /**
+   * Gives each client that a server creates the adopted address of its member, and a check. Ratis
+   * would keep the first address that it has seen for an id. Call it before the server starts.
+   */
+  public static void addTo(RaftServer server, String cluster, AddressBook addresses) {
     Object clients = RatisChannels.clients(server);
     @SuppressWarnings("unchecked") // the declared type of the field
     var plain =
         (CheckedFunction<RaftPeer, Object, IOException>) PrivateMember.CLIENT_FACTORY.of(clients);
     CheckedFunction<RaftPeer, Object, IOException> checked =
-        peer -> new CheckedReplies(cluster, peer).intercept(plain.apply(peer));
+        stored -> {
+          RaftPeer peer = addresses.resolve(Member.of(stored)).peer();
+          return new CheckedReplies(cluster, peer, addresses).intercept(plain.apply(peer));
+        };
     PrivateMember.CLIENT_FACTORY.set(clients, checked);
   }
 
@@ -66,6 +78,11 @@ public final class CheckedReplies implements ClientInterceptor {
     return ((AbstractStub<?>) PrivateMember.VOTE_STUB.of(client)).getCallOptions().getOption(CHECK);
   }
 
+  /** The address that the client calls. */
+  public String address() {
+    return address;
+  }
+
   /** The member that has answered in place of the addressee; empty if none has. */
   public String stranger() {
     return stranger;
@@ -78,6 +95,7 @@ public final class CheckedReplies implements ClientInterceptor {
       @Override
       public void start(ClientCall.Listener<A> listener, Metadata headers) {
         headers.put(Addressee.MEMBER, Addressee.identity(cluster, member.toStringUtf8()));
+        Addressee.stateAddress(headers, addresses);
         super.start(filter(listener), headers);
       }
     };
@@ -98,6 +116,8 @@ public final class CheckedReplies implements ClientInterceptor {
 
       @Override
       public void onClose(Status status, Metadata trailers) {
+        Addressee.statedAddress(trailers)
+            .ifPresent(it -> addresses.noteAnswer(member.toStringUtf8(), it));
         byte[] refuser = trailers.get(Addressee.MEMBER);
         if (refuser != null) {
           stranger = new String(refuser, StandardCharsets.UTF_8).replace(cluster + "/", "");

@@ -313,6 +313,17 @@ public final class LogKeeper {
     return loss == null || loss.trusts(candidate, last);
   }
 
+  /**
+   * The last entry that this node has, and knows as committed. After a restart, the log applies
+   * nothing until it has a leader, but its mark has this entry.
+   */
+  public TermIndex lastCommitted() {
+    TermIndex applied = group.machine().getLastAppliedTermIndex();
+    boolean isComplete = healing == null && fault == null;
+    TermIndex marked = mark.committed();
+    return isComplete && marked.compareTo(applied) > 0 ? marked : applied;
+  }
+
   /** The loss that is not healed yet; null if the log is complete. */
   public @Nullable Healing healing() {
     return healing;

@@ -58,7 +58,7 @@ public record RatisMembers(
   }
 
   /** The progress of this node, with the commit indexes that the other members have reported. */
-  public Optional<LogProgress> progress(TermIndex applied) {
+  public Optional<LogProgress> progress(TermIndex committed) {
     Map<String, Long> confirmed = new HashMap<>();
     try {
       for (CommitInfoProto info : server.getDivision(id).getCommitInfos()) {
@@ -68,7 +68,7 @@ public record RatisMembers(
       return Optional.empty();
     }
     confirmed.remove(server.getId().toString());
-    return Optional.of(new LogProgress(applied.getTerm(), applied.getIndex(), confirmed));
+    return Optional.of(new LogProgress(committed.getTerm(), committed.getIndex(), confirmed));
   }
 
   /** See {@code SupervisedGroup.contradicts}. In one log, the terms never decrease. */

@@ -1,6 +1,9 @@
 package io.distric.replica.ping;
 
 import io.distric.access.VisibleText;
+import io.distric.replica.AddressBook;
+import io.distric.replica.CalledAddress;
+import io.distric.replica.Member;
 import io.distric.replica.correction.Backlogs;
 import io.distric.replica.correction.RatisChannels;
 import java.time.Duration;
@@ -31,19 +34,28 @@ public final class MemberConnections {
   /** Minimum time between two warnings about one such name. */
   private static final long WARNING_NANOS = Duration.ofMinutes(1).toNanos();
 
+  /** After this time without an answer, a member can have left its address. */
+  private static final Duration ABANDONED_AFTER = Duration.ofSeconds(3);
+
   private static final long LARGE_TRANSFER_BYTES = 256 << 10;
 
   private final RaftServer server;
   private final Backlogs backlogs;
+  private final AddressBook addresses;
   private final Patience patience;
   private final Map<String, Watched> watched = new HashMap<>();
   private final Map<String, Watched> joining = new HashMap<>();
+
+  /** The addresses of nodes that are being added, or were removed, by node id. */
+  private final Map<String, String> outsiders = new HashMap<>();
+
   private long checkedAt = System.nanoTime();
 
   /** The pings of one member. */
   private static final class Watched {
     private final Pings entries;
     private final Pings heartbeats;
+    private String address = "";
     private int replacements;
     private boolean wasRunning = true;
     private boolean hasReturned;
@@ -63,7 +75,9 @@ public final class MemberConnections {
    *
    * @param answerMax time after which an idle connection without an answer is dead
    */
-  public MemberConnections(RaftServer server, Backlogs backlogs, Duration answerMax) {
+  public MemberConnections(
+      RaftServer server, Backlogs backlogs, AddressBook addresses, Duration answerMax) {
+    this.addresses = addresses;
     this.server = server;
     this.backlogs = backlogs;
     this.patience = new Patience(answerMax);
@@ -82,6 +96,8 @@ public final class MemberConnections {
     long pause = now - checkedAt > PAUSE_NANOS ? now - checkedAt : 0;
     checkedAt = now;
     checkJoining(members.keySet(), now);
+    watched.forEach((node, state) -> outsiders.put(node, state.address));
+    outsiders.keySet().removeAll(members.keySet());
     watched.keySet().retainAll(members.keySet());
     Map<String, Duration> silence = new HashMap<>();
     members.forEach(
@@ -99,6 +115,33 @@ public final class MemberConnections {
     return silence;
   }
 
+  /**
+   * Returns where each member of the last {@link #check} is called, by node id. Includes former and
+   * future members, whose addresses count as abandoned.
+   */
+  public synchronized Map<String, CalledAddress> called() {
+    Map<String, CalledAddress> called = new HashMap<>();
+    watched.forEach(
+        (node, state) -> {
+          boolean abandoned =
+              state.entries.failsFor(ABANDONED_AFTER, checkedAt)
+                  && state.heartbeats.failsFor(ABANDONED_AFTER, checkedAt);
+          called.put(node, new CalledAddress(state.address, addresses.stated(node), abandoned));
+        });
+    outsiders.forEach((node, address) -> called.put(node, new CalledAddress(address, "", true)));
+    called.values().removeIf(it -> it.address().isEmpty());
+    return called;
+  }
+
+  /** Calls a member at another address from now on. Blocks. */
+  public synchronized void adopt(Member moved) {
+    addresses.adopt(moved);
+    RatisChannels.of(server, moved.peer()).ifPresent(it -> it.replace(server, moved.peer()));
+    // The new address gets its own time to answer.
+    watched.remove(moved.nodeId());
+    outsiders.remove(moved.nodeId());
+  }
+
   /** A node that is being added gets no pings, but its name can lead to another member too. */
   private void checkJoining(Set<String> members, long now) {
     Map<String, RaftPeer> receivers = new HashMap<>(backlogs.receivers());
@@ -107,13 +150,19 @@ public final class MemberConnections {
     receivers.forEach(
         (node, peer) -> {
           Watched state = joining.computeIfAbsent(node, _ -> new Watched(now));
-          RatisChannels.of(server, peer)
-              .filter(it -> !it.replies().stranger().isEmpty())
-              .ifPresent(it -> leaveStranger(peer, it, state, now));
+          RatisChannels.of(server, peer).ifPresent(it -> checkJoining(peer, it, state, now));
         });
   }
 
+  private void checkJoining(RaftPeer peer, RatisChannels channels, Watched state, long now) {
+    outsiders.put(peer.getId().toString(), channels.replies().address());
+    if (!channels.replies().stranger().isEmpty()) {
+      leaveStranger(peer, channels, state, now);
+    }
+  }
+
   private void check(RaftPeer member, RatisChannels channels, Watched state, long now) {
+    state.address = channels.replies().address();
     if (!channels.replies().stranger().isEmpty()) {
       leaveStranger(member, channels, state, now);
       return;
@@ -137,7 +186,7 @@ public final class MemberConnections {
             "Coordinator {} does not answer at {}. This node opens the connections of the"
                 + " replicated logs again",
             member.getId(),
-            member.getAddress());
+            state.address);
       }
       replace(member, channels, state);
       return;
@@ -155,7 +204,7 @@ public final class MemberConnections {
           "The address {} of coordinator {} leads to '{}', whose answers do not count. This node"
               + " resolves the name again. If this lasts, correct DNS or the hosts file, unless"
               + " a recovery has replaced this cluster",
-          member.getAddress(),
+          channels.replies().address(),
           member.getId(),
           VisibleText.of(channels.replies().stranger()));
     }

@@ -64,6 +64,11 @@ final class Pings {
     answered = false;
   }
 
+  /** Whether the last ping had no answer, and none has come for a time. */
+  boolean failsFor(Duration time, long now) {
+    return !answered && now - answeredAt >= time.toNanos();
+  }
+
   boolean isLate(long now) {
     return open != null && now - sentAt > limitNanos;
   }

@@ -2,6 +2,7 @@ package io.distric.replica.server;
 
 import io.distric.config.HostPort;
 import io.distric.config.ReplicaConfig;
+import io.distric.replica.AddressBook;
 import io.distric.replica.LocalMember;
 import io.distric.replica.correction.Backlogs;
 import io.distric.replica.correction.CheckedReplies;
@@ -46,7 +47,7 @@ public final class LogServer {
   private final ReplicaConfig config;
   private final RaftProperties properties;
   private final RaftServer server;
-  private final PeerGuard guard = new PeerGuard();
+  private final PeerGuard guard;
   private final MemberConnections connections;
   private final ClientId client = ClientId.randomId();
 
@@ -87,10 +88,12 @@ public final class LogServer {
     PrivateMember.resolveAll();
     requireFree(port);
     properties = RatisSettings.of(config, port, local.dir(), 0, local.alone());
+    AddressBook addresses = new AddressBook(local.dir(), this::address);
+    guard = new PeerGuard(addresses);
     Parameters parameters = new Parameters();
     Backlogs backlogs = new Backlogs();
     parameters.put(LastingSenders.BACKLOGS, backlogs, Backlogs.class);
-    GrpcConfigKeys.Server.setServicesCustomizer(parameters, new PeersOnly(local, guard));
+    GrpcConfigKeys.Server.setServicesCustomizer(parameters, new PeersOnly(local, addresses, guard));
     if (local.tls() != null) {
       GrpcConfigKeys.TLS.setConf(parameters, RatisSettings.tls(local.tls()));
     }
@@ -102,8 +105,9 @@ public final class LogServer {
             .setOption(RaftStorage.StartupOption.RECOVER)
             .setStateMachineRegistry(this::machine)
             .build();
-    CheckedReplies.addTo(server, local.clusterId());
-    connections = new MemberConnections(server, backlogs, RatisSettings.pingTimeout(config));
+    CheckedReplies.addTo(server, local.clusterId(), addresses);
+    connections =
+        new MemberConnections(server, backlogs, addresses, RatisSettings.pingTimeout(config));
   }
 
   /** Another process may have the port. */
@@ -196,6 +200,10 @@ public final class LogServer {
 
   public int port() {
     return server.getServerRpc().getInetSocketAddress().getPort();
+  }
+
+  public MemberConnections connections() {
+    return connections;
   }
 
   /** See {@code Replicas.checkConnections}. All sets of logs share the connections. */

@@ -1,6 +1,8 @@
 package io.distric.replica.server;
 
+import io.distric.replica.AddressBook;
 import io.distric.replica.Peers;
+import io.distric.replica.correction.Addressee;
 import io.distric.replica.correction.DurableReplies;
 import io.distric.replica.correction.SnapshotLeftovers;
 import io.distric.replica.group.LogKeeper;
@@ -25,19 +27,24 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A gRPC filter for the requests of other members. It refuses them while the logs open or close,
- * because Ratis would log an error for each. It refuses votes that {@link Peers} or a loss do not
- * allow, and passes all replies through {@link DurableReplies}. When a call with a snapshot ends,
- * it deletes the files that were not installed. Thread-safe.
+ * because Ratis would log an error for each. It refuses votes that {@link Peers}, a loss or an
+ * address do not allow, and passes all replies through {@link DurableReplies}. When a call with a
+ * snapshot ends, it deletes the files that were not installed. Thread-safe.
  */
 public final class PeerGuard implements ServerInterceptor {
 
   private static final String NOT_OPEN = "the replicated log is not open on this node";
 
   private final Map<RaftGroupId, Served> groups = new ConcurrentHashMap<>();
+  private final AddressBook addresses;
   private volatile boolean closed;
 
   /** An open log, and the other members as its set of logs knows them. */
   private record Served(RatisGroup group, LogKeeper keeper, Peers peers) {}
+
+  PeerGuard(AddressBook addresses) {
+    this.addresses = addresses;
+  }
 
   /** Accepts requests for a log. */
   public void serve(RaftGroupId id, LogKeeper keeper, Peers peers) {
@@ -84,7 +91,7 @@ public final class PeerGuard implements ServerInterceptor {
           call.request(1);
           return;
         }
-        refused = refused || (header != null && !admit(request, served, replies));
+        refused = refused || (header != null && !admit(request, headers, served, replies));
         if (refused) {
           return;
         }
@@ -118,8 +125,8 @@ public final class PeerGuard implements ServerInterceptor {
   }
 
   /** Returns whether Ratis gets a request. If not, the call is ended. */
-  private static boolean admit(
-      Object request, @Nullable Served served, DurableReplies<?, ?> replies) {
+  private boolean admit(
+      Object request, Metadata headers, @Nullable Served served, DurableReplies<?, ?> replies) {
     if (served == null) {
       replies.refuse(NOT_OPEN);
       return false;
@@ -128,6 +135,10 @@ public final class PeerGuard implements ServerInterceptor {
     if (request instanceof RequestVoteRequestProto vote) {
       TermIndexProto last = vote.getCandidateLastEntry();
       String candidate = vote.getServerRequest().getRequestorId().toStringUtf8();
+      if (isElsewhere(group, candidate, headers)) {
+        replies.refuse("this node has not adopted the address of the candidate");
+        return false;
+      }
       if (!served.keeper().allowsVote(candidate, TermIndex.valueOf(last))
           || !served.peers().allowVote(group.name(), last.getTerm(), last.getIndex())) {
         replies.refuse("the candidate or this node lacks committed entries");
@@ -139,6 +150,14 @@ public final class PeerGuard implements ServerInterceptor {
     }
     replies.use(group);
     return true;
+  }
+
+  /** A member and its copy could both get the vote of this node, and lead in the same term. */
+  private boolean isElsewhere(RatisGroup group, String candidate, Metadata headers) {
+    String address = Addressee.statedAddress(headers).orElse(null);
+    return address != null
+        && group.members().list().stream()
+            .anyMatch(it -> it.nodeId().equals(candidate) && !addresses.isAt(it, address));
   }
 
   private static RaftGroupId groupId(RaftRpcRequestProto header) {

@@ -1,5 +1,6 @@
 package io.distric.replica.server;
 
+import io.distric.replica.AddressBook;
 import io.distric.replica.LocalMember;
 import io.distric.replica.correction.Addressee;
 import io.distric.replica.correction.RatisChannels;
@@ -40,11 +41,11 @@ final class PeersOnly implements GrpcServices.Customizer, ServerInterceptor {
    * @param local this member; if it is alone, all requests are refused
    * @param accepted gets the requests of members
    */
-  PeersOnly(LocalMember local, PeerGuard accepted) {
+  PeersOnly(LocalMember local, AddressBook addresses, PeerGuard accepted) {
     this.accepted = accepted;
     this.alone = local.alone();
     this.tls = local.tls();
-    this.addressee = new Addressee(local);
+    this.addressee = new Addressee(local, addresses);
   }
 
   @Override

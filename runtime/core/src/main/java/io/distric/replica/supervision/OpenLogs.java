@@ -11,6 +11,7 @@ import io.distric.replica.FirstMembers;
 import io.distric.replica.GroupSpec;
 import io.distric.replica.LocalMember;
 import io.distric.replica.LogDamage;
+import io.distric.replica.LogProgress;
 import io.distric.replica.Member;
 import io.distric.replica.Peers;
 import io.distric.replica.StateCopy;
@@ -185,6 +186,14 @@ final class OpenLogs {
   List<LiveSegment> segments(String name) {
     LogKeeper keeper = keepers.get(id(name));
     return keeper == null ? List.of() : keeper.segments();
+  }
+
+  /** See {@link SupervisedGroup#progress}. */
+  Optional<LogProgress> progress(RatisGroup group) {
+    return keepers.values().stream()
+        .filter(keeper -> keeper.group().equals(group))
+        .findAny()
+        .flatMap(keeper -> group.members().progress(keeper.lastCommitted()));
   }
 
   List<LogDamage> damages() {

@@ -6,6 +6,7 @@ import io.distric.job.Jobs;
 import io.distric.job.NextRound;
 import io.distric.job.QueueThreads;
 import io.distric.job.RunsOn;
+import io.distric.replica.CalledAddress;
 import io.distric.replica.GroupSpec;
 import io.distric.replica.LocalMember;
 import io.distric.replica.LogDamage;
@@ -298,6 +299,20 @@ public final class Replicas implements AutoCloseable {
   public Map<String, Duration> checkConnections(Set<String> running) {
     OpenLogs logs = supervisor.logs();
     return logs == null ? Map.of() : logs.server().checkConnections(running);
+  }
+
+  /** Where {@link #checkConnections} has called each other member, by node id. */
+  public Map<String, CalledAddress> calledAddresses() {
+    OpenLogs logs = supervisor.logs();
+    return logs == null ? Map.of() : logs.server().connections().called();
+  }
+
+  /** Lets all sets of logs call a member at another address, unless they are closed. Blocks. */
+  public void adopt(Member moved) {
+    OpenLogs logs = supervisor.logs();
+    if (logs != null) {
+      logs.server().connections().adopt(moved);
+    }
   }
 
   /** The reason why the logs have stopped within the last ten minutes; empty if they have not. */

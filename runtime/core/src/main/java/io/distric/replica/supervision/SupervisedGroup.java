@@ -138,9 +138,8 @@ public final class SupervisedGroup implements ReplicaGroup {
   /** The progress of this node and the others; empty if the log does not run. */
   public Optional<LogProgress> progress() {
     RatisGroup group = group();
-    return group == null
-        ? Optional.empty()
-        : group.members().progress(group.machine().getLastAppliedTermIndex());
+    OpenLogs logs = supervisor.logs();
+    return group == null || logs == null ? Optional.empty() : logs.progress(group);
   }
 
   /**

@@ -23,6 +23,8 @@ import io.distric.verticle.link.Hosting;
 import io.distric.verticle.link.LinkVerticle;
 import io.distric.verticle.link.PeerStatus;
 import io.distric.verticle.majority.Majorities;
+import io.distric.verticle.reach.AddressDoubt;
+import io.distric.verticle.reach.AddressWatch;
 import io.distric.verticle.reach.LinkWatch;
 import io.distric.verticle.reach.Silences;
 import io.distric.verticle.reach.WayToLeaders;
@@ -255,7 +257,9 @@ public final class Cluster {
     String node = folder.identity().nodeId();
     WayToLeaders.register(node, replicas, link, health);
     if (host == null) {
-      LinkWatch links = new LinkWatch(node, link, others.silences(), member::startup);
+      AddressWatch addresses = new AddressWatch(node, replicas, member.newcomers()::isJustAllowed);
+      health.register(AddressDoubt.CHECK, () -> AddressDoubt.toHealth(addresses.report()));
+      LinkWatch links = new LinkWatch(node, link, others.silences(), addresses, member::startup);
       member.reportLinks(links::contacts);
       links.start(replicas, registry, jobs);
     }

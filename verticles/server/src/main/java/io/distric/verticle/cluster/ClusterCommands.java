@@ -1,6 +1,7 @@
 package io.distric.verticle.cluster;
 
 import io.distric.access.NamespaceInfo;
+import io.distric.api.ClusterStatus;
 import io.distric.api.Problem;
 import io.distric.api.ProblemCode;
 import io.distric.placement.WorkerLists;
@@ -10,10 +11,12 @@ import io.distric.replica.ReplicaGroup;
 import io.distric.verticle.data.Partitions;
 import io.distric.verticle.link.Hosting;
 import io.distric.verticle.link.PeerStatus;
+import io.distric.verticle.link.names.Claim;
 import io.distric.verticle.majority.Departure;
 import io.distric.verticle.majority.Majorities;
 import io.distric.verticle.majority.Survival;
 import io.distric.verticle.node.FailureText;
+import io.distric.verticle.reach.Links;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -47,6 +50,7 @@ record ClusterCommands(
   /** Time in which the coordinators report a change of their votes. */
   static final Duration REPORT_TIMEOUT = Duration.ofSeconds(3);
 
+  private static final Duration CLAIMS_TIMEOUT = Duration.ofSeconds(4);
   private static final long POLL_MILLIS = 100;
   private static final int RETRY_SECONDS = 5;
 
@@ -84,21 +88,62 @@ record ClusterCommands(
                 .formatted(SharedSettings.partitions(peer), node, self.partitions()));
       }
     }
+    // The streams of a coordinator that has lost its power stay for some seconds.
+    if (!await(() -> statedAddresses(node).size() < 2, CLAIMS_TIMEOUT)) {
+      return ProblemCode.MEMBER_CHANGE_REFUSED.problem(
+          ("several coordinators state the id '%s', with their logs at %s. Stop all but one, and"
+                  + " repeat the command")
+              .formatted(node, statedAddresses(node)));
+    }
     allow(node);
     // The leaders add the node themselves, see MemberChanges.
     return repeat(
         () ->
             groupsOf(node).size() == cluster.replicas().groups().size()
-                && majorities().own().votes(node),
+                && majorities().own().votes(node)
+                && misdirected(node).isEmpty(),
         () -> {
           allow(node);
+          List<String> callers = misdirected(node);
+          if (!callers.isEmpty()) {
+            return "the coordinators %s still call '%s' at its old address; see 'distric doctor'"
+                .formatted(callers, node);
+          }
           return ("'%s' has not copied all data and cannot vote yet; check that the other"
                   + " coordinators can reach its replica.advertise and replica.port")
               .formatted(node);
         });
   }
 
-  /** Tells all coordinators that a node may join. Any of them may lead a log, or begin to. */
+  private List<String> statedAddresses(String node) {
+    return cluster.link().coordinators().claims().stream()
+        .filter(claim -> claim.node().equals(node))
+        .map(Claim::raftAddress)
+        .distinct()
+        .sorted()
+        .toList();
+  }
+
+  /** The coordinators that get no answer from a node, because they call a former address. */
+  private List<String> misdirected(String node) {
+    List<PeerStatus> all =
+        Stream.concat(Stream.of(self.status()), cluster.link().peers().stream()).toList();
+    String stated =
+        all.stream()
+            .filter(it -> it.node().equals(node))
+            .map(PeerStatus::raftAddress)
+            .findAny()
+            .orElse("");
+    return all.stream()
+        .flatMap(status -> status.contacts().silent().stream())
+        .filter(link -> link.to().equals(node) && Links.missesAddress(link, stated))
+        .map(ClusterStatus.Link::from)
+        .toList();
+  }
+
+  /**
+   * Tells all coordinators that a node may join or move. Any of them may lead a log, or begin to.
+   */
   private void allow(String node) {
     for (String coordinator : cluster.connected()) {
       var _ = send(coordinator, new MemberChange(Action.ADD, "", node));

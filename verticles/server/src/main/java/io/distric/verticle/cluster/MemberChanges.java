@@ -1,6 +1,7 @@
 package io.distric.verticle.cluster;
 
 import io.distric.facts.FactsMachine;
+import io.distric.replica.CalledAddress;
 import io.distric.replica.Member;
 import io.distric.replica.supervision.SupervisedGroup;
 import io.distric.verticle.link.PeerStatus;
@@ -69,7 +70,15 @@ final class MemberChanges {
   private boolean mayJoin(PeerStatus peer, SupervisedGroup group) {
     boolean follows =
         group.name().equals(FactsMachine.LOG) && cluster.members("catalog").contains(peer.node());
-    return !peer.raftAddress().isEmpty() && (follows || self.mayJoin(peer));
+    return !peer.raftAddress().isEmpty()
+        && !awaitsAdoption(peer)
+        && (follows || self.mayJoin(peer));
+  }
+
+  /** A copy of a member that has given up its data must not replace the member at any address. */
+  private boolean awaitsAdoption(PeerStatus peer) {
+    CalledAddress called = cluster.replicas().calledAddresses().get(peer.node());
+    return called != null && called.abandoned() && !called.address().equals(peer.raftAddress());
   }
 
   /** Adds a coordinator, or removes it if it has lost its data and so has no address. */

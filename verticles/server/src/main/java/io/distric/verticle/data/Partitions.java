@@ -305,23 +305,24 @@ public final class Partitions implements AutoCloseable {
     for (int p = 0; p < size(); p++) {
       LogProgress progress = open.group(group(p)).progress().orElse(null);
       if (progress != null) {
-        // The state is read second, so it includes all entries of the progress.
+        long applied = open.group(group(p)).status().applied();
+        // The state is read second, so it includes all applied entries.
         EngineGauges state = machine(p).gauges();
-        long index = Math.max(progress.index(), state.index());
+        long index = Math.max(applied, state.index());
         all.put(
             group(p), new ReplicaReport.Replica(progress, index, state.hash() + state.entries()));
       }
     }
     open.find(FactsMachine.LOG)
         .flatMap(SupervisedGroup::progress)
-        .ifPresent(it -> all.put(FactsMachine.LOG, factsReplica(it)));
+        .ifPresent(it -> all.put(FactsMachine.LOG, factsReplica(it, open)));
     return all;
   }
 
-  private ReplicaReport.Replica factsReplica(LogProgress progress) {
+  private ReplicaReport.Replica factsReplica(LogProgress progress, Replicas open) {
+    long applied = open.group(FactsMachine.LOG).status().applied();
     FactsGauges state = facts.gauges();
-    return new ReplicaReport.Replica(
-        progress, Math.max(progress.index(), state.index()), state.hash());
+    return new ReplicaReport.Replica(progress, Math.max(applied, state.index()), state.hash());
   }
 
   /** The state of windows and live tables. It is empty until the cluster has their log. */

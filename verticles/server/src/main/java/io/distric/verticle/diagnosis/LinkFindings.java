@@ -1,20 +1,40 @@
 package io.distric.verticle.diagnosis;
 
 import io.distric.api.ClusterStatus.Link;
+import io.distric.verticle.reach.AddressDoubt;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
+import java.util.stream.Stream;
 
-/** Names the broken links between coordinators. */
+/** Names the broken links between coordinators, and the addresses that they have not adopted. */
 final class LinkFindings {
 
   private LinkFindings() {}
 
   /** Returns the findings of one coordinator. All of them use the same words for a link. */
   static List<Finding> of(Diagnosis.Report report) {
-    return report.cluster().getJsonArray("broken_links", new JsonArray()).stream()
-        .map(link -> finding((JsonObject) link))
+    List<AddressDoubt> doubts = doubts(report);
+    return Stream.concat(
+            doubts.stream().map(it -> new Finding(true, it.sentence(), it.advice())),
+            report.cluster().getJsonArray("broken_links", new JsonArray()).stream()
+                .map(link -> link((JsonObject) link))
+                .filter(link -> doubts.stream().noneMatch(doubt -> explains(doubt, link)))
+                .map(LinkFindings::finding))
         .toList();
+  }
+
+  private static List<AddressDoubt> doubts(Diagnosis.Report report) {
+    return report.health().getJsonArray("checks", new JsonArray()).stream()
+        .map(JsonObject.class::cast)
+        .filter(check -> AddressDoubt.CHECK.equals(check.getString("name")))
+        .flatMap(
+            check -> AddressDoubt.ofParts(check.getJsonObject("parts", new JsonObject())).stream())
+        .toList();
+  }
+
+  private static boolean explains(AddressDoubt doubt, Link link) {
+    return link.equals(new Link(doubt.from(), doubt.node(), Link.Protocol.RAFT, doubt.called()));
   }
 
   /** Returns the finding for a namespace whose coordinators all vote, but have no majority. */
@@ -26,14 +46,17 @@ final class LinkFindings {
         "repair the broken links; its data is not lost");
   }
 
-  private static Finding finding(JsonObject json) {
+  private static Link link(JsonObject json) {
     boolean raft = "raft".equals(json.getString("protocol"));
-    Link link =
-        new Link(
-            json.getString("from"),
-            json.getString("to"),
-            raft ? Link.Protocol.RAFT : Link.Protocol.GRPC,
-            json.getString("address"));
+    return new Link(
+        json.getString("from"),
+        json.getString("to"),
+        raft ? Link.Protocol.RAFT : Link.Protocol.GRPC,
+        json.getString("address"));
+  }
+
+  private static Finding finding(Link link) {
+    boolean raft = link.protocol() == Link.Protocol.RAFT;
     String what =
         "%s, which carries %s"
             .formatted(link.failure(), raft ? "the replicated logs" : "messages and commands");

@@ -20,6 +20,7 @@ import io.distric.replica.Relay;
 import io.distric.replica.RelayedEntry;
 import io.distric.replica.ReplicaGroup;
 import io.distric.security.NodeTls;
+import io.distric.verticle.link.names.Claim;
 import io.distric.verticle.vertx.Delivery;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -198,6 +199,7 @@ public final class LinkVerticle extends VerticleBase implements Relay {
    * @param awaited number of addresses that have neither answered nor refused the connection
    * @param running status of those that are connected to this node, or to one of {@code peers}
    * @param answeredAt when each last answered on a connection of this node, in nanoseconds
+   * @param claims the addresses of the logs that the streams state, also for one node id
    */
   public record Coordinators(
       List<PeerStatus> peers,
@@ -206,7 +208,8 @@ public final class LinkVerticle extends VerticleBase implements Relay {
       int addresses,
       int awaited,
       List<PeerStatus> running,
-      Map<String, Long> answeredAt) {}
+      Map<String, Long> answeredAt,
+      List<Claim> claims) {}
 
   @Override
   public Future<?> start() {

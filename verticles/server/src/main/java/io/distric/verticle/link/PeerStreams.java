@@ -3,6 +3,7 @@ package io.distric.verticle.link;
 import io.distric.grpc.v1.Status;
 import io.distric.verticle.lineage.Lineage;
 import io.distric.verticle.link.names.Answerer;
+import io.distric.verticle.link.names.Claim;
 import io.distric.verticle.link.names.ResolvedName;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -241,7 +243,7 @@ final class PeerStreams {
   /** The other coordinators before this node has tried to connect. */
   LinkVerticle.Coordinators unconnected() {
     return new LinkVerticle.Coordinators(
-        List.of(), listed, Set.of(), listed.size(), listed.size(), List.of(), Map.of());
+        List.of(), listed, Set.of(), listed.size(), listed.size(), List.of(), Map.of(), List.of());
   }
 
   /** The other coordinators at this time. */
@@ -262,7 +264,21 @@ final class PeerStreams {
         listed.size(),
         (int) clients.values().stream().filter(PeerClient::isAwaited).count(),
         running,
-        Map.copyOf(answeredAt));
+        Map.copyOf(answeredAt),
+        claims());
+  }
+
+  private List<Claim> claims() {
+    List<Claim> claims = new ArrayList<>();
+    BiConsumer<@Nullable PeerStatus, Boolean> add =
+        (status, isListed) -> {
+          if (status != null && !status.raftAddress().isEmpty()) {
+            claims.add(new Claim(status.node(), status.raftAddress(), isListed));
+          }
+        };
+    servers.forEach(peer -> add.accept(peer.status(), false));
+    clients.forEach((address, peer) -> add.accept(peer.status(), listed.contains(address)));
+    return List.copyOf(claims);
   }
 
   private List<PeerStatus> withRelayed(List<PeerStatus> peers) {

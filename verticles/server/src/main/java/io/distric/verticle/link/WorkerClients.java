@@ -179,7 +179,14 @@ final class WorkerClients {
     all.addAll(clients.keySet());
     List<String> unanswered = all.stream().filter(address -> !hasAnswered(address)).toList();
     return new LinkVerticle.Coordinators(
-        List.of(), unanswered, Set.of(), all.size(), unanswered.size(), List.of(), Map.of());
+        List.of(),
+        unanswered,
+        Set.of(),
+        all.size(),
+        unanswered.size(),
+        List.of(),
+        Map.of(),
+        List.of());
   }
 
   /**

@@ -4,6 +4,7 @@ import io.distric.api.ClusterStatus.Link;
 import io.distric.job.Jobs;
 import io.distric.job.NextRound;
 import io.distric.job.RunsOn;
+import io.distric.replica.CalledAddress;
 import io.distric.replica.supervision.Replicas;
 import io.distric.telemetry.Metrics;
 import io.distric.verticle.link.Contacts;
@@ -41,6 +42,7 @@ public final class LinkWatch {
   private final String node;
   private final LinkVerticle link;
   private final Silences silences;
+  private final AddressWatch addresses;
   private final Supplier<Startup> startup;
   private final OwnLinks own = new OwnLinks();
   private volatile Contacts contacts = Contacts.NONE;
@@ -51,7 +53,13 @@ public final class LinkWatch {
    * @param silences is updated by the watch
    * @param startup returns how far this node has come since its start
    */
-  public LinkWatch(String node, LinkVerticle link, Silences silences, Supplier<Startup> startup) {
+  public LinkWatch(
+      String node,
+      LinkVerticle link,
+      Silences silences,
+      AddressWatch addresses,
+      Supplier<Startup> startup) {
+    this.addresses = addresses;
     this.node = node;
     this.link = link;
     this.silences = silences;
@@ -81,37 +89,33 @@ public final class LinkWatch {
     long now = System.nanoTime();
     List<OwnLinks.Observed> observed = new ArrayList<>();
     Map<String, Duration> unanswered = new HashMap<>();
-    replicas
-        .checkConnections(running.keySet())
-        .forEach(
-            (member, raft) -> {
-              PeerStatus peer = running.get(member);
-              Long answeredAt = others.answeredAt().get(member);
-              Duration grpc =
-                  answeredAt == null ? NEVER_ANSWERED : Duration.ofNanos(now - answeredAt);
-              unanswered.put(member, grpc.compareTo(raft) < 0 ? grpc : raft);
-              if (peer != null && hasOpenLogs(peer)) {
-                Life life = new Life(peer.millis(), peer.startup() == Startup.LOADING);
-                observed.add(new OwnLinks.Observed(grpcLink(member, peer.address()), grpc, life));
-                observed.add(
-                    new OwnLinks.Observed(
-                        new Link(node, member, Link.Protocol.RAFT, peer.raftAddress()),
-                        raft,
-                        life));
-              } else if (peer == null
-                  && raft.compareTo(PING_GAP_MAX) < 0
-                  && !others.stopped().contains(member)) {
-                // No status arrives, but the answers on the Raft port show that the member runs.
-                observed.add(
-                    new OwnLinks.Observed(
-                        grpcLink(member, ""), grpc, new Life(now, answeredAt == null)));
-              }
-            });
+    Map<String, Duration> raftSilences = replicas.checkConnections(running.keySet());
+    Map<String, CalledAddress> called = replicas.calledAddresses();
+    raftSilences.forEach(
+        (member, raft) -> {
+          PeerStatus peer = running.get(member);
+          Long answeredAt = others.answeredAt().get(member);
+          Duration grpc = answeredAt == null ? NEVER_ANSWERED : Duration.ofNanos(now - answeredAt);
+          unanswered.put(member, grpc.compareTo(raft) < 0 ? grpc : raft);
+          if (peer != null && hasOpenLogs(peer)) {
+            Life life = new Life(peer.millis(), peer.startup() == Startup.LOADING);
+            observed.add(new OwnLinks.Observed(grpcLink(member, peer.address()), grpc, life));
+            observed.add(new OwnLinks.Observed(raftLink(peer, called), raft, life));
+          } else if (peer == null
+              && raft.compareTo(PING_GAP_MAX) < 0
+              && !others.stopped().contains(member)) {
+            // No status arrives, but the answers on the Raft port show that the member runs.
+            observed.add(
+                new OwnLinks.Observed(
+                    grpcLink(member, ""), grpc, new Life(now, answeredAt == null)));
+          }
+        });
     silences.update(
         unanswered, startup.get() == Startup.DONE ? cold(others) : unanswered.keySet(), now);
     Contacts last = contacts;
     contacts = own.update(observed, now);
-    logChanges(last.broken(), observed);
+    logChanges(last.broken(), observed, running);
+    addresses.check(others, contacts.broken(), now);
     return unanswered.isEmpty() && running.isEmpty() && startup.get() != Startup.LOADING
         ? ALONE
         : WATCHING;
@@ -137,9 +141,21 @@ public final class LinkWatch {
         node, member, Link.Protocol.GRPC, link.peerAddresses().getOrDefault(member, reported));
   }
 
-  private void logChanges(List<Link> brokenBefore, List<OwnLinks.Observed> observed) {
+  private Link raftLink(PeerStatus peer, Map<String, CalledAddress> called) {
+    CalledAddress at = called.get(peer.node());
+    return new Link(
+        node, peer.node(), Link.Protocol.RAFT, at == null ? peer.raftAddress() : at.address());
+  }
+
+  private void logChanges(
+      List<Link> brokenBefore, List<OwnLinks.Observed> observed, Map<String, PeerStatus> running) {
     for (OwnLinks.Observed each : observed) {
       Link it = each.link();
+      PeerStatus target = running.get(it.to());
+      if (target != null && Links.missesAddress(it, target.raftAddress())) {
+        // AddressWatch reports this cause.
+        continue;
+      }
       boolean broken = contacts.broken().contains(it);
       if (broken && !brokenBefore.contains(it)) {
         LOG.warn(

@@ -107,4 +107,11 @@ public record Links(List<Link> failed) {
   private static Set<String> without(Set<String> nodes, String node) {
     return nodes.stream().filter(it -> !it.equals(node)).collect(Collectors.toSet());
   }
+
+  /** Whether a link calls the logs of a coordinator at another address than it states. */
+  public static boolean missesAddress(Link link, String stated) {
+    return link.protocol() == Link.Protocol.RAFT
+        && !stated.isEmpty()
+        && !link.address().equals(stated);
+  }
 }

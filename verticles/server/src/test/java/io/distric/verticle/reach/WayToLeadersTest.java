@@ -61,6 +61,6 @@ final class WayToLeadersTest {
   private static LinkVerticle.Coordinators others(
       Map<String, Long> answeredAt, PeerStatus... running) {
     return new LinkVerticle.Coordinators(
-        List.of(), List.of(), Set.of(), 2, 0, List.of(running), answeredAt);
+        List.of(), List.of(), Set.of(), 2, 0, List.of(running), answeredAt, List.of());
   }
 }

@@ -1,8 +1,10 @@
 package io.distric.verticle.link.names;
 
 import io.distric.config.ClusterConfig;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -13,10 +15,13 @@ public final class Newcomers {
   private static final Logger LOG = LoggerFactory.getLogger(Newcomers.class);
   private static final int REPORTS_MAX = 64;
 
+  /** The command repeats its request while it waits. A copy that starts later is not meant. */
+  private static final long JUST_ALLOWED_NANOS = TimeUnit.SECONDS.toNanos(10);
+
   private final ClusterConfig config;
 
-  /** Ids of the nodes that an operator has allowed to join. */
-  private final Set<String> allowed = ConcurrentHashMap.newKeySet();
+  /** When an operator has last allowed a node to join, by its id, in nanoseconds. */
+  private final Map<String, Long> allowed = new ConcurrentHashMap<>();
 
   private final Set<String> reported = ConcurrentHashMap.newKeySet();
   private volatile UnaryOperator<String> reachedAt = node -> "";
@@ -35,7 +40,13 @@ public final class Newcomers {
 
   /** Lets a node join from any address, as an operator has asked. */
   public void allow(String node) {
-    allowed.add(node);
+    allowed.put(node, System.nanoTime());
+  }
+
+  /** Whether an operator has just asked for a node, and so approves of its present address. */
+  public boolean isJustAllowed(String node) {
+    Long at = allowed.get(node);
+    return at != null && System.nanoTime() - at < JUST_ALLOWED_NANOS;
   }
 
   /**
@@ -45,7 +56,7 @@ public final class Newcomers {
    * @param raftAddress the address that it states for its logs; empty until they are open
    */
   public boolean mayJoin(String node, String address, String raftAddress) {
-    if (config.addresses().contains(address) || allowed.contains(node)) {
+    if (config.addresses().contains(address) || allowed.containsKey(node)) {
       return true;
     }
     if (address.isEmpty() || raftAddress.isEmpty()) {
