@@ -2555,6 +2555,14 @@ export interface components {
         Failure: {
             code: string;
             message: string;
+            /** @description the message without the note and the advice of the engine; present with note */
+            cause?: string;
+            /** @description what the engine has added to the message, such as the point of no return at which the undos have stopped */
+            note?: string;
+            /** @description the commands with which the message ends; they need a dead letter */
+            advice?: string;
+            /** @description present with advice: retry_or_undo or ask_receiver. Expect further kinds */
+            advice_kind?: string;
             /**
              * @description only in the error of a task, if its worker has reported it: for HTTP tasks, the status of the response
              * @example 503
@@ -3209,11 +3217,34 @@ export interface components {
             tasks: components["schemas"]["Task"][];
             standing_effects?: components["schemas"]["StandingEffects"];
             uncounted_effects?: components["schemas"]["StandingEffects"];
+            stranded_effects?: components["schemas"]["StandingEffects"];
+            nested_waits?: components["schemas"]["NestedWaits"];
             /** @description Failed attempts that were followed by another one, at most the last 50 */
             past_attempts?: components["schemas"]["PastAttempt"][];
             warnings?: components["schemas"]["Warnings"];
         };
-        /** @description The effects of an instance that are certain or possible, and were not undone. Absent in lists, and if the instance has no record of its effects */
+        /** @description The steps that wait in the loops, blocks and children of an instance, at any depth. Only if the instance is read by its id */
+        NestedWaits: {
+            /** @description the first wait of each step comes first */
+            listed: components["schemas"]["NestedWait"][];
+            /**
+             * Format: int32
+             * @description number of further waits
+             */
+            more: number;
+        };
+        NestedWait: {
+            /** @description place of the step, such as each[3].refund */
+            step: string;
+            /**
+             * Format: uuid
+             * @description the element, round, block or child that has the step
+             */
+            workflow_instance_id: string;
+            task_definition_id: string;
+            waiting_for: string;
+        };
+        /** @description The effects of an instance that are certain or possible, and were not undone. Absent if the instance has no record of its effects. Lists have only stranded_effects, those that failed optional children and loops have left behind */
         StandingEffects: {
             /** @description those whose undo has failed come first */
             listed: components["schemas"]["StandingEffect"][];
@@ -3379,6 +3410,7 @@ export interface components {
             search?: string;
             needs_attention?: boolean;
             paused?: boolean;
+            stranded_effects?: boolean;
             approvals?: boolean;
             waiting_for?: string;
             error_code?: string;
@@ -3745,6 +3777,8 @@ export interface components {
             step?: string;
             /** @description name of the input or timer, changed parameters with their approvals, violation, kept business key, task type, error, change of an undo, why an effect remains, value of a loop, id of a detached instance, or status at the end */
             detail?: string;
+            /** @description for an effect without an undo in the dry run of an undo: whether it has happened for sure, or is only possible */
+            certain?: boolean;
             /**
              * Format: date-time
              * @description time of a timer before the move; absent if it had none
@@ -3872,6 +3906,14 @@ export interface components {
              * @description the instance that failed last
              */
             workflow_instance_id: string;
+            /** @description the message without the note and the advice of the engine; present with note */
+            cause?: string;
+            /** @description what the engine has added to the message, such as the point of no return at which the undos have stopped */
+            note?: string;
+            /** @description the commands with which the message ends; they need a dead letter */
+            advice?: string;
+            /** @description present with advice: retry_or_undo or ask_receiver. Expect further kinds */
+            advice_kind?: string;
             /** @description error message of this instance */
             message: string;
         };
@@ -5734,6 +5776,8 @@ export interface operations {
                 search?: components["parameters"]["Search"];
                 /** @description true: only instances that wait for the end of a pause; false: only the others */
                 paused?: boolean;
+                /** @description true: only instances in which a failed optional child or loop has left effects, also open elements, rounds and blocks; false: only the others */
+                stranded_effects?: boolean;
                 /** @description true: only dead letters, and instances with failing attempts, a failed undo or a task without a worker; false: only the others */
                 needs_attention?: boolean;
                 /** @description true: only instances with a step that waits for a signal and names roles, not together with waiting_for; false: only instances without such a step, also in their loops and children */

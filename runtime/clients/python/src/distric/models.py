@@ -141,6 +141,10 @@ class DeadLetterCause(TypedDict):
     first_failed_at: str
     last_failed_at: str
     workflow_instance_id: str
+    cause: NotRequired[str]
+    note: NotRequired[str]
+    advice: NotRequired[str]
+    advice_kind: NotRequired[str]
     message: str
 
 
@@ -181,6 +185,10 @@ class Explanations(TypedDict):
 class Failure(TypedDict):
     code: str
     message: str
+    cause: NotRequired[str]
+    note: NotRequired[str]
+    advice: NotRequired[str]
+    advice_kind: NotRequired[str]
     status: NotRequired[Any]
     body: NotRequired[Any]
 
@@ -239,6 +247,8 @@ class Instance(TypedDict):
     tasks: list[Task]
     standing_effects: NotRequired[StandingEffects]
     uncounted_effects: NotRequired[StandingEffects]
+    stranded_effects: NotRequired[StandingEffects]
+    nested_waits: NotRequired[NestedWaits]
     past_attempts: NotRequired[list[PastAttempt]]
     warnings: NotRequired[list[str]]
 
@@ -299,6 +309,7 @@ MoveEffect = TypedDict("MoveEffect", {
     "kind": "Literal['input', 'parameters', 'violation', 'key', 'timer', 'fire', 'skip', 'start', 'complete', 'fail', 'cancel', 'undo', 'remain', 'carry', 'missing', 'forget', 'doubt', 'repeat', 'compensate', 'keep', 'outdated', 'end', 'more', 'uncounted', 'withheld', 'refusal', 'futile']",
     "step": "NotRequired[str]",
     "detail": "NotRequired[str]",
+    "certain": "NotRequired[bool]",
     "from": "NotRequired[str]",
     "to": "NotRequired[str]",
 })
@@ -310,6 +321,18 @@ class MoveResult(TypedDict):
     status: Literal['done', 'possible', 'unchanged', 'refused']
     effects: NotRequired[list[MoveEffect]]
     error: NotRequired[Failure]
+
+
+class NestedWait(TypedDict):
+    step: str
+    workflow_instance_id: str
+    task_definition_id: str
+    waiting_for: str
+
+
+class NestedWaits(TypedDict):
+    listed: list[NestedWait]
+    more: int
 
 
 class OperationResult(TypedDict):

@@ -85,6 +85,7 @@ const FILTERS: Record<keyof InstanceFilter, true> = {
   search: true,
   needs_attention: true,
   paused: true,
+  stranded_effects: true,
   approvals: true,
   waiting_for: true,
   error_code: true,

@@ -35,6 +35,7 @@ class BulkFilter(TypedDict, total=False):
     search: str
     needs_attention: bool
     paused: bool
+    stranded_effects: bool
     approvals: bool
     waiting_for: str
     error_code: str

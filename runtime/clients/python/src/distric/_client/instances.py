@@ -300,7 +300,10 @@ class Instances:
         created_before: datetime | None = None,
         parent: str | None = None,
         approvals: bool = False,
-        without: Sequence[Literal["needs_attention", "paused", "approvals"]] = (),
+        stranded_effects: bool = False,
+        without: Sequence[
+            Literal["needs_attention", "paused", "approvals", "stranded_effects"]
+        ] = (),
         with_state: bool = False,
         position: str | None = None,
         page_size: int | None = None,
@@ -325,6 +328,7 @@ class Instances:
             "created_before": created_before,
             "parent": parent,
             "approvals": approvals or None,
+            "stranded_effects": stranded_effects or None,
             "with_state": with_state or None,
             "position": position,
             "limit": page_size,

@@ -25,6 +25,7 @@ final class WordingTest {
       List.of(
           // The texts of older nodes and of stored formats.
           "/cause/ReleasedTexts.java",
+          "/ends/ErrorParts.java",
           // A library, the JVM or the operating system gives only a text.
           "/JsonErrors.java",
           "/TabScanner.java",
@@ -56,7 +57,6 @@ final class WordingTest {
           // They compare, group or search messages of any wording.
           "/InstanceRecord.java",
           "/InnerStep.java",
-          "/ErrorKind.java",
           "/OpenLogs.java",
           "/BulkTally.java",
           "/DeadLetterSelection.java",

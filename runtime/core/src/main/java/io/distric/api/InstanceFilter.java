@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param createdBefore upper limit of the time of creation, exclusive
  * @param taskStatuses the instance has a task with one of these statuses; empty: no condition
  * @param parent the instance that runs it, see {@link InstanceRecord#parent}. If this is null, the
- *     elements and rounds of loops match only with {@code waitingFor} or {@link
+ *     elements and rounds of loops match only with {@code waitingFor}, {@code stranded} or {@link
  *     #selectsOptionalFailures}
  * @param businessKey business key of the instance
  * @param waitingFor name of a signal for which a step of the instance waits, or {@link #APPROVAL}
@@ -32,6 +32,7 @@ import org.jspecify.annotations.Nullable;
  * @param search text that has to fit the instance
  * @param paused true: the instance waits for the end of a pause; false: no condition
  * @param end conditions that only ended instances meet
+ * @param stranded true: an optional child or loop has left effects behind; false: no condition
  */
 public record InstanceFilter(
     Set<Status> statuses,
@@ -48,7 +49,8 @@ public record InstanceFilter(
     Labels labels,
     @Nullable InstanceSearch search,
     boolean paused,
-    EndFilter end) {
+    EndFilter end,
+    boolean stranded) {
 
   /** Stands for the signal of any wait that names roles. */
   public static final String APPROVAL = "\0approval";
@@ -60,6 +62,42 @@ public record InstanceFilter(
   public InstanceFilter {
     statuses = copy(statuses);
     taskStatuses = copy(taskStatuses);
+  }
+
+  /** Creates a filter without a condition for stranded effects. */
+  public InstanceFilter(
+      Set<Status> statuses,
+      @Nullable String workflow,
+      @Nullable String ruleId,
+      @Nullable String messageId,
+      @Nullable String errorCode,
+      long createdFrom,
+      long createdBefore,
+      Set<Status> taskStatuses,
+      @Nullable UUID parent,
+      @Nullable String businessKey,
+      @Nullable String waitingFor,
+      Labels labels,
+      @Nullable InstanceSearch search,
+      boolean paused,
+      EndFilter end) {
+    this(
+        statuses,
+        workflow,
+        ruleId,
+        messageId,
+        errorCode,
+        createdFrom,
+        createdBefore,
+        taskStatuses,
+        parent,
+        businessKey,
+        waitingFor,
+        labels,
+        search,
+        paused,
+        end,
+        false);
   }
 
   /** Creates a filter without a condition for signals. */
@@ -122,7 +160,8 @@ public record InstanceFilter(
         others,
         search,
         paused,
-        end);
+        end,
+        stranded);
   }
 
   /** Returns a time before which no matching instance has ended. */
@@ -149,6 +188,7 @@ public record InstanceFilter(
         && (businessKey == null
             || businessKey.equals(instance.fields().text(TaggedFields.Field.BUSINESS_KEY)))
         && (!paused || instance.fields().bytes(TaggedFields.Field.PAUSE) != null)
+        && (!stranded || instance.fields().bytes(TaggedFields.Field.STRANDED_EFFECTS) != null)
         && labels.areIn(instance.fields())
         && matchesEnd(instance)
         && (search == null
@@ -187,7 +227,7 @@ public record InstanceFilter(
 
   private boolean matchesParent(InstanceRecord.@Nullable Parent of) {
     return parent == null
-        ? of == null || !of.part() || waitingFor != null || selectsOptionalFailures()
+        ? of == null || !of.part() || waitingFor != null || stranded || selectsOptionalFailures()
         : of != null && parent.equals(of.instance());
   }
 

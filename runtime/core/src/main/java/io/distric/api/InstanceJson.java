@@ -1,6 +1,7 @@
 package io.distric.api;
 
 import io.distric.api.InstanceRecord.TaskRecord;
+import io.distric.api.ends.ErrorParts;
 import io.distric.codec.JsonText;
 import io.distric.command.Labels;
 import io.distric.command.Pause;
@@ -131,6 +132,12 @@ public final class InstanceJson {
   private static void effects(JsonText out, InstanceRecord instance) {
     effects(out, "standing_effects", StandingEffects.of(instance));
     effects(out, "uncounted_effects", StandingEffects.uncounted(instance));
+    stranded(out, instance);
+  }
+
+  /** Writes the field {@code stranded_effects}, unless there are none. */
+  public static void stranded(JsonText out, InstanceRecord instance) {
+    effects(out, "stranded_effects", StandingEffects.stranded(instance));
   }
 
   private static void effects(JsonText out, String name, @Nullable StandingEffects effects) {
@@ -216,6 +223,7 @@ public final class InstanceJson {
         .text(error.code())
         .name("message")
         .text(error.message());
+    ErrorParts.of(error.message()).writeTo(out);
     ErrorFields.write(out, error);
     out.endObject();
   }
@@ -236,7 +244,7 @@ public final class InstanceJson {
   }
 
   /** Writes the field {@code error}. */
-  static void failure(JsonText out, Event.@Nullable Failure failure) {
+  public static void failure(JsonText out, Event.@Nullable Failure failure) {
     out.name("error");
     if (failure == null) {
       out.nothing();
@@ -245,6 +253,7 @@ public final class InstanceJson {
     out.object();
     out.name("code").text(failure.code());
     out.name("message").text(failure.message());
+    ErrorParts.of(failure.message()).writeTo(out);
     out.endObject();
   }
 }

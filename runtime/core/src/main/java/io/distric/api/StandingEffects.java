@@ -55,6 +55,11 @@ public record StandingEffects(List<Listed> listed, long more, boolean undoable) 
     return read(instance.fields().bytes(TaggedFields.Field.UNCOUNTED_EFFECTS));
   }
 
+  /** Returns those that optional children and loops have left behind; null if there are none. */
+  public static @Nullable StandingEffects stranded(InstanceRecord instance) {
+    return read(instance.fields().bytes(TaggedFields.Field.STRANDED_EFFECTS));
+  }
+
   private static @Nullable StandingEffects read(byte @Nullable [] stored) {
     if (stored == null) {
       return null;
@@ -80,6 +85,11 @@ public record StandingEffects(List<Listed> listed, long more, boolean undoable) 
   /** Adds the effects to the record of an instance, for {@link #uncounted}. */
   public InstanceRecord addAsUncounted(InstanceRecord instance) {
     return write(instance, TaggedFields.Field.UNCOUNTED_EFFECTS);
+  }
+
+  /** Adds the effects to the record of an instance, for {@link #stranded}. */
+  public InstanceRecord addAsStranded(InstanceRecord instance) {
+    return write(instance, TaggedFields.Field.STRANDED_EFFECTS);
   }
 
   private InstanceRecord write(InstanceRecord instance, TaggedFields.Field field) {

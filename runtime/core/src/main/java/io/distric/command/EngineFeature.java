@@ -741,6 +741,12 @@ public enum EngineFeature {
   /** Tasks in {@code steps} can have a block {@code on refusal}. */
   REFUSAL_BLOCKS(12),
 
+  /** The record of effects marks the runs that an optional child or loop has left half done. */
+  STRANDED_EFFECTS(12),
+
+  /** A dead letter stores the time of its end, and an end says if signals lack their traces. */
+  EXACT_ENDS(12),
+
   /** Retries and effects follow from how far the request of a failed attempt got. */
   REPORTED_DELIVERY(12),
 

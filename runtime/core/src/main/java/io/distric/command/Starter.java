@@ -111,7 +111,8 @@ public final class Starter {
             Field.KEY_OWNER,
             Field.ENCODED_KEYS,
             Field.HOME_PARTITION,
-            Field.SIGNAL_EFFECTS)) {
+            Field.SIGNAL_EFFECTS,
+            Field.UNTRACED_SIGNALS)) {
       byte[] value = ended.bytes(field);
       fields = value == null ? fields : fields.withBytes(field, value);
     }

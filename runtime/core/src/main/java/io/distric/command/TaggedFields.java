@@ -147,6 +147,12 @@ public final class TaggedFields {
     EFFECTS(180),
     /** Those of its effects whose rounds the carried values do not include. */
     UNCOUNTED_EFFECTS(330),
+    /** Those that its optional children and loops have left behind; absent if there are none. */
+    STRANDED_EFFECTS(640),
+    /** When an instance has last failed, if none of its own steps has ended at that time. */
+    FAILED_AT(641),
+    /** Present if an instance, or one that it repeats, can have taken signals without a trace. */
+    UNTRACED_SIGNALS(642),
     /** The effects of the signals of ended instances, see {@code SignalEffects}. */
     SIGNAL_EFFECTS(331),
     /** Present if a restart takes repeated signals although their effects stand. */

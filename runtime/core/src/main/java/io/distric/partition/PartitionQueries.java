@@ -16,6 +16,7 @@ import io.distric.workflow.InstanceQueries;
 import io.distric.workflow.StepGraph;
 import io.distric.workflow.decide.guards.PendingAuditEntry;
 import io.distric.workflow.outcome.MovePreview;
+import io.distric.workflow.state.NestedWaits;
 import io.distric.workflow.state.PassedSignals;
 import io.distric.workflow.state.Pauses;
 import io.distric.workflow.state.SignalFate;
@@ -168,6 +169,15 @@ public final class PartitionQueries implements InstanceQueries {
     return machines.stream()
         .flatMap(machine -> machine.read(lists -> lists.openSteps(instance)).stream())
         .toList();
+  }
+
+  @Override
+  public NestedWaits nestedWaits(UUID instance) {
+    return machines.stream()
+        .map(machine -> machine.read(lists -> lists.nestedWaits(instance)))
+        .filter(waits -> !waits.listed().isEmpty())
+        .findFirst()
+        .orElse(NestedWaits.NONE);
   }
 
   @Override

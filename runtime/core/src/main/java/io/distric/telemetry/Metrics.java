@@ -225,6 +225,9 @@ public final class Metrics {
   /** Counter: missing values and wrong types in the conditions of steps, by workflow and kind. */
   public static final String CONDITION_FAULTS = "distric.condition.faults";
 
+  /** Counter: instances whose optional child or loop has left effects behind, by workflow. */
+  public static final String INSTANCES_STRANDED = "distric.instances.stranded";
+
   /** Timer: duration of workflow instances. */
   public static final String INSTANCE_DURATION = "distric.instance.duration";
 

@@ -8,6 +8,7 @@ import io.distric.api.TaskDemand;
 import io.distric.command.Spellings;
 import io.distric.dsl.ast.Locality;
 import io.distric.workflow.state.EngineState;
+import io.distric.workflow.state.NestedWaits;
 import io.distric.workflow.state.OpenSteps;
 import io.distric.workflow.state.PassedSignals;
 import io.distric.workflow.state.SignalFate;
@@ -203,6 +204,11 @@ public final class InstanceLists {
   /** Returns the steps that keep an instance from ending, see {@link OpenSteps}. */
   public List<OpenStep> openSteps(UUID instance) {
     return OpenSteps.of(instance, state);
+  }
+
+  /** Returns the steps that wait inside the loops, blocks and children of an instance. */
+  public NestedWaits nestedWaits(UUID instance) {
+    return NestedWaits.of(instance, state);
   }
 
   /**

@@ -9,6 +9,7 @@ import io.distric.command.Command;
 import io.distric.command.EngineFeature;
 import io.distric.command.TaskLimit;
 import io.distric.workflow.outcome.MovePreview;
+import io.distric.workflow.state.NestedWaits;
 import io.distric.workflow.state.PassedSignals;
 import io.distric.workflow.state.Pauses;
 import io.distric.workflow.state.SignalFate;
@@ -90,6 +91,11 @@ public interface InstanceQueries {
   /** Returns the steps that keep an instance from ending, also those of its nested instances. */
   default List<OpenStep> openSteps(UUID instance) {
     return List.of();
+  }
+
+  /** Returns the steps that wait inside the loops, blocks and children of an instance. */
+  default NestedWaits nestedWaits(UUID instance) {
+    return NestedWaits.NONE;
   }
 
   /** Returns the current state of an instance; empty if its workflow declares none. */

@@ -19,6 +19,7 @@ import io.distric.workflow.plan.BadDefinitionException;
 import io.distric.workflow.plan.WorkflowLanguage;
 import io.distric.workflow.state.DeepStack;
 import io.distric.workflow.state.effects.SignalEffects;
+import io.distric.workflow.state.effects.SignalTraces;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -64,7 +65,15 @@ public final class RestartLosses {
 
   /** Adds the effects of the signals to the fields of the new start. */
   public TaggedFields addTo(TaggedFields start) {
-    return signalEffects().addTo(start);
+    return signalEffects()
+        .addTo(lacksTraces(ended) ? start.with(Field.UNTRACED_SIGNALS, "") : start);
+  }
+
+  /** The groups without ids matter only if a signal can lack its trace. */
+  private boolean mayHaveUntracedSignals() {
+    return lacksTraces(ended)
+        || ended.fields().bytes(Field.UNTRACED_SIGNALS) != null
+        || signalEffects().signals() >= SignalTraces.SIGNALS_MAX;
   }
 
   /** Without traces, each signal can have caused an effect. */
@@ -89,7 +98,9 @@ public final class RestartLosses {
       return List.of();
     }
     KeyRecipes recipes = new KeyRecipes(root, workflows::get, input, language);
+    boolean untraced = mayHaveUntracedSignals();
     return signalEffects().groups().stream()
+        .filter(group -> untraced || group.ids().length > 0)
         .flatMap(
             group ->
                 group.tasks().stream()

@@ -98,7 +98,7 @@ public final class BulkRequest {
                 Collectors.groupingBy(
                     Map.Entry::getKey,
                     Collectors.mapping(Map.Entry::getValue, Collectors.toList()))));
-    for (String flag : List.of("needs_attention", "approvals", "paused")) {
+    for (String flag : List.of("needs_attention", "approvals", "paused", "stranded_effects")) {
       filter.replace(flag, "true", true);
       filter.replace(flag, "false", false);
     }

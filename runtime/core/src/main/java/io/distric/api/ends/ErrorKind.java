@@ -54,9 +54,10 @@ public final class ErrorKind {
 
   private ErrorKind() {}
 
-  /** Returns the first status in a message, and then its first listed words. */
+  /** Returns the first status in the cause of a failure, and then its first listed words. */
   public static String of(String message) {
-    Matcher tokens = TOKEN.matcher(message).region(0, Math.min(message.length(), CHARACTERS_MAX));
+    String cause = ErrorParts.of(message).cause();
+    Matcher tokens = TOKEN.matcher(cause).region(0, Math.min(cause.length(), CHARACTERS_MAX));
     Set<String> words = new LinkedHashSet<>();
     String status = "";
     String previous = "";

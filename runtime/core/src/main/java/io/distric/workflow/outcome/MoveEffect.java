@@ -15,9 +15,16 @@ import org.jspecify.annotations.Nullable;
  * @param to a timer's time after the move; 0: none
  * @param subject a short form of the detail that is the same for all instances, such as the name of
  *     a missing value; empty if there is none
+ * @param certain whether an effect that remains after an undo has happened for sure; otherwise null
  */
 public record MoveEffect(
-    Kind kind, String step, String detail, long from, long to, String subject) {
+    Kind kind,
+    String step,
+    String detail,
+    long from,
+    long to,
+    String subject,
+    @Nullable Boolean certain) {
 
   /** Kinds of effects. */
   public enum Kind {
@@ -85,6 +92,11 @@ public record MoveEffect(
     }
   }
 
+  /** Creates an effect that says nothing about certainty. */
+  public MoveEffect(Kind kind, String step, String detail, long from, long to, String subject) {
+    this(kind, step, detail, from, to, subject, null);
+  }
+
   /** Creates an effect without a subject. */
   public MoveEffect(Kind kind, String step, String detail, long from, long to) {
     this(kind, step, detail, from, to, "");
@@ -104,6 +116,11 @@ public record MoveEffect(
             + value
             + ", which is missing; a ?? after it gives its fallback, as in the first round";
     return new MoveEffect(Kind.MISSING, loop, detail, 0, 0, value);
+  }
+
+  /** Returns the entry for an effect that remains after all undos, because it has none. */
+  public static MoveEffect remaining(StandingEffects.Listed effect) {
+    return new MoveEffect(Kind.REMAIN, effect.step(), "no undo", 0, 0, "", effect.certain());
   }
 
   /** Returns the effects of the kind {@link Kind#UNCOUNTED}. */

@@ -22,7 +22,7 @@ import java.util.UUID;
  */
 public final class OpenSteps {
   /** Maximum number of nested instances to read, because no log entry is applied meanwhile. */
-  private static final int INSTANCES_MAX = 10_000;
+  static final int INSTANCES_MAX = 10_000;
 
   private final Set<String> seen = new TreeSet<>();
   private final List<OpenStep> found = new ArrayList<>();

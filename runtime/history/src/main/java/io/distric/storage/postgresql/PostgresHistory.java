@@ -329,8 +329,8 @@ final class PostgresHistory implements HistoryBackend {
 
   @Override
   public Found newest(InstanceFilter filter, UUID before, int limit) throws IOException {
-    // Columns answer no search, no filter for the end and no type of a label.
-    boolean byColumns = filter.search() == null && filter.end().isEmpty();
+    // Columns answer no search, no filter for the end or for effects, and no type of a label.
+    boolean byColumns = filter.search() == null && filter.end().isEmpty() && !filter.stranded();
     int rows = byColumns ? limit : Math.max(limit, SEARCHED_MAX);
     SelectText select = SelectText.of(filter, before, rows, prepare());
     List<InstanceRecord> read =

@@ -126,6 +126,13 @@ final class BulkActions {
               "the filters error_kind, failed_step, ended_from and ended_before need a finished"
                   + " upgrade; run 'distric cluster finish-upgrade'"));
     }
+    if ((request.filter().stranded() || request.exclusions().stranded())
+        && !table.has(EngineFeature.STRANDED_EFFECTS)) {
+      throw new RefusedException(
+          ProblemCode.UPGRADE_UNFINISHED.problem(
+              "the filter stranded_effects needs a finished upgrade; run 'distric cluster"
+                  + " finish-upgrade'"));
+    }
     if (!request.exclusions().isEmpty() && !table.has(EngineFeature.EXCLUDING_FILTERS)) {
       throw new RefusedException(
           ProblemCode.UPGRADE_UNFINISHED.problem(

@@ -49,7 +49,8 @@ final class BulkBody {
       List.of("action", "filter", "all", "rate", "dry_run", CONFIRMS);
   private static final List<String> ACTIONS =
       List.of("cancel", "signal", "retry", "discard", "move", "move_and_retry", "pause", "resume");
-  private static final List<String> FLAGS = List.of("needs_attention", "approvals", "paused");
+  private static final List<String> FLAGS =
+      List.of("needs_attention", "approvals", "paused", "stranded_effects");
   private static final List<String> OF_DEAD_LETTERS =
       List.of("step", "error_text", "failed_from", "failed_before");
   private static final List<String> TEXTS =

@@ -241,6 +241,13 @@ final class CoordinateMeters {
     }
   }
 
+  /** Counts the instances that go on although an optional child or loop has left effects. */
+  void stranded(List<String> workflows) {
+    for (String workflow : workflows) {
+      registry.counter(Metrics.INSTANCES_STRANDED, "workflow", workflow).increment();
+    }
+  }
+
   private Counter signals(SignalStatus status) {
     return registry.counter(Metrics.SIGNALS, Metrics.STATUS, status.word());
   }

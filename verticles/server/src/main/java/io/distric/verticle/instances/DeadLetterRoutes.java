@@ -1,8 +1,9 @@
 package io.distric.verticle.instances;
 
 import io.distric.access.NamePatterns;
-import io.distric.api.Event;
+import io.distric.api.InstanceJson;
 import io.distric.api.Problem;
+import io.distric.api.ends.ErrorParts;
 import io.distric.codec.JsonText;
 import io.distric.verticle.gateway.Changed;
 import io.distric.verticle.refusal.RefusedException;
@@ -71,6 +72,7 @@ record DeadLetterRoutes(DeadLetters deadLetters, BlockingReads threads, FilterNa
       out.name("last_failed_at").time(newest.failedAt());
       out.name("workflow_instance_id").id(newest.instance());
       out.name("message").text(newest.error().message());
+      ErrorParts.of(newest.error().message()).writeTo(out);
       out.endObject();
     }
     return out.endList().endObject();
@@ -150,7 +152,6 @@ record DeadLetterRoutes(DeadLetters deadLetters, BlockingReads threads, FilterNa
   }
 
   private static void write(JsonText out, DeadLetter letter) {
-    Event.Failure error = letter.error();
     out.object();
     out.name("workflow_instance_id").id(letter.instance());
     out.name("workflow_id").text(letter.workflow());
@@ -158,8 +159,7 @@ record DeadLetterRoutes(DeadLetters deadLetters, BlockingReads threads, FilterNa
     out.optional("business_key", letter.businessKey());
     out.name("task_definition_id").text(letter.step());
     out.name("innermost_step").text(letter.innermostStep());
-    out.name("error").object();
-    out.name("code").text(error.code()).name("message").text(error.message()).endObject();
+    InstanceJson.failure(out, letter.error());
     out.name("created_at").time(letter.createdAt());
     out.name("failed_at").time(letter.failedAt());
     out.endObject();

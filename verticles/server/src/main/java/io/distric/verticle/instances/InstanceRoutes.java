@@ -14,6 +14,7 @@ import io.distric.api.StandingEffects;
 import io.distric.codec.JsonText;
 import io.distric.verticle.gateway.Changed;
 import io.distric.verticle.refusal.RefusedException;
+import io.distric.verticle.repair.NestedWaitJson;
 import io.distric.verticle.route.BlockingReads;
 import io.distric.verticle.route.Call;
 import io.distric.verticle.route.Handlers;
@@ -140,9 +141,16 @@ public final class InstanceRoutes implements Routes {
     return json(call, instance, state(instance));
   }
 
-  /** Returns an instance with the lines that its running tasks have logged so far. */
+  /**
+   * Returns an instance with its nested waits, and the lines that its running tasks have logged.
+   */
   JsonText liveJson(Call call, InstanceRecord instance) throws IOException {
-    return json(call, liveLogs.apply(instance, _ -> true));
+    InstanceRecord live = liveLogs.apply(instance, _ -> true);
+    return json(
+        call,
+        live,
+        state(live)
+            .andThen(NestedWaitJson.of(live, queries, supply()::waitingFor, call.workflows())));
   }
 
   private Consumer<JsonText> state(InstanceRecord instance) throws IOException {
@@ -164,12 +172,13 @@ public final class InstanceRoutes implements Routes {
 
   /** A key that is limited to some workflows may not read the child workflows of an instance. */
   static InstanceRecord visibleTo(Client client, InstanceRecord instance) {
-    StandingEffects effects =
-        client.scope().workflows().isLimited() ? StandingEffects.of(instance) : null;
-    if (effects == null) {
+    if (!client.scope().workflows().isLimited()) {
       return instance;
     }
-    InstanceRecord visible = effects.withoutChildren().addTo(instance);
+    StandingEffects effects = StandingEffects.of(instance);
+    InstanceRecord visible = effects == null ? instance : effects.withoutChildren().addTo(instance);
+    StandingEffects stranded = StandingEffects.stranded(instance);
+    visible = stranded == null ? visible : stranded.withoutChildren().addAsStranded(visible);
     StandingEffects uncounted = StandingEffects.uncounted(instance);
     return uncounted == null ? visible : uncounted.withoutChildren().addAsUncounted(visible);
   }
@@ -224,7 +233,10 @@ public final class InstanceRoutes implements Routes {
     JsonText out = new JsonText(4096);
     out.object().name("instances").list();
     for (InstanceRecord instance : page.instances()) {
-      Consumer<JsonText> more = notes.of(instance, reasons, withState);
+      Consumer<JsonText> more =
+          notes
+              .of(instance, reasons, withState)
+              .andThen(_ -> InstanceJson.stranded(out, visibleTo(call.client(), instance)));
       writer.writeListed(out, instance, withState ? more.andThen(state(instance)) : more);
     }
     return end(out, page.next());

@@ -24,6 +24,10 @@ final class MoveEffectJson {
       out.object().name("kind").text(effect.kind().word());
       out.optional("step", effect.step().isEmpty() ? null : effect.step());
       out.optional("detail", effect.detail().isEmpty() ? null : effect.detail());
+      Boolean certain = effect.certain();
+      if (certain != null) {
+        out.name("certain").bool(certain);
+      }
       if (effect.from() != 0) {
         out.name("from").time(effect.from());
       }

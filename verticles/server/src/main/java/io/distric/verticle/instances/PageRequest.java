@@ -95,7 +95,8 @@ public record PageRequest(
         labels(given),
         search(given),
         !ofTasks && given.flag("paused"),
-        end);
+        end,
+        !ofTasks && given.flag("stranded_effects"));
   }
 
   static @Nullable String errorKind(Conditions given) {

@@ -5,6 +5,7 @@ import io.distric.api.InstanceRecord;
 import io.distric.api.InstanceRecord.TaskRecord;
 import io.distric.api.Status;
 import io.distric.api.TaskDemand;
+import io.distric.api.ends.ErrorParts;
 import io.distric.command.PauseMark;
 import io.distric.command.TaggedFields;
 import io.distric.dsl.task.TaskDescriptions;
@@ -68,7 +69,19 @@ public final class Reasons {
         all.add(ofStep(step, task, subject(step, owner, instance)));
       }
     }
-    return all.stream().min(Comparator.comparing(Reason::kind));
+    all.sort(Comparator.comparing(Reason::kind));
+    return all.stream().findFirst().map(first -> withNextStep(first, all));
+  }
+
+  /** A failed undo stops nothing, so it does not say why the instance is still open. */
+  private static Reason withNextStep(Reason first, List<Reason> all) {
+    Optional<Reason> next = all.stream().filter(it -> it.kind() != Kind.UNDO_FAILED).findFirst();
+    if (first.kind() != Kind.UNDO_FAILED || next.isEmpty()) {
+      return first;
+    }
+    String subject = next.get().step() == null ? "the instance " : "";
+    String message = first.message() + "; meanwhile, " + subject + next.get().message();
+    return new Reason(first.kind(), message, true, first.instance(), first.step());
   }
 
   /** Returns whether an operator should look at an instance. */
@@ -153,14 +166,14 @@ public final class Reasons {
             .map(TaskRecord::step)
             .orElse(null);
     Kind kind = error.code().equals(UNDO_FAILED) ? Kind.UNDO_FAILED : Kind.FAILED;
+    String text = ErrorParts.of(error.message()).withoutAdvice();
     List<InnerStep> inner = letter.map(DeadLetter::inner).orElse(List.of());
     if (!inner.isEmpty()) {
       InnerStep cause = inner.getLast();
-      String message = "step '%s' has failed; %s".formatted(cause.id(), error.message());
+      String message = "step '%s' has failed; %s".formatted(cause.id(), text);
       return Optional.of(new Reason(kind, shortened(message), true, cause.instance(), cause.id()));
     }
-    return Optional.of(
-        new Reason(kind, shortened(error.message()), letter.isPresent(), instance.id(), step));
+    return Optional.of(new Reason(kind, shortened(text), letter.isPresent(), instance.id(), step));
   }
 
   private static String subject(OpenStep step, InstanceRecord owner, InstanceRecord asked) {

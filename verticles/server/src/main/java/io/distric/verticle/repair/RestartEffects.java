@@ -161,7 +161,7 @@ public final class RestartEffects {
         .forEachOrdered(it -> undos.addFirst(effect(it, true)));
     listed(all)
         .filter(it -> it.undo().isEmpty())
-        .forEach(it -> undos.add(new MoveEffect(Kind.REMAIN, it.step(), "no undo")));
+        .forEach(it -> undos.add(MoveEffect.remaining(it)));
     if (all != null && all.more() > 0) {
       undos.add(more(all.more() + " more effects stand"));
     }

@@ -153,6 +153,11 @@ public record Instance(JsonMap json) implements View {
     return json.findObject("uncounted_effects").map(StandingEffects::new);
   }
 
+  /** The effects that failed optional children and loops have left behind, if there are any. */
+  public Optional<StandingEffects> strandedEffects() {
+    return json.findObject("stranded_effects").map(StandingEffects::new);
+  }
+
   /** In the answer to a change: the position that reads at other coordinators can wait for. */
   public Optional<String> position() {
     return json.findText("position");

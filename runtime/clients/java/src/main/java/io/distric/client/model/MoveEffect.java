@@ -36,6 +36,11 @@ public record MoveEffect(JsonMap json) implements View {
     return json.findText("detail");
   }
 
+  /** Whether an effect that remains after an undo has happened for sure, or is only possible. */
+  public Optional<Boolean> certain() {
+    return json.containsKey("certain") ? Optional.of(json.flag("certain")) : Optional.empty();
+  }
+
   /** The time of a timer before the move. */
   public Optional<Instant> from() {
     return json.findTime("from");

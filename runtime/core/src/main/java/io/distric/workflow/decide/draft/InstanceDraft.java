@@ -396,7 +396,12 @@ public final class InstanceDraft {
 
   /** Sets a field without a value in the header. */
   public void mark(TaggedFields.Field field) {
-    header = header.with(header.deadline, header.fields.with(field, ""));
+    mark(field, "");
+  }
+
+  /** Sets a field of the instance. */
+  public void mark(TaggedFields.Field field, String value) {
+    header = header.with(header.deadline, header.fields.with(field, value));
   }
 
   // ---- what the decision gets

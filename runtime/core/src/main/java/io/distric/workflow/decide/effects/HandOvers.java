@@ -97,7 +97,8 @@ public final class HandOvers {
     if (old == null ? isOnlyCounted(outer, ended) : isDoneForGood(outer, ended)) {
       outer.keep(
           CountedRuns.add(outer, old == null ? record : record.without(old), ended)
-              .plusUncounted(counts.uncounted()));
+              .plusUncounted(counts.uncounted())
+              .plusStranded(ended.counts().stranded()));
       WithheldSignals.keep(outer, ended);
       return;
     }
@@ -170,7 +171,9 @@ public final class HandOvers {
             || outer.record().bytes() - outer.record().keyBytes()
                 > outer.decision().growth.recordRoom(outer) / 2;
     if (counts.needed() == 0) {
-      return full || (run.place().kind() == RunPlace.Kind.ROUND && counts.uncounted() == 0);
+      return full
+          || (run.place().kind() == RunPlace.Kind.ROUND
+              && counts.uncounted() + counts.stranded() == 0);
     }
     return full
         && !outer.header().compensates()
@@ -201,7 +204,13 @@ public final class HandOvers {
     EndedRun earlier = outer.ended().get(place);
     return earlier == null
         ? outer.newInside(place)
-        : earlier.record().at(place).withCause(null).handled(false).uncounted(false);
+        : earlier
+            .record()
+            .at(place)
+            .withCause(null)
+            .handled(false)
+            .uncounted(false)
+            .stranded(false);
   }
 
   /** Returns the record with which a nested instance starts from its beginning. */

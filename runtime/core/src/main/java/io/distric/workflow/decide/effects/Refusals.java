@@ -1,6 +1,7 @@
 package io.distric.workflow.decide.effects;
 
 import io.distric.api.Event;
+import io.distric.api.ends.ErrorParts;
 import io.distric.dsl.ast.TaskError;
 import io.distric.dsl.order.Unnamed;
 import io.distric.dsl.task.FailIf;
@@ -49,8 +50,8 @@ public final class Refusals {
   private static final Pattern SQL_REFUSAL = Pattern.compile("sql_(23...|45000|P0001)");
 
   private static final String CONTESTED =
-      "; 'on refusal' has not run, because an earlier attempt may have had its effect. Ask the"
-          + " receiver: if it has, use 'distric instance retry --complete', and else a plain retry";
+      "; 'on refusal' has not run, because an earlier attempt may have had its effect. "
+          + ErrorParts.Advice.ASK_RECEIVER.text();
 
   private Refusals() {}
 

@@ -151,6 +151,12 @@ public final class WithheldSignals {
                 groups.add(new Group(name, paths.stream().map(untraced).toList(), new long[0])));
     SignalEffects all = new SignalEffects(groups).plus(earlier, withheld(outermost));
     outermost.amendEnd(ended -> ended.with(all.addTo(ended.fields())));
+    boolean isFull =
+        new SignalEffects(groups).signals() + earlier.signals() >= SignalTraces.SIGNALS_MAX;
+    if (outermost.has(EngineFeature.EXACT_ENDS) && (isFull || beganUntraced(outermost))) {
+      outermost.amendEnd(
+          ended -> ended.with(ended.fields().with(TaggedFields.Field.UNTRACED_SIGNALS, "")));
+    }
   }
 
   /** Tells the earlier effects whose signals an instance cannot have got at any time. */

@@ -2,6 +2,7 @@ package io.distric.workflow.decide.flow;
 
 import io.distric.api.Event;
 import io.distric.api.Status;
+import io.distric.api.ends.ErrorParts;
 import io.distric.command.EngineFeature;
 import io.distric.workflow.decide.draft.Causes;
 import io.distric.workflow.decide.draft.InstanceDraft;
@@ -33,8 +34,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Compensation {
 
-  private static final String ADVICE =
-      "; go on with 'distric instance retry', or undo the rest with 'distric instance undo'";
+  private static final String ADVICE = "; " + ErrorParts.Advice.RETRY_OR_UNDO.text();
 
   private Compensation() {}
 

@@ -4,6 +4,7 @@ import io.distric.api.Event;
 import io.distric.api.InstanceRecord;
 import io.distric.api.Status;
 import io.distric.command.EngineFeature;
+import io.distric.command.TaggedFields;
 import io.distric.workflow.decide.draft.Causes;
 import io.distric.workflow.decide.draft.EffectRules.Ending;
 import io.distric.workflow.decide.draft.Failures;
@@ -15,6 +16,7 @@ import io.distric.workflow.plan.PlanNode.Part;
 import io.distric.workflow.state.instance.Lineage;
 import io.distric.workflow.state.instance.Phase;
 import io.distric.workflow.state.steps.TaskState;
+import io.distric.workflow.state.views.DeadLetter;
 import io.distric.workflow.state.views.InstanceRecords;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -146,5 +148,16 @@ public final class Endings {
     instance.end(StateScope.addTo(SentValues.atEnd(instance).addTo(record), instance));
     instance.publish(status, ending.output(), status == Status.COMPLETED ? null : instance.error());
     instance.rules().end(instance, ending);
+    if (status == Status.FAILED && instance.header().nesting == null) {
+      noteTime(instance);
+    }
+  }
+
+  /** The steps of a dead letter lack the time of an undo that has run in a nested instance. */
+  private static void noteTime(InstanceDraft failed) {
+    if (failed.has(EngineFeature.EXACT_ENDS)
+        && DeadLetter.endedAt(failed.toState()) < failed.now()) {
+      failed.mark(TaggedFields.Field.FAILED_AT, Long.toString(failed.now()));
+    }
   }
 }

@@ -13,6 +13,7 @@ import io.distric.workflow.decide.draft.LastRound;
 import io.distric.workflow.decide.draft.Turn;
 import io.distric.workflow.decide.effects.HandOvers;
 import io.distric.workflow.decide.effects.PointsOfNoReturn;
+import io.distric.workflow.decide.effects.StrandedRuns;
 import io.distric.workflow.decide.effects.Successors;
 import io.distric.workflow.decide.effects.WithheldSignals;
 import io.distric.workflow.decide.values.RoundReplies;
@@ -213,7 +214,10 @@ public final class NestedEnds {
     int ordinal = end.ordinal();
     instance.decision().processes(ordinal);
     instance.keep(end.faults());
-    HandOvers.add(instance, report.run(), end.nested());
+    HandOvers.add(
+        instance,
+        StrandedRuns.marked(instance, instance.node(ordinal), report.run()),
+        end.nested());
     TaskState task = instance.find(ordinal);
     NestedRuns before = NestedRuns.of(task);
     if (task == null || before == null) {

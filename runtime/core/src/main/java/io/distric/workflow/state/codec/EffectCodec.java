@@ -49,6 +49,9 @@ final class EffectCodec {
   /** Flag of a record that has the limit of its compensation after its commits. */
   private static final int LIMIT = 32;
 
+  /** Flag of a record that has marks of stranded effects after its limit. */
+  private static final int STRANDED = 64;
+
   /** Flag for {@link CountedEffects#changed}. */
   private static final int CHANGED = 1;
 
@@ -127,13 +130,15 @@ final class EffectCodec {
     UndoLimit limit = record.limit();
     boolean hasSignals = !record.signals().isEmpty();
     boolean uncounted = record.isUncounted() || record.moreUncounted() > 0;
+    boolean stranded = record.isStranded() || record.moreStranded() > 0;
     out.u8(
         (record.isReopened() ? REOPENED : 0)
             + (hasElements ? ELEMENTS : 0)
             + (hasSignals ? SIGNALS : 0)
             + (uncounted ? UNCOUNTED : 0)
             + (record.commits().isEmpty() ? 0 : COMMITS)
-            + (limit == null ? 0 : LIMIT));
+            + (limit == null ? 0 : LIMIT)
+            + (stranded ? STRANDED : 0));
     if (hasSignals) {
       record.signals().writeTo(out);
     }
@@ -149,6 +154,10 @@ final class EffectCodec {
       out.text(limit.point());
       out.varint(limit.steps().size());
       limit.steps().forEach(out::text);
+    }
+    if (stranded) {
+      out.flag(record.isStranded());
+      out.varint(record.moreStranded());
     }
   }
 
@@ -247,7 +256,8 @@ final class EffectCodec {
             .withOwn(in.list(10, () -> readEffect(in, words)), number(in))
             .with(constant(in, Undoing.values()))
             .handled(in.flag());
-    int flags = in.varintIn(0, REOPENED + ELEMENTS + SIGNALS + UNCOUNTED + COMMITS + LIMIT);
+    int flags =
+        in.varintIn(0, REOPENED + ELEMENTS + SIGNALS + UNCOUNTED + COMMITS + LIMIT + STRANDED);
     record = record.reopened((flags & REOPENED) != 0);
     if ((flags & SIGNALS) != 0) {
       record = record.with(SignalTraces.readFrom(in));
@@ -260,6 +270,9 @@ final class EffectCodec {
     }
     if ((flags & LIMIT) != 0) {
       record = record.with(new UndoLimit(in.text(), in.list(1, in::text)));
+    }
+    if ((flags & STRANDED) != 0) {
+      record = record.stranded(in.flag()).plusStranded(in.varint());
     }
     Event.Failure cause = FailureCodec.read(in, words);
     record = cause == null ? record : record.withCause(new EffectRecord.Cause(cause, words.get()));

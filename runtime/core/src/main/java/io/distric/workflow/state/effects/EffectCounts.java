@@ -15,6 +15,7 @@ package io.distric.workflow.state.effects;
  * @param needed effects that must stay in the record, because undos, keys or starts depend on them
  * @param runs records of nested instances
  * @param uncounted effects that stand, in rounds that the carried values do not include
+ * @param stranded effects that stand, in runs that an optional child or loop has left half done
  */
 public record EffectCounts(
     long standing,
@@ -28,9 +29,10 @@ public record EffectCounts(
     int repeated,
     int needed,
     int runs,
-    long uncounted) {
+    long uncounted,
+    long stranded) {
 
-  static final EffectCounts NONE = new EffectCounts(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
+  static final EffectCounts NONE = new EffectCounts(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
 
   static EffectCounts of(Effect effect) {
     int stands = effect.stands() ? 1 : 0;
@@ -48,12 +50,13 @@ public record EffectCounts(
         0,
         needed ? 1 : 0,
         0,
+        0,
         0);
   }
 
   static EffectCounts of(CountedEffects counted) {
     long uncompensated = counted.onFailure() ? 0 : counted.count();
-    return new EffectCounts(counted.count(), uncompensated, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
+    return new EffectCounts(counted.count(), uncompensated, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
   }
 
   /** Returns whether effects with an undo stand. */
@@ -75,11 +78,12 @@ public record EffectCounts(
         repeated + sign * other.repeated,
         needed + sign * other.needed,
         runs + sign * other.runs,
-        uncounted + sign * other.uncounted);
+        uncounted + sign * other.uncounted,
+        stranded + sign * other.stranded);
   }
 
   /** Returns the counts of a record with the state of its own compensation. */
-  EffectCounts with(Undoing own, long allUncounted) {
+  EffectCounts with(Undoing own, long allUncounted, long moreStranded) {
     boolean finished = own == Undoing.FINISHED;
     int open = own.isUnfinished() ? 1 : 0;
     return new EffectCounts(
@@ -94,11 +98,12 @@ public record EffectCounts(
         repeated + (own == Undoing.REPEATED ? 1 : 0),
         needed + open,
         runs,
-        allUncounted);
+        allUncounted,
+        stranded + moreStranded);
   }
 
   /** Returns the counts of a nested instance as they add to those of the outer one. */
-  EffectCounts at(RunPlace place) {
+  EffectCounts at(RunPlace place, boolean isStranded) {
     boolean main = !place.onFailure();
     return new EffectCounts(
         standing,
@@ -112,6 +117,7 @@ public record EffectCounts(
         repeated,
         needed,
         runs + 1,
-        uncounted);
+        uncounted,
+        isStranded ? standing : stranded);
   }
 }

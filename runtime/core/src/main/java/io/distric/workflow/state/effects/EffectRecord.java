@@ -38,6 +38,8 @@ public final class EffectRecord {
   private SignalTraces signals = SignalTraces.NONE;
   private boolean uncounted;
   private long moreUncounted;
+  private boolean stranded;
+  private long moreStranded;
   private int position;
   private Undoing undoing = Undoing.NONE;
   private List<String> commits = List.of();
@@ -108,6 +110,21 @@ public final class EffectRecord {
     return moreUncounted;
   }
 
+  /** Whether the instance has ended half done, and the outer one has gone on without it. */
+  public boolean isStranded() {
+    return stranded;
+  }
+
+  /** The number of the effects of such instances for whose details the record had no room. */
+  public long moreStranded() {
+    return moreStranded;
+  }
+
+  /** Returns whether effects of such instances stand inside this one. Takes constant time. */
+  public boolean hasStranded() {
+    return ended.counts().stranded() + moreStranded > 0;
+  }
+
   /** The last position that was given out. Positions order everything in this record. */
   public int position() {
     return position;
@@ -168,7 +185,8 @@ public final class EffectRecord {
     for (CountedEffects effects : counted.values()) {
       sum = sum.plus(1, EffectCounts.of(effects));
     }
-    return sum.with(undoing, uncounted ? sum.standing() : sum.uncounted() + moreUncounted);
+    return sum.with(
+        undoing, uncounted ? sum.standing() : sum.uncounted() + moreUncounted, moreStranded);
   }
 
   /** Returns whether the undo of an effect has failed, at any depth. */
@@ -287,6 +305,14 @@ public final class EffectRecord {
     return effects == 0 ? this : change(copy -> copy.moreUncounted += effects);
   }
 
+  public EffectRecord stranded(boolean is) {
+    return is == stranded ? this : change(copy -> copy.stranded = is);
+  }
+
+  public EffectRecord plusStranded(long effects) {
+    return effects == 0 ? this : change(copy -> copy.moreStranded += effects);
+  }
+
   public EffectRecord withCause(@Nullable Cause other) {
     return change(copy -> copy.cause = other);
   }
@@ -382,6 +408,8 @@ public final class EffectRecord {
     copy.signals = signals;
     copy.uncounted = uncounted;
     copy.moreUncounted = moreUncounted;
+    copy.stranded = stranded;
+    copy.moreStranded = moreStranded;
     copy.position = position;
     copy.undoing = undoing;
     copy.commits = commits;

@@ -35,7 +35,7 @@ public record EndedRun(
 
   /** Returns its part of the counts of the outer instance. */
   public EffectCounts counts() {
-    return record.counts().at(place());
+    return record.counts().at(place(), record.isStranded());
   }
 
   /** Returns the estimated memory in bytes. */

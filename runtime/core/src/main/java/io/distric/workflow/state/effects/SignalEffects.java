@@ -99,7 +99,8 @@ public record SignalEffects(List<Group> groups) {
         .toList();
   }
 
-  private int signals() {
+  /** Returns the number of the signals whose ids are known. */
+  public int signals() {
     return groups.stream().mapToInt(it -> it.ids.length).sum();
   }
 

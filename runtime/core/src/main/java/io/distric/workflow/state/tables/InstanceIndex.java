@@ -112,7 +112,7 @@ public final class InstanceIndex {
 
     private boolean hasOrigin(InstanceFilter filter) {
       return filter.parent() == null
-          ? origin != Origin.LOOP || filter.waitingFor() != null
+          ? origin != Origin.LOOP || filter.waitingFor() != null || filter.stranded()
           : origin != Origin.MESSAGE;
     }
 

@@ -145,8 +145,9 @@ public record DeadLetter(
   }
 
   /** Returns when an instance ended, in milliseconds since the epoch. */
-  static long endedAt(InstanceState failed) {
-    long last = failed.header.createdAt;
+  public static long endedAt(InstanceState failed) {
+    String stored = failed.header.fields.text(TaggedFields.Field.FAILED_AT);
+    long last = stored == null ? failed.header.createdAt : Long.parseLong(stored);
     for (PlanNode node : failed.header.plan.nodes) {
       TaskState task = failed.tasks.get(node.ordinal());
       last = task == null || isPassedOver(node, task) ? last : Math.max(last, task.completedAt());

@@ -28,11 +28,33 @@ public final class EffectLists {
     return instance.effects == null ? record : addTo(record, withOpen(instance, open));
   }
 
-  /** Adds the effects that stand, and those among them whose rounds have not counted. */
+  /** Adds the effects that stand, and those among them that are uncounted or stranded. */
   public static InstanceRecord addTo(InstanceRecord instance, EffectRecord record) {
     EffectCounts counts = record.counts();
-    InstanceRecord all = of(record, counts).addTo(instance);
+    InstanceRecord all = addStranded(of(record, counts).addTo(instance), record);
     return counts.uncounted() == 0 ? all : uncounted(record).addAsUncounted(all);
+  }
+
+  /** Adds the effects that optional children and loops have left behind, if there are any. */
+  static InstanceRecord addStranded(InstanceRecord instance, @Nullable EffectRecord record) {
+    if (record == null || !record.hasStranded()) {
+      return instance;
+    }
+    EffectLists list = new EffectLists();
+    var _ = list.addStranded(record, "");
+    long more = record.counts().stranded() - list.listed.size();
+    return new StandingEffects(list.listed, more, false).addAsStranded(instance);
+  }
+
+  private boolean addStranded(EffectRecord record, String prefix) {
+    return !record.hasStranded() || record.ended().allMatch(run -> addStranded(run, prefix));
+  }
+
+  private boolean addStranded(EndedRun run, String outer) {
+    String prefix = outer + run.place().name() + ".";
+    return run.record().isStranded()
+        ? add(run.record(), prefix, true) && add(run.record(), prefix, false)
+        : addStranded(run.record(), prefix);
   }
 
   /** Lists the effects of the rounds that the carried values do not include. */

@@ -62,13 +62,10 @@ public final class InstanceRecords {
 
   /** Converts an open instance. Its waits have ids if the engine level lets signals name them. */
   public static InstanceRecord ofOpen(Lineage lineage, @Nullable LimitReasons limits, int level) {
-    return of(
-        lineage,
-        lineage.instance().status(),
-        null,
-        0,
-        limits,
-        EngineFeature.NAMED_WAITS.isIn(level));
+    InstanceState open = lineage.instance();
+    return EffectLists.addStranded(
+        of(lineage, open.status(), null, 0, limits, EngineFeature.NAMED_WAITS.isIn(level)),
+        open.effects);
   }
 
   /**

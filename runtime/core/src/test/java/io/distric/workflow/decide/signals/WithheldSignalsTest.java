@@ -330,6 +330,37 @@ final class WithheldSignalsTest {
     assertEquals(List.of(-1L, 502L), traces.all().stream().map(it -> it.ids()[0]).toList());
   }
 
+  @ParameterizedTest
+  @CsvSource({"false, 0", "true, 1"})
+  void shouldNameOnlyASignalThatHasCome(boolean comes, int named) {
+    // given
+    rig =
+        new SignalRig(
+            """
+            workflow main { steps {
+              wait p: signal("paid") with { timeout: 1s, optional: true }
+              task book: t.book {}
+              wait end: 1h
+            } }
+            """);
+    start();
+    if (comes) {
+      var _ = pay(30);
+    }
+    rig.world.advance(1000);
+
+    // when
+    rig.world.run(new Command.CancelInstance(instance, "", false, Requester.UNKNOWN));
+
+    // then
+    List<Entry.Definition> definitions =
+        List.of(new Entry.Definition("main", 1, TestWorld.json("{}")));
+    RestartLosses losses =
+        new RestartLosses(rig.world.record(instance), definitions, rig.world.rig.language());
+    assertEquals(List.of("book"), rig.world.effects);
+    assertEquals(named, losses.withheld(TestWorld.json("{}")).size());
+  }
+
   private static String withKey(String key) {
     return ACCOUNT.formatted(BOOK + " with { idempotency_key: " + key + " }", "");
   }

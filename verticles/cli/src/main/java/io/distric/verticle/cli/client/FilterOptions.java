@@ -81,6 +81,13 @@ final class FilterOptions {
       description = "Only instances that wait for the end of a pause. With =false: the others.")
   private @Nullable Boolean paused;
 
+  @Option(
+      names = "--stranded-effects",
+      description =
+          "Only instances in which a failed optional child or loop has left effects. With =false:"
+              + " the others.")
+  private @Nullable Boolean stranded;
+
   /** Returns the filter. The node checks statuses and times, and explains their errors. */
   InstanceFilter filter() throws CliException {
     return labelled()
@@ -96,6 +103,7 @@ final class FilterOptions {
         .search(search)
         .where("needs_attention", Objects.toString(needsAttention, null))
         .where("paused", Objects.toString(paused, null))
+        .where("stranded_effects", Objects.toString(stranded, null))
         .waitingFor(waitingFor);
   }
 
@@ -129,6 +137,7 @@ final class FilterOptions {
     return Stream.of(
             needsAttention,
             paused,
+            stranded,
             status,
             search,
             labels,

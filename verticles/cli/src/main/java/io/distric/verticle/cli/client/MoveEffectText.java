@@ -69,13 +69,27 @@ final class MoveEffectText {
                     + done
                     + "; no step would start or end, and no timer would change"
                 : "the instance can be " + done + "; nothing was changed");
-    explain(terminal, effects.stream().map(MoveEffect::kind));
+    explain(terminal, effects.stream().filter(it -> it.certain().isEmpty()).map(MoveEffect::kind));
   }
 
   /** Prints the answer to the dry run of an undo. */
   static void printUndo(Terminal terminal, OutputOption output, List<MoveEffect> effects) {
     boolean remains = effects.stream().anyMatch(it -> it.kind().equals("remain"));
     print(terminal, output, effects, remains ? "undone only in part" : "undone");
+    printRemaining(terminal, effects, true, "these effects have happened, and remain: ");
+    printRemaining(terminal, effects, false, "these effects may have happened, and then remain: ");
+  }
+
+  private static void printRemaining(
+      Terminal terminal, List<MoveEffect> effects, boolean certain, String text) {
+    List<String> steps =
+        effects.stream()
+            .filter(it -> it.certain().equals(Optional.of(certain)))
+            .flatMap(it -> it.step().stream())
+            .toList();
+    if (!steps.isEmpty()) {
+      terminal.err().println(VisibleText.of("remain: " + text + String.join(", ", steps)));
+    }
   }
 
   /** Explains the kinds of effects that were printed. */

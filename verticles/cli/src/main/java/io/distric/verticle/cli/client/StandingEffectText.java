@@ -49,6 +49,20 @@ final class StandingEffectText {
         "an inner loop may have counted them, so check the state before you correct a balance");
   }
 
+  /** Prints the effects that optional children and loops have left behind, if there are any. */
+  static void printStranded(Terminal terminal, Instance instance) {
+    StandingEffects effects = instance.strandedEffects().orElse(null);
+    if (effects == null) {
+      return;
+    }
+    terminal.print("");
+    terminal.print("an optional child or loop has failed, and has left these effects behind:");
+    printTable(terminal, effects);
+    if (instance.status() == Status.COMPLETED) {
+      terminal.print("no undo will run for them, so finish or reverse them by hand");
+    }
+  }
+
   private static void printTable(Terminal terminal, StandingEffects effects) {
     Table table = new Table("STEP", "EFFECT", "IDEMPOTENCY KEY", "UNDO");
     for (StandingEffect effect : effects.listed()) {

@@ -91,11 +91,15 @@ record WhyReport(Terminal terminal, OutputOption output, Client client) {
     terminal.print(
         "the instance is "
             + instance.getString("status")
-            + (error == null ? "" : ": " + error.getString("message")));
+            + (error == null ? "" : ": " + error.getString("cause", error.getString("message"))));
+    if (error != null && error.containsKey("note")) {
+      terminal.print(error.getString("note"));
+    }
     if (instance.containsKey("paused")) {
       terminal.print("it waits for " + instance.getString("waiting_for"));
     }
     printWaiting(terminal, new JsonArray(tasks));
+    printNestedWaits(terminal, item);
     late.ifPresent(terminal::print);
     tasks.forEach(task -> printUnclear(instance, task, past));
     for (JsonObject fault : faults) {
@@ -103,9 +107,36 @@ record WhyReport(Terminal terminal, OutputOption output, Client client) {
           "in the condition of '%s', %s"
               .formatted(fault.getString(STEP), fault.getString("message")));
     }
+    printRepairs(instance);
     terminal.print("");
     new ItemList(STEP, "attempt", "assigned_worker", "started_at", "completed_at", "error")
         .print(terminal, output, attempts);
+  }
+
+  /** Names only the repairs that work in the present state of an instance. */
+  private void printRepairs(JsonObject instance) {
+    JsonObject reason = instance.getJsonObject("reason", new JsonObject());
+    JsonObject error = instance.getJsonObject("error");
+    boolean undoFailed = "undo_failed".equals(reason.getString("kind"));
+    if (instance.getValue("completed_at") == null) {
+      if (undoFailed) {
+        terminal.print(
+            "compensating".equals(instance.getString("status"))
+                ? "an undo has failed, and the others go on; wait until the instance has failed,"
+                    + " because only then can you retry or skip that undo"
+                : "an undo has failed, and the instance goes on; unless it fails, nothing repeats"
+                    + " that undo, so do it by hand");
+      }
+    } else if (reason.getBoolean("needs_attention", false)
+        && !instance.containsKey("parent_instance_id")) {
+      if (undoFailed) {
+        terminal.print(
+            "repeat the failed undo with 'distric instance retry', or undo its task by hand and"
+                + " add --skip with the name of the undo");
+      } else if (error != null && error.containsKey("advice")) {
+        terminal.print(error.getString("advice"));
+      }
+    }
   }
 
   private void printUnclear(JsonObject instance, JsonObject task, List<JsonObject> past) {
@@ -156,6 +187,18 @@ record WhyReport(Terminal terminal, OutputOption output, Client client) {
       if (event != null) {
         terminal.print("task '%s' waits for %s".formatted(task.getString(STEP), event));
       }
+    }
+  }
+
+  /** Prints the waits in the loops, blocks and children of an instance. */
+  static void printNestedWaits(Terminal terminal, JsonObject instance) {
+    JsonObject waits = instance.getJsonObject("nested_waits", new JsonObject());
+    for (JsonObject wait : objects(waits, "listed")) {
+      String path = wait.getString("step").replace('.', '/');
+      terminal.print("task '%s' waits for %s".formatted(path, wait.getString("waiting_for")));
+    }
+    if (waits.getInteger("more", 0) > 0) {
+      terminal.print("further waits in loops and children: " + waits.getInteger("more"));
     }
   }
 

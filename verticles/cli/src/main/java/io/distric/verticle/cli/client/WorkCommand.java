@@ -389,6 +389,7 @@ public final class WorkCommand implements CliCommand {
       report.printInstance(AnswerJson.of(instance));
       if (!output.json()) {
         StandingEffectText.printUncounted(terminal, instance);
+        StandingEffectText.printStranded(terminal, instance);
       }
     }
   }
@@ -404,7 +405,8 @@ public final class WorkCommand implements CliCommand {
     JsonArray tasks = item.getJsonArray("tasks");
     boolean hasNested = NestedInstances.areIn(item);
     item.remove("tasks");
-    List.of("standing_effects", "uncounted_effects").forEach(item::remove);
+    List.of("standing_effects", "uncounted_effects", "stranded_effects", "nested_waits")
+        .forEach(item::remove);
     if (answer instanceof Task) {
       List.of("log", "log_dropped", "past_attempts").forEach(item::remove);
     }
@@ -422,9 +424,11 @@ public final class WorkCommand implements CliCommand {
       new ItemList("task_definition_id", "status", "attempt", "started_at", "completed_at", "error")
           .print(terminal, output, tasks);
       WhyReport.printWaiting(terminal, tasks);
+      WhyReport.printNestedWaits(terminal, AnswerJson.of(answer));
     }
     if (answer instanceof Instance instance) {
       StandingEffectText.print(terminal, instance);
+      StandingEffectText.printStranded(terminal, instance);
       StandingEffectText.printUncounted(terminal, instance);
     }
     if (hasNested) {

@@ -1,0 +1,60 @@
+package io.distric.workflow.decide.effects;
+
+import io.distric.command.EngineFeature;
+import io.distric.workflow.decide.draft.Causes;
+import io.distric.workflow.decide.draft.Decision;
+import io.distric.workflow.decide.draft.InstanceDraft;
+import io.distric.workflow.plan.PlanNode;
+import io.distric.workflow.state.effects.EffectRecord;
+import io.distric.workflow.state.effects.EndedRun;
+import io.distric.workflow.state.effects.RunPlace;
+import io.distric.workflow.state.instance.InstanceState;
+import io.distric.workflow.state.instance.Lineage;
+
+/**
+ * Marks the runs of optional children and loops that end half done. Their outer instance goes on,
+ * so no dead letter tells an operator of their effects.
+ */
+public final class StrandedRuns {
+
+  private StrandedRuns() {}
+
+  /** Returns a run that a step of an instance has ended, with its mark if it needs one. */
+  public static EndedRun marked(InstanceDraft outer, PlanNode step, EndedRun run) {
+    if (!step.optional()
+        || outer.error() != null
+        || !outer.has(EngineFeature.STRANDED_EFFECTS)
+        || !isHalfDone(run)) {
+      return run;
+    }
+    Decision decision = outer.decision();
+    InstanceState outermost = Lineage.of(outer.toState(), decision.instances::get).outermost();
+    if (!hasStranded(decision, outermost)) {
+      decision.stranded.add(outermost.header.plan.workflow);
+    }
+    return run.with(run.record().stranded(true));
+  }
+
+  /** The end of a wait and a {@code finish} stop a run on purpose. */
+  private static boolean isHalfDone(EndedRun run) {
+    EffectRecord record = run.record();
+    EffectRecord.Cause cause = record.cause();
+    return cause != null
+        && !Causes.wasStopped(cause)
+        && !record.isReopened()
+        && run.place().kind() != RunPlace.Kind.BLOCK
+        && (record.counts().uncompensated() > 0 || record.hasFailedUndo());
+  }
+
+  private static boolean hasStranded(Decision decision, InstanceState instance) {
+    if (instance.effects != null && instance.effects.hasStranded()) {
+      return true;
+    }
+    for (InstanceState nested : instance.openNested(decision.instances::get)) {
+      if (hasStranded(decision, nested)) {
+        return true;
+      }
+    }
+    return false;
+  }
+}
