@@ -7,9 +7,9 @@ import { assertAccessible, button, link, openConsole, picture, see, startBrowser
 
 const CUSTOMERS = ['Alder', 'Birch', 'Cedar'];
 const CAUSES = [
-  { status: 503, count: 120, kind: '503 service unavailable', text: (n) => `service unavailable, trace a${n}f` },
-  { status: 410, count: 50, kind: '410 api retired', text: () => 'this API is retired, use /v2/charges' },
-  { status: 402, count: 30, kind: '402 card declined', text: (n) => `card 4556${n} of ${CUSTOMERS[n % 3]} declined` },
+  { status: 503, count: 120, kind: 'Status 503', text: (n) => `service unavailable, trace a${n}f` },
+  { status: 410, count: 50, kind: 'Status 410', text: () => 'this API is retired, use /v2/charges' },
+  { status: 402, count: 30, kind: 'Status 402', text: (n) => `card 4556${n} of ${CUSTOMERS[n % 3]} declined` },
 ];
 
 let recovered = false;
@@ -73,7 +73,7 @@ test('shows each cause with its beginning on the first page, and lists the cases
   await button(page, '1 hour').click();
   await see(page, 'Failures in the last hour');
   await page.getByTitle('The catalog changed').first().waitFor();
-  const bar = page.getByRole('group', { name: '410 api retired over time' }).getByRole('link').last();
+  const bar = page.getByRole('group', { name: 'Status 410 over time' }).getByRole('link').last();
   const [, count] = /(\d+) failed$/.exec(await bar.getAttribute('title'));
   await assertAccessible(page);
   await bar.click();
@@ -218,7 +218,7 @@ test('says why a cause has no instances after their retry', async (t) => {
   for (const it of await instances('search=order-402')) await node.call('POST', `instances/${it.workflow_instance_id}/retry`, {});
   await reach(30, 'workflow=order&status=completed');
 
-  await link(page, '402 card declined').click();
+  await link(page, 'Status 402').click();
 
   await see(page, 'An instance leaves its cause when it is retried');
   await assertAccessible(page);

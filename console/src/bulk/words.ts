@@ -62,7 +62,7 @@ export const EFFECTS: Record<string, string> = {
   forget: 'forgets its progress',
   doubt: 'is in doubt',
   repeat: 'its effect can happen twice',
-  compensate: 'is undone first',
+  compensate: 'will be undone',
   keep: 'its instance stays',
   outdated: 'its instance keeps the old input',
   uncounted: 'stands, but one loop has not counted it',

@@ -5,6 +5,7 @@ import { useLoad } from '../shell/load.ts';
 import { href, parameter } from '../shell/router.ts';
 import { dataHidden, may } from '../shell/session.ts';
 import { Loaded } from '../ui/feedback.tsx';
+import { causeOf, partsOfKind } from '../ui/failure.tsx';
 import { formatCount, Time, withoutUrls } from '../ui/format.tsx';
 import { Card, Page } from '../ui/page.tsx';
 import { Bars } from './bars.tsx';
@@ -27,7 +28,8 @@ function useMessage(cause: Series, wanted: boolean): string | undefined {
     if (!readable) return undefined;
     const query = { ...filterOf(cause), ended_from: cause.last_at, limit: 1 };
     const [found] = (await api('get', '/api/v1/instances', { query })).instances;
-    return found && (found.error ?? optionalFailure(found, cause.failed_step)?.error)?.message;
+    const error = found && (found.error ?? optionalFailure(found, cause.failed_step)?.error);
+    return error ? causeOf(error) : undefined;
   }
   return useLoad(read, [readable, Math.floor(Date.parse(cause.last_at) / 60_000)]).data;
 }
@@ -40,16 +42,17 @@ function Cause({ of, cause, withMessage }: { of: Counts; cause: Series; withMess
   const end = status === 'failed' ? 'bad' : 'violet';
   const layer = { title: optional ? 'failed' : status, tone: optional ? 'warn' : end, counts } as const;
   const step = failed_step && `${optional ? 'optional ' : ''}step ${failed_step}`;
-  const kind = error_kind === 'other' ? undefined : error_kind;
-  // A kind with an HTTP status says more than its code. Other kinds are only keywords.
-  const [title = 'Further causes', detail] = /^\d/.test(kind ?? '') ? [kind, error_code] : [error_code, kind && !message && `keywords: ${kind}`];
+  const kind = partsOfKind(error_kind);
+  // An HTTP status says more than its code.
+  const title = kind.status ?? error_code ?? 'Further causes';
+  const details = [kind.status && error_code, !message && kind.keywords];
   return (
     <li class="failure-cause">
       <div>
         <a class="strong" href={link(of.since)}>
           {title}
         </a>
-        <p class="muted small">{[workflow, step, detail].filter(Boolean).join(' · ')}</p>
+        <p class="muted small">{[workflow, step, ...details].filter(Boolean).join(' · ')}</p>
         {message && (
           <p class="failure-message small" title={message}>
             Recently: {withoutUrls(message)}

@@ -12,6 +12,7 @@ import { href, navigate, setParameters } from '../shell/router.ts';
 import { dataHidden, may } from '../shell/session.ts';
 import { useSelection } from '../ui/bulk.tsx';
 import { Button } from '../ui/controls.tsx';
+import { causeOf, partsOfKind } from '../ui/failure.tsx';
 import { Empty, Loaded } from '../ui/feedback.tsx';
 import { ClearFilters, FilterFields, parametersOf } from '../ui/filters.tsx';
 import { formatCount, Time, withoutUrls } from '../ui/format.tsx';
@@ -38,10 +39,12 @@ const filterOf = (it: Cause): Filter => ({
 });
 
 function CauseName({ of }: { of: Cause }) {
+  const { status, keywords } = partsOfKind(of.error_kind);
   return (
     <>
       <a href={href(['dead-letters'], filterOf(of))}>{of.error_code}</a>
-      {of.error_kind !== 'other' && <p>{of.error_kind}</p>}
+      {status && <p>{status}</p>}
+      {keywords && <p class="muted small">{keywords}</p>}
       <p class="muted small">{[of.workflow_id, of.task_definition_id].filter(Boolean).join(' · step ')}</p>
     </>
   );
@@ -51,7 +54,7 @@ const shortened = (text: string) => (text.length > MESSAGE_LENGTH_MAX ? `${text.
 
 const CAUSE_COLUMNS: Column<Cause>[] = [
   { title: 'Cause', width: 240, phone: 0, cell: (it) => <CauseName of={it} /> },
-  { title: 'One of the messages', cell: (it) => shortened(it.message) },
+  { title: 'One of the messages', cell: (it) => shortened(causeOf(it)) },
   { title: 'Instances', width: 90, phone: 80, right: true, cell: (it) => formatCount(it.count) },
   { title: 'First failure', width: 166, phone: 96, cell: (it) => <Time at={it.first_failed_at} /> },
   { title: 'Last failure', width: 166, cell: (it) => <Time at={it.last_failed_at} /> },
@@ -70,7 +73,7 @@ const LETTER_COLUMNS: Column<Schema<'DeadLetter'>>[] = [
   },
   { title: 'Business key', width: 140, phone: 0, cell: (it) => it.business_key },
   { title: 'Version', width: 76, right: true, cell: (it) => it.workflow_version },
-  { title: 'Message', cell: (it) => <span title={it.error.message}>{withoutUrls(it.error.message)}</span> },
+  { title: 'Message', cell: (it) => <span title={it.error.message}>{withoutUrls(causeOf(it.error))}</span> },
   { title: 'Failed', width: 156, phone: 150, cell: (it) => <Time at={it.failed_at} /> },
 ];
 
@@ -155,13 +158,14 @@ function Letters({ filter }: { filter: Filter }) {
     selection.clear();
     list.reload();
   }
+  const { status, keywords } = partsOfKind(filter.error_kind);
   const narrowed = NARROWING.some((name) => name in filter);
   return (
     <Page
       fill
-      title={[filter.workflow, filter.step, filter.error_code, filter.error_kind].filter(Boolean).join(' · ')}
+      title={[filter.workflow, filter.step, filter.error_code, status ?? keywords].filter(Boolean).join(' · ')}
       parent={{ title: 'Dead letters', href: href(['dead-letters'], parametersOf(NARROWING)) }}
-      description={list.data?.[0] && `Latest message: ${shortened(list.data[0].error.message)}`}
+      description={list.data?.[0] && `Latest message: ${shortened(causeOf(list.data[0].error))}`}
       actions={<Changes filter={filter} any={!!list.data?.length} ids={selection.ids} onChange={changed} />}
     >
       <Filters />

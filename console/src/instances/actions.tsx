@@ -1,12 +1,13 @@
 // The buttons that change one instance. Each appears only if the status and the user's roles allow it.
 import { useState } from 'preact/hooks';
-import { api } from '../shell/api.ts';
+import { api, type Schema } from '../shell/api.ts';
 import { useAction, useLoad } from '../shell/load.ts';
 import { may } from '../shell/session.ts';
 import { Button, Field } from '../ui/controls.tsx';
 import { Dialog, FormDialog } from '../ui/dialog.tsx';
 import { Loaded, notify, Problem } from '../ui/feedback.tsx';
-import { DryRunEffects } from './dry-run.tsx';
+import { DryRunEffects, isRisk, previewRetry, RepeatWarning } from './dry-run.tsx';
+import { isUndoable } from './effects.tsx';
 import { isDeadLetter, isOpen, isOutdated, type Instance, type Step } from './model.ts';
 import { MoveDialog } from './move.tsx';
 import { StartAgainDialog } from './repair.tsx';
@@ -41,8 +42,6 @@ export function Actions(props: ActionProps) {
   const failed = isDeadLetter(instance);
   const paused = instance.paused?.paused_at !== undefined;
   const undone = instance.status === 'compensated' || instance.status === 'cancelled';
-  const effects = instance.standing_effects;
-  const undoable = effects !== undefined && (effects.more > 0 || effects.listed.some((it) => it.undo));
   return (
     <>
       {isOpen(instance) && may('sendSignal') && (
@@ -66,7 +65,7 @@ export function Actions(props: ActionProps) {
           Cancel
         </Button>
       )}
-      {failed && undoable && may('repairInstance') && <Button onClick={() => setDialog('undo')}>Undo</Button>}
+      {failed && isUndoable(instance) && may('repairInstance') && <Button onClick={() => setDialog('undo')}>Undo</Button>}
       {own && (undone || failed) && may('restartInstance') && (
         <Button onClick={() => setDialog('again')}>Start again</Button>
       )}
@@ -81,14 +80,25 @@ export function Actions(props: ActionProps) {
   );
 }
 
+/** Retries at once, unless an undo is repeated, or the dry run shows a risk or fails. */
 function Retry({ instance, onChange }: ActionProps) {
   const [dismissed, dismiss] = useState<unknown>();
-  const retry = useAction(async () => {
-    const path = pathOf(instance);
+  const [asked, ask] = useState<{ effects: readonly Schema<'MoveEffect'>[]; error?: unknown }>();
+  const path = pathOf(instance);
+  const undoes = instance.reason?.kind === 'undo_failed';
+  async function send(): Promise<void> {
     const { warnings } = await confirming((query) => api('post', '/api/v1/instances/{id}/retry', { path, query }));
     notify(`The instance continues at the step that failed, with version ${instance.workflow_version}.`);
     warnings?.forEach(notify);
     onChange();
+  }
+  const retry = useAction(async () => {
+    const preview = await previewRetry(path.id).then(
+      (effects) => ({ effects }),
+      (error: unknown) => ({ effects: [], error }),
+    );
+    if (undoes || 'error' in preview || preview.effects.some(isRisk)) ask(preview);
+    else await send();
   });
   const close = () => dismiss(retry.error);
   return (
@@ -101,6 +111,24 @@ function Retry({ instance, onChange }: ActionProps) {
       >
         Retry
       </Button>
+      {asked && (
+        <FormDialog wide danger title="Retry the instance" action={undoes ? 'Repeat the undo' : 'Retry anyway'} onSubmit={send} onClose={() => ask(undefined)}>
+          <p>
+            {undoes
+              ? 'The failed undo runs again. If its last attempt had no clear answer, ask the receiver first.'
+              : 'The instance continues at the step that failed.'}
+          </p>
+          <RepeatWarning of={asked.effects} />
+          {asked.effects.some((it) => it.kind === 'repeat') && may('repairInstance') && (
+            <p>
+              If the receiver has the effect, close this dialog, and choose <b>Supply a result</b> at the failed step.
+            </p>
+          )}
+          <DryRunEffects of={asked.effects} />
+          {asked.error != null && <p>The dry run has failed, so the effects of the retry are unknown.</p>}
+          <Problem error={asked.error} />
+        </FormDialog>
+      )}
       {retry.error != null && retry.error !== dismissed && (
         <Dialog title="The instance was not retried" onClose={close}>
           <Problem error={retry.error} />
@@ -160,9 +188,25 @@ function UndoDialog({ instance, onChange, onClose }: DialogProps) {
   const action = (preview.data ?? preview.error) ? 'Run the undos' : 'Preview';
   return (
     <FormDialog wide danger title="Undo the instance" action={action} onSubmit={undo} onClose={onClose}>
-      <p>All undo tasks run, also those before a point of no return. The instance ends as cancelled.</p>
-      <Loaded from={preview}>{({ effects }) => <DryRunEffects of={effects} />}</Loaded>
+      <p>All undo tasks run, also those before a point of no return. If they succeed, the instance ends as cancelled.</p>
+      <Loaded from={preview}>{({ effects = [] }) => <UndoEffects of={effects} />}</Loaded>
     </FormDialog>
+  );
+}
+
+function UndoEffects({ of }: { of: readonly Schema<'MoveEffect'>[] }) {
+  const steps = (certain: boolean) => of.flatMap((it) => (it.certain === certain ? [it.step] : [])).join(', ');
+  const [certain, possible] = [steps(true), steps(false)];
+  // The start of the first undo task repeats the first row.
+  const rows = of.filter((it) => it.kind !== 'start');
+  return (
+    <>
+      {certain && <p class="callout bad">These effects have happened, have no undo, and remain: {certain}.</p>}
+      {possible && (
+        <p class="callout warn">These effects may have happened, and have no undo: {possible}. Ask the receiver first.</p>
+      )}
+      <DryRunEffects of={rows} />
+    </>
   );
 }
 

@@ -10,6 +10,7 @@ import { useLoad } from '../shell/load.ts';
 import { href, parameter, setParameters } from '../shell/router.ts';
 import { dataHidden } from '../shell/session.ts';
 import { Tabs } from '../ui/controls.tsx';
+import { Failure } from '../ui/failure.tsx';
 import { Hidden, Loaded, Problem } from '../ui/feedback.tsx';
 import { formatCount, formatDuration, formatTimesIn, Time } from '../ui/format.tsx';
 import { Json } from '../ui/json.tsx';
@@ -17,10 +18,11 @@ import { Card, Facts, Page } from '../ui/page.tsx';
 import { Status } from '../ui/status.tsx';
 import { Who } from '../ui/who.tsx';
 import { Actions } from './actions.tsx';
+import { Advice } from './advice.tsx';
 import { useBlocks } from './blocks.ts';
 import { withHandledTimeouts, type Chart } from '../graph/chart.ts';
 import { ClockNotice } from './clock.tsx';
-import { EffectsNote, StandingEffects, UncountedNote } from './effects.tsx';
+import { EffectsNote, StandingEffects, StrandedNote, UncountedNote } from './effects.tsx';
 import { Graph } from '../graph/graph.tsx';
 import { Labels } from './labels.tsx';
 import {
@@ -37,7 +39,7 @@ import {
   type Step,
 } from './model.ts';
 import { loadNested, stageOf, type Nested } from './nested.ts';
-import { Failure, StepPanel } from './step-panel.tsx';
+import { StepPanel } from './step-panel.tsx';
 import { StepTable } from './step-tables.tsx';
 
 const EVENT_PAUSE_MILLIS = 300;
@@ -152,9 +154,11 @@ function State({ instance, steps }: { instance: Instance; steps: readonly Step[]
       <Failure of={instance.error} />
       {!isOpen(instance) && <InnerCause instance={instance} />}
       <EffectsNote instance={instance} onShow={() => setParameters({ view: 'effects' })} />
+      <StrandedNote instance={instance} />
       <UncountedNote instance={instance} />
       {discarded && <p class="callout neutral">The instance is not a dead letter any more, so it cannot be retried.</p>}
       {isOpen(instance) && <Reason instance={instance} steps={steps} />}
+      <Advice instance={instance} />
       {instance.violations?.map(({ pointer, reason }) => (
         <p key={pointer} class="callout warn">
           Input {pointer}: {reason}

@@ -11,7 +11,7 @@ const COLUMNS: Column<Effect>[] = [
   { title: 'Step', width: 170, cell: (it) => it.step },
   { title: 'Effect', width: 90, cell: (it) => (it.certain ? 'certain' : 'possible') },
   { title: 'Idempotency key', cell: (it) => <span class="mono">{it.idempotency_key}</span> },
-  { title: 'Undo', cell: (it) => (it.undo_error ? `${it.undo} has failed: ${it.undo_error}` : (it.undo ?? 'none')) },
+  { title: 'Undo task', cell: (it) => (it.undo_error ? `${it.undo} has failed: ${it.undo_error}` : (it.undo ?? 'none')) },
 ];
 
 function countOf({ standing_effects: effects }: Instance): number {
@@ -21,10 +21,32 @@ function countOf({ standing_effects: effects }: Instance): number {
 /** Names the first effects, with a button for all of them. Those of a completed instance are meant to stand. */
 export function EffectsNote({ instance, onShow }: { instance: Instance; onShow: () => void }) {
   const count = countOf(instance);
-  if (count === 0 || instance.completed_at === null || instance.status === 'completed') return null;
+  const ending = instance.completed_at !== null || instance.status === 'compensating';
+  if (count === 0 || !ending || instance.status === 'completed') return null;
   return (
     <p class="callout warn">
       {describeEffects(instance)} <Button onClick={onShow}>Show the effects</Button>
+    </p>
+  );
+}
+
+/** Returns whether an effect that stands can have an undo. */
+export function isUndoable({ standing_effects: effects }: Instance): boolean {
+  return effects !== undefined && (effects.more > 0 || effects.listed.some((it) => it.undo));
+}
+
+/** Returns a sentence with the first effects that optional children and loops have left; empty without any. */
+export function describeStranded(instance: Instance): string {
+  const names = firstNames(instance.stranded_effects);
+  return names && `Left behind by a failed optional child or loop: ${names}.`;
+}
+
+export function StrandedNote({ instance }: { instance: Instance }) {
+  const text = describeStranded(instance);
+  if (!text) return null;
+  return (
+    <p class="callout warn">
+      {text} {instance.status === 'completed' && 'No undo will run for these effects, so finish or reverse them by hand.'}
     </p>
   );
 }
@@ -43,9 +65,17 @@ export function UncountedNote({ instance }: { instance: Instance }) {
 
 function firstNames(effects: Instance['standing_effects']): string {
   if (!effects) return '';
-  const named = effects.listed.slice(0, 5).map((it) => it.step);
-  const more = effects.listed.length + effects.more - named.length;
-  return (more > 0 ? [...named, formatCount(more, named.length > 0 ? 'further effect' : 'effect')] : named).join(', ');
+  const first = (certain: boolean) => effects.listed.flatMap((it) => (it.certain === certain ? [it.step] : [])).slice(0, 5);
+  const [certain, possible] = [first(true), first(false)];
+  const named = certain.length + possible.length;
+  const more = effects.listed.length + effects.more - named;
+  return [
+    certain.join(', '),
+    possible.length > 0 && `${possible.join(' and ')}, which may or may not have happened`,
+    more > 0 && formatCount(more, named > 0 ? 'further effect' : 'effect'),
+  ]
+    .filter(Boolean)
+    .join('; also ');
 }
 
 /** Returns a sentence with the first effects that stand; empty if none does. */

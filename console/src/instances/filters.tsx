@@ -5,7 +5,7 @@ import { parameter, route, setParameters } from '../shell/router.ts';
 import { Button, Choice, Field } from '../ui/controls.tsx';
 import { bound, ClearFilters, FilterFields, parametersOf } from '../ui/filters.tsx';
 
-const FLAGS = { needs_attention: 'Needs attention', paused: 'Paused' };
+const FLAGS = { needs_attention: 'Needs attention', paused: 'Paused', stranded_effects: 'Effects left behind' };
 const STATUSES: Record<string, string> = {
   '': 'All',
   'pending,running,compensating': 'Open',
@@ -43,6 +43,7 @@ export function currentFilters(): Schema<'BulkFilter'> {
     ...(labels().length > 0 && { label: labels() }),
     ...(isSet('needs_attention') && { needs_attention: true }),
     ...(isSet('paused') && { paused: true }),
+    ...(isSet('stranded_effects') && { stranded_effects: true }),
   };
 }
 

@@ -10,6 +10,7 @@ import { href, navigate, parameter } from '../shell/router.ts';
 import { may } from '../shell/session.ts';
 import { useSelection } from '../ui/bulk.tsx';
 import { Button } from '../ui/controls.tsx';
+import { causeOf } from '../ui/failure.tsx';
 import { Empty, Loaded } from '../ui/feedback.tsx';
 import { formatCount, formatDuration, formatTimesIn, Time, withoutUrls } from '../ui/format.tsx';
 import { Icon } from '../ui/icon.tsx';
@@ -17,6 +18,7 @@ import { Page } from '../ui/page.tsx';
 import { Status } from '../ui/status.tsx';
 import { Table, type Column } from '../ui/table.tsx';
 import { currentFilters, Filters } from './filters.tsx';
+import { describeStranded } from './effects.tsx';
 import { Labels } from './labels.tsx';
 import { isDeadLetter, isOpen, millisOf, optionalFailure, type Instance } from './model.ts';
 import { StartDialog, WorkflowSuggestions } from './start.tsx';
@@ -25,13 +27,13 @@ const FIRST_PAGE_ROWS = 200;
 const PAGE_ROWS = 1000;
 
 function stateOf(instance: Instance): string {
-  if (instance.error) return `${instance.error.code}: ${instance.error.message}`;
+  if (instance.error) return `${instance.error.code}: ${causeOf(instance.error)}`;
   const failed = optionalFailure(instance, parameter('failed_step'));
-  if (failed) {
+  if (failed && (parameter('failed_step') || !instance.stranded_effects)) {
     const step = [instance.parent_task, failed.task_definition_id].filter(Boolean).join('.');
-    return `${step} failed: ${failed.error?.message ?? ''}`;
+    return `${step} failed: ${failed.error ? causeOf(failed.error) : ''}`;
   }
-  return formatTimesIn(instance.reason?.message ?? '');
+  return [describeStranded(instance), formatTimesIn(instance.reason?.message ?? '')].filter(Boolean).join(' ');
 }
 
 /** A row has no inputs, results and tasks, so that a long list needs little memory. */

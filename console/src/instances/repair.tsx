@@ -74,7 +74,7 @@ function RepairDialog({
   );
 }
 
-const RESTART_KINDS = ['repeat', 'uncounted', 'withheld', 'forget'];
+const RESTART_KINDS = ['repeat', 'compensate', 'uncounted', 'withheld', 'forget'];
 
 /** Shows what a restart leaves behind, and offers the signals that it would withhold. */
 function RestartEffects({ instance, input, undo }: { instance: Instance; input: string; undo: boolean }) {

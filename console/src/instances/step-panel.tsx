@@ -2,9 +2,10 @@
 import type { ComponentChildren } from 'preact';
 import { LogTail, useLiveLog } from '../logs/lines.tsx';
 import { NestedList } from '../loops/elements.tsx';
-import { api, ApiError, type Schema } from '../shell/api.ts';
+import { api, ApiError } from '../shell/api.ts';
 import { useLoad } from '../shell/load.ts';
 import { dataHidden } from '../shell/session.ts';
+import { Failure, sentence } from '../ui/failure.tsx';
 import { Hidden, Loaded } from '../ui/feedback.tsx';
 import { formatDuration, formatTimesIn, Time } from '../ui/format.tsx';
 import { Json } from '../ui/json.tsx';
@@ -19,15 +20,6 @@ import { durationOf } from './step-tables.tsx';
 
 const PARTS = { main: '', undo: ' (undo)', on_failure: ' (on failure)' };
 const STEPS_WITHOUT_WORKER = ['wait', 'fail', 'finish', 'detached', 'switch'];
-
-export function Failure({ of }: { of: Schema<'Failure'> | null | undefined }) {
-  if (!of) return null;
-  return (
-    <p class="callout bad">
-      <strong>{of.code}:</strong> {of.message}
-    </p>
-  );
-}
 
 function Section({ title, children }: { title: string; children: ComponentChildren }) {
   return (
@@ -52,6 +44,7 @@ export function StepPanel({ instance, step, onChange }: { instance: Instance; st
       <div class="card-body stack" role="group" aria-label="Details" tabIndex={0}>
         {task?.waiting_for && <p class="callout warn">Waits for {formatTimesIn(task.waiting_for)}.</p>}
         <Failure of={task?.error} />
+        {task?.error?.note && <p class="muted">{sentence(task.error.note)}</p>}
         <Repairs instance={instance} step={step} onChange={onChange} />
         <Facts
           of={{

@@ -6,6 +6,7 @@ import type { FailedStep, Run, Step } from '../instances/steps.ts';
 import { href, parameter, setParameters } from '../shell/router.ts';
 import { Button, Choice } from '../ui/controls.tsx';
 import { Empty } from '../ui/feedback.tsx';
+import { causeOf } from '../ui/failure.tsx';
 import { formatCount, formatDuration } from '../ui/format.tsx';
 import { Icon } from '../ui/icon.tsx';
 import { Badge, Status } from '../ui/status.tsx';
@@ -102,6 +103,7 @@ function errorsOf({ failures }: Run): string {
 }
 
 function FailedSteps({ run }: { run: Run }) {
+  const { error } = run.failures[0]?.task ?? run.instance;
   const more = run.failures.length - NAMED_FAILURES_MAX;
   return (
     <span title={errorsOf(run)}>
@@ -112,7 +114,7 @@ function FailedSteps({ run }: { run: Run }) {
           {it.element && it.element !== run.value && ` (${it.element})`}
         </span>
       ))}
-      {more > 0 && ` and ${formatCount(more)} more`} {(run.failures[0]?.task ?? run.instance).error?.message}
+      {more > 0 && ` and ${formatCount(more)} more`} {error && causeOf(error)}
     </span>
   );
 }

@@ -83,7 +83,7 @@ export function BulkDialog(props: BulkProps) {
           run(Number(formValues(event.currentTarget)('rate')));
         }}
       >
-        <p>{children}</p>
+        <div class="stack">{children}</div>
         {left > 0 && (
           <Field label="Instances per second" hint="Keep this tab open until the end.">
             <input name="rate" type="number" min={1} max={1000} defaultValue="20" required readOnly={busy} />

@@ -1,0 +1,118 @@
+// Tests what the console says about the effects of broken instances, and about the buttons that repair them.
+import assert from 'node:assert/strict';
+import { once } from 'node:events';
+import { createServer } from 'node:http';
+import { after, before, test } from 'node:test';
+import { assertAccessible, button, link, openConsole, picture, see, startBrowser, startNode, until, visit } from './harness.mjs';
+
+const CATALOG = `
+  workflow sale { steps {
+    task charge: http.post { url: "URL/200" } undo { task refund: http.post { url: "URL/200" } }
+    task ship: http.post { url: "URL/200" }
+    task book: http.post { url: "URL/" + input.book }
+  } }
+  workflow cart { steps { workflow extra: sale { book: "504" } with { optional: true } } }
+  workflow doubtful { steps {
+    foreach each: n in [1] {
+      task charge: http.post { url: "URL/504" } with { timeout: 1h, optional: true } undo {
+        task refund: http.post { url: "URL/200" }
+      }
+    }
+    task hold: http.post { url: "URL/200" } undo { task free: http.post { url: "URL/402" } }
+    task ship: core.fail {}
+  } }`;
+
+const requests = [];
+const partner = createServer((request, response) => {
+  requests.push(request.url);
+  const status = Number(request.url.slice(1));
+  response.writeHead(status).end(status === 200 ? '' : 'the carrier does not answer');
+});
+let node;
+let browser;
+
+before(async () => {
+  await once(partner.listen(0, '127.0.0.1'), 'listening');
+  [node, browser] = await Promise.all([startNode(), startBrowser()]);
+  await node.apply(CATALOG.replaceAll('URL', `http://127.0.0.1:${partner.address().port}`));
+});
+
+after(() => Promise.all([browser?.close(), node?.stop(), partner.close()]));
+
+const open = (t, path) => openConsole(t, browser, `${node.url}#/${path}`, node.key);
+const run = async (workflow, input = {}, query = 'wait=result') =>
+  (await node.call('POST', `workflows/${workflow}/run?${query}`, input)).instances[0];
+const sent = (path) => requests.filter((it) => it === path).length;
+const dialog = (page) => page.getByRole('dialog');
+
+test('shows the dry run before a retry that can repeat an effect', async (t) => {
+  const [doubtful, refused] = await Promise.all([run('sale', { book: '502' }), run('sale', { book: '400' })]);
+  const page = await open(t, `instances/${doubtful}`);
+
+  await button(page, 'Retry').click();
+  await see(dialog(page), /may already have had their effect: book\./);
+  await assertAccessible(page);
+  await picture(page, 'retry');
+  assert.equal(sent('/502'), 1);
+  await button(page, 'Retry anyway').click();
+  await until('the request is repeated', () => sent('/502') === 2);
+  await dialog(page).waitFor({ state: 'detached' });
+
+  await visit(page, `instances/${refused}`);
+  await see(page, 'answered 400');
+  await button(page, 'Retry').click();
+  await until('the refused request is repeated without a question', () => sent('/400') === 2);
+
+  await visit(page, 'dead-letters?workflow=sale&error_code=http_5xx');
+  await page.getByRole('checkbox').last().check();
+  await button(page, 'Retry 1 selected').click();
+  await see(dialog(page), /may already have had their effect: book\./);
+  await picture(page, 'retry-selected');
+});
+
+test('keeps the advice apart, and tells certain effects from possible ones', async (t) => {
+  const page = await open(t, `instances/${await run('sale', { book: '504' })}`);
+
+  await see(page, 'Not undone: charge, ship; also book, which may or may not have happened.');
+  assert.match(await page.locator('.callout.bad').first().innerText(), /does not answer$/);
+  await see(page.getByRole('note'), /stop at the point of no return/);
+  await see(page.getByRole('note'), /Undo reverses the effects/);
+  assert.doesNotMatch(await page.locator('.page').innerText(), /distric instance/);
+  await picture(page, 'advice');
+
+  await button(page, 'Undo').click();
+  await page.getByRole('row', { name: 'charge will be undone by refund' }).waitFor();
+  await page.getByRole('row', { name: 'ship has happened, and remains' }).waitFor();
+  await page.getByRole('row', { name: 'book may have happened; if so, it remains' }).waitFor();
+  await assertAccessible(page);
+  await picture(page, 'undo');
+
+  await visit(page, 'dead-letters');
+  await page.getByRole('row', { name: /Status 504 keywords: not, answer sale/ }).waitFor();
+  await picture(page, 'kinds');
+});
+
+test('finds the effects that an optional child has left behind', async (t) => {
+  const id = await run('cart');
+  const page = await open(t, 'instances');
+
+  await page.getByLabel('Effects left behind').check();
+  await see(page, /^1 instance$/);
+  await see(page, 'Left behind by a failed optional child or loop');
+  await picture(page, 'stranded-list');
+  await link(page, 'cart').click();
+
+  await see(page.locator('.callout'), /optional child or loop: extra.charge, extra.ship; also extra.book, which may/);
+  assert.ok(page.url().includes(id));
+  await picture(page, 'stranded');
+});
+
+test('names the wait beside a failed undo, and offers no repair yet', async (t) => {
+  const page = await open(t, `instances/${await run('doubtful', {}, '')}`);
+
+  await see(page, /step 'each\[0\].refund' waits for the time limit/);
+  await see(page.getByRole('note'), 'Wait until the instance has failed');
+  await picture(page, 'waiting-undo');
+
+  assert.equal(await button(page, 'Retry').count(), 0);
+});

@@ -1,1 +1,0 @@
-import{s as a,t as b,u as c,v as d}from"./chunk-SMIV5LF5.js";import"./chunk-7GCGT2MU.js";import"./chunk-3XVUKZOW.js";import"./chunk-RBHVHTXP.js";import"./chunk-BTI23VKP.js";export{d as CompensatedNotice,a as Failures,b as FailuresPage,c as OptionalNotice};
