@@ -228,6 +228,10 @@ execute:
   commandsDir: ""
   # Whether plugins in JAR files run in processes of their own, as those in shared libraries do.
   isolatedJars: false
+  # Which commands run in the sandbox of isolated plugins: `none`, `requested` for tasks with the
+  # option `isolation` or `limits`, or `all`. Such a command can write no file, and read only its
+  # folder and the system's programs.
+  isolatedCommands: none
   # Maximum number of isolated tasks of each type that run at the same time. Each runs in a process
   # of its own.
   isolatedTasks: 4

@@ -18,6 +18,9 @@ import java.util.Map;
  *     an ending such as {@code .sh}. Commands run as the user of this process; empty: no commands
  * @param isolatedJars whether plugins in JAR files run in processes of their own, as those in
  *     shared libraries do
+ * @param isolatedCommands which commands run in the sandbox of isolated plugins: {@code none},
+ *     {@code requested} for tasks with the option {@code isolation} or {@code limits}, or {@code
+ *     all}. Such a command can write no file, and read only its folder and the system's programs
  * @param isolatedTasks maximum number of isolated tasks of each type that run at the same time.
  *     Each runs in a process of its own
  * @param isolatedBytesMax maximum memory of the process of an isolated task. The JVM in it needs
@@ -45,6 +48,7 @@ public record ExecuteConfig(
     @Default("") String pluginsDir,
     @Default("") String commandsDir,
     @Default("false") boolean isolatedJars,
+    @Default("none") String isolatedCommands,
     @Default("4") int isolatedTasks,
     @Default("256Mi") long isolatedBytesMax,
     @Default("false") boolean isolationRequired,
@@ -75,6 +79,7 @@ public record ExecuteConfig(
     new Constraints()
         .notNegative("capacity", capacity)
         .within("instances", instances, 0, INSTANCES_MAX)
+        .oneOf("isolatedCommands", isolatedCommands, "none", "requested", "all")
         .positive("isolatedTasks", isolatedTasks)
         .require(
             isolatedBytesMax >= ISOLATED_BYTES_MIN, "isolatedBytesMax", "must be at least 128Mi")
@@ -109,6 +114,16 @@ public record ExecuteConfig(
   public Duration silentAfter() {
     boolean longer = heartbeat.compareTo(PROTOCOL_HEARTBEAT) > 0;
     return (longer ? heartbeat : PROTOCOL_HEARTBEAT).plus(TOLERATED_DELAY);
+  }
+
+  /** Returns whether commands obey the options {@code isolation} and {@code limits}. */
+  public boolean canIsolateCommands() {
+    return !isolatedCommands.equals("none");
+  }
+
+  /** Returns whether commands without these options are isolated too. */
+  public boolean isolatesAllCommands() {
+    return isolatedCommands.equals("all");
   }
 
   /** Returns the values in {@code labels} by name. */

@@ -63,7 +63,7 @@ enum Inheritance {
       coordinate: queueMax openInstancesMax dedupWindow keepDeadLetters
       coordinate: deadLetterRetention purgeWithin defaultKeys
       execute: capacity instances isolatedJars isolatedTasks isolatedBytesMax isolationRequired
-      execute: timeout resultBytesMax httpPrivateAllowed mailHostName labels
+      execute: isolatedCommands timeout resultBytesMax httpPrivateAllowed mailHostName labels
       secrets: hosts
       journal: segmentBytes retentionBytes retention messages listScanMax decisionBytes
       history: store packageDir url password authoritiesFile retention retentionBytes

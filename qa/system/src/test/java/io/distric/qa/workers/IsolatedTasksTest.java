@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs a plugin in a jar on a worker, with and without the options for isolation. */
+/** Runs a plugin in a jar and a script on a worker, with and without the options for isolation. */
 @Tag("linux") // other systems cannot isolate tasks
 final class IsolatedTasksTest {
 
@@ -68,7 +68,14 @@ final class IsolatedTasksTest {
         - {id: options, when: {expr: port is present}, actions: [{workflow: options, params: {port: {ref: port}}}]}
         - {id: many, when: {expr: many is present}, actions: [{workflow: many, isolation: wasm}]}
         - {id: app, when: {expr: app is present}, actions: [{workflow: app}]}
+        - {id: script, when: {expr: script is present}, actions: [{workflow: script}]}
       workflows:
+        - id: script
+          tasks:
+            - {id: free, task: host.key}
+            - {id: first, task: host.key, isolation: process}
+            - {id: second, task: host.key, limits: {memory: 16Mi, network: false}}
+          output: {free: {ref: free.result.stdout}, first: {ref: first.result.stdout}, second: {ref: second.result.stdout}}
         - id: options
           defaults: {limits: {network: false, processes: false}}
           tasks:
@@ -103,13 +110,26 @@ final class IsolatedTasksTest {
   static void start() throws Exception {
     node = LocalNode.start(dir, CATALOG, "execute.capacity", "0");
     JsonObject announced = new JsonObject(Files.readString(dir.resolve("data/node.json")));
+    Path script = Files.createDirectory(dir.resolve("commands")).resolve("host.key");
+    Files.writeString(dir.resolve("key"), "key");
+    Files.writeString(script, "#!/bin/sh\ncat ../key || printf hidden\n");
+    assertTrue(script.toFile().setExecutable(true));
     Map<String, String> settings =
         Map.of(
-            "cluster.coordinators", announced.getJsonObject("listen").getString("grpc"),
-            "http.insecure", "true",
-            "execute.pluginsDir", PluginJar.write(dir, "Probe", PLUGIN).toString(),
-            "execute.isolatedTasks", "1",
-            "execute.isolationRequired", "true");
+            "cluster.coordinators",
+            announced.getJsonObject("listen").getString("grpc"),
+            "http.insecure",
+            "true",
+            "execute.pluginsDir",
+            PluginJar.write(dir, "Probe", PLUGIN).toString(),
+            "execute.commandsDir",
+            dir.resolve("commands").toString(),
+            "execute.isolatedCommands",
+            "requested",
+            "execute.isolatedTasks",
+            "1",
+            "execute.isolationRequired",
+            "true");
     worker =
         WorkerNode.start(
             ConfigLoader.load(null, Map.of(), settings), List.of(new Embedded("app.task")));
@@ -141,6 +161,18 @@ final class IsolatedTasksTest {
               + " limits.memory of the task",
           output.getString("greedy"));
     }
+  }
+
+  @Test
+  void shouldHideTheFilesOfTheWorkerFromAScriptWithTheOptions() throws Exception {
+    // when
+    JsonObject result = node.result("{\"script\":true}");
+
+    // then
+    assertEquals(
+        JsonObject.of("free", "key", "first", "hidden", "second", "hidden"),
+        result.getJsonObject("output"),
+        result::encode);
   }
 
   @Test

@@ -85,6 +85,7 @@ public record IsolationSupport(TaskTypes types, String file) {
         file,
         span,
         "",
-        "run this type as a plugin, or write isolation: \"jvm\" at the task");
+        "run this type as a plugin, or write isolation: \"jvm\" at the task. For a command, set"
+            + " execute.isolatedCommands on its workers");
   }
 }

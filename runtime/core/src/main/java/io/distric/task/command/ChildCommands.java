@@ -7,7 +7,9 @@ import io.distric.task.api.TaskLog;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Runs commands as children of this process. Thread-safe. */
 final class ChildCommands implements CommandRunner {
@@ -20,8 +22,21 @@ final class ChildCommands implements CommandRunner {
 
   private final Supervisor supervisor;
 
+  /** Null for commands that are not isolated. */
+  private final @Nullable CommandSandbox sandbox;
+
   ChildCommands(Supervisor supervisor) {
+    this(supervisor, null);
+  }
+
+  private ChildCommands(Supervisor supervisor, @Nullable CommandSandbox sandbox) {
     this.supervisor = supervisor;
+    this.sandbox = sandbox;
+  }
+
+  /** Returns a runner whose commands are isolated. */
+  ChildCommands in(CommandSandbox limited) {
+    return new ChildCommands(supervisor, limited);
   }
 
   @Override
@@ -34,12 +49,14 @@ final class ChildCommands implements CommandRunner {
     byte[] input = PlainJson.write(context.input());
     Supervisor.Started command;
     try {
-      command = supervisor.start(file, CommandVariables.of(context, CommandVariables.ENCODING));
+      List<String> launcher = sandbox == null ? List.of() : sandbox.launcher(file);
+      command =
+          supervisor.start(launcher, file, CommandVariables.of(context, CommandVariables.ENCODING));
     } catch (IOException e) {
       throw NoExitException.notStarted(file, ": " + e.getMessage());
     }
     try {
-      return await(command, input, streams, context.log());
+      return await(file, command, input, streams, context);
     } catch (IOException e) {
       throw new NoExitException(
           TaskError.EFFECT_UNKNOWN.code(),
@@ -48,12 +65,30 @@ final class ChildCommands implements CommandRunner {
     }
   }
 
-  private int await(Supervisor.Started command, byte[] input, CommandStreams streams, TaskLog log)
-      throws InterruptedException, IOException {
+  private int await(
+      Path file,
+      Supervisor.Started command,
+      byte[] input,
+      CommandStreams streams,
+      TaskContext context)
+      throws InterruptedException, IOException, NoExitException {
+    TaskLog log = context.log();
     String reason = "the attempt was interrupted";
     try {
-      streams.open(command.process(), input);
-      command.process().waitFor();
+      if (sandbox == null) {
+        streams.open(command.process(), input);
+        command.process().waitFor();
+      } else {
+        sandbox.awaitLimits(file, command.process());
+        ProcessFamily family = supervisor.family(command);
+        long allowed = sandbox.cpuMillis(context.deadline());
+        long ofLauncher = family.cpuMillisOfRoots();
+        streams.open(command.process(), input);
+        if (!CommandSandbox.awaitExit(command.process(), family, ofLauncher + allowed)) {
+          reason = "the command has used up its processor time";
+          throw CommandSandbox.overused(file, allowed);
+        }
+      }
       var _ = streams.awaitEnd(LATE_OUTPUT);
       reason = "the command has ended before its children";
     } finally {

@@ -15,6 +15,7 @@ interface CommandRunner {
   /** An attempt has failed without an exit code. */
   final class NoExitException extends Exception {
     private static final long serialVersionUID = 1;
+    private static final String NOT_ISOLATED = "isolation_unavailable";
 
     private final String code;
 
@@ -28,9 +29,17 @@ interface CommandRunner {
       return new NoExitException("command_unavailable", file + " was not started" + reason);
     }
 
+    static NoExitException notIsolated(Path file) {
+      return new NoExitException(
+          NOT_ISOLATED,
+          file
+              + " was not started, because this system cannot hide the files of the worker from it;"
+              + " use Linux 5.13 or later with Landlock, or turn off execute.isolationRequired");
+    }
+
     TaskOutcome outcome() {
-      return new TaskOutcome.Failed(
-          code, String.valueOf(getMessage()), TaskError.isRetryable(code));
+      boolean retryable = !code.equals(NOT_ISOLATED) && TaskError.isRetryable(code);
+      return new TaskOutcome.Failed(code, String.valueOf(getMessage()), retryable);
     }
   }
 }

@@ -2,6 +2,8 @@ package io.distric.task.command;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.distric.config.ExecuteConfig;
+import io.distric.dsl.ast.Isolation;
 import io.distric.dsl.ast.TaskError;
 import io.distric.dsl.value.Json;
 import io.distric.dsl.value.MalformedJson;
@@ -46,6 +48,14 @@ public final class CommandTask implements TaskPlugin {
     this.type = type;
     this.file = file;
     this.runner = runner;
+  }
+
+  /** Returns the same command in a sandbox. A command that {@link #isDetached} has none. */
+  public CommandTask isolated(Isolation limits, ExecuteConfig config) {
+    if (!(runner instanceof ChildCommands children)) {
+      throw new IllegalStateException("the root command " + type + " cannot be isolated");
+    }
+    return new CommandTask(type, file, children.in(new CommandSandbox(limits, config)));
   }
 
   /** Returns whether the attempts outlive this process. */

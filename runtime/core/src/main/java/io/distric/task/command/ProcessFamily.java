@@ -98,6 +98,17 @@ final class ProcessFamily {
     }
   }
 
+  /** Returns the processor time of all members, and of the children for which they have waited. */
+  long cpuMillis() throws IOException {
+    // Parents come first, so a child that ends meanwhile is not counted twice.
+    return members().stream().mapToLong(table::cpuMillis).sum();
+  }
+
+  /** Does the same for the first processes only, without a search. */
+  long cpuMillisOfRoots() {
+    return roots.stream().mapToLong(root -> table.cpuMillis(root.pid)).sum();
+  }
+
   private static void note(long graces, List<Long> left, Consumer<String> notes) {
     if (graces == 1) {
       notes.accept(

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.IntStream;
 
 /** A source for the processes of this machine. It also works on an interrupted thread. */
 enum ProcessTable {
@@ -44,6 +45,14 @@ enum ProcessTable {
     @Override
     long startOf(long pid) {
       return row(Long.toString(pid)).map(Row::start).orElse(0L);
+    }
+
+    @Override
+    long cpuMillis(long pid) {
+      return stat(Long.toString(pid))
+          .map(words -> IntStream.range(0, TIMES).mapToLong(i -> number(words, TIME + i)).sum())
+          .map(ticks -> ticks * MILLIS_PER_TICK)
+          .orElse(0L);
     }
 
     @Override
@@ -82,6 +91,11 @@ enum ProcessTable {
     }
 
     @Override
+    long cpuMillis(long pid) {
+      return 0;
+    }
+
+    @Override
     String variables(long pid) {
       return "";
     }
@@ -94,8 +108,14 @@ enum ProcessTable {
   private static final int STATE = 0;
   private static final int PARENT = 1;
   private static final int SESSION = 3;
+  private static final int TIME = 11;
   private static final int THREADS = 17;
   private static final int START = 19;
+
+  /** The times in user and kernel mode, for the process and for its children. */
+  private static final int TIMES = 4;
+
+  private static final long MILLIS_PER_TICK = 10;
 
   /**
    * A process that has not ended.
@@ -113,13 +133,20 @@ enum ProcessTable {
   /** Returns {@link Row#start} of a process. */
   abstract long startOf(long pid);
 
+  /** Returns the processor time of a process and its ended children; 0 if it is unknown. */
+  abstract long cpuMillis(long pid);
+
   /** Returns the environment with which a process has started; empty if it is unknown. */
   abstract String variables(long pid);
 
-  private static Optional<Row> row(String pid) {
+  private static Optional<String[]> stat(String pid) {
     return read(pid + "/stat")
         .map(line -> line.substring(line.lastIndexOf(')') + 1).strip().split(" ", -1))
-        .filter(words -> words.length > START)
+        .filter(words -> words.length > START);
+  }
+
+  private static Optional<Row> row(String pid) {
+    return stat(pid)
         // The first thread can end before the others.
         .filter(words -> !"ZX".contains(words[STATE]) || number(words, THREADS) > 1)
         .map(

@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
 final class Supervisor implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(Supervisor.class);
-  private static final String SHELL = "/bin/sh";
+  static final String SHELL = "/bin/sh";
 
   /** Waits for an empty line, so that no command runs before the watchdog knows it. */
   private static final String GATE = "read -r go && exec \"$0\"";
@@ -98,10 +98,16 @@ final class Supervisor implements AutoCloseable {
         .findFirst();
   }
 
-  /** Starts a command in its folder. Call {@link #end} afterwards. */
-  Started start(Path file, Map<String, String> variables) throws IOException {
+  /**
+   * Starts a command in its folder. Call {@link #end} afterwards.
+   *
+   * @param launcher a program that replaces itself by its further arguments; can be empty
+   */
+  Started start(List<String> launcher, Path file, Map<String, String> variables)
+      throws IOException {
     String mark = UUID.randomUUID().toString();
-    ProcessBuilder builder = shell(GATE, file.toString()).directory(file.toFile().getParentFile());
+    ProcessBuilder builder =
+        shell(launcher, GATE, file.toString()).directory(file.toFile().getParentFile());
     builder.environment().putAll(variables);
     builder.environment().put(ProcessFamily.MARK, mark);
     Process process = builder.start();
@@ -115,10 +121,14 @@ final class Supervisor implements AutoCloseable {
     return new Started(process, root);
   }
 
+  ProcessFamily family(Started command) {
+    return new ProcessFamily(table, List.of(command.root));
+  }
+
   /** Ends all processes of a command, see {@link ProcessFamily#end}. */
   void end(Started command, String reason, Consumer<String> notes) throws IOException {
     try {
-      new ProcessFamily(table, List.of(command.root)).end(reason, notes);
+      family(command).end(reason, notes);
     } finally {
       // The command is left over if the search has failed.
       if (command.process.isAlive()) {
@@ -131,8 +141,9 @@ final class Supervisor implements AutoCloseable {
     }
   }
 
-  private ProcessBuilder shell(String script, String name) {
+  private ProcessBuilder shell(List<String> launcher, String script, String name) {
     List<String> words = new ArrayList<>(newSession);
+    words.addAll(launcher);
     words.addAll(List.of(SHELL, "-c", script, name));
     ProcessBuilder builder = new ProcessBuilder(words);
     builder.environment().clear();
@@ -173,7 +184,7 @@ final class Supervisor implements AutoCloseable {
   }
 
   private Process startWatchdog() throws IOException {
-    ProcessBuilder builder = shell(WATCHDOG, "watchdog").directory(new File("/"));
+    ProcessBuilder builder = shell(List.of(), WATCHDOG, "watchdog").directory(new File("/"));
     Map<String, String> variables = builder.environment();
     variables.put("JVM", Path.of(System.getProperty("java.home"), "bin", "java").toString());
     variables.put("MAIN", Orphans.class.getName());

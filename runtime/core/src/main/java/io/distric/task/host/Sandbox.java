@@ -2,6 +2,7 @@ package io.distric.task.host;
 
 import static java.lang.foreign.ValueLayout.JAVA_LONG;
 
+import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.util.Arrays;
@@ -19,18 +20,36 @@ public final class Sandbox {
   /** Follows a folder whose entries can be listed, but not read. */
   public static final String NAMES_ONLY = "/.";
 
+  /** System property: if {@code true}, the program ends where it cannot protect files. */
+  public static final String FILES_REQUIRED = "distric.filesRequired";
+
+  /** Exit code after {@link #FILES_REQUIRED} could not be met. */
+  public static final int UNPROTECTED = 3;
+
+  /**
+   * System property: if {@code true}, this program installs the {@link SystemCallFilter}. {@link
+   * TaskHost} installs a stricter one itself.
+   */
+  public static final String FILTERED = "distric.filtered";
+
   private static final int OPEN_FILES_MAX = 256;
 
   private Sandbox() {}
 
   /** Runs the program. */
-  public static void main(String[] arguments) {
+  public static void main(String[] arguments) throws IOException {
     List<String> all = Arrays.asList(arguments);
     int end = all.indexOf(COMMAND);
     if (!FileAccess.restrict(all.subList(1, end))) {
       System.err.println(
           "This system does not support Landlock (Linux 5.13 or later), so that tasks can read the"
               + " files of the node");
+      if (Boolean.getBoolean(FILES_REQUIRED)) {
+        System.exit(UNPROTECTED);
+      }
+    }
+    if (Boolean.getBoolean(FILTERED)) {
+      SystemCallFilter.install(SystemCallFilter.Replacing.ALLOWED);
     }
     ResourceLimit.CORE.lower(0);
     ResourceLimit.FILE_SIZE.lower(0);

@@ -27,16 +27,30 @@ public final class SystemCallFilter {
    * The numbers of the system calls of a processor.
    *
    * @param id the value of {@code AUDIT_ARCH_…}
-   * @param programs the calls that only start processes or programs
+   * @param forks the calls that only start processes
+   * @param execs the calls that replace the program of a process
    */
   private record Processor(
-      int id, int seccomp, int socket, int socketPair, int cloneCall, List<Integer> programs) {}
+      int id,
+      int seccomp,
+      int socket,
+      int socketPair,
+      int cloneCall,
+      List<Integer> forks,
+      List<Integer> execs) {}
+
+  /** Whether a process that may start no others can still replace its own program. */
+  enum Replacing {
+    /** A script needs this to start its interpreter. */
+    ALLOWED,
+    DENIED
+  }
 
   // fork, vfork, execve and execveat. Arm has no fork and vfork.
   private static final Processor X86 =
-      new Processor(0xC000003E, 317, 41, 53, 56, List.of(57, 58, 59, 322));
+      new Processor(0xC000003E, 317, 41, 53, 56, List.of(57, 58), List.of(59, 322));
   private static final Processor ARM =
-      new Processor(0xC00000B7, 277, 198, 199, 220, List.of(221, 281));
+      new Processor(0xC00000B7, 277, 198, 199, 220, List.of(), List.of(221, 281));
 
   // These calls have the same number on all processors.
   private static final int IO_URING_SETUP = 425;
@@ -98,20 +112,21 @@ public final class SystemCallFilter {
    *
    * @throws IOException if the system refuses
    */
-  static void install() throws IOException {
+  static void install(Replacing replacing) throws IOException {
     boolean network = Boolean.getBoolean(DENY_NETWORK);
     boolean processes = Boolean.getBoolean(DENY_PROCESSES);
     if (!network && !processes) {
       return;
     }
     Processor processor = processor();
-    if (processor == null || !of(processor, network, processes).load(processor)) {
+    if (processor == null || !of(processor, network, processes, replacing).load(processor)) {
       throw new IOException(
           "the system refuses the seccomp filter for the limits 'network' and 'processes'");
     }
   }
 
-  private static SystemCallFilter of(Processor processor, boolean network, boolean processes) {
+  private static SystemCallFilter of(
+      Processor processor, boolean network, boolean processes, Replacing replacing) {
     SystemCallFilter filter = new SystemCallFilter();
     // The calls of other processors have other numbers.
     filter.add(LOAD, PROCESSOR);
@@ -128,7 +143,10 @@ public final class SystemCallFilter {
       filter.allowOnly(processor.socketPair(), SECOND_ARGUMENT, SOCKET_TYPE, STREAM_SOCKET);
     }
     if (processes) {
-      processor.programs().forEach(call -> filter.answer(call, DENY));
+      processor.forks().forEach(call -> filter.answer(call, DENY));
+      if (replacing == Replacing.DENIED) {
+        processor.execs().forEach(call -> filter.answer(call, DENY));
+      }
       // A filter cannot read the flags of clone3. Without it, the C library uses clone.
       filter.answer(CLONE3, UNKNOWN_CALL);
       filter.allowOnly(processor.cloneCall(), FIRST_ARGUMENT, CLONE_THREAD, CLONE_THREAD);

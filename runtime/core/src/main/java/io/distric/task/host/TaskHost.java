@@ -102,7 +102,7 @@ public final class TaskHost {
 
   private HostedTasks load(HostedTasks.Loader loader) throws IOException {
     try {
-      SystemCallFilter.install();
+      SystemCallFilter.install(SystemCallFilter.Replacing.DENIED);
       HostedTasks loaded = loader.load();
       String types = String.join("\n", loaded.types());
       tasks = loaded;

@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -81,13 +82,27 @@ public final class TaskIsolation {
               ? "use a worker on Linux"
               : "put the plugin into a jar in execute.pluginsDir");
     }
+    return restrict(task::with, wanted);
+  }
+
+  /** Returns whether this system can isolate tasks at all. */
+  public boolean isSupported() {
+    return support != Support.NONE;
+  }
+
+  /**
+   * Returns a task with the wanted limits, as far as this system has them.
+   *
+   * @param isolated creates the task with limits
+   */
+  public TaskPlugin restrict(Function<Isolation, TaskPlugin> isolated, Isolation wanted) {
     if (support != Support.FILTERS && (wanted.denyNetwork() || wanted.denyProcesses())) {
       return fallBack(
-          task.with(new Isolation(wanted.memoryBytes(), wanted.cpuMillis(), false, false)),
+          isolated.apply(new Isolation(wanted.memoryBytes(), wanted.cpuMillis(), false, false)),
           "deny it the network or other programs",
           "use a worker on Linux with seccomp, on x86-64 or ARM64");
     }
-    return task.with(wanted);
+    return isolated.apply(wanted);
   }
 
   /**
@@ -107,6 +122,16 @@ public final class TaskIsolation {
           required);
     }
     return required ? new Refusal(type, problem) : weaker;
+  }
+
+  /** Reports once that a built-in type has ignored the options. It runs no code of users. */
+  public void noteIgnored(String type) {
+    if (warned.add(type)) {
+      LOG.warn(
+          "The task {} is built in, and ignores the options isolation and limits; write isolation:"
+              + " \"jvm\" at the task",
+          type);
+    }
   }
 
   /** Fails each attempt. */

@@ -4,10 +4,10 @@ import com.fasterxml.jackson.core.JsonFactory;
 import io.distric.dsl.json.JsonIndex;
 import io.distric.security.HostAuthorities;
 import io.distric.task.JarHost;
+import io.distric.task.SandboxJvm;
 import io.distric.task.api.TaskLog;
 import io.distric.task.api.TaskPlugin;
 import io.distric.task.host.Sandbox;
-import io.distric.task.host.SystemCallFilter;
 import io.distric.task.host.TaskCall;
 import io.distric.task.host.TaskHost;
 import io.distric.task.host.TaskReply;
@@ -18,16 +18,12 @@ import java.io.DataOutputStream;
 import java.io.EOFException;
 import java.io.File;
 import java.io.IOException;
-import java.net.URI;
-import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -49,22 +45,6 @@ final class TaskProcess {
 
   /** How often the processor time of an attempt with such a limit is checked. */
   private static final Duration CPU_CHECK = Duration.ofMillis(20);
-
-  /** Options for a quick start, little memory, and crash reports for {@link ProcessLog}. */
-  private static final List<String> JVM =
-      List.of(
-          "-Xms8m",
-          "-Xss512k",
-          "-XX:+UseSerialGC",
-          "-XX:TieredStopAtLevel=1",
-          "-XX:ReservedCodeCacheSize=32m",
-          "-XX:-UsePerfData",
-          "-XX:-UseContainerSupport",
-          "-XX:+UseCompactObjectHeaders",
-          "-XX:+ExitOnOutOfMemoryError",
-          "-XX:-CreateCoredumpOnCrash",
-          "-XX:+DisplayVMOutputToStderr",
-          "--enable-native-access=ALL-UNNAMED");
 
   private final Process process;
   private final ProcessLimits limits;
@@ -102,16 +82,13 @@ final class TaskProcess {
     boolean jar = file.toString().endsWith(".jar");
     List<String> classes =
         jar
-            ? classes(JarHost.class, TaskPlugin.class, JsonFactory.class, JsonIndex.class)
-            : classes(TaskHost.class);
-    Path home = Path.of(System.getProperty("java.home"));
+            ? SandboxJvm.classes(
+                JarHost.class, TaskPlugin.class, JsonFactory.class, JsonIndex.class)
+            : SandboxJvm.classes(TaskHost.class);
     File folder = file.resolveSibling(".").normalize().toFile();
-    List<String> java = new ArrayList<>();
-    java.add(home.resolve("bin/java").toString());
-    java.addAll(JVM);
-    java.add("-Xmx" + limits.heapBytes());
-    java.add("-D" + SystemCallFilter.DENY_NETWORK + '=' + limits.denyNetwork());
-    java.add("-D" + SystemCallFilter.DENY_PROCESSES + '=' + limits.denyProcesses());
+    List<String> java =
+        new ArrayList<>(
+            SandboxJvm.command(limits.heapBytes(), limits.denyNetwork(), limits.denyProcesses()));
     Optional<Path> authorities = HostAuthorities.file().filter(Files::isRegularFile);
     authorities.ifPresent(it -> java.add("-D" + HostAuthorities.PROPERTY + '=' + it));
     java.addAll(List.of("-cp", String.join(File.pathSeparator, classes)));
@@ -119,7 +96,7 @@ final class TaskProcess {
     // The process first runs Sandbox, which sets limits and then replaces itself by the second JVM.
     List<String> command = new ArrayList<>(java);
     command.addAll(List.of(Sandbox.class.getName(), Long.toString(limits.bytesMax())));
-    command.add(home.toString());
+    command.add(SandboxJvm.HOME.toString());
     command.addAll(ReadableFiles.of(file));
     authorities.ifPresent(it -> command.add(it.toString()));
     command.addAll(classes);
@@ -138,21 +115,6 @@ final class TaskProcess {
     TaskProcess started = new TaskProcess(process, limits, errors, outputBytesMax);
     Thread.ofPlatform().daemon().name("replies of " + name).start(started::read);
     return started;
-  }
-
-  /** Returns the jars and folders that contain the given classes. */
-  private static List<String> classes(Class<?>... types) throws IOException {
-    Set<String> files = new LinkedHashSet<>();
-    try {
-      for (Class<?> type : types) {
-        URI file = type.getProtectionDomain().getCodeSource().getLocation().toURI();
-        files.add(Path.of(file).toString());
-      }
-    } catch (URISyntaxException | RuntimeException e) {
-      throw new IOException(
-          "isolated tasks need the classes of DistriC in jars or folders of the file system", e);
-    }
-    return List.copyOf(files);
   }
 
   private void read() {

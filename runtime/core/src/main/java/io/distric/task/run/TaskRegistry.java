@@ -79,11 +79,19 @@ public final class TaskRegistry {
 
   private final TaskIsolation isolation;
 
+  /** Null for the tasks that coordinators run themselves. */
+  private @Nullable CommandIsolation commands;
+
   /** The tasks that are part of DistriC. They run no code of users, and need no isolation. */
   private final Set<TaskPlugin> builtIn = Collections.newSetFromMap(new IdentityHashMap<>());
 
   private TaskRegistry(boolean isolationRequired) {
     this.isolation = new TaskIsolation(isolationRequired, TaskIsolation.Support.ofThisSystem());
+  }
+
+  private TaskRegistry(ExecuteConfig config) {
+    this(config.isolationRequired());
+    this.commands = new CommandIsolation(config, isolation);
   }
 
   /** Loads the task types of a node, with its secrets and the secret stores of plugins. */
@@ -125,7 +133,7 @@ public final class TaskRegistry {
   }
 
   private static TaskRegistry load(ExecuteConfig config, ProxyConfig proxy, List<TaskPlugin> more) {
-    TaskRegistry registry = new TaskRegistry(config.isolationRequired());
+    TaskRegistry registry = new TaskRegistry(config);
     List<TaskPlugin> builtIn = new ArrayList<>(BuiltInTasks.ALL);
     registry.http =
         new HttpConnections(
@@ -151,7 +159,7 @@ public final class TaskRegistry {
 
   /** Returns the registry of an agent, which has only commands. */
   public static TaskRegistry ofAgent(NodeConfig config, RootCommands root) {
-    TaskRegistry registry = new TaskRegistry(config.execute().isolationRequired());
+    TaskRegistry registry = new TaskRegistry(config.execute());
     registry.root = root;
     registry.secrets = new Secrets(config.secrets(), SecretsConfig.variables(), List.of());
     Map<String, String> reserved = reservedTypes();
@@ -270,20 +278,24 @@ public final class TaskRegistry {
     }
     TaskPlugin plugin = find(assignment.type());
     Isolation wanted = assignment.isolation();
-    if (plugin == null || wanted == null || builtIn.contains(plugin)) {
+    if (commands != null && plugin instanceof CommandTask command) {
+      return commands.apply(command, wanted);
+    }
+    if (plugin == null || wanted == null) {
       return plugin;
     }
-    return plugin instanceof CommandTask
-        ? isolation.fallBack(
-            plugin,
-            "isolate a command",
-            "remove the options isolation and limits, and use ulimit in the script")
-        : isolation.apply(plugin, wanted);
+    if (builtIn.contains(plugin)) {
+      isolation.noteIgnored(plugin.name());
+      return plugin;
+    }
+    return isolation.apply(plugin, wanted);
   }
 
   /** Returns how many isolated tasks of a type can run at once; 0 if it cannot be isolated. */
   public int isolatedMax(String type) {
-    return command(type) != null ? 0 : isolation.runningMax(type);
+    return commands != null && find(type) instanceof CommandTask command
+        ? commands.isolatedMax(command)
+        : isolation.runningMax(type);
   }
 
   /** Returns the kind of thread on which a task type runs. */
@@ -304,6 +316,7 @@ public final class TaskRegistry {
       case null ->
           commandFolders.isEmpty() ? Integer.MAX_VALUE : 0; // its file can have been removed
       case IsolatedTask isolated -> isolated.runningMax();
+      case CommandTask command when commands != null -> commands.runningMax(command);
       case TaskPlugin _ -> Integer.MAX_VALUE;
     };
   }

@@ -58,7 +58,7 @@ final class SupervisorTest {
     try (Supervisor supervisor = Supervisor.find(Map.of()).orElseThrow()) {
       // given
       Supervisor.Started command =
-          supervisor.start(Scripts.write(dir, "a", "#!/bin/sh\ntouch run"), Map.of());
+          supervisor.start(List.of(), Scripts.write(dir, "a", "#!/bin/sh\ntouch run"), Map.of());
 
       // when
       command.process().getOutputStream().close();
@@ -159,7 +159,7 @@ final class SupervisorTest {
   private Supervisor.Started run(Supervisor supervisor, String script)
       throws IOException, InterruptedException {
     Supervisor.Started command =
-        supervisor.start(Scripts.write(dir, "a", "#!/bin/sh\n" + script), Map.of());
+        supervisor.start(List.of(), Scripts.write(dir, "a", "#!/bin/sh\n" + script), Map.of());
     streams.open(command.process(), new byte[0]);
     return command;
   }

@@ -79,6 +79,18 @@ final class HostCommandsTest {
   }
 
   @Test
+  void shouldIsolateJarsAndTheScriptsThatAskForIt() throws Exception {
+    // when
+    init("n1.a.test", "--workers", "w1.a.test");
+
+    // then
+    for (String file : List.of("n1.a.test/distric.yaml", "w1.a.test/worker.yaml")) {
+      assertTrue(config(file).execute().isolatedJars(), file);
+      assertEquals("requested", config(file).execute().isolatedCommands(), file);
+    }
+  }
+
+  @Test
   void shouldNameTheLineOfAWrongHost() throws IOException {
     // given
     init("n1");

@@ -186,7 +186,7 @@ public final class Checklist {
         node + " loads plugins in JAR files into its own process, where they can read its secrets",
         "set execute.isolatedJars");
     hintIf(
-        !config.execute().commandsDir().isEmpty(),
+        !config.execute().commandsDir().isEmpty() && !config.execute().isolatesAllCommands(),
         node + " runs commands as its own user, so that they can read its keys and its data",
         "set execute.commandsDir only on workers");
   }
