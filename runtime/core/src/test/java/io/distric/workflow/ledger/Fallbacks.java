@@ -30,6 +30,9 @@ final class Fallbacks {
   /** The effects before a task that has failed by a refusal behind a doubt. */
   private final Set<Effect> kept = new HashSet<>();
 
+  /** The effects of such tasks themselves. */
+  private final Set<Effect> contested = new HashSet<>();
+
   Fallbacks(Journal journal) {
     this.journal = journal;
   }
@@ -86,6 +89,9 @@ final class Fallbacks {
     if (owner != null) {
       checkBlock(effect.place.beside(owner));
     }
+    if (!isInOnFailure(effect) && effect.basis.stream().anyMatch(contested::contains)) {
+      journal.broke(Rule.WENT_ON_BEHIND_DOUBT, effect);
+    }
     String place = effect.place.text();
     requested.computeIfAbsent(place, _ -> new HashSet<>()).add(effect);
     if (isRefused && !doubted.contains(effect)) {
@@ -96,6 +102,14 @@ final class Fallbacks {
     if (isOpen) {
       doubted.add(effect);
     }
+  }
+
+  private static boolean isInOnFailure(Effect effect) {
+    return effect.place.parts().stream().anyMatch(it -> it.step().inOnFailure);
+  }
+
+  private static boolean isInWhile(Effect effect) {
+    return effect.place.parts().stream().anyMatch(it -> it.step().kind == Step.Kind.BLOCK);
   }
 
   private void checkBlock(String place) {
@@ -119,13 +133,15 @@ final class Fallbacks {
         && task.error().message().contains("'on refusal' has not run")) {
       kept.add(reported);
       kept.addAll(reported.basis);
+      if (!isInOnFailure(reported) && !isInWhile(reported)) {
+        contested.add(reported);
+      }
     }
   }
 
   /** Checks that an effect may be undone. A signal can order this inside a {@code while}. */
   void undone(Effect effect) {
-    if (kept.contains(effect)
-        && effect.place.parts().stream().noneMatch(it -> it.step().kind == Step.Kind.BLOCK)) {
+    if (kept.contains(effect) && !isInWhile(effect)) {
       journal.broke(Rule.UNDONE_BEHIND_DOUBT, effect);
     }
   }
@@ -134,5 +150,6 @@ final class Fallbacks {
   void retried() {
     doubted.clear();
     kept.clear();
+    contested.clear();
   }
 }

@@ -71,6 +71,12 @@ enum Rule {
   BLOCK_BESIDE_EFFECT,
   /** An effect was undone after a refusal behind a doubt, before an operator has acted. */
   UNDONE_BEHIND_DOUBT,
+  /** A step behind a refusal behind a doubt has run, before an operator has acted. */
+  WENT_ON_BEHIND_DOUBT,
+  /** A start with a used key has a wrong receipt, or its other input has not one dead letter. */
+  REQUEST_NOT_KEPT_ONCE,
+  /** A dead letter with {@code input_differs} has run a step, or has accepted a repair. */
+  KEPT_REQUEST_RAN,
   /** The instance does not end although all requests succeed. */
   NO_END,
   INTERNAL_ERROR

@@ -24,15 +24,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Each capital letter is a task. A snapshot is written and read before each command. */
 final class RefusalBlockTest {
 
-  private static final String LOOP = "foreach each: n in [1] { %s }";
-  private static final String CHILD = "workflow c: c {} } } workflow c { steps { %s";
+  static final String LOOP = "foreach each: n in [1] { %s }";
 
-  private static final String GOING =
+  static final String GOING =
       "foreach each: n in [1, 2] with { keep_going: 5 } { if n == 1 { %s } }";
-
-  /** The first attempt of {@code P} is in doubt, and the second one is refused. */
-  private static final String TWICE =
-      "P with { retry: { attempts: 2, backoff: 0s, on: ['timeout'] } }";
 
   @ParameterizedTest
   @ValueSource(strings = {"http_402", "http_404", "declined", "request_refused", "sql_23505"})
@@ -139,85 +134,6 @@ final class RefusalBlockTest {
     assertEquals(List.of("P", "A", "B", "B", "C"), rig.world.requests);
   }
 
-  @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "%s",
-        LOOP,
-        GOING,
-        CHILD,
-        "parallel { foreach other: m in [1] { D undo { W } wait w: 1h } steps { wait v: 1s %s } }",
-        "%s } on failure { compensate"
-      })
-  void shouldUndoNothingAfterARefusalBehindADoubt(String around) {
-    // given
-    String steps = around.formatted(TWICE + " undo { V } on refusal { B continue }");
-
-    // when
-    MoveRig rig = answering("A undo { U } " + steps, "timeout", "declined");
-    rig.world.advance(1000);
-    rig.world.advance(MoveRig.HOUR);
-
-    // then
-    assertEquals("failed declined", rig.world.status());
-    assertTrue(rig.world.error().contains("'on refusal' has not run"), rig.world.error());
-    assertEquals("APP", String.join("", rig.world.requests).replace("D", ""));
-  }
-
-  @ParameterizedTest
-  @ValueSource(strings = {"%s", LOOP, CHILD})
-  void shouldRunTheBlockIfTheRetryOfAnOperatorIsRefused(String around) {
-    // given
-    String steps = around.formatted(TWICE + " undo { V } on refusal { B fail no: 'no' }");
-    MoveRig rig =
-        answering(
-            "A undo { U } " + steps.replace("B", "B undo { W }"),
-            "timeout",
-            "declined",
-            "declined");
-    String key = rig.world.keys.get("P");
-
-    // when
-    String preview = rig.preview(new Retry.Continue());
-    rig.world.retry(null);
-
-    // then
-    assertTrue(preview.contains("P an earlier attempt may have had its effect; if"), preview);
-    assertEquals(key, rig.world.keys.get("P"));
-    assertEquals("compensated no", rig.world.status());
-    assertEquals("APPPBWU", String.join("", rig.world.requests));
-  }
-
-  @Test
-  void shouldKeepADoubtAcrossAnAnswerThatIsNoRefusal() {
-    // given
-    String task = "P with { retry: { attempts: 3, backoff: 0s, on: ['timeout', 'http_407'] } }";
-
-    // when
-    MoveRig rig =
-        answering(
-            "A undo { U } " + task + " on refusal { B continue }",
-            "timeout",
-            "http_407",
-            "declined");
-
-    // then
-    assertEquals("failed declined", rig.world.status());
-    assertEquals("APPP", String.join("", rig.world.requests));
-  }
-
-  @Test
-  void shouldNameAnOlderDoubtIfAMoveAddsTheBlock() {
-    // given
-    MoveRig rig = answering(TWICE, "timeout", "declined", "declined");
-
-    // when
-    String preview = rig.moveAndRetry(tasks(TWICE + " on refusal { B continue }"));
-
-    // then
-    assertTrue(preview.contains("refusal P an earlier attempt may have had its effect"), preview);
-  }
-
   @Test
   void shouldNotAdviseToRepeatTheCompletedElementsOfALoopThatKeepsGoing() {
     // given
@@ -229,77 +145,6 @@ final class RefusalBlockTest {
     // then
     assertTrue(preview.contains("would also repeat the completed elements"), preview);
     assertFalse(preview.contains("use --from"), preview);
-  }
-
-  @Test
-  void shouldUndoAContestedEffectOnTheOrderOfAnOperator() {
-    // given
-    MoveRig rig =
-        answering(
-            "A undo { U } " + TWICE + " undo { V } on refusal { continue }", "timeout", "declined");
-
-    // when
-    rig.apply(
-        new Command.RetryInstance(rig.world.instance(), rig.sender, new Retry.UndoOnly(false)));
-    rig.world.advance(MoveRig.HOUR);
-
-    // then
-    assertEquals("APPVU", String.join("", rig.world.requests));
-  }
-
-  @Test
-  void shouldNotRunTheBlockIfAnOperatorSuppliesTheResult() {
-    // given
-    MoveRig rig = answering(TWICE + " on refusal { B continue } C", "timeout", "declined");
-
-    // when
-    rig.complete("P", "{}");
-
-    // then
-    assertEquals("PPC", String.join("", rig.world.requests));
-  }
-
-  @ParameterizedTest
-  @ValueSource(strings = {"timeout declined timeout declined", "http_504 http_504"})
-  void shouldKeepTheDoubtOfAnElementIfAnOperatorCompletesAnother(String codes) {
-    for (String last : List.of("complete", "retry")) {
-      // given
-      String loop = "foreach each: n in [1, 2] with { keep_going: 5 } { ";
-      MoveRig rig = answering(loop + TWICE + " on refusal { B continue } }", codes.split(" "));
-      rig.world.failing.put("P", "declined");
-
-      // when
-      String preview = rig.preview(new Retry.Repair("each[0].P", "{}"));
-      rig.complete("each[0].P", "{}");
-
-      // then
-      assertFalse(preview.contains("refusal each"), preview);
-      assertFalse(rig.world.requests.contains("B"));
-      assertTrue(rig.world.error().contains("'on refusal' has not run"), rig.world.error());
-
-      // when
-      if (last.equals("retry")) {
-        rig.world.retry(null);
-      } else {
-        rig.complete("each[1].P", "{}");
-      }
-
-      // then
-      assertEquals("completed", rig.world.status());
-      assertEquals(last.equals("retry"), rig.world.requests.contains("B"));
-    }
-  }
-
-  @Test
-  void shouldIgnoreADoubtAboutATaskThatOnlyReads() {
-    // given
-    String lookup = TWICE.replace("with {", "with { read_only: true,");
-
-    // when
-    MoveRig rig = answering(lookup + " on refusal { B continue }", "timeout", "unknown_person");
-
-    // then
-    assertEquals("PPB", String.join("", rig.world.requests));
   }
 
   @Test
@@ -399,11 +244,11 @@ final class RefusalBlockTest {
   }
 
   /** Starts an instance in which the attempts of {@code P} fail with these codes in turn. */
-  private static MoveRig answering(String steps, String... codes) {
+  static MoveRig answering(String steps, String... codes) {
     return MoveRig.answering(tasks(steps), "P", List.of(codes));
   }
 
-  private static String tasks(String steps) {
+  static String tasks(String steps) {
     return ordered(steps.replaceAll("\\b[A-Z]\\b(?!\\.)", "task $0: x.y").replace('\'', '"'));
   }
 }

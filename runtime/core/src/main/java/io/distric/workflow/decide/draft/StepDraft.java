@@ -152,6 +152,13 @@ public final class StepDraft {
     set(state().refused());
   }
 
+  /** Says whether a task inside a failed loop or child was refused behind a doubt. */
+  public void markContested(boolean is) {
+    if (is != state().isContested()) {
+      set(state().contested(is));
+    }
+  }
+
   /** Plans the next attempt after one that has failed. */
   public void retryAt(long time, Event.Failure cause) {
     // A task that has waited in vain has had no attempt that could be listed.

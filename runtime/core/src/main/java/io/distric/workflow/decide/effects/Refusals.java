@@ -109,6 +109,18 @@ public final class Refusals {
     return cause;
   }
 
+  /** Keeps an {@code optional} loop or child that has failed from hiding a contested effect. */
+  public static void noteFailure(InstanceDraft instance, PlanNode node) {
+    if (node.work() instanceof PlanNode.RunNested && instance.effects() != null) {
+      instance
+          .step(node)
+          .markContested(
+              instance.record().ended().list().stream()
+                  .filter(run -> run.place().step().equals(node.id()) && !run.place().onFailure())
+                  .anyMatch(run -> contestedIn(run.record()) != null));
+    }
+  }
+
   private static Effect last(InstanceDraft instance, PlanNode node) {
     return Objects.requireNonNull(instance.record().last(node.id()));
   }

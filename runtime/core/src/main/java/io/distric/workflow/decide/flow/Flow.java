@@ -11,6 +11,7 @@ import io.distric.workflow.decide.draft.Failures;
 import io.distric.workflow.decide.draft.FollowUp;
 import io.distric.workflow.decide.draft.InstanceDraft;
 import io.distric.workflow.decide.draft.NoRoomException;
+import io.distric.workflow.decide.effects.Refusals;
 import io.distric.workflow.decide.effects.Successors;
 import io.distric.workflow.decide.values.ConditionChecks;
 import io.distric.workflow.decide.values.InputChecks;
@@ -120,6 +121,7 @@ public final class Flow {
 
   private static void continueAfterFailure(
       InstanceDraft instance, int ordinal, Event.Failure cause) {
+    Refusals.noteFailure(instance, instance.node(ordinal));
     if (instance.phase() == Phase.MAIN && !isOptional(instance, ordinal)) {
       Endings.fail(instance, ordinal, cause);
     } else if (instance.phase() == Phase.COMPENSATION) {

@@ -22,7 +22,8 @@ import org.jspecify.annotations.Nullable;
  * @param order position among the ended tasks of its instance, from 1; 0: not ended
  * @param branch for a completed switch, the index of the chosen branch; for a task without a
  *     result, twice its {@link #connection}, plus {@link #MAY_HAVE_TAKEN_EFFECT} or 0, plus {@link
- *     #REFUSED} or 0; for an open wait, twice its {@link #opening}
+ *     #REFUSED} or 0; for an open wait, twice its {@link #opening}; for a failed loop or child,
+ *     {@link #CONTESTED} or 0
  * @param mark depends on the stage. Ready: position in the queue. Waiting: time of the next
  *     attempt. Running: time at which the attempt times out. Paused: end of the wait. Nested: start
  *     of the next round. Reset: earliest start. Ended: planned time of an attempt that did not
@@ -58,6 +59,9 @@ public record TaskState(
    * Part of {@code branch}: the task has failed by a refusal that its {@code on refusal} handles.
    */
   private static final int REFUSED = 1 << 24;
+
+  /** Value of {@code branch}: a task inside the step was refused behind a doubt. */
+  private static final int CONTESTED = 1 << 25;
 
   /** Estimated memory of a task without its result, in bytes. */
   private static final long OVERHEAD = 80;
@@ -173,7 +177,16 @@ public record TaskState(
 
   /** Returns whether the workflow goes on although the step has failed. */
   public boolean isTolerated(PlanNode node) {
-    return isRefused() || node.tolerates(error);
+    return isRefused() || (node.tolerates(error) && !isContested());
+  }
+
+  /** Returns whether a loop or child has failed in a way that {@code optional} does not cover. */
+  public boolean isContested() {
+    return stage == Stage.FAILED && runs != null && branch == CONTESTED;
+  }
+
+  public TaskState contested(boolean is) {
+    return copy(attempt, order, is ? CONTESTED : 0, runs);
   }
 
   /** Returns whether a refusal has sent the instance into the {@code on refusal} of this task. */
