@@ -26,6 +26,9 @@ final class Catalog implements Plot {
    */
   final @Nullable RecordLimits limits;
 
+  /** Whether the outermost workflow has a key with {@code other_input: "fail"}. */
+  boolean failsOtherInput;
+
   /** Number of the rounds of a loop that no lookup ends. */
   private final int rounds;
 
@@ -95,7 +98,10 @@ final class Catalog implements Plot {
   @Override
   public String text(int version) {
     int fee = repairs.contains(Repairing.MOVE_TO_OTHER_CONSTANT) ? 100 * version : 100;
-    return CatalogText.of(steps.values(), version, fee, rounds);
+    String text = CatalogText.of(steps.values(), version, fee, rounds);
+    String head = "workflow " + MAIN + " {\n";
+    String key = "  key input.id with { once: 30d, other_input: \"fail\" }\n";
+    return failsOtherInput ? text.replace(head, head + key) : text;
   }
 
   /** Returns the definitions of a version, that of the outermost workflow first. */

@@ -40,6 +40,11 @@ final class LedgerSimulationTest {
   }
 
   @Test
+  void shouldKeepEachRequestWithAnotherInput() {
+    Stories.ofOtherInputs(EngineFeature.LEVEL_MAX).expectNoFault(first, Cases.of(400, 5000));
+  }
+
+  @Test
   void shouldNotLetAMoveAddAnUndoBeforeAPointOfNoReturn() {
     Stories.ofSteps(EngineFeature.LEVEL_MAX).expectNoFault(1_001_010, 1);
   }

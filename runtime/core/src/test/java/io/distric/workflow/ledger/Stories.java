@@ -60,6 +60,18 @@ final class Stories {
     return new Stories(level, level, random -> ordered(random, level).withFallbacks(random));
   }
 
+  /** Returns such stories, also with {@code keep_going}, whose key is used again. */
+  static Stories ofOtherInputs(int level) {
+    return new Stories(
+        level,
+        level,
+        random -> {
+          Catalog catalog = ordered(random, level).withFallbacks(random);
+          catalog.failsOtherInput = true;
+          return random.nextBoolean() ? catalog.keepingGoing(random) : catalog;
+        });
+  }
+
   private static Catalog ordered(SplittableRandom random, int level) {
     Set<Repairing> all = EnumSet.allOf(Repairing.class);
     return (random.nextInt(4) == 0

@@ -100,6 +100,9 @@ final class Story {
       if (i == upgradeAt) {
         raiseLevel(lastLevel);
       }
+      if (catalog.failsOtherInput && random.nextInt(4) == 0) {
+        world.secondStarts.act();
+      }
       if (snapshots && random.nextInt(world.status == Status.FAILED ? 3 : 10) == 0) {
         world.reloadSnapshot();
       } else if (world.status != Status.FAILED) {

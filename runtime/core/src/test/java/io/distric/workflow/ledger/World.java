@@ -19,6 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
@@ -52,6 +53,7 @@ final class World {
   private final Boundaries boundaries;
   private final SplittableRandom random;
   final Fallbacks fallbacks;
+  final SecondStarts secondStarts;
 
   private final Partition partition;
   private final String messageId;
@@ -77,6 +79,7 @@ final class World {
     this.boundaries = new Boundaries(catalog, journal);
     this.fallbacks = new Fallbacks(journal);
     this.provider = new Provider(random, ledger, fallbacks, journal);
+    this.secondStarts = new SecondStarts(this, catalog, random);
     this.partition = partition;
     this.messageId = "m" + random.nextInt(Integer.MAX_VALUE);
   }
@@ -87,18 +90,32 @@ final class World {
    * @param hasId whether its sender has chosen its id
    */
   void start(boolean hasId) {
+    Applied applied = submit(messageId, hasId, SecondStarts.FIRST);
+    instance = EngineRig.instance(applied);
+    read(applied, false);
+  }
+
+  /** Sends another message with the same business key. The caller lets the checks read it. */
+  Applied startAgain(int number, int value) {
+    return submit(messageId + "/" + number, false, value);
+  }
+
+  Optional<InstanceRecord> find(UUID id) {
+    return partition.engine.find(id);
+  }
+
+  private Applied submit(String id, boolean hasId, int value) {
     Map<String, Long> children = new TreeMap<>();
     List<Entry.Definition> definitions = catalog.definitions(1);
     definitions.stream().skip(1).forEach(it -> children.put(it.workflow(), 1L));
     String versions = children.isEmpty() ? null : ChildWorkflows.of(children).toText();
     TaggedFields fields = TaggedFields.NONE.with(TaggedFields.Field.CHILD_WORKFLOWS, versions);
-    fields = fields.with(TaggedFields.Field.START_KEY, hasId ? messageId : null);
-    byte[] input = EngineRig.bytes("{\"at\":\"main\",\"v\":\"7\"}");
+    fields = fields.with(TaggedFields.Field.START_KEY, hasId ? id : null);
+    String key = catalog.failsOtherInput ? ",\"id\":\"" + messageId + "\"" : "";
+    byte[] input = EngineRig.bytes("{\"at\":\"main\",\"v\":\"" + value + "\"" + key + "}");
     Command.Run run = new Command.Run("rule", Catalog.MAIN, 1, input, Options.NONE, fields);
-    Command message = EngineRig.message("client", messageId, List.of(run), List.of());
-    Applied applied = partition.apply(message, definitions, random.nextLong());
-    instance = EngineRig.instance(applied);
-    read(applied, false);
+    Command message = EngineRig.message("client", id, List.of(run), List.of());
+    return partition.apply(message, definitions, random.nextLong());
   }
 
   UUID instance() {
@@ -148,13 +165,13 @@ final class World {
     }
   }
 
-  private void read(Applied applied, boolean cancelsNow) {
-    applied.events().forEach(this::read);
+  void read(Applied applied, boolean cancelsNow) {
+    applied.events().stream().filter(it -> !secondStarts.takes(it)).forEach(this::read);
     for (InstanceRecord record : applied.finished()) {
       InstanceRecord.Parent parent = record.parent();
       if (boundaries.isDetached(record.workflow())) {
         boundaries.ended(record);
-      } else if (parent == null || !parent.part()) {
+      } else if (parent == null ? !secondStarts.isLetter(record.id()) : !parent.part()) {
         endings.ended(record, cancelsNow);
       }
     }
@@ -271,6 +288,7 @@ final class World {
 
   /** Discards the dead letter. Returns whether the engine has no open instance. */
   boolean tidyUp() {
+    secondStarts.discardAll();
     if (status == Status.FAILED) {
       apply("discard", new Command.DiscardDeadLetter(instance()));
     }

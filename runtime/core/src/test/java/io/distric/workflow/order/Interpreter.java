@@ -1,6 +1,7 @@
 package io.distric.workflow.order;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -49,6 +50,23 @@ final class Interpreter {
       }
       putOff.stream().filter(it -> it.time() <= end).forEach(it -> first.add(it.ending()));
     }
+  }
+
+  /**
+   * Returns the receipts of further starts with the key of an instance whose amount is 0. Each has
+   * a status and the number of an instance. These starts change nothing in the first instance.
+   */
+  static List<String> receipts(Collection<Integer> amounts, String otherInput) {
+    List<Integer> instances = new ArrayList<>(List.of(0));
+    List<String> receipts = new ArrayList<>();
+    for (int amount : amounts) {
+      boolean isKept = amount != 0 && otherInput.equals("fail");
+      if (isKept && !instances.contains(amount)) {
+        instances.add(amount);
+      }
+      receipts.add(isKept ? "failed " + instances.indexOf(amount) : "skipped 0");
+    }
+    return receipts;
   }
 
   private long run(List<Program> steps, long start) {

@@ -5,7 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.api.Event;
 import io.distric.api.InstanceRecord;
+import io.distric.api.StartReceipt;
 import io.distric.command.Command;
+import io.distric.dsl.ast.Options;
 import io.distric.protocol.Assignment;
 import io.distric.qa.random.Cases;
 import io.distric.qa.random.Seed;
@@ -13,6 +15,7 @@ import io.distric.workflow.EngineRig;
 import io.distric.workflow.TestWorld;
 import io.distric.workflow.order.Interpreter.Start;
 import io.distric.workflow.outcome.Applied;
+import io.distric.workflow.outcome.Outcome;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -38,7 +41,7 @@ final class InterpreterAgreementTest {
       RandomProgram program = new RandomProgram(random);
       Interpreter expected = new Interpreter(program.steps, program.signals, 0);
       long end = expected.endings.firstKey();
-      String text = program.text() + program.signals;
+      String text = program.text() + program.signals + program.secondStarts;
 
       // when
       Run run = new Run(program);
@@ -56,6 +59,10 @@ final class InterpreterAgreementTest {
       assertEquals(sortedWithout(end, expected.starts), sortedWithout(end, run.starts), text);
       assertTrue(expected.starts.containsAll(run.starts), text);
       assertEquals(cleanUp.endings.firstKey(), run.now(), text);
+      assertEquals(
+          Interpreter.receipts(program.secondStarts.headMap(run.now()).values(), program.otherInput),
+          run.receipts,
+          text);
       tasks += run.starts.size();
     }
     assertTrue(tasks > workflows * 5, tasks + " tasks have run");
@@ -79,6 +86,8 @@ final class InterpreterAgreementTest {
     private final List<Start> starts = new ArrayList<>();
     private final PriorityQueue<Planned> planned =
         new PriorityQueue<>(Comparator.comparingLong(Planned::time));
+    private final List<UUID> instances = new ArrayList<>();
+    private final List<String> receipts = new ArrayList<>();
     private final RandomProgram program;
     private @Nullable InstanceRecord ended;
 
@@ -89,8 +98,12 @@ final class InterpreterAgreementTest {
     }
 
     String play() {
-      Applied started = rig.start("main", "{\"yes\":true,\"no\":false}");
+      Applied started = rig.start("main", input(0));
       UUID id = EngineRig.instance(started);
+      instances.add(id);
+      program.secondStarts.forEach(
+          (time, amount) ->
+              planned.add(new Planned(time, EngineRig.message("at " + time, "main", input(amount), Options.NONE))));
       program.signals.forEach(
           (name, time) ->
               planned.add(
@@ -105,7 +118,11 @@ final class InterpreterAgreementTest {
                 ? new Planned(timer - EngineRig.START, new Command.Advance())
                 : planned.remove();
         rig.now = Math.max(rig.now, EngineRig.START + next.time());
-        observe(rig.apply(next.command()));
+        Applied applied = rig.apply(next.command());
+        if (applied.outcomes().getFirst() instanceof Outcome.Accepted accepted) {
+          accepted.starts().forEach(this::note);
+        }
+        observe(applied);
       }
       return ended.error() == null
           ? "finish "
@@ -113,9 +130,20 @@ final class InterpreterAgreementTest {
           : "fail " + ended.error().code();
     }
 
+    private static String input(int amount) {
+      return "{\"yes\":true,\"no\":false,\"id\":\"a\",\"amount\":" + amount + "}";
+    }
+
+    private void note(StartReceipt receipt) {
+      if (!instances.contains(receipt.instance())) {
+        instances.add(receipt.instance());
+      }
+      receipts.add(receipt.effect().word() + " " + instances.indexOf(receipt.instance()));
+    }
+
     private void observe(Applied applied) {
       applied.assignments().forEach(this::work);
-      applied.finished().stream().filter(it -> it.parent() == null).forEach(it -> ended = it);
+      applied.finished().stream().filter(it -> it.id().equals(instances.getFirst())).forEach(it -> ended = it);
       applied.finished().forEach(it -> it.tasks().forEach(task -> assertWritten(task.step())));
       for (Event event : applied.events()) {
         if (event instanceof Event.TaskChanged task) {

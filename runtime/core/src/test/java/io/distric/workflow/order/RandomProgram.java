@@ -8,6 +8,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
@@ -24,6 +25,12 @@ final class RandomProgram {
   /** When each signal arrives, in milliseconds. None arrives together with a time-out. */
   final Map<String, Long> signals = new TreeMap<>();
 
+  /** The amounts of further starts with the same key, by their times in milliseconds. */
+  final SortedMap<Long, Integer> secondStarts = new TreeMap<>();
+
+  /** The value of {@code other_input}. */
+  final String otherInput;
+
   final List<Program> steps;
   final List<Program> onFailure;
   private final SplittableRandom random;
@@ -34,11 +41,16 @@ final class RandomProgram {
     Set<String> earlier = new LinkedHashSet<>();
     this.steps = IntStream.range(0, 4).mapToObj(_ -> entry(0, earlier)).toList();
     this.onFailure = reliableTasks();
+    this.otherInput = random.nextInt(4) == 0 ? "skip" : "fail";
+    for (int left = random.nextInt(5); left > 0; left--) {
+      secondStarts.put(random.nextInt(80) * 1000L + 999, random.nextInt(3));
+    }
   }
 
   String text() {
-    return "workflow main {\nsteps %s\non failure %s\noutput { by: \"output\" }\n}"
-        .formatted(Program.block(steps), Program.block(onFailure));
+    String key = "key input.id with { once: 1d, other_input: \"%s\" }".formatted(otherInput);
+    return "workflow main {\n%s\nsteps %s\non failure %s\noutput { by: \"output\" }\n}"
+        .formatted(key, Program.block(steps), Program.block(onFailure));
   }
 
   /** Creates a block, and adds those of its steps to {@code earlier} that later ones can read. */
