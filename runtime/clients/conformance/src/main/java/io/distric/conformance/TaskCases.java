@@ -23,6 +23,7 @@ final class TaskCases {
           new Case("trace", "a task gets the trace context", TaskCases::trace),
           new Case("errors", "only a retryable error is repeated", TaskCases::errors),
           new Case("exception", "an exception fails the attempt", TaskCases::exception),
+          new Case("refusal", "only a final error runs on refusal", TaskCases::refusal),
           new Case("bad-input", "input of a wrong type fails finally", TaskCases::badInput),
           new Case("bad-result", "a result that is not JSON fails its task", TaskCases::badResult),
           new Case(
@@ -117,6 +118,18 @@ final class TaskCases {
   private static void exception(Trial trial) {
     Run run = trial.start(Workflow.THROW, Map.of("message", "out of stock"));
     Expect.contains("the message", "out of stock", run.failure("plugin_error", 2));
+  }
+
+  private static void refusal(Trial trial) {
+    Run refused = trial.start(Workflow.REFUSED, Map.of("code", "declined", "retryable", false));
+    Run busy = trial.start(Workflow.REFUSED, Map.of("code", "busy", "retryable", true));
+    Run broken = trial.start(Workflow.NOT_REFUSED, Map.of());
+    refused.failure("declined", 1);
+    busy.failure("busy", 2);
+    broken.failure("plugin_error", 2);
+    Expect.equal("the output", Map.of("why", "declined"), refused.instance().get().output());
+    Expect.equal("the status after a retryable error", Status.FAILED, busy.instance().get().status());
+    Expect.equal("the status after an exception", Status.FAILED, broken.instance().get().status());
   }
 
   private static void badInput(Trial trial) {

@@ -25,6 +25,10 @@ enum Workflow {
   COMPUTE("compute { file: input.file, millis: input.millis }"),
   FAIL(
       "fail { code: input.code, message: input.message, retryable: input.retryable }", Tasks.RETRY),
+  /** Has a block {@code on refusal}, which ends the workflow with the code of the error. */
+  REFUSED("fail { code: input.code, message: \"no\", retryable: input.retryable }", Tasks.RETRY),
+  /** Has the same block. */
+  NOT_REFUSED("throw { message: \"no\" }", Tasks.RETRY),
   THROW("throw { message: input.message }", Tasks.RETRY),
   LARGE("large { length: input.length }"),
   UNUSUAL("unusual { kind: input.kind }", Tasks.RETRY),
@@ -74,6 +78,9 @@ enum Workflow {
       tasks +=
           "undo { %s } on failure { compensate }\n"
               .formatted(step("back", "wait { file: input.file, millis: 0 }", locality));
+    }
+    if (this == REFUSED || this == NOT_REFUSED) {
+      tasks = "steps { %s on refusal { finish no: { why: work.error.code } } }\n".formatted(tasks);
     }
     if (this == CRASH) {
       tasks += step("healthy", Tasks.WAIT, locality);
