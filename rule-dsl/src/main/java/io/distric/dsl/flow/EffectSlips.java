@@ -125,6 +125,7 @@ final class EffectSlips {
                 it ->
                     it.follows(task)
                         && finish.follows(it)
+                        && !finish.isInRefusalOf(it)
                         && Objects.equals(it.parent, task.parent))
             .anyMatch(
                 it ->
@@ -197,8 +198,9 @@ final class EffectSlips {
                     "give '%s' an undo or an idempotency_key".formatted(task.id())));
   }
 
+  /** A refused task counts as not run, because it has no effect. */
   private boolean canBothRun(FlowStep one, FlowStep other) {
-    return !flow.running(one).and(flow.running(other)).isNever();
+    return !other.isInRefusalOf(one) && !flow.running(one).and(flow.running(other)).isNever();
   }
 
   private static boolean canFail(Step step) {

@@ -354,4 +354,18 @@ public final class Flow {
     }
     return result;
   }
+
+  /**
+   * Returns the end of an advice to remove {@code optional} from a task, or an empty text. In a
+   * loop, one failed element would then stop the others.
+   */
+  public static String keepGoingAdvice(Workflow workflow, Step task) {
+    return workflow.allSteps().stream()
+        .filter(it -> it instanceof Step.Foreach && Step.all(List.of(it)).contains(task))
+        .map(Step.Foreach.class::cast)
+        .reduce((_, inner) -> inner)
+        .filter(it -> it.keepGoing().isEmpty() && !it.optional())
+        .map(it -> "; give '%s' keep_going: 20, so that a failure stops no other element".formatted(it.id()))
+        .orElse("");
+  }
 }

@@ -29,6 +29,7 @@ final class Surroundings {
   private final Set<String> children = new HashSet<>();
   private final Set<String> cancelled = new HashSet<>();
   private final Set<String> keyed = new HashSet<>();
+  private final Set<String> once = new HashSet<>();
   private final Map<String, Decision> decisions = new HashMap<>();
 
   /** For each workflow: those that start it, as a child or detached. */
@@ -55,6 +56,7 @@ final class Surroundings {
       if (workflow.key().isPresent() && workflow.keyOptions().equals(Workflow.KeyOptions.NONE)) {
         keyed.add(workflow.id());
       }
+      workflow.keyOptions().once().ifPresent(_ -> once.add(workflow.id()));
       for (Step step : workflow.allSteps()) {
         if (step instanceof Step.Child child) {
           children.add(child.workflow());
@@ -79,6 +81,10 @@ final class Surroundings {
 
   boolean isChild(Workflow workflow) {
     return children.contains(workflow.id());
+  }
+
+  boolean runsOnce(String workflow) {
+    return once.contains(workflow);
   }
 
   boolean isAccountWithKey(String workflow) {

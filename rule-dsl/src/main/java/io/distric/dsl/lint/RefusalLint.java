@@ -37,20 +37,6 @@ record RefusalLint(Workflow workflow, Findings findings) {
         CODE.unlessIntended(
             ("if it is meant for a refusal, remove 'optional' and the tests of the failure, and"
                     + " write task %s: … on refusal { … continue }%s")
-                .formatted(task.id(), forLoop(task))));
-  }
-
-  /** Without {@code optional}, one failed element would stop the others. */
-  private String forLoop(Step task) {
-    return workflow.allSteps().stream()
-        .filter(it -> it instanceof Step.Foreach && Step.all(List.of(it)).contains(task))
-        .map(Step.Foreach.class::cast)
-        .reduce((_, inner) -> inner)
-        .filter(it -> it.keepGoing().isEmpty() && !it.optional())
-        .map(
-            it ->
-                "; give the loop '%s' keep_going: 20, so that another failure stops no other element"
-                    .formatted(it.id()))
-        .orElse("");
+                .formatted(task.id(), Flow.keepGoingAdvice(workflow, task))));
   }
 }

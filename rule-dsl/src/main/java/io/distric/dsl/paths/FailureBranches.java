@@ -23,17 +23,15 @@ import java.util.stream.Stream;
 final class FailureBranches {
 
   private final Facts facts;
-  private final Options defaults;
-
+  private final Workflow workflow;
   private final List<Fault> faults;
 
   /** For each task: the runs that have passed a test of its {@code effect_stands}. */
   private final Map<String, Runs> informed = new HashMap<>();
 
-  FailureBranches(Facts facts, Options defaults, List<Fault> faults) {
+  FailureBranches(Facts facts, Workflow workflow, List<Fault> faults) {
     this.facts = facts;
-    this.defaults = defaults;
-
+    this.workflow = workflow;
     this.faults = faults;
   }
 
@@ -58,7 +56,7 @@ final class FailureBranches {
   }
 
   private void check(Expr.Path path, Ending ending, Runs acting) {
-    if (!(ending.step() instanceof Step.Task task) || !isUnsafe(task, defaults, true)) {
+    if (!(ending.step() instanceof Step.Task task) || !isUnsafe(task, workflow.taskDefaults(), true)) {
       return;
     }
     Runs unsure = acting.and(ending.failed()).and(ending.doubtful());
@@ -69,16 +67,11 @@ final class FailureBranches {
     informed.put(task.id(), facts.choices.all());
     String remedy =
         task.optional()
-            ? "remove 'optional' and this test, and move the steps for a refusal to the task: task"
-                + " %s: … on refusal { … continue }; each other failure then fails the workflow, or"
-                + " only its element in a foreach with keep_going"
+            ? "remove 'optional', and handle a refusal in task %s: … on refusal { … continue }"
             : "first test %s.effect_stands, and leave the case to an operator if it is true";
+    String forLoop = task.optional() ? Flow.keepGoingAdvice(workflow, task) : "";
     faults.add(
-        fault(
-            path,
-            remedy.formatted(task.id())
-                + ". If the task only reads, give it read_only: true; if its effect does not"
-                + " matter, strict_effects: false"));
+        fault(path, remedy.formatted(task.id()) + forLoop + ". A lookup needs only read_only: true"));
   }
 
   /** Checks the optional tasks of the graph form that ask for it with {@code strict_effects}. */

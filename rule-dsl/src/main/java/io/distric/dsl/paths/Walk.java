@@ -51,7 +51,7 @@ final class Walk {
     this.facts = new Facts(workflow);
     this.conditions = new Conditions(facts, workflow.constants());
     this.values = new MissingValues(facts, conditions, faults);
-    this.failures = new FailureBranches(facts, workflow.taskDefaults(), faults);
+    this.failures = new FailureBranches(facts, workflow, faults);
     this.continued = facts.choices.none();
   }
 

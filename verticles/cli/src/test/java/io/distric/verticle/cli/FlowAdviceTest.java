@@ -4,13 +4,18 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.distric.dsl.ast.Test.Check;
+import io.distric.dsl.source.DiagnosticCode;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -19,10 +24,10 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("slow")
 final class FlowAdviceTest {
 
-  private static final String CHECK = "check --pedantic";
-  private static final String EXPLORE = "test --explore --disturbances 1";
+  static final String CHECK = "check --pedantic";
+  static final String EXPLORE = "test --explore --disturbances 1";
 
-  private static final String APPLICATION =
+  static final String APPLICATION =
       """
       message Asked match type == "asked" { id: string }
       rule asked { on Asked  run w { id: id } }
@@ -37,19 +42,25 @@ final class FlowAdviceTest {
       }
       """;
 
-  private static final String KEY = "key input.id with { once: 30d } ";
-  private static final String DEBIT = "task debit: x.act undo { task give_back: x.act } ";
+  static final String KEY = "key input.id with { once: 30d } ";
+  static final String DEBIT = "task debit: x.act undo { task give_back: x.act } ";
   private static final String REFUSAL = "task credit: x.act on refusal { fail no: \"refused\" }";
   private static final String TRY = "task credit: x.act with { optional: true } ";
   private static final String UNSURE =
       "if credit.status == \"failed\" and credit.effect_stands { fail unsure: \"unclear\" } ";
   private static final String FAILED = "if credit.status == \"failed\" ";
-  private static final String WAIT = " wait sent: signal(\"sent\") with { timeout: 1d }";
-  private static final String SENT = "mock sent => {}";
+  static final String WAIT = " wait sent: signal(\"sent\") with { timeout: 1d }";
+  static final String SENT = "mock sent => {}";
 
   /** A closed case has left an effect, or the money has moved on only one side. */
-  private static final String HALF_CLOSED =
+  static final String HALF_CLOSED =
       "called_off .*(debit|credit)|completed (?!.*debit, credit)";
+
+  /** Their advice changes a value, a message, a table or the place of a task, or nothing. */
+  private static final List<String> NOT_ABOUT_FLOW =
+      List.of(
+          "R484", "R493", "R801", "R802", "R808", "R809", "R810", "R816", "R820", "R825", "R826", "R827",
+          "R836", "R837", "R850", "R863", "R870", "R885", "R886", "FOUND invalid", "FOUND race");
 
   private final Console console = new Console();
 
@@ -89,6 +100,12 @@ final class FlowAdviceTest {
             cured,
             HALF_CLOSED),
         new Case(
+            CHECK,
+            "R482.*on refusal.*'each' keep_going: 20",
+            steps(loop.formatted("", TRY + second), ""),
+            steps(loop.formatted("with { keep_going: 20 }", fallback), ""),
+            "completed .*credit, second"),
+        new Case(
             "lint",
             "R882.*on refusal.*'each' keep_going: 20",
             steps(loop.formatted("", TRY + UNSURE + second), ""),
@@ -96,7 +113,7 @@ final class FlowAdviceTest {
             "completed .*credit, second"),
         new Case(
             EXPLORE,
-            "cure: remove 'optional'.*on refusal",
+            "FOUND always .*cure: remove 'optional'.*on refusal",
             steps(
                 TRY + "if credit.effect_stands and input.id == \"b\" { fail b: \"b\" } " + second,
                 once),
@@ -131,7 +148,7 @@ final class FlowAdviceTest {
             "completed (?!.*pay.debit, pay.credit, pay.note)"),
         new Case(
             EXPLORE,
-            "cure: give the task an undo",
+            "FOUND leftover .*cure: give the task an undo",
             steps("task hold: x.act " + DEBIT + WAIT, SENT),
             steps("task hold: x.act " + undo + DEBIT + WAIT, SENT),
             "called_off .*(hold|debit)"));
@@ -175,26 +192,26 @@ final class FlowAdviceTest {
     return Stream.of(
         new Case(
             EXPLORE,
-            "cure: .*once: 30d",
+            "FOUND repeated .*cure: .*once: 30d",
             APPLICATION.formatted("key input.id with { on_running: \"skip\" } " + body, ""),
             safe,
             "repeated_request|" + HALF_CLOSED),
         new Case(
             EXPLORE,
-            "cure: write retry: \\{ attempts: 5 }",
+            "FOUND fragile .*cure: write retry: \\{ attempts: 5 }",
             APPLICATION.formatted(KEY + "defaults { auto_retry: false } " + body, ""),
             APPLICATION.formatted(
                 KEY + "defaults { auto_retry: false, retry: { attempts: 5 } } " + body, ""),
             HALF_CLOSED),
         new Case(
             EXPLORE,
-            "cure: add strict_effects: true",
+            "FOUND leftover .*cure: add strict_effects: true",
             APPLICATION.formatted(KEY + "defaults { strict_effects: false } " + body, ""),
             APPLICATION.formatted(KEY + "defaults { strict_effects: true } " + body, ""),
             HALF_CLOSED),
         new Case(
             EXPLORE,
-            "cure: add on failure \\{ compensate }",
+            "FOUND leftover .*cure: add on failure \\{ compensate }",
             APPLICATION.formatted(graph, ""),
             APPLICATION.formatted(graph + "on failure { compensate }", ""),
             HALF_CLOSED),
@@ -206,8 +223,35 @@ final class FlowAdviceTest {
             "dropped_request|" + HALF_CLOSED));
   }
 
+  static Stream<Case> all() {
+    return Stream.of(ofBranches(), ofPoints(), ofSchedules(), ofOptions(), WarningCures.all())
+        .flatMap(it -> it);
+  }
+
+  @Test
+  void shouldHaveACaseForEachDiagnosticAndCheckOfWorkflows() {
+    // given
+    Stream<String> codes =
+        Stream.of(DiagnosticCode.values())
+            .map(DiagnosticCode::code)
+            .filter(it -> it.matches("R(4[89].|51[67]|52[6-9]|5[3-9].|8..)"));
+    Stream<String> checks = Stream.of(Check.values()).map(it -> "FOUND " + it.word());
+
+    // when
+    List<String> untested =
+        Stream.concat(codes, checks)
+            .filter(name -> all().noneMatch(it -> it.advice.startsWith(name)))
+            .toList();
+
+    // then
+    assertEquals(
+        new TreeSet<>(NOT_ABOUT_FLOW),
+        new TreeSet<>(untested),
+        "add a case, or list the name if its advice changes no step and no start");
+  }
+
   @ParameterizedTest
-  @MethodSource({"ofBranches", "ofPoints", "ofSchedules", "ofOptions"})
+  @MethodSource("all")
   void shouldCompileAndHaveNoHarmfulOutcomeAfterTheAdvice(Case advised) throws IOException {
     // given
     var _ = run(advised.command, advised.before);
@@ -230,7 +274,7 @@ final class FlowAdviceTest {
     }
   }
 
-  private static String steps(String steps, String clauses) {
+  static String steps(String steps, String clauses) {
     return APPLICATION.formatted(KEY + "steps { " + steps + " }", clauses);
   }
 

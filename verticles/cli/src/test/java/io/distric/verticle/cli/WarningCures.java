@@ -1,0 +1,273 @@
+package io.distric.verticle.cli;
+
+import static io.distric.verticle.cli.FlowAdviceTest.APPLICATION;
+import static io.distric.verticle.cli.FlowAdviceTest.CHECK;
+import static io.distric.verticle.cli.FlowAdviceTest.DEBIT;
+import static io.distric.verticle.cli.FlowAdviceTest.HALF_CLOSED;
+import static io.distric.verticle.cli.FlowAdviceTest.KEY;
+import static io.distric.verticle.cli.FlowAdviceTest.SENT;
+import static io.distric.verticle.cli.FlowAdviceTest.WAIT;
+import static io.distric.verticle.cli.FlowAdviceTest.steps;
+
+import io.distric.verticle.cli.FlowAdviceTest.Case;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Further cases of {@link FlowAdviceTest}. In their texts, {@code «fault¦cure»} marks each change,
+ * and single quotes stand for double ones.
+ */
+final class WarningCures {
+
+  private static final Pattern CHANGE = Pattern.compile("(?s)«(.*?)¦(.*?)»");
+
+  private static final String LINT = "lint";
+  private static final String CREDIT = " task credit: x.act undo { task recall: x.act } ";
+  private static final String APPROVAL = "with { timeout: 1d, roles: ['boss'], payload: { ok: 'boolean' } } ";
+  private static final String STOP = " if not ask.result.ok { fail no: 'no' } ";
+  private static final String YES = "mock ok => { ok: true }";
+
+  private static final String ANSWER =
+      """
+      message Done match type == 'done' { id: string }
+      rule done { on Done  signal w.done { id: id } with { key: id%s } }
+      """;
+
+  private WarningCures() {}
+
+  static Stream<Case> all() {
+    return Stream.of(ofEndings(), ofWaits(), ofAnswers(), ofAccounts(), ofStarts()).flatMap(it -> it);
+  }
+
+  private static Stream<Case> ofEndings() {
+    String refused = "task credit: x.act { path: '/credit' } %s on refusal { «finish no: {}¦fail no: 'no'» }";
+    String compensating = KEY + "steps { %s } on failure { compensate }";
+    return Stream.of(
+        cure(
+            CHECK,
+            "R480.*read it only inside if",
+            steps(DEBIT + "task find: x.act with { optional: true, read_only: true } «¦if find.status == 'completed' {» task note: x.act { found: find.result } with { optional: true } «¦}»", ""),
+            "called_off .*debit"),
+        cure(
+            CHECK,
+            "R481.*remove 'optional'",
+            steps(DEBIT + "task credit: x.act «with { optional: true }¦» on refusal { fail no: 'no' }", ""),
+            HALF_CLOSED),
+        cure(CHECK, "R803.*use 'fail'", steps(DEBIT + refused.formatted(""), ""), HALF_CLOSED),
+        cure(
+            CHECK,
+            "R803.*use 'fail'",
+            steps(DEBIT + refused.formatted("undo { task recall: x.act }"), ""),
+            HALF_CLOSED),
+        cure(
+            CHECK,
+            "R804.*put its steps into if",
+            steps("foreach each: n in [1, 2] { «if n == 1 { finish no: {} }¦if n != 1 {» task pay: x.act «¦}» }", ""),
+            "completed .*nothing"),
+        cure(
+            CHECK,
+            "R806.*give 'credit' an undo",
+            APPLICATION.formatted(
+                compensating.formatted(DEBIT + "task credit: x.act «¦undo { task recall: x.act }»" + WAIT), SENT),
+            HALF_CLOSED),
+        cure(
+            CHECK,
+            "R482.*on refusal",
+            APPLICATION.formatted(
+                compensating.formatted(DEBIT + "task credit: x.act { n: 1 } «with { optional: true } if credit.status == 'failed'¦undo { task recall: x.act } on refusal» { fail no: 'no' }"), ""),
+            HALF_CLOSED),
+        cure(
+            CHECK,
+            "R529.*move 'credit' behind the 'parallel'",
+            steps("parallel { task find: x.act with { read_only: true }  if input.id == 'b' { finish no: {} } «task credit: x.act }¦} task credit: x.act»", ""),
+            "completed .*nothing"),
+        cure(
+            CHECK,
+            "R531.*shorten the pause",
+            APPLICATION.formatted(KEY + "defaults { deadline: 1d } steps { " + DEBIT + "wait rest: «2d¦1h»" + CREDIT + "}", ""),
+            HALF_CLOSED),
+        cure(
+            LINT,
+            "R851.*start_timeout: false",
+            APPLICATION.formatted(KEY + "defaults { start_timeout: 1h } steps { task debit: x.act undo { task back: x.act «¦with { start_timeout: false }» } task credit: x.act }", ""),
+            HALF_CLOSED));
+  }
+
+  private static Stream<Case> ofWaits() {
+    String paid = "wait paid: signal('paid') with { timeout: 1d";
+    String mock = "after 1h given signal w.paid";
+    return Stream.of(
+        cure(
+            CHECK,
+            "R528.*replace 'optional' of 'paid' by on timeout",
+            steps(paid + "«, optional: true }¦} on timeout { finish late: {} }» task ship: x.act", mock),
+            "completed (?!.*received).*ship"),
+        cure(
+            CHECK,
+            "R530.*replace 'optional' of 'paid' by on timeout",
+            steps(paid + "«, optional: true }¦} on timeout { finish late: {} }» if paid.signal == 'paid' { task ship: x.act }", mock),
+            "completed (?!.*received).*ship"),
+        cure(
+            CHECK,
+            "R481.*add a limit",
+            steps("wait paid: signal('paid') «¦with { timeout: 1d }» on timeout { finish late: {} } task ship: x.act", mock),
+            "waits_for_ever|completed (?!.*received).*ship"),
+        cure(
+            CHECK,
+            "R532.*add undo_on",
+            APPLICATION.formatted(KEY + "defaults { auto_undo: true } steps { " + paid + "«¦, undo_on: ['paid']» } while { task block: x.act undo { task free: x.act } } }", mock),
+            "completed .*block"),
+        cure(
+            CHECK,
+            "R807.*move 'charge' out of the while",
+            steps("«¦task charge: x.act commit» " + paid + " } while { «task charge: x.act¦» wait rest: 1m }", mock),
+            "completed (?!.*charge)"));
+  }
+
+  private static Stream<Case> ofAnswers() {
+    String ask = "wait ask: approval('ok') " + APPROVAL;
+    String unasked = "completed (?!.*received).*pay";
+    String pay = " task pay: x.act ";
+    String two = "wait %s: approval('ok') with { timeout: 1d, roles: ['boss']«¦, where: %1$s.result.id == '%s'» } ";
+    return Stream.of(
+        cure(
+            LINT,
+            "R517.*remove 'optional'",
+            steps("workflow check: c {} «with { optional: true }¦»" + pay, YES) + "workflow c { steps { " + ask + STOP + "} }",
+            unasked),
+        cure(
+            LINT,
+            "R526.*add 'after' to 'pay'",
+            APPLICATION.formatted(KEY + "wait ask: approval('ok') with { timeout: 1d, roles: ['boss'] } task pay: x.act «¦after ask» with { retry: { attempts: 5 } }", YES),
+            unasked),
+        cure(CHECK, "R527.*end this path", steps(ask + "«¦" + STOP + "»" + pay, YES), unasked),
+        cure(
+            CHECK,
+            "R811.*end this path",
+            steps("wait ask: approval('approved', 'resolved') with { timeout: 1d, roles: ['boss'] } «¦if ask.signal == 'resolved' { fail no: 'no' }»" + pay + "«if ask.signal == 'resolved' { task note: x.act }¦»", "mock approved => {}"),
+            unasked + "|completed .*resolved.*pay"),
+        cure(
+            CHECK,
+            "R840.*write approval",
+            steps("foreach each: n in [1, 2] { wait ask: «signal¦approval»('ok') " + APPROVAL + STOP + DEBIT + "}", YES),
+            "called_off .*debit|completed .*some"),
+        cure(
+            CHECK,
+            "R841.*compare the payload with the element",
+            steps("foreach each: n in [1, 2] with { parallel: 2 } { wait done: signal('done') with { timeout: 1d«¦, where: done.result.id == n» } " + DEBIT + "}", "after 1m given signal w.done { id: 2 }  after 1m given signal w.done { id: 1 }"),
+            "called_off .*debit|completed .*some"),
+        cure(
+            CHECK,
+            "R842.*compare it in 'where'",
+            steps("parallel { " + two.formatted("one", "a") + two.formatted("two", "b") + "}" + pay, "mock w.one => { id: 'a' }  mock w.two => { id: 'b' }")
+                + ANSWER.formatted("").replace("w.done", "w.ok"),
+            unasked),
+        cure(
+            LINT,
+            "R516.*keep",
+            APPLICATION.formatted("key input.id with { on_running: 'skip' } steps { wait ask: approval('done') with { timeout: 1d, roles: ['boss'], where: ask.result.id == input.id } task find: x.act with { read_only: true } }", "mock done => { id: 'a' }")
+                + ANSWER.formatted("«, keep: 1d¦»"),
+            "completed (?!.*received)"));
+  }
+
+  private static Stream<Case> ofAccounts() {
+    String round = "repeat life: until life.round == 2 with { max: 9, every: 1s } { carry sum: 0 then life.sum + 1  %s }";
+    String account = KEY + "%s steps { %s }";
+    String keeps = "defaults { auto_undo: false }";
+    String booked = "wait got: signal('got') with { timeout: 1d } " + DEBIT;
+    String months = "repeat months: until months.round == 1 with { max: 9, every: 1s } { carry total: 0 then months.total + 1  wait month: signal('end') with { timeout: 30d, ends_with_steps: true } while { %s } }";
+    String undone = "half_done .*undone: debit";
+    return Stream.of(
+        cure(
+            CHECK,
+            "R483.*auto_undo: false",
+            APPLICATION.formatted(account.formatted("«¦" + keeps + "»", round.formatted(DEBIT)), ""),
+            undone),
+        cure(
+            CHECK,
+            "R835.*move 'stop' behind 'book'",
+            APPLICATION.formatted(account.formatted(keeps, round.formatted("task pay: x.act «if life.sum == 5 { finish stop: {} } task book: x.act¦if life.sum != 5 { task book: x.act } if life.sum == 5 { finish stop: {} }»")), ""),
+            "completed (?!.*pay, book)"),
+        cure(
+            CHECK,
+            "R860.*write auto_undo: false",
+            APPLICATION.formatted(account.formatted("defaults { auto_undo: «true¦false» }", months.formatted(round.formatted(booked))), "mock got => {}"),
+            undone));
+  }
+
+  private static Stream<Case> ofStarts() {
+    String twice = "repeated_request|.*twice";
+    String reused = "key input.id with { on_running: 'wait' } ";
+    String waits = "wait done: signal('done') with { timeout: 1d%s } ";
+    String where = waits.formatted("«¦, where: done.result.request == input.id»");
+    String answered = "mock done => { request: 'a' }";
+    String pay = "workflow pay { input { id: string } %s steps { task credit: x.act %s } }";
+    String detached = "workflow paid: pay { id: input.id } ";
+    String note = "task note: x.act with { optional: true }";
+    String tested = " if paid.status == 'completed' { " + note + " }";
+    String account = "workflow pay { input { id: string } key input.id  repeat life: until life.round == 1 with { max: 9 } { carry sum: 0 then life.sum + 1  wait got: signal('got') with { timeout: 1d } } }";
+    String lock = "{ id: id } «with { concurrency: { key: id, max: 1 } }¦»";
+    String find = "task find: x.act with { read_only: true } ";
+    String wait = "wait rest: 1m ";
+    return Stream.of(
+        cure(
+            CHECK,
+            "R490.*once: 30d",
+            APPLICATION.formatted("key input.id «¦with { once: 30d }» steps { " + DEBIT + CREDIT + "}", ""),
+            twice),
+        cure(
+            CHECK,
+            "R491.*add with \\{ detached: true }",
+            steps(detached + "«¦with { detached: true }»", "") + pay.formatted(KEY, ""),
+            twice),
+        cure(
+            CHECK,
+            "R492.*compare it",
+            APPLICATION.formatted(reused + "steps { " + where + find + "}", answered) + ANSWER.formatted(", keep: 1d"),
+            "completed (?!.*received)"),
+        cure(
+            CHECK,
+            "R880.*compare it",
+            APPLICATION.formatted(reused + where + "task find: x.act after done with { read_only: true, retry: { attempts: 5 } }", answered) + ANSWER.formatted(", keep: 1d"),
+            "completed (?!.*received)"),
+        cure(
+            CHECK,
+            "R805.*remove 'detached'",
+            steps(detached + "«with { detached: true }¦»" + tested, "") + pay.formatted("", ""),
+            "completed (?!.*credit)"),
+        cure(
+            CHECK,
+            "R805.*move the steps that need its end into it",
+            steps(detached + "with { detached: true } «" + tested + "¦»", "") + pay.formatted(KEY, "«¦" + note + "»"),
+            "completed (?!.*credit).*note"),
+        cure(
+            CHECK,
+            "R861.*add on_running",
+            steps(find + detached + "with { detached: true«¦, on_running: 'skip'» }", "mock got => {}") + account,
+            twice),
+        cure(
+            LINT,
+            "R852.*on_running: \"wait\"",
+            APPLICATION.formatted("«¦" + reused + "» steps { " + wait + find + "}", "").replace("{ id: id }", lock),
+            twice),
+        cure(
+            LINT,
+            "R852.*into a detached workflow",
+            steps("«" + wait + "task credit: x.act¦" + detached + "with { detached: true }»", "").replace("run w { id: id }", "run w " + lock)
+                + "«¦" + pay.formatted(reused, wait) + "»",
+            twice),
+        cure(
+            LINT,
+            "R812.*remove the run",
+            APPLICATION
+                .formatted("key input.id with { on_running: 'skip' } steps { " + waits.formatted(", where: done.result.id == input.id") + find + "}", "")
+                .replace("run w { id: id }", "«run w { id: id } with { key: id, on_running: 'skip' }¦» signal w.done { id: id } with { key: id«¦, start: { id: id }» }"),
+            "completed (?!.*received)"));
+  }
+
+  private static Case cure(String command, String advice, String text, String harm) {
+    String quoted = text.replace('\'', '"');
+    String before = CHANGE.matcher(quoted).replaceAll("$1");
+    return new Case(command, advice, before, CHANGE.matcher(quoted).replaceAll("$2"), harm);
+  }
+}
