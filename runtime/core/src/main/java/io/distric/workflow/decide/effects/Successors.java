@@ -31,8 +31,11 @@ import java.util.stream.IntStream;
  */
 public final class Successors {
 
+  /** Keeps the key of a round apart from the id of a step, which can begin with a number. */
+  private static final String OF_ROUND = CountedEffects.INSIDE;
+
   /** The key of a round in {@link EffectRecord#undoneSince}: its number and its loop. */
-  private static final Pattern ROUND = Pattern.compile("(\\d+) (.+)");
+  private static final Pattern ROUND = Pattern.compile(Pattern.quote(OF_ROUND) + "(\\d{1,9}) (.+)", Pattern.DOTALL);
 
   private Successors() {}
 
@@ -41,7 +44,7 @@ public final class Successors {
       EntryContext context, EffectRecord record, RunPlace place, int since) {
     boolean byRound =
         place.kind() == RunPlace.Kind.ROUND && context.has(EngineFeature.UNDONE_ROUNDS);
-    return record.withUndone(byRound ? place.number() + " " + place.step() : place.step(), since);
+    return record.withUndone(byRound ? OF_ROUND + place.number() + " " + place.step() : place.step(), since);
   }
 
   /** Supersedes the successors of the effects that were undone since the last call. */
