@@ -92,7 +92,7 @@ final class PayrollCrashIT {
     // when
     killAndStart();
 
-    // then: the lost attempt may have paid dan, so nobody is told of the refusal
+    // then: the lost attempt may have paid dan, so the block does not run for dan
     String error = ended(payroll).getJsonObject("error").getString("message");
     assertTrue(error.contains("2 of 5 elements of 'each' failed: 2 (http_4xx), 3 (http_4xx)"), error);
     List<String> first = List.of("pay ann", "pay bob", "tell bob", LOCKED, HELD, HELD, "pay eve");

@@ -14,8 +14,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Further cases of {@link FlowAdviceTest}. In their texts, {@code «fault¦cure»} marks each change,
- * and single quotes stand for double ones.
+ * Further cases of {@link FlowAdviceTest}. A text marks each change as {@code «fault¦cure»}. Its single quotes become double quotes.
  */
 final class WarningCures {
 
