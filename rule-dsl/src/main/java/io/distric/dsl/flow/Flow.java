@@ -365,7 +365,10 @@ public final class Flow {
         .map(Step.Foreach.class::cast)
         .reduce((_, inner) -> inner)
         .filter(it -> it.keepGoing().isEmpty() && !it.optional())
-        .map(it -> "; give '%s' keep_going: 20, so that a failure stops no other element".formatted(it.id()))
+        .map(
+            it ->
+                "; give '%s' keep_going: 20, so that a failure stops no other element"
+                    .formatted(it.id()))
         .orElse("");
   }
 }

@@ -218,10 +218,12 @@ public final class InheritedOptions {
             at(reach, wait.span()),
             "concurrency limits only running tasks, so other instances go on while workflow '%s' waits at '%s'"
                 .formatted(reach.workflow().id(), wait.id()),
-reach.workflow().keyOptions().once().isPresent()
-? "to run these steps for one instance after the other, move them into a detached workflow whose key has on_running: \"wait\"; beside once, this option is an error"
-: "to run one instance after the other, write key: … and on_running: \"wait\"; a schedule"
-                + " has overlap"));
+            reach.workflow().keyOptions().once().isPresent()
+                ? "to run these steps for one instance after the other, move them into a detached"
+                    + " workflow whose key has on_running: \"wait\"; beside once, this option is"
+                    + " an error"
+                : "to run one instance after the other, write key: … and on_running: \"wait\"; a"
+                    + " schedule has overlap"));
   }
 
   /** Keeps only the first finding of a cause about one subject in one workflow. */

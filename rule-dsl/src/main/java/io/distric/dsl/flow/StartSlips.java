@@ -53,8 +53,9 @@ record StartSlips(Flow flow, Reads reads, Surroundings surroundings, Slips slips
                     "%s only tells whether workflow '%s' has started, and not how it ends"
                         .formatted(ExpressionPrinter.shown(path), start.workflow()),
                     surroundings.runsOnce(start.workflow())
- ? "a workflow with once cannot be a child, so move the steps that need its end into it"
- : "to wait for its end, remove 'detached'"));
+                        ? "a workflow with once cannot be a child, so move the steps that need its"
+                            + " end into it"
+                        : "to wait for its end, remove 'detached'"));
   }
 
   private void checkAccount(FlowStep step, Step.Detached start) {

@@ -56,7 +56,8 @@ final class FailureBranches {
   }
 
   private void check(Expr.Path path, Ending ending, Runs acting) {
-    if (!(ending.step() instanceof Step.Task task) || !isUnsafe(task, workflow.taskDefaults(), true)) {
+    if (!(ending.step() instanceof Step.Task task)
+        || !isUnsafe(task, workflow.taskDefaults(), true)) {
       return;
     }
     Runs unsure = acting.and(ending.failed()).and(ending.doubtful());
@@ -71,7 +72,8 @@ final class FailureBranches {
             : "first test %s.effect_stands, and leave the case to an operator if it is true";
     String forLoop = task.optional() ? Flow.keepGoingAdvice(workflow, task) : "";
     faults.add(
-        fault(path, remedy.formatted(task.id()) + forLoop + ". A lookup needs only read_only: true"));
+        fault(
+            path, remedy.formatted(task.id()) + forLoop + ". A lookup needs only read_only: true"));
   }
 
   /** Checks the optional tasks of the graph form that ask for it with {@code strict_effects}. */

@@ -94,7 +94,8 @@ final class PayrollCrashIT {
 
     // then: the lost attempt may have paid dan, so the block does not run for dan
     String error = ended(payroll).getJsonObject("error").getString("message");
-    assertTrue(error.contains("2 of 5 elements of 'each' failed: 2 (http_4xx), 3 (http_4xx)"), error);
+    assertTrue(
+        error.contains("2 of 5 elements of 'each' failed: 2 (http_4xx), 3 (http_4xx)"), error);
     List<String> first = List.of("pay ann", "pay bob", "tell bob", LOCKED, HELD, HELD, "pay eve");
     assertEquals(first, requests);
 
@@ -108,7 +109,8 @@ final class PayrollCrashIT {
     assertEquals("input_differs", ended(kept).getJsonObject("error").getString("code"));
     String refusal = post("instances/" + kept + "/retry", new JsonObject()).encode();
     assertTrue(refusal.contains("its key was used with another input"), refusal);
-    assertEquals(List.of(LOCKED, HELD, "tell dan"), requests.subList(first.size(), requests.size()));
+    assertEquals(
+        List.of(LOCKED, HELD, "tell dan"), requests.subList(first.size(), requests.size()));
     assertEquals(1, keysOfHeld.size(), keysOfHeld::toString);
   }
 
@@ -131,7 +133,10 @@ final class PayrollCrashIT {
   private void start() throws IOException {
     node =
         NodeProcess.start(
-            dir.resolve("data"), dir.resolve("catalog"), "--set", "execute.httpPrivateAllowed=true");
+            dir.resolve("data"),
+            dir.resolve("catalog"),
+            "--set",
+            "execute.httpPrivateAllowed=true");
   }
 
   private void killAndStart() throws IOException, InterruptedException {

@@ -128,7 +128,8 @@ final class TaskCases {
     busy.failure("busy", 2);
     broken.failure("plugin_error", 2);
     Expect.equal("the output", Map.of("why", "declined"), refused.instance().get().output());
-    Expect.equal("the status after a retryable error", Status.FAILED, busy.instance().get().status());
+    Expect.equal(
+        "the status after a retryable error", Status.FAILED, busy.instance().get().status());
     Expect.equal("the status after an exception", Status.FAILED, broken.instance().get().status());
   }
 

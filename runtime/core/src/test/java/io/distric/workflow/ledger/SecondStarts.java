@@ -86,8 +86,14 @@ final class SecondStarts {
           case 0 -> new Command.RetryInstance(letter, OTTO, new Retry.UndoOnly(false));
           case 1 ->
               new Command.MoveInstance(
-                  letter, version, catalog.definitions(version), OTTO, new MoveOptions(List.of(), true));
-          case 2 -> new Command.RetryInstance(letter, OTTO, Retry.from(catalog.step(Catalog.MAIN).steps.getFirst().id));
+                  letter,
+                  version,
+                  catalog.definitions(version),
+                  OTTO,
+                  new MoveOptions(List.of(), true));
+          case 2 ->
+              new Command.RetryInstance(
+                  letter, OTTO, Retry.from(catalog.step(Catalog.MAIN).steps.getFirst().id));
           default -> new Command.RetryInstance(letter, OTTO, Retry.from(null));
         };
     if (world.apply("repair a kept request", repair)) {
@@ -102,7 +108,8 @@ final class SecondStarts {
         || record.error() == null
         || !record.error().code().equals("input_differs")
         || !Request.field(EngineRig.text(record.input()), "v").equals("" + value)
-        || !world.apply("discard the request with " + value, new Command.DiscardDeadLetter(letter))) {
+        || !world.apply(
+            "discard the request with " + value, new Command.DiscardDeadLetter(letter))) {
       world.journal.broke(Rule.REQUEST_NOT_KEPT_ONCE, record);
     }
   }

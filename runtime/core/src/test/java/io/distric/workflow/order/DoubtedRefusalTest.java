@@ -21,10 +21,14 @@ final class DoubtedRefusalTest {
 
   private static final String CHILD = "workflow c: c {} } } workflow c { steps { %s";
 
-  private static final String OPTIONAL_LOOP = "foreach each: n in [1] with { optional: true } { %s } C";
-  private static final String OPTIONAL_ROUND = "repeat r: until true with { optional: true, max: 2, every: 1s } { %s } C";
-  private static final String OPTIONAL_CHILD = "workflow c: c {} with { optional: true } C } } workflow c { steps { %s";
-  private static final String OPTIONAL_AROUND = "foreach all: m in [1] with { optional: true } { " + GOING + " } C";
+  private static final String OPTIONAL_LOOP =
+      "foreach each: n in [1] with { optional: true } { %s } C";
+  private static final String OPTIONAL_ROUND =
+      "repeat r: until true with { optional: true, max: 2, every: 1s } { %s } C";
+  private static final String OPTIONAL_CHILD =
+      "workflow c: c {} with { optional: true } C } } workflow c { steps { %s";
+  private static final String OPTIONAL_AROUND =
+      "foreach all: m in [1] with { optional: true } { " + GOING + " } C";
 
   /** The first attempt of {@code P} is in doubt, and the second one is refused. */
   private static final String TWICE =

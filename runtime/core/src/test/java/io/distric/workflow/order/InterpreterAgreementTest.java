@@ -60,7 +60,8 @@ final class InterpreterAgreementTest {
       assertTrue(expected.starts.containsAll(run.starts), text);
       assertEquals(cleanUp.endings.firstKey(), run.now(), text);
       assertEquals(
-          Interpreter.receipts(program.secondStarts.headMap(run.now()).values(), program.otherInput),
+          Interpreter.receipts(
+              program.secondStarts.headMap(run.now()).values(), program.otherInput),
           run.receipts,
           text);
       tasks += run.starts.size();
@@ -103,7 +104,9 @@ final class InterpreterAgreementTest {
       instances.add(id);
       program.secondStarts.forEach(
           (time, amount) ->
-              planned.add(new Planned(time, EngineRig.message("at " + time, "main", input(amount), Options.NONE))));
+              planned.add(
+                  new Planned(
+                      time, EngineRig.message("at " + time, "main", input(amount), Options.NONE))));
       program.signals.forEach(
           (name, time) ->
               planned.add(
@@ -143,7 +146,9 @@ final class InterpreterAgreementTest {
 
     private void observe(Applied applied) {
       applied.assignments().forEach(this::work);
-      applied.finished().stream().filter(it -> it.id().equals(instances.getFirst())).forEach(it -> ended = it);
+      applied.finished().stream()
+          .filter(it -> it.id().equals(instances.getFirst()))
+          .forEach(it -> ended = it);
       applied.finished().forEach(it -> it.tasks().forEach(task -> assertWritten(task.step())));
       for (Event event : applied.events()) {
         if (event instanceof Event.TaskChanged task) {

@@ -39,7 +39,12 @@ final class MqttOtherInputTest {
 
       // when
       broker.publish(
-          "pay", payment("a", 10), payment("a", 900), payment("a", 900), payment("a", 10), payment("b", 1));
+          "pay",
+          payment("a", 10),
+          payment("a", 900),
+          payment("a", 900),
+          payment("a", 10),
+          payment("b", 1));
 
       // then
       List<String> expected = List.of("a 10 completed", "a 900 input_differs", "b 1 completed");

@@ -53,14 +53,32 @@ final class FlowAdviceTest {
   static final String SENT = "mock sent => {}";
 
   /** A closed case has left an effect, or the money has moved on only one side. */
-  static final String HALF_CLOSED =
-      "called_off .*(debit|credit)|completed (?!.*debit, credit)";
+  static final String HALF_CLOSED = "called_off .*(debit|credit)|completed (?!.*debit, credit)";
 
   /** Their advice changes a value, a message, a table or the place of a task, or nothing. */
   private static final List<String> NOT_ABOUT_FLOW =
       List.of(
-          "R484", "R493", "R801", "R802", "R808", "R809", "R810", "R816", "R820", "R825", "R826", "R827",
-          "R836", "R837", "R850", "R863", "R870", "R885", "R886", "FOUND invalid", "FOUND race");
+          "R484",
+          "R493",
+          "R801",
+          "R802",
+          "R808",
+          "R809",
+          "R810",
+          "R816",
+          "R820",
+          "R825",
+          "R826",
+          "R827",
+          "R836",
+          "R837",
+          "R850",
+          "R863",
+          "R870",
+          "R885",
+          "R886",
+          "FOUND invalid",
+          "FOUND race");
 
   private final Console console = new Console();
 

@@ -14,7 +14,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Further cases of {@link FlowAdviceTest}. A text marks each change as {@code «fault¦cure»}. Its single quotes become double quotes.
+ * Further cases of {@link FlowAdviceTest}. A text marks each change as {@code «fault¦cure»}. Its
+ * single quotes become double quotes.
  */
 final class WarningCures {
 
@@ -22,9 +23,19 @@ final class WarningCures {
 
   private static final String LINT = "lint";
   private static final String CREDIT = " task credit: x.act undo { task recall: x.act } ";
-  private static final String APPROVAL = "with { timeout: 1d, roles: ['boss'], payload: { ok: 'boolean' } } ";
+  private static final String APPROVAL =
+      "with { timeout: 1d, roles: ['boss'], payload: { ok: 'boolean' } } ";
   private static final String STOP = " if not ask.result.ok { fail no: 'no' } ";
   private static final String YES = "mock ok => { ok: true }";
+
+  private static final String TWICE = "repeated_request|.*twice";
+  private static final String REUSED = "key input.id with { on_running: 'wait' } ";
+  private static final String DONE = "wait done: signal('done') with { timeout: 1d%s } ";
+  private static final String FIND = "task find: x.act with { read_only: true } ";
+  private static final String LOCK = "{ id: id } «with { concurrency: { key: id, max: 1 } }¦»";
+  private static final String REST = "wait rest: 1m ";
+  private static final String PAY = " task pay: x.act ";
+  private static final String UNASKED = "completed (?!.*received).*pay";
 
   private static final String ANSWER =
       """
@@ -35,22 +46,39 @@ final class WarningCures {
   private WarningCures() {}
 
   static Stream<Case> all() {
-    return Stream.of(ofEndings(), ofWaits(), ofAnswers(), ofAccounts(), ofStarts()).flatMap(it -> it);
+    return Stream.of(
+            ofEndings(),
+            ofUndos(),
+            ofWaits(),
+            ofAnswers(),
+            ofSeveralWaits(),
+            ofAccounts(),
+            ofStarts(),
+            ofReusedKeys())
+        .flatMap(it -> it);
   }
 
   private static Stream<Case> ofEndings() {
-    String refused = "task credit: x.act { path: '/credit' } %s on refusal { «finish no: {}¦fail no: 'no'» }";
-    String compensating = KEY + "steps { %s } on failure { compensate }";
+    String refused =
+        "task credit: x.act { path: '/credit' } %s on refusal { «finish no: {}¦fail no: 'no'» }";
     return Stream.of(
         cure(
             CHECK,
             "R480.*read it only inside if",
-            steps(DEBIT + "task find: x.act with { optional: true, read_only: true } «¦if find.status == 'completed' {» task note: x.act { found: find.result } with { optional: true } «¦}»", ""),
+            steps(
+                DEBIT
+                    + "task find: x.act with { optional: true, read_only: true } «¦if find.status"
+                    + " == 'completed' {» task note: x.act { found: find.result } with { optional:"
+                    + " true } «¦}»",
+                ""),
             "called_off .*debit"),
         cure(
             CHECK,
             "R481.*remove 'optional'",
-            steps(DEBIT + "task credit: x.act «with { optional: true }¦» on refusal { fail no: 'no' }", ""),
+            steps(
+                DEBIT
+                    + "task credit: x.act «with { optional: true }¦» on refusal { fail no: 'no' }",
+                ""),
             HALF_CLOSED),
         cure(CHECK, "R803.*use 'fail'", steps(DEBIT + refused.formatted(""), ""), HALF_CLOSED),
         cure(
@@ -61,34 +89,62 @@ final class WarningCures {
         cure(
             CHECK,
             "R804.*put its steps into if",
-            steps("foreach each: n in [1, 2] { «if n == 1 { finish no: {} }¦if n != 1 {» task pay: x.act «¦}» }", ""),
-            "completed .*nothing"),
+            steps(
+                "foreach each: n in [1, 2] { «if n == 1 { finish no: {} }¦if n != 1 {» task pay:"
+                    + " x.act «¦}» }",
+                ""),
+            "completed .*nothing"));
+  }
+
+  private static Stream<Case> ofUndos() {
+    String compensating = KEY + "steps { %s } on failure { compensate }";
+    return Stream.of(
         cure(
             CHECK,
             "R806.*give 'credit' an undo",
             APPLICATION.formatted(
-                compensating.formatted(DEBIT + "task credit: x.act «¦undo { task recall: x.act }»" + WAIT), SENT),
+                compensating.formatted(
+                    DEBIT + "task credit: x.act «¦undo { task recall: x.act }»" + WAIT),
+                SENT),
             HALF_CLOSED),
         cure(
             CHECK,
             "R482.*on refusal",
             APPLICATION.formatted(
-                compensating.formatted(DEBIT + "task credit: x.act { n: 1 } «with { optional: true } if credit.status == 'failed'¦undo { task recall: x.act } on refusal» { fail no: 'no' }"), ""),
+                compensating.formatted(
+                    DEBIT
+                        + "task credit: x.act { n: 1 } «with { optional: true } if credit.status =="
+                        + " 'failed'¦undo { task recall: x.act } on refusal» { fail no: 'no' }"),
+                ""),
             HALF_CLOSED),
         cure(
             CHECK,
             "R529.*move 'credit' behind the 'parallel'",
-            steps("parallel { task find: x.act with { read_only: true }  if input.id == 'b' { finish no: {} } «task credit: x.act }¦} task credit: x.act»", ""),
+            steps(
+                "parallel { task find: x.act with { read_only: true }  if input.id == 'b' { finish"
+                    + " no: {} } «task credit: x.act }¦} task credit: x.act»",
+                ""),
             "completed .*nothing"),
         cure(
             CHECK,
             "R531.*shorten the pause",
-            APPLICATION.formatted(KEY + "defaults { deadline: 1d } steps { " + DEBIT + "wait rest: «2d¦1h»" + CREDIT + "}", ""),
+            APPLICATION.formatted(
+                KEY
+                    + "defaults { deadline: 1d } steps { "
+                    + DEBIT
+                    + "wait rest: «2d¦1h»"
+                    + CREDIT
+                    + "}",
+                ""),
             HALF_CLOSED),
         cure(
             LINT,
             "R851.*start_timeout: false",
-            APPLICATION.formatted(KEY + "defaults { start_timeout: 1h } steps { task debit: x.act undo { task back: x.act «¦with { start_timeout: false }» } task credit: x.act }", ""),
+            APPLICATION.formatted(
+                KEY
+                    + "defaults { start_timeout: 1h } steps { task debit: x.act undo { task back:"
+                    + " x.act «¦with { start_timeout: false }» } task credit: x.act }",
+                ""),
             HALF_CLOSED));
   }
 
@@ -99,136 +155,198 @@ final class WarningCures {
         cure(
             CHECK,
             "R528.*replace 'optional' of 'paid' by on timeout",
-            steps(paid + "«, optional: true }¦} on timeout { finish late: {} }» task ship: x.act", mock),
+            steps(
+                paid + "«, optional: true }¦} on timeout { finish late: {} }» task ship: x.act",
+                mock),
             "completed (?!.*received).*ship"),
         cure(
             CHECK,
             "R530.*replace 'optional' of 'paid' by on timeout",
-            steps(paid + "«, optional: true }¦} on timeout { finish late: {} }» if paid.signal == 'paid' { task ship: x.act }", mock),
+            steps(
+                paid
+                    + "«, optional: true }¦} on timeout { finish late: {} }» if paid.signal =="
+                    + " 'paid' { task ship: x.act }",
+                mock),
             "completed (?!.*received).*ship"),
         cure(
             CHECK,
             "R481.*add a limit",
-            steps("wait paid: signal('paid') «¦with { timeout: 1d }» on timeout { finish late: {} } task ship: x.act", mock),
+            steps(
+                "wait paid: signal('paid') «¦with { timeout: 1d }» on timeout { finish late: {} }"
+                    + " task ship: x.act",
+                mock),
             "waits_for_ever|completed (?!.*received).*ship"),
         cure(
             CHECK,
             "R532.*add undo_on",
-            APPLICATION.formatted(KEY + "defaults { auto_undo: true } steps { " + paid + "«¦, undo_on: ['paid']» } while { task block: x.act undo { task free: x.act } } }", mock),
+            APPLICATION.formatted(
+                KEY
+                    + "defaults { auto_undo: true } steps { "
+                    + paid
+                    + "«¦, undo_on: ['paid']» } while { task block: x.act undo { task free: x.act }"
+                    + " } }",
+                mock),
             "completed .*block"),
         cure(
             CHECK,
             "R807.*move 'charge' out of the while",
-            steps("«¦task charge: x.act commit» " + paid + " } while { «task charge: x.act¦» wait rest: 1m }", mock),
+            steps(
+                "«¦task charge: x.act commit» "
+                    + paid
+                    + " } while { «task charge: x.act¦» wait rest: 1m }",
+                mock),
             "completed (?!.*charge)"));
   }
 
   private static Stream<Case> ofAnswers() {
     String ask = "wait ask: approval('ok') " + APPROVAL;
-    String unasked = "completed (?!.*received).*pay";
-    String pay = " task pay: x.act ";
-    String two = "wait %s: approval('ok') with { timeout: 1d, roles: ['boss']«¦, where: %1$s.result.id == '%s'» } ";
     return Stream.of(
         cure(
             LINT,
             "R517.*remove 'optional'",
-            steps("workflow check: c {} «with { optional: true }¦»" + pay, YES) + "workflow c { steps { " + ask + STOP + "} }",
-            unasked),
+            steps("workflow check: c {} «with { optional: true }¦»" + PAY, YES)
+                + "workflow c { steps { "
+                + ask
+                + STOP
+                + "} }",
+            UNASKED),
         cure(
             LINT,
             "R526.*add 'after' to 'pay'",
-            APPLICATION.formatted(KEY + "wait ask: approval('ok') with { timeout: 1d, roles: ['boss'] } task pay: x.act «¦after ask» with { retry: { attempts: 5 } }", YES),
-            unasked),
-        cure(CHECK, "R527.*end this path", steps(ask + "«¦" + STOP + "»" + pay, YES), unasked),
+            APPLICATION.formatted(
+                KEY
+                    + "wait ask: approval('ok') with { timeout: 1d, roles: ['boss'] } task pay:"
+                    + " x.act «¦after ask» with { retry: { attempts: 5 } }",
+                YES),
+            UNASKED),
+        cure(CHECK, "R527.*end this path", steps(ask + "«¦" + STOP + "»" + PAY, YES), UNASKED),
         cure(
             CHECK,
             "R811.*end this path",
-            steps("wait ask: approval('approved', 'resolved') with { timeout: 1d, roles: ['boss'] } «¦if ask.signal == 'resolved' { fail no: 'no' }»" + pay + "«if ask.signal == 'resolved' { task note: x.act }¦»", "mock approved => {}"),
-            unasked + "|completed .*resolved.*pay"),
+            steps(
+                "wait ask: approval('approved', 'resolved') with { timeout: 1d, roles: ['boss'] }"
+                    + " «¦if ask.signal == 'resolved' { fail no: 'no' }»"
+                    + PAY
+                    + "«if ask.signal == 'resolved' { task note: x.act }¦»",
+                "mock approved => {}"),
+            UNASKED + "|completed .*resolved.*pay"));
+  }
+
+  private static Stream<Case> ofSeveralWaits() {
+    String two =
+        "wait %s: approval('ok') with { timeout: 1d, roles: ['boss']«¦, where: %1$s.result.id =="
+            + " '%s'» } ";
+    return Stream.of(
         cure(
             CHECK,
             "R840.*write approval",
-            steps("foreach each: n in [1, 2] { wait ask: «signal¦approval»('ok') " + APPROVAL + STOP + DEBIT + "}", YES),
+            steps(
+                "foreach each: n in [1, 2] { wait ask: «signal¦approval»('ok') "
+                    + APPROVAL
+                    + STOP
+                    + DEBIT
+                    + "}",
+                YES),
             "called_off .*debit|completed .*some"),
         cure(
             CHECK,
             "R841.*compare the payload with the element",
-            steps("foreach each: n in [1, 2] with { parallel: 2 } { wait done: signal('done') with { timeout: 1d«¦, where: done.result.id == n» } " + DEBIT + "}", "after 1m given signal w.done { id: 2 }  after 1m given signal w.done { id: 1 }"),
+            steps(
+                "foreach each: n in [1, 2] with { parallel: 2 } { wait done: signal('done') with {"
+                    + " timeout: 1d«¦, where: done.result.id == n» } "
+                    + DEBIT
+                    + "}",
+                "after 1m given signal w.done { id: 2 }  after 1m given signal w.done { id: 1 }"),
             "called_off .*debit|completed .*some"),
         cure(
             CHECK,
             "R842.*compare it in 'where'",
-            steps("parallel { " + two.formatted("one", "a") + two.formatted("two", "b") + "}" + pay, "mock w.one => { id: 'a' }  mock w.two => { id: 'b' }")
+            steps(
+                    "parallel { "
+                        + two.formatted("one", "a")
+                        + two.formatted("two", "b")
+                        + "}"
+                        + PAY,
+                    "mock w.one => { id: 'a' }  mock w.two => { id: 'b' }")
                 + ANSWER.formatted("").replace("w.done", "w.ok"),
-            unasked),
+            UNASKED),
         cure(
             LINT,
             "R516.*keep",
-            APPLICATION.formatted("key input.id with { on_running: 'skip' } steps { wait ask: approval('done') with { timeout: 1d, roles: ['boss'], where: ask.result.id == input.id } task find: x.act with { read_only: true } }", "mock done => { id: 'a' }")
+            APPLICATION.formatted(
+                    "key input.id with { on_running: 'skip' } steps { wait ask: approval('done')"
+                        + " with { timeout: 1d, roles: ['boss'], where: ask.result.id == input.id }"
+                        + " task find: x.act with { read_only: true } }",
+                    "mock done => { id: 'a' }")
                 + ANSWER.formatted("«, keep: 1d¦»"),
             "completed (?!.*received)"));
   }
 
   private static Stream<Case> ofAccounts() {
-    String round = "repeat life: until life.round == 2 with { max: 9, every: 1s } { carry sum: 0 then life.sum + 1  %s }";
+    String round =
+        "repeat life: until life.round == 2 with { max: 9, every: 1s } { carry sum: 0 then life.sum"
+            + " + 1  %s }";
     String account = KEY + "%s steps { %s }";
     String keeps = "defaults { auto_undo: false }";
     String booked = "wait got: signal('got') with { timeout: 1d } " + DEBIT;
-    String months = "repeat months: until months.round == 1 with { max: 9, every: 1s } { carry total: 0 then months.total + 1  wait month: signal('end') with { timeout: 30d, ends_with_steps: true } while { %s } }";
     String undone = "half_done .*undone: debit";
     return Stream.of(
         cure(
             CHECK,
             "R483.*auto_undo: false",
-            APPLICATION.formatted(account.formatted("«¦" + keeps + "»", round.formatted(DEBIT)), ""),
+            APPLICATION.formatted(
+                account.formatted("«¦" + keeps + "»", round.formatted(DEBIT)), ""),
             undone),
         cure(
             CHECK,
             "R835.*move 'stop' behind 'book'",
-            APPLICATION.formatted(account.formatted(keeps, round.formatted("task pay: x.act «if life.sum == 5 { finish stop: {} } task book: x.act¦if life.sum != 5 { task book: x.act } if life.sum == 5 { finish stop: {} }»")), ""),
+            APPLICATION.formatted(
+                account.formatted(
+                    keeps,
+                    round.formatted(
+                        "task pay: x.act «if life.sum == 5 { finish stop: {} } task book: x.act¦if"
+                            + " life.sum != 5 { task book: x.act } if life.sum == 5 { finish stop:"
+                            + " {} }»")),
+                ""),
             "completed (?!.*pay, book)"),
         cure(
             CHECK,
             "R860.*write auto_undo: false",
-            APPLICATION.formatted(account.formatted("defaults { auto_undo: «true¦false» }", months.formatted(round.formatted(booked))), "mock got => {}"),
+            APPLICATION.formatted(
+                account.formatted(
+                    "defaults { auto_undo: «true¦false» }", inMonths(round.formatted(booked))),
+                "mock got => {}"),
             undone));
   }
 
+  private static String inMonths(String steps) {
+    return ("repeat months: until months.round == 1 with { max: 9, every: 1s } { carry total: 0"
+            + " then months.total + 1  wait month: signal('end') with { timeout: 30d,"
+            + " ends_with_steps: true } while { %s } }")
+        .formatted(steps);
+  }
+
   private static Stream<Case> ofStarts() {
-    String twice = "repeated_request|.*twice";
-    String reused = "key input.id with { on_running: 'wait' } ";
-    String waits = "wait done: signal('done') with { timeout: 1d%s } ";
-    String where = waits.formatted("«¦, where: done.result.request == input.id»");
-    String answered = "mock done => { request: 'a' }";
     String pay = "workflow pay { input { id: string } %s steps { task credit: x.act %s } }";
     String detached = "workflow paid: pay { id: input.id } ";
     String note = "task note: x.act with { optional: true }";
     String tested = " if paid.status == 'completed' { " + note + " }";
-    String account = "workflow pay { input { id: string } key input.id  repeat life: until life.round == 1 with { max: 9 } { carry sum: 0 then life.sum + 1  wait got: signal('got') with { timeout: 1d } } }";
-    String lock = "{ id: id } «with { concurrency: { key: id, max: 1 } }¦»";
-    String find = "task find: x.act with { read_only: true } ";
-    String wait = "wait rest: 1m ";
+    String account =
+        "workflow pay { input { id: string } key input.id  repeat life: until life.round == 1 with"
+            + " { max: 9 } { carry sum: 0 then life.sum + 1  wait got: signal('got') with {"
+            + " timeout: 1d } } }";
     return Stream.of(
         cure(
             CHECK,
             "R490.*once: 30d",
-            APPLICATION.formatted("key input.id «¦with { once: 30d }» steps { " + DEBIT + CREDIT + "}", ""),
-            twice),
+            APPLICATION.formatted(
+                "key input.id «¦with { once: 30d }» steps { " + DEBIT + CREDIT + "}", ""),
+            TWICE),
         cure(
             CHECK,
             "R491.*add with \\{ detached: true }",
             steps(detached + "«¦with { detached: true }»", "") + pay.formatted(KEY, ""),
-            twice),
-        cure(
-            CHECK,
-            "R492.*compare it",
-            APPLICATION.formatted(reused + "steps { " + where + find + "}", answered) + ANSWER.formatted(", keep: 1d"),
-            "completed (?!.*received)"),
-        cure(
-            CHECK,
-            "R880.*compare it",
-            APPLICATION.formatted(reused + where + "task find: x.act after done with { read_only: true, retry: { attempts: 5 } }", answered) + ANSWER.formatted(", keep: 1d"),
-            "completed (?!.*received)"),
+            TWICE),
         cure(
             CHECK,
             "R805.*remove 'detached'",
@@ -237,31 +355,71 @@ final class WarningCures {
         cure(
             CHECK,
             "R805.*move the steps that need its end into it",
-            steps(detached + "with { detached: true } «" + tested + "¦»", "") + pay.formatted(KEY, "«¦" + note + "»"),
+            steps(detached + "with { detached: true } «" + tested + "¦»", "")
+                + pay.formatted(KEY, "«¦" + note + "»"),
             "completed (?!.*credit).*note"),
         cure(
             CHECK,
             "R861.*add on_running",
-            steps(find + detached + "with { detached: true«¦, on_running: 'skip'» }", "mock got => {}") + account,
-            twice),
-        cure(
-            LINT,
-            "R852.*on_running: \"wait\"",
-            APPLICATION.formatted("«¦" + reused + "» steps { " + wait + find + "}", "").replace("{ id: id }", lock),
-            twice),
+            steps(
+                    FIND + detached + "with { detached: true«¦, on_running: 'skip'» }",
+                    "mock got => {}")
+                + account,
+            TWICE),
         cure(
             LINT,
             "R852.*into a detached workflow",
-            steps("«" + wait + "task credit: x.act¦" + detached + "with { detached: true }»", "").replace("run w { id: id }", "run w " + lock)
-                + "«¦" + pay.formatted(reused, wait) + "»",
-            twice),
+            steps("«" + REST + "task credit: x.act¦" + detached + "with { detached: true }»", "")
+                    .replace("run w { id: id }", "run w " + LOCK)
+                + "«¦"
+                + pay.formatted(REUSED, REST)
+                + "»",
+            TWICE));
+  }
+
+  private static Stream<Case> ofReusedKeys() {
+    String where = DONE.formatted("«¦, where: done.result.request == input.id»");
+    String answered = "mock done => { request: 'a' }";
+    return Stream.of(
+        cure(
+            CHECK,
+            "R492.*compare it",
+            APPLICATION.formatted(REUSED + "steps { " + where + FIND + "}", answered)
+                + ANSWER.formatted(", keep: 1d"),
+            "completed (?!.*received)"),
+        cure(
+            CHECK,
+            "R880.*compare it",
+            APPLICATION.formatted(
+                    REUSED
+                        + where
+                        + "task find: x.act after done with { read_only: true, retry: { attempts: 5"
+                        + " } }",
+                    answered)
+                + ANSWER.formatted(", keep: 1d"),
+            "completed (?!.*received)"),
         cure(
             LINT,
             "R812.*remove the run",
             APPLICATION
-                .formatted("key input.id with { on_running: 'skip' } steps { " + waits.formatted(", where: done.result.id == input.id") + find + "}", "")
-                .replace("run w { id: id }", "«run w { id: id } with { key: id, on_running: 'skip' }¦» signal w.done { id: id } with { key: id«¦, start: { id: id }» }"),
-            "completed (?!.*received)"));
+                .formatted(
+                    "key input.id with { on_running: 'skip' } steps { "
+                        + DONE.formatted(", where: done.result.id == input.id")
+                        + FIND
+                        + "}",
+                    "")
+                .replace(
+                    "run w { id: id }",
+                    "«run w { id: id } with { key: id, on_running: 'skip' }¦» signal w.done { id:"
+                        + " id } with { key: id«¦, start: { id: id }» }"),
+            "completed (?!.*received)"),
+        cure(
+            LINT,
+            "R852.*on_running: \"wait\"",
+            APPLICATION
+                .formatted("«¦" + REUSED + "» steps { " + REST + FIND + "}", "")
+                .replace("{ id: id }", LOCK),
+            TWICE));
   }
 
   private static Case cure(String command, String advice, String text, String harm) {

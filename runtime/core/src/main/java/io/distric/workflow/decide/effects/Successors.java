@@ -35,7 +35,8 @@ public final class Successors {
   private static final String OF_ROUND = CountedEffects.INSIDE;
 
   /** The key of a round in {@link EffectRecord#undoneSince}: its number and its loop. */
-  private static final Pattern ROUND = Pattern.compile(Pattern.quote(OF_ROUND) + "(\\d{1,9}) (.+)", Pattern.DOTALL);
+  private static final Pattern ROUND =
+      Pattern.compile(Pattern.quote(OF_ROUND) + "(\\d{1,9}) (.+)", Pattern.DOTALL);
 
   private Successors() {}
 
@@ -44,7 +45,8 @@ public final class Successors {
       EntryContext context, EffectRecord record, RunPlace place, int since) {
     boolean byRound =
         place.kind() == RunPlace.Kind.ROUND && context.has(EngineFeature.UNDONE_ROUNDS);
-    return record.withUndone(byRound ? OF_ROUND + place.number() + " " + place.step() : place.step(), since);
+    return record.withUndone(
+        byRound ? OF_ROUND + place.number() + " " + place.step() : place.step(), since);
   }
 
   /** Supersedes the successors of the effects that were undone since the last call. */
