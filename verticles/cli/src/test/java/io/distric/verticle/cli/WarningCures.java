@@ -337,6 +337,14 @@ final class WarningCures {
             + " timeout: 1d } } }";
     return Stream.of(
         cure(
+            LINT,
+            "R884.*undo",
+            APPLICATION.formatted(
+                "key input.id with { on_running: 'replace' } steps { task credit: x.act"
+                    + " «¦undo { task recall: x.act }» wait rest: 1m }",
+                "accept repeated w 'a later request counts'"),
+            "called_off .*credit|completed .*twice"),
+        cure(
             CHECK,
             "R490.*once: 30d",
             APPLICATION.formatted(
