@@ -13,7 +13,6 @@ import io.distric.storage.block.DecisionBlock;
 import io.distric.storage.block.HiddenDecisions;
 import io.distric.storage.format.Expiries;
 import io.distric.storage.format.RecordEncoder;
-import io.distric.storage.journal.Retention.Part;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -100,7 +99,7 @@ public final class FileJournal implements EventJournal {
     segments = new SegmentList(folder, maintenance);
     segments.open(Long.MAX_VALUE);
     hidden = new HiddenIds(folder.erased(), folder.damage);
-    found = Retention.shownBy(parts(segments()));
+    found = Retention.shownBy(Retention.parts(segments(), heldFrom));
     repair = new JournalRepair(this, folder, segments);
     replay = new GapReplay(this, clock);
     openActive();
@@ -325,7 +324,7 @@ public final class FileJournal implements EventJournal {
 
   private Segment roll(long base) throws IOException {
     Segment full = active();
-    full.changed(clock.instant());
+    full.changed(RecordTimes.notBefore(full, clock.instant()));
     maintenance.seal(full, channel, base);
     Segment next;
     try {
@@ -350,7 +349,7 @@ public final class FileJournal implements EventJournal {
     RetentionLimit current = limit;
     long bytes = Math.min(bytesMax, current.bytes());
     Instant since = clock.instant().minus(current.age());
-    segments.removeOldest(all -> Retention.surplus(parts(all), bytes, since));
+    segments.removeOldest(all -> Retention.surplus(all, heldFrom, bytes, since));
   }
 
   /**
@@ -371,12 +370,6 @@ public final class FileJournal implements EventJournal {
     return found;
   }
 
-  private List<Part> parts(List<Segment> all) {
-    return all.stream()
-        .map(it -> new Part(it.bytes(), it.changed(), it.extent().lastIndex() >= heldFrom))
-        .toList();
-  }
-
   /**
    * Keeps the events from an index on, also if they are older than the configured age. They are
    * still deleted if the journal exceeds its maximum size. Any thread.
@@ -387,7 +380,7 @@ public final class FileJournal implements EventJournal {
 
   /**
    * Deletes the oldest segments of a journal that is not open, so that there is space to open it.
-   * Ages are relative to the last change of the journal, not to the current time.
+   * Ages are relative to the newest record of the journal, not to the current time.
    */
   public static void retain(Path dir, JournalConfig config, long bytesMax) throws IOException {
     new SegmentFolder(dir, 0)

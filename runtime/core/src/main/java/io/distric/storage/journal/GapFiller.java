@@ -59,12 +59,12 @@ public final class GapFiller implements AutoCloseable {
     this.journal = journal;
     this.segments = segments;
     this.next = from;
-    segments.beginCopy();
+    segments.beginFill(from);
     try {
       copy = folder.createCopy();
       channel = FileChannel.open(copy, StandardOpenOption.WRITE, StandardOpenOption.APPEND);
     } catch (IOException | RuntimeException failed) {
-      segments.endCopy();
+      segments.endFill();
       throw failed;
     }
   }
@@ -129,11 +129,11 @@ public final class GapFiller implements AutoCloseable {
     }
     channel.force(true);
     Files.setLastModifiedTime(copy, FileTime.from(changed));
-    segment.changed(changed);
     // The segment may replace an empty one, whose index must never describe the new file.
     segments.awaitFiles();
     Files.deleteIfExists(segment.index());
     Files.move(copy, segment.file(), ATOMIC_MOVE, REPLACE_EXISTING);
+    segment.changed(RecordTimes.notBefore(segment, changed));
     segment.seal();
     folder.sync();
     segments.insert(segment);
@@ -146,7 +146,7 @@ public final class GapFiller implements AutoCloseable {
       channel.close();
       Files.deleteIfExists(copy);
     } finally {
-      segments.endCopy();
+      segments.endFill();
     }
   }
 }

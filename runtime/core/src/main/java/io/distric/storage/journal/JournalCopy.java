@@ -1,9 +1,6 @@
 package io.distric.storage.journal;
 
-import io.distric.codec.Slice;
 import io.distric.storage.EventJournal;
-import io.distric.storage.block.DecisionBlock;
-import io.distric.storage.format.RecordDecoder;
 import io.distric.storage.format.RecordEncoder;
 import java.io.BufferedOutputStream;
 import java.io.Closeable;
@@ -352,20 +349,6 @@ public final class JournalCopy implements Closeable {
   }
 
   private static LongSummaryStatistics times(Segment segment) throws IOException {
-    LongSummaryStatistics times = new LongSummaryStatistics();
-    try (FrameReader frames = segment.framesFrom(0)) {
-      while (frames.next()) {
-        Slice block = frames.block();
-        long time =
-            block != null
-                ? DecisionBlock.Head.of(block).newest()
-                : RecordDecoder.time(frames.payload());
-        // A frame without records has no time.
-        if (time > 0) {
-          times.accept(time);
-        }
-      }
-    }
-    return times;
+    return RecordTimes.times(segment.framesFrom(0));
   }
 }

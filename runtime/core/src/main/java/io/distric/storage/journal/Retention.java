@@ -1,9 +1,14 @@
 package io.distric.storage.journal;
 
 import io.distric.storage.RetentionLimit;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.IntPredicate;
 
 /** Decides how many of the oldest segments of a journal are deleted; never the last one. */
 final class Retention {
@@ -16,10 +21,59 @@ final class Retention {
    * A segment.
    *
    * @param bytes size on disk
-   * @param changed time of the last change
+   * @param changed time of the last change; not before that of the newest record
    * @param held whether the segment is only deleted because of the size, not of its age
    */
   record Part(long bytes, Instant changed, boolean held) {}
+
+  /** Describes segments. Those with the log entries from an index on are held. */
+  static List<Part> parts(List<Segment> all, long heldFrom) {
+    return all.stream()
+        .map(it -> new Part(it.bytes(), it.changed(), it.extent().lastIndex() >= heldFrom))
+        .toList();
+  }
+
+  /** Counts the segments to delete in an open journal. Can read a block after a gap. */
+  static int surplus(List<Segment> all, long heldFrom, long bytesMax, Instant since) {
+    return surplus(parts(all, heldFrom), bytesMax, since, i -> marksLiveGap(all, i, since));
+  }
+
+  /**
+   * Counts the segments to delete in a journal that is not open. Its newest record replaces the
+   * clock.
+   *
+   * @param all the segments as their indexes describe them
+   * @param sizes their sizes on disk
+   */
+  static int surplusWhileClosed(List<Segment> all, List<Long> sizes, long bytesMax, Duration age)
+      throws IOException {
+    List<Part> parts = new ArrayList<>();
+    Instant now = Instant.EPOCH;
+    for (int i = 0; i < all.size(); i++) {
+      Segment segment = all.get(i);
+      Optional<Instant> newest =
+          segment.sealed()
+              ? RecordTimes.newest(segment)
+              : RecordTimes.newestIn(segment.file(), sizes.get(i));
+      now = newest.filter(now::isBefore).orElse(now);
+      Instant file = Files.getLastModifiedTime(segment.file()).toInstant();
+      boolean isUnknown =
+          newest.isEmpty() && sizes.get(i) > Segment.HEADER_BYTES && !segment.sealed();
+      parts.add(new Part(sizes.get(i), newest.filter(file::isBefore).orElse(file), isUnknown));
+    }
+    Instant since = now.minus(age);
+    return surplus(parts, bytesMax, since, i -> marksLiveGap(all, i, since));
+  }
+
+  /**
+   * Whether a gap follows a segment, and its records may not have expired. Without the segment, the
+   * gap would be neither reported nor filled.
+   */
+  private static boolean marksLiveGap(List<Segment> all, int i, Instant since) {
+    List<Segment> later = all.subList(i + 1, all.size());
+    return later.getFirst().base() > all.get(i).extent().lastIndex() + 1
+        && RecordTimes.oldest(later).filter(since::isAfter).isEmpty();
+  }
 
   /**
    * Counts the segments to delete.
@@ -27,11 +81,13 @@ final class Retention {
    * @param parts all segments, oldest first
    * @param bytesMax maximum size of the remaining segments
    * @param since segments without a change since this time are deleted
+   * @param needed tells by its position whether an old segment must stay
    */
-  static int surplus(List<Part> parts, long bytesMax, Instant since) {
+  private static int surplus(List<Part> parts, long bytesMax, Instant since, IntPredicate needed) {
     long bytes = parts.stream().mapToLong(Part::bytes).sum();
     int surplus = 0;
-    while (surplus < parts.size() - 1 && (bytes > bytesMax || isOld(parts.get(surplus), since))) {
+    while (surplus < parts.size() - 1
+        && (bytes > bytesMax || (isOld(parts.get(surplus), since) && !needed.test(surplus)))) {
       bytes -= parts.get(surplus++).bytes();
     }
     return surplus;

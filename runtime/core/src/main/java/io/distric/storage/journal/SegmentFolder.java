@@ -18,7 +18,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -231,13 +230,13 @@ final class SegmentFolder {
       return;
     }
     List<SegmentName> names = names();
-    List<Retention.Part> parts = new ArrayList<>();
-    Instant last = Instant.EPOCH;
+    List<Segment> segments = new ArrayList<>();
+    List<Long> sizes = new ArrayList<>();
     for (SegmentName name : names) {
-      last = Files.getLastModifiedTime(path(name)).toInstant();
-      parts.add(new Retention.Part(bytes(name), last, false));
+      segments.add(indexed(name));
+      sizes.add(bytes(name));
     }
-    int surplus = Retention.surplus(parts, bytesMax, last.minus(age));
+    int surplus = Retention.surplusWhileClosed(segments, sizes, bytesMax, age);
     if (surplus > 0) {
       marks().beginAt(names.get(surplus).base());
     }

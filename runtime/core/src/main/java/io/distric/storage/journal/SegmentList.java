@@ -32,6 +32,9 @@ final class SegmentList {
   /** The gaps that are no damage: this node never had their records. */
   private volatile List<Gap> expected = List.of();
 
+  /** The first log entry that a {@link GapFiller} writes; -1 if there is none. */
+  private long filling = -1;
+
   SegmentList(SegmentFolder folder, SegmentMaintenance maintenance) throws IOException {
     this.marks = folder.marks();
     this.folder = folder;
@@ -41,6 +44,7 @@ final class SegmentList {
   /** Reads the list from the folder, see {@link SegmentFolder#open}. */
   synchronized void open(long trusted) throws IOException {
     List<Segment> opened = folder.open(trusted);
+    RecordTimes.correct(opened);
     List<Gap> known = new ArrayList<>();
     marks.inventory().ifPresent(it -> known.addAll(it.expected()));
     for (Gap gap : SegmentReads.gaps(opened)) {
@@ -148,9 +152,14 @@ final class SegmentList {
     }
   }
 
-  /** Deletes as many of the oldest segments as a function counts. */
+  /**
+   * Deletes as many of the oldest segments as a function counts, up to a gap that is being filled.
+   */
   synchronized void removeOldest(ToIntFunction<List<Segment>> surplus) {
     int count = surplus.applyAsInt(all);
+    // The segment before the gap marks it. If it is empty, the copy takes the name of its file.
+    int untilGap = (int) all.stream().filter(it -> it.base() <= filling).count();
+    count = untilGap == 0 ? count : Math.min(count, untilGap - 1);
     if (count > 0) {
       List<Segment> old = all.subList(0, count);
       set(all.subList(count, all.size()));
@@ -171,6 +180,21 @@ final class SegmentList {
       Thread.currentThread().interrupt();
       throw new InterruptedIOException("interrupted before a file of the event journal was copied");
     }
+  }
+
+  /** Does the same as {@link #beginCopy}, and keeps retention away from the gap at a log entry. */
+  void beginFill(long from) throws IOException {
+    beginCopy();
+    synchronized (this) {
+      filling = from;
+    }
+  }
+
+  void endFill() {
+    synchronized (this) {
+      filling = -1;
+    }
+    endCopy();
   }
 
   void endCopy() {
