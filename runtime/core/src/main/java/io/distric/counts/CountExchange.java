@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 
 /**
@@ -25,6 +26,7 @@ public final class CountExchange {
   private final UUID run = UUID.randomUUID();
 
   private final Map<String, Position> positions = new ConcurrentHashMap<>();
+  private final AtomicLong damagesSeen = new AtomicLong();
 
   /** The last change of each measure that was copied from one run of a coordinator. */
   private record Position(UUID run, List<Long> changes) {
@@ -45,6 +47,11 @@ public final class CountExchange {
   /** Returns the question for some coordinators, and forgets all others. */
   public byte[] question(List<String> nodes) {
     positions.keySet().retainAll(nodes);
+    long found = counts.damagesFound();
+    if (damagesSeen.getAndSet(found) != found) {
+      // The others send all hours again, the damaged one among them.
+      positions.clear();
+    }
     List<Position> known = List.copyOf(positions.values());
     WireWriter out = new WireWriter(128);
     out.varint(known.size());
@@ -95,7 +102,7 @@ public final class CountExchange {
       while (in.flag()) {
         long hour = in.signed();
         HourCounts theirs = HourCounts.of(in.bytes());
-        counts.files(measure).update(hour, own -> own.merge(theirs));
+        counts.files(measure).merge(hour, theirs);
       }
     }
     positions.put(node, Position.read(in));

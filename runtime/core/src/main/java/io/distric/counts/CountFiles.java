@@ -4,11 +4,12 @@ import io.distric.codec.DamagedBytesException;
 import io.distric.storage.DurableFile;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.NavigableMap;
+import java.util.NavigableSet;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -39,6 +40,10 @@ final class CountFiles {
    */
   private final NavigableMap<Long, Hour> hours = new TreeMap<>();
 
+  /** The hours whose counts can be too low. */
+  private final NavigableSet<Long> damaged = new ConcurrentSkipListSet<>();
+
+  private final Runnable onDamage;
   private long changes;
 
   private static final class Hour {
@@ -47,6 +52,8 @@ final class CountFiles {
     long change;
     long savedChange;
     long bytes;
+    boolean isStored;
+    boolean isChecked;
     boolean mayHaveMinutes = true;
 
     Hour(long number) {
@@ -57,7 +64,15 @@ final class CountFiles {
   /** An hour, and the number of its last change since the start of this node. */
   record Change(long hour, long number) {}
 
-  CountFiles(Path folder, Measure measure) throws IOException {
+  /**
+   * Finds the files.
+   *
+   * @param listed the hours as they were last saved
+   * @param onDamage runs when a file turns out to be damaged or missing
+   */
+  CountFiles(Path folder, Measure measure, HourList.Hours listed, Runnable onDamage)
+      throws IOException {
+    this.onDamage = onDamage;
     this.folder = folder;
     this.prefix = measure.word() + "-";
     if (Files.isDirectory(folder)) {
@@ -67,6 +82,10 @@ final class CountFiles {
         }
       }
     }
+    damaged.addAll(listed.damaged());
+    listed.stored().stream()
+        .filter(it -> !hours.containsKey(it))
+        .forEach(it -> noteDamage(it, "it is missing"));
   }
 
   private void register(Path file) throws IOException {
@@ -78,6 +97,7 @@ final class CountFiles {
       hour.change = ++changes;
       hour.savedChange = hour.change;
       hour.bytes = Files.size(file);
+      hour.isStored = true;
     }
   }
 
@@ -85,11 +105,20 @@ final class CountFiles {
   synchronized void update(long number, Predicate<HourCounts> change) {
     Hour hour = hours.computeIfAbsent(number, Hour::new);
     if (hour.open == null) {
-      hour.open = hour.bytes == 0 ? new HourCounts() : HourCounts.of(load(number));
+      hour.open = hour.isStored ? HourCounts.of(load(number)) : new HourCounts();
     }
     if (change.test(hour.open)) {
       hour.change = ++changes;
       hour.mayHaveMinutes = true;
+    }
+  }
+
+  /** Takes the higher counts of another coordinator. They replace those of a damaged file. */
+  synchronized void merge(long number, HourCounts theirs) {
+    update(number, own -> own.merge(theirs));
+    if (!theirs.isEmpty() && damaged.remove(number)) {
+      // The damaged file must be replaced, also if the counts are the same.
+      update(number, _ -> true);
     }
   }
 
@@ -108,15 +137,33 @@ final class CountFiles {
       byte[] content = Files.readAllBytes(file(number));
       var _ = HourCounts.checked(content);
       return content;
-    } catch (NoSuchFileException expired) {
-      return new HourCounts().toBytes();
     } catch (IOException | DamagedBytesException unreadable) {
-      LOG.warn(
-          "Charts lack one hour, because {} cannot be read: {}. You can delete the file",
-          file(number),
-          unreadable.getMessage());
+      synchronized (this) {
+        Hour hour = hours.get(number);
+        // An hour can expire during the read.
+        if (hour != null && hour.isStored) {
+          noteDamage(number, unreadable.toString());
+        }
+      }
       return new HourCounts().toBytes();
     }
+  }
+
+  private void noteDamage(long number, String why) {
+    if (damaged.add(number)) {
+      LOG.warn("Charts lack counts of one hour, because {} cannot be read: {}", file(number), why);
+      onDamage.run();
+    }
+  }
+
+  /** Returns the hours whose counts can be too low, the oldest first. Never blocks. */
+  List<Long> damaged() {
+    return List.copyOf(damaged);
+  }
+
+  synchronized HourList.Hours list() {
+    return new HourList.Hours(
+        hours.values().stream().filter(it -> it.isStored).map(it -> it.number).toList(), damaged());
   }
 
   /** Returns the hours that have changed after a change, the oldest hour first. */
@@ -132,6 +179,9 @@ final class CountFiles {
   /** Writes the changed hours, and applies the limits. Only one thread may call it at a time. */
   void save() throws IOException {
     List<Hour> all = newestFirst();
+    if (!all.isEmpty()) {
+      damaged.headSet(all.getFirst().number - HOURS_MAX, true).clear();
+    }
     long bytes = 0;
     try {
       for (int age = 0; age < all.size(); age++) {
@@ -139,6 +189,7 @@ final class CountFiles {
         if (age >= HOURS_MAX || bytes > BYTES_MAX) {
           delete(hour);
         } else {
+          check(hour);
           bytes += write(hour, age < HOURS_WITH_MINUTES);
         }
       }
@@ -154,10 +205,26 @@ final class CountFiles {
     return List.copyOf(hours.descendingMap().values());
   }
 
+  /** Reads each file once, so that its damage is known before somebody opens a chart. */
+  private void check(Hour hour) {
+    boolean isDue;
+    synchronized (this) {
+      isDue = hour.isStored && !hour.isChecked && hour.open == null;
+      hour.isChecked = true;
+    }
+    if (isDue) {
+      var _ = load(hour.number);
+    }
+  }
+
   private void delete(Hour hour) throws IOException {
+    synchronized (this) {
+      hour.isStored = false;
+    }
     Files.deleteIfExists(file(hour.number));
     synchronized (this) {
       hours.remove(hour.number);
+      damaged.remove(hour.number);
     }
   }
 
@@ -185,6 +252,7 @@ final class CountFiles {
     synchronized (this) {
       hour.savedChange = change;
       hour.bytes = content.length;
+      hour.isStored = true;
     }
     return content.length;
   }

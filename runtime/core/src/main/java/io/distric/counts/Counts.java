@@ -2,13 +2,16 @@ package io.distric.counts;
 
 import io.distric.api.InstanceRecord;
 import io.distric.api.Status;
+import io.distric.storage.damage.Damage;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -21,6 +24,8 @@ public final class Counts {
 
   private final Path folder;
   private final Map<Measure, CountFiles> files = new EnumMap<>(Measure.class);
+  private final HourList listed;
+  private final AtomicLong damagesFound = new AtomicLong();
   private volatile Runnable collectMatches = () -> {};
 
   /** Guarded by this object. */
@@ -29,8 +34,11 @@ public final class Counts {
   /** Opens the counts in a folder. Its parent must exist when the first counts are saved. */
   public Counts(Path folder) throws IOException {
     this.folder = folder;
+    this.listed = new HourList(folder);
     for (Measure measure : Measure.values()) {
-      files.put(measure, new CountFiles(folder, measure));
+      files.put(
+          measure,
+          new CountFiles(folder, measure, listed.of(measure), damagesFound::incrementAndGet));
     }
   }
 
@@ -115,7 +123,8 @@ public final class Counts {
    * Writes the changes to disk. A failure is only logged, because counts must not stop any work.
    */
   public synchronized void save() {
-    IOException failure = null;
+    // The list must name a damaged file before the file is replaced.
+    IOException failure = saveList();
     for (Measure measure : Measure.values()) {
       try {
         current(measure).save();
@@ -123,6 +132,8 @@ public final class Counts {
         failure = failed;
       }
     }
+    IOException unlisted = saveList();
+    failure = failure == null ? unlisted : failure;
     if (failure != null && !failing) {
       LOG.warn(
           "The counts for charts cannot be written to {}: {}. The node tries again",
@@ -130,6 +141,51 @@ public final class Counts {
           failure.toString());
     }
     failing = failure != null;
+  }
+
+  private @Nullable IOException saveList() {
+    Map<Measure, HourList.Hours> present = new EnumMap<>(Measure.class);
+    files.forEach((measure, each) -> present.put(measure, each.list()));
+    try {
+      listed.save(present);
+      return null;
+    } catch (IOException failed) {
+      return failed;
+    }
+  }
+
+  /** Returns an entry for each measure that has lost counts. Never blocks. */
+  public List<Damage> damage() {
+    List<Damage> known = new ArrayList<>();
+    files.forEach(
+        (measure, each) -> {
+          List<Long> hours = each.damaged();
+          if (!hours.isEmpty()) {
+            known.add(
+                new Damage(
+                    Damage.Kind.FOLDER,
+                    false,
+                    "charts can show too few %s from %s to %s, because files in '%s' were damaged or missing"
+                        .formatted(
+                            measure.word(),
+                            start(hours.getFirst()),
+                            start(hours.getLast() + 1),
+                            folder),
+                    "check the disk. Other coordinators send their counts again; those of a single"
+                        + " node cannot be brought back. Instances and their lists are not"
+                        + " affected"));
+          }
+        });
+    return known;
+  }
+
+  private static Instant start(long hour) {
+    return Instant.ofEpochMilli(hour * HourCounts.MILLIS);
+  }
+
+  /** The number of damaged files that were found since the start. */
+  long damagesFound() {
+    return damagesFound.get();
   }
 
   CountFiles current(Measure measure) {

@@ -6,6 +6,7 @@ import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.zip.CRC32C;
 
 /**
@@ -82,10 +83,15 @@ final class HourCounts {
     return changed;
   }
 
+  boolean isEmpty() {
+    return shares.isEmpty();
+  }
+
   byte[] toBytes() {
-    WireWriter out = new WireWriter(1024);
-    out.i32(0);
-    out.u8(FORMAT);
+    return withChecksum(this::write);
+  }
+
+  private void write(WireWriter out) {
     out.varint(shares.size());
     shares.forEach(
         (source, share) -> {
@@ -98,11 +104,19 @@ final class HourCounts {
                 tally.write(out);
               });
         });
+  }
+
+  /** Returns the stored form of some content, see {@link #checked}. */
+  static byte[] withChecksum(Consumer<WireWriter> content) {
+    WireWriter out = new WireWriter(1024);
+    out.i32(0);
+    out.u8(FORMAT);
+    content.accept(out);
     out.patchI32(0, checksum(out.buffer(), out.size()));
     return out.toByteArray();
   }
 
-  /** Checks the stored form, and returns a reader at its shares. */
+  /** Checks the stored form, and returns a reader at its content. */
   static WireReader checked(byte[] bytes) {
     WireReader in = new WireReader(bytes);
     if (in.i32() != checksum(bytes, bytes.length)) {

@@ -9,6 +9,8 @@ import io.distric.api.Event;
 import io.distric.api.InstanceRecord;
 import io.distric.api.Status;
 import io.distric.command.TaggedFields;
+import io.distric.storage.DurableFile;
+import io.distric.storage.damage.Damage;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -18,6 +20,8 @@ import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class CountsTest {
   private static final long MINUTE = 60_000;
@@ -176,6 +180,75 @@ final class CountsTest {
     // then
     assertArrayEquals(
         new long[] {0, 1}, only(open("a"), Measure.ENDS, new Bars(START, 60, 2)).counts());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"changed", "empty", "missing", "without its folder"})
+  void shouldReportADamagedFileAlsoAfterItWasReplaced(String harm) throws IOException {
+    // given
+    Counts first = open("a");
+    fail(first, 1, START);
+    first.save();
+    Path file = dir.resolve("a/ends-480000");
+    switch (harm) {
+      case "missing" -> Files.delete(file);
+      case "without its folder" -> DurableFile.deleteAll(dir.resolve("a"));
+      default -> Files.writeString(file, harm.equals("empty") ? "" : harm);
+    }
+
+    // when
+    Counts second = open("a");
+    fail(second, 2, START);
+    second.save();
+
+    // then
+    Counts third = open("a");
+    String what = third.damage().stream().map(Damage::what).toList().toString();
+    assertTrue(
+        what.contains("too few ends from 2024-10-04T00:00:00Z to 2024-10-04T01:00:00Z"), what);
+    fail(third, 3, START + CountFiles.HOURS_MAX * HOUR);
+    third.save();
+    assertEquals(List.of(), third.damage());
+  }
+
+  @Test
+  void shouldCopyADamagedHourAgainFromAnotherCoordinator() throws IOException {
+    // given
+    Counts a = open("a");
+    Counts b = open("b");
+    fail(a, 1, START);
+    CountExchange asking = new CountExchange(b);
+    CountExchange answering = new CountExchange(a);
+    asking.accept("a", answering.answer(asking.question(List.of("a"))));
+    b.save();
+    b.save();
+    Files.writeString(dir.resolve("b/ends-480000"), "damaged");
+    var _ = b.chart(Measure.ENDS, MINUTES, key -> key);
+    assertEquals(1, b.damage().size());
+
+    // when
+    asking.accept("a", answering.answer(asking.question(List.of("a"))));
+    b.save();
+
+    // then
+    assertEquals(1, only(open("b"), Measure.ENDS, MINUTES).total());
+    assertEquals(List.of(), open("b").damage());
+  }
+
+  @Test
+  void shouldFindADamagedFileWithoutAChartAndIgnoreADamagedList() throws IOException {
+    // given
+    Counts first = open("a");
+    fail(first, 1, START);
+    first.save();
+    Files.writeString(dir.resolve("a.hours"), "damaged");
+    Files.writeString(dir.resolve("a/ends-480000"), "damaged");
+
+    // when
+    open("a").save();
+
+    // then
+    assertEquals(1, open("a").damage().size());
   }
 
   @Test

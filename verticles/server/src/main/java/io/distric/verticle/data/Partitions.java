@@ -93,6 +93,7 @@ public final class Partitions implements AutoCloseable {
     this.counts = new Counts(data.journal().resolve("counts"));
     this.losses = new Losses(data.journal(), facts.unstored(), config.scope().clock());
     data.damage().watch(losses::damage);
+    data.damage().watch(counts::damage);
     this.jobs = jobs;
     this.data = data;
     this.config = config;
