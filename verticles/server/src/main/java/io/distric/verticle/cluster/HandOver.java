@@ -86,12 +86,15 @@ final class HandOver {
     if (isTransferring(group) || !group.status().leads()) {
       return;
     }
-    others(group).stream()
-        .filter(peer -> Leaderships.canLead(peer) && group.upToDate().contains(peer.node()))
+    List<PeerStatus> able = others(group).stream().filter(Leaderships::canLead).toList();
+    List<String> successors =
+        cluster
+            .leaderChoice(cluster.node(), self)
+            .successors(able.stream().map(PeerStatus::node).toList());
+    able.stream()
+        .filter(peer -> successors.contains(peer.node()) && group.upToDate().contains(peer.node()))
         .min(
-            Comparator.comparing(
-                    PeerStatus::node, cluster.leaderChoice(cluster.node(), self).bestFirst())
-                .thenComparingInt(peer -> workersMissing(group, peer))
+            Comparator.comparingInt((PeerStatus peer) -> workersMissing(group, peer))
                 .thenComparing(PeerStatus::node, cluster.warmFirst(self))
                 .thenComparingInt(peer -> received.getOrDefault(peer.node(), 0))
                 .thenComparing(PeerStatus::node, self.order()))

@@ -104,7 +104,7 @@ final class Leaderships {
     WorkerLists workers = cluster.link().workers();
     Predicate<String> hasWorkers = other -> workers.leftBehind(cluster.node(), other).isEmpty();
     if (self.avoidsLeading()) {
-      List<String> successors = warmFirst(shares(_ -> true)).sorted(choice.bestFirst()).toList();
+      List<String> successors = choice.successors(warmFirst(shares(_ -> true)).toList());
       if (!transferOne(catalogLast(), successors, hasWorkers)) {
         transferOne(catalogLast(), successors, other -> true);
       }

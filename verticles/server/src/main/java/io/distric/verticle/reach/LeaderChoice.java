@@ -51,6 +51,21 @@ public record LeaderChoice(String node, Links broken, Links silent) {
     return Comparator.comparingInt(this::cost);
   }
 
+  /**
+   * Returns those of some members that may follow a leader that has to go, in their order. A member
+   * with worse links than another is left out, so the leader waits until the better one has caught
+   * up.
+   */
+  public List<String> successors(List<String> members) {
+    List<String> reached =
+        members.stream()
+            .filter(it -> silent.allowTransfer(node, it))
+            .filter(it -> !cutOff().contains(it) || isBetter(it))
+            .toList();
+    int best = reached.stream().mapToInt(this::cost).min().orElse(0);
+    return reached.stream().filter(it -> cost(it) == best).toList();
+  }
+
   private int cost(String other) {
     return silent.allowTransfer(node, other) ? silent.cutOffFrom(other).size() : Integer.MAX_VALUE;
   }

@@ -65,6 +65,29 @@ final class LeaderChoiceTest {
     assertTrue(choice.isBetter("n3"));
   }
 
+  @Test
+  void shouldOfferADrainingLeaderNoMemberThatIsCutOff() {
+    for (List<Link> broken :
+        List.of(List.of(raft("n1", "n2")), List.of(grpc("n1", "n2"), grpc("n2", "n1")))) {
+      LeaderChoice choice = new LeaderChoice("n1", new Links(broken), new Links(broken));
+
+      assertEquals(List.of("n3"), choice.successors(List.of("n2", "n3")));
+      assertEquals(List.of(), choice.successors(List.of("n2")));
+    }
+  }
+
+  @Test
+  void shouldLetALeaderDrainIfItsOwnPortIsBlockedOrAllOthersAreEquallyBad() {
+    for (List<Link> broken :
+        List.of(
+            List.of(grpc("n2", "n1"), grpc("n3", "n1")),
+            List.of(raft("n2", "n3"), raft("n3", "n2")))) {
+      LeaderChoice choice = new LeaderChoice("n1", new Links(broken), new Links(broken));
+
+      assertEquals(List.of("n3", "n2"), choice.successors(List.of("n3", "n2")));
+    }
+  }
+
   private static Link grpc(String from, String to) {
     return new Link(from, to, Link.Protocol.GRPC, to + ":9090");
   }
