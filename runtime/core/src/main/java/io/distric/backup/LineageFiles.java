@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The files in which a data folder remembers recoveries. Backups have neither, so that a restored
- * cluster replaces nothing.
+ * The files in which a data folder remembers recoveries and lost members. Backups have none, so
+ * that a restored cluster replaces nothing.
  *
  * @param data the data folder of a node or of a namespace
  */
@@ -23,6 +23,12 @@ public record LineageFiles(Path data) {
   static final String LINEAGE = "lineage";
 
   private static final String REPLACED = "replaced";
+
+  /** Has the reason why this coordinator stays stopped. */
+  private static final String LOST = "lost";
+
+  /** Has one node id on each line. */
+  private static final String LOST_MEMBERS = "lost-members";
 
   /** Returns the ids that a cluster replaces, the newest first. */
   public List<String> predecessors(String cluster) throws IOException {
@@ -40,13 +46,33 @@ public record LineageFiles(Path data) {
     write(REPLACED, reason);
   }
 
-  /** Lifts the stop. Returns false if there was none. */
+  /** Keeps nodes from starting with the folder of a member that was named as lost. */
+  public void stopAsLost(String reason) throws IOException {
+    write(LOST, reason);
+  }
+
+  /** Returns the ids of the coordinators that an operator has named as lost. */
+  public List<String> lostMembers() throws IOException {
+    return read(LOST_MEMBERS).orElse("").lines().filter(it -> !it.isBlank()).toList();
+  }
+
+  /** Stores the result of {@link #lostMembers}. */
+  public void setLostMembers(List<String> nodes) throws IOException {
+    if (nodes.isEmpty()) {
+      Files.deleteIfExists(data.resolve(LOST_MEMBERS));
+    } else {
+      write(LOST_MEMBERS, String.join("\n", nodes));
+    }
+  }
+
+  /** Lifts both kinds of stop. Returns false if there was none. */
   public boolean resume() throws IOException {
-    return Files.deleteIfExists(data.resolve(REPLACED));
+    boolean wasLost = Files.deleteIfExists(data.resolve(LOST));
+    return Files.deleteIfExists(data.resolve(REPLACED)) || wasLost;
   }
 
   /**
-   * Checks that no successor has stopped the coordinator.
+   * Checks that no successor and no accepted loss has stopped the coordinator.
    *
    * @throws IOException otherwise; the message is for the operator
    */
@@ -55,6 +81,18 @@ public record LineageFiles(Path data) {
     if (reason.isPresent()) {
       throw new IOException(withAdvice(reason.get().strip()));
     }
+    Optional<String> lost = read(LOST);
+    if (lost.isPresent()) {
+      throw new IOException(withAdviceForLost(lost.get().strip()));
+    }
+  }
+
+  /** Adds the next steps to the reason of {@link #stopAsLost}. */
+  public String withAdviceForLost(String reason) {
+    return ("%s. It stays stopped, and keeps its data in %s, which can have entries that the"
+            + " cluster lacks. To join again, move this folder away, and start the node with an"
+            + " empty one")
+        .formatted(reason, data);
   }
 
   /** Adds the next steps to the reason of a stop. */

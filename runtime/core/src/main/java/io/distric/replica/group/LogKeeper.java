@@ -2,6 +2,7 @@ package io.distric.replica.group;
 
 import io.distric.replica.Fault;
 import io.distric.replica.LogDamage;
+import io.distric.replica.Member;
 import io.distric.replica.ReplicaGroup;
 import io.distric.replica.StateCopy;
 import io.distric.replica.correction.Candidacy;
@@ -19,6 +20,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.server.DivisionInfo;
@@ -283,6 +285,17 @@ public final class LogKeeper {
         Fault.ofEnvironment(
             "an operator has accepted a loss in replicated log '%s', which continues with the copy of this node"
                 .formatted(group.name()));
+  }
+
+  /**
+   * Begins to remove some members, if this node leads. The caller repeats it until they are gone.
+   */
+  public void remove(Set<String> nodes) {
+    List<Member> all = group.members().list();
+    List<Member> rest = all.stream().filter(it -> !nodes.contains(it.nodeId())).toList();
+    if (rest.size() < all.size() && group.status().leads()) {
+      var _ = group.setMembers(rest);
+    }
   }
 
   public Optional<Acceptance> acceptance() {

@@ -9,6 +9,7 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -28,7 +29,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The call by which a member learns of another one's copy of a log, and tells it to continue with
- * that copy. It uses the port of the logs, which works while no log has a leader. Thread-safe.
+ * that copy, or to remove lost members. It uses the port of the logs, which works while no log has
+ * a leader. Thread-safe.
  */
 public final class CopyService {
 
@@ -63,6 +65,9 @@ public final class CopyService {
       if (in.readBoolean()) {
         log.accept(Acceptance.read(in));
       }
+      if (in.available() > 0) {
+        log.remove(Set.copyOf(in.readUTF().lines().toList()));
+      }
       ByteString.Output bytes = ByteString.newOutput();
       copy.write(new DataOutputStream(bytes));
       reply.onNext(BytesValue.of(bytes.toByteString()));
@@ -80,6 +85,22 @@ public final class CopyService {
   public static Answer ask(
       RaftServer server, RaftGroupId log, Member member, @Nullable Acceptance decision)
       throws IOException {
+    return call(server, log, member, decision, Set.of());
+  }
+
+  /** Asks the leader to remove some members, without blocking. Older releases only answer. */
+  public static Answer remove(RaftServer server, RaftGroupId log, Member leader, Set<String> nodes)
+      throws IOException {
+    return call(server, log, leader, null, nodes);
+  }
+
+  private static Answer call(
+      RaftServer server,
+      RaftGroupId log,
+      Member member,
+      @Nullable Acceptance decision,
+      Set<String> removed)
+      throws IOException {
     ByteString.Output bytes = ByteString.newOutput();
     var out = new DataOutputStream(bytes);
     out.writeLong(log.getUuid().getMostSignificantBits());
@@ -88,6 +109,9 @@ public final class CopyService {
     out.writeBoolean(decision != null);
     if (decision != null) {
       decision.write(out);
+    }
+    if (!removed.isEmpty()) {
+      out.writeUTF(String.join("\n", removed));
     }
     RatisChannels channels = RatisChannels.of(server, member.peer()).orElse(null);
     if (channels == null) {

@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -27,7 +28,8 @@ import org.apache.ratis.server.protocol.TermIndex;
 
 /**
  * Compares the copies that the members have of all logs in the server of this node, and lets a log
- * without a complete copy continue with the most complete one. Thread-safe; blocks.
+ * without a complete copy continue with the most complete one, and without its lost members.
+ * Thread-safe; blocks.
  */
 public final class ClusterLosses {
 
@@ -61,11 +63,93 @@ public final class ClusterLosses {
    * @throws IOException if the logs of this node do not run
    */
   public List<LogLoss> find() throws IOException, InterruptedException {
+    return all().stream().filter(LogLoss::isDamaged).toList();
+  }
+
+  private List<LogLoss> all() throws IOException, InterruptedException {
     OpenLogs open = supervisor.logs();
     if (open == null) {
       throw new IOException("the replicated logs do not run: " + supervisor.stopped());
     }
-    return survey(open.server()).stream().map(Survey::loss).filter(LogLoss::isDamaged).toList();
+    return survey(open.server(), Set.of()).stream().map(Survey::loss).toList();
+  }
+
+  /**
+   * The members that have to leave, so that no leader overwrites their copies.
+   *
+   * @param logs those that have one of them, and a majority without them
+   */
+  public record Removal(Set<String> nodes, Set<String> logs) {}
+
+  /**
+   * Finds the lost members that do not answer. Changes nothing.
+   *
+   * @throws NotAcceptedException if a log waits for one that answers for other logs
+   */
+  public Removal planRemoval(Set<String> lost) throws IOException, InterruptedException {
+    List<LogLoss> logs = lost.isEmpty() ? List.of() : all();
+    Set<String> silent = new TreeSet<>(lost);
+    logs.forEach(log -> log.copies().forEach(copy -> silent.remove(copy.node())));
+    Set<String> names = new TreeSet<>();
+    for (LogLoss log : logs) {
+      for (String node : log.absent()) {
+        if (silent.contains(node) && log.copies().size() > log.absent().size()) {
+          names.add(log.log());
+        } else if (lost.contains(node) && !silent.contains(node) && log.isStuck()) {
+          throw new NotAcceptedException(
+              ("coordinator '%s' is named as lost, but runs without replicated log '%s'. Wait"
+                      + " until it has opened this log, or stop it")
+                  .formatted(node, log.log()));
+        }
+      }
+    }
+    return new Removal(silent, names);
+  }
+
+  /**
+   * Lets the leaders remove lost members, and waits until the other members know this.
+   *
+   * @throws IOException if a log still has one; the call can be repeated
+   */
+  public void remove(Removal removal) throws IOException, InterruptedException {
+    Set<String> waiting = new TreeSet<>(removal.logs());
+    long deadline = System.nanoTime() + PATIENCE.toNanos();
+    while (!waiting.isEmpty()) {
+      if (System.nanoTime() - deadline > 0) {
+        throw new IOException(
+            ("the lost coordinators %s are still members of the replicated logs %s. Keep them"
+                    + " stopped, and repeat the command. If a leader runs an older release, use"
+                    + " 'distric cluster remove' and 'distric namespace place' first")
+                .formatted(removal.nodes(), waiting));
+      }
+      Thread.sleep(POLL);
+      OpenLogs open = supervisor.logs();
+      if (open != null) {
+        for (Survey log : survey(open.server(), removal.nodes())) {
+          if (waiting.contains(log.loss.log()) && remove(open.server(), log, removal.nodes())) {
+            waiting.remove(log.loss.log());
+          }
+        }
+      }
+    }
+  }
+
+  /** Returns true if a log has a leader, and no copy has the members. */
+  private boolean remove(LogServer server, Survey log, Set<String> nodes)
+      throws IOException, InterruptedException {
+    String leader = log.own.group().status().leader();
+    if (log.copies.stream().allMatch(it -> Collections.disjoint(it.members(), nodes))) {
+      return !leader.isEmpty();
+    }
+    if (leader.equals(local.nodeId())) {
+      log.own.remove(nodes);
+    }
+    for (Member member : others(server, log.own)) {
+      if (member.nodeId().equals(leader)) {
+        var _ = CopyService.remove(server.ratis(), log.id, member, nodes).await();
+      }
+    }
+    return false;
   }
 
   /**
@@ -107,7 +191,7 @@ public final class ClusterLosses {
     if (open == null) {
       return;
     }
-    for (Survey log : survey(open.server())) {
+    for (Survey log : survey(open.server(), Set.of())) {
       if (log.loss.heals()) {
         stuck.remove(log.loss.log());
       } else if (stuck.contains(log.loss.log())
@@ -140,13 +224,17 @@ public final class ClusterLosses {
     }
   }
 
-  private List<Survey> survey(LogServer server) throws IOException, InterruptedException {
+  /** Asks all members except some, whose silence would cost a time-out. */
+  private List<Survey> survey(LogServer server, Set<String> skipped)
+      throws IOException, InterruptedException {
     Map<RaftGroupId, LogKeeper> logs = server.guard().logs();
     Map<RaftGroupId, List<CopyService.Answer>> answers = new HashMap<>();
     for (var log : logs.entrySet()) {
       List<CopyService.Answer> asked = new ArrayList<>(List.of(log.getValue()::describe));
       for (Member member : others(server, log.getValue())) {
-        asked.add(CopyService.ask(server.ratis(), log.getKey(), member, null));
+        if (!skipped.contains(member.nodeId())) {
+          asked.add(CopyService.ask(server.ratis(), log.getKey(), member, null));
+        }
       }
       answers.put(log.getKey(), asked);
     }

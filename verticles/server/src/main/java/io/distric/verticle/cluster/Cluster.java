@@ -18,6 +18,7 @@ import io.distric.verticle.data.DiskWatch;
 import io.distric.verticle.data.Partitions;
 import io.distric.verticle.http.KeyGate;
 import io.distric.verticle.http.Refused;
+import io.distric.verticle.lineage.LostMembers;
 import io.distric.verticle.link.Destination;
 import io.distric.verticle.link.Hosting;
 import io.distric.verticle.link.LinkVerticle;
@@ -211,6 +212,10 @@ public final class Cluster {
   /** Returns why a recovery keeps the namespace with an id from running; empty if none does. */
   public String refusal(String namespace) {
     return folder.lineage().refusal(namespace);
+  }
+
+  public LostMembers lostMembers() {
+    return folder.lineage().lostMembers();
   }
 
   /**

@@ -273,6 +273,7 @@ public final class DataFolder implements AutoCloseable {
       // Workers connect before the logs open. Without these ids, they return to a replaced cluster.
       lineage.belongTo(stored.clusterId());
     }
+    lineage.lostMembers().startAs(stored.nodeId(), hasLogs() && membership.hasData());
     return identity;
   }
 
@@ -313,6 +314,7 @@ public final class DataFolder implements AutoCloseable {
    * @return the other folder
    */
   public Path setAside(NodeConfig.Identity configured) throws IOException {
+    lineage.lostMembers().startAs(identity.nodeId(), false);
     Path old = Files.createTempDirectory(dir, "removed-");
     for (String name : List.of("marks", "raft", "journal", "history")) {
       Path data = dir.resolve(name);

@@ -291,6 +291,14 @@ public final class Diagnosis {
           what,
           "run 'distric gossip' again if you need it. It stays in the list of nodes for"
               + " gossip.failedRetention");
+    } else if (NamespaceFindings.isOutside(report, id)) {
+      addHint(
+          what,
+          report.isOfDefault()
+              ? "it is no member of the cluster, and stays in the list of nodes for"
+                  + " gossip.failedRetention. With an empty data folder, its machine can join"
+              : "it is no member of this namespace; 'distric doctor' for the namespace default"
+                  + " says what to do");
     } else if (report.isOfDefault() && !report.hasMajority()) {
       addProblem(what, "start it again. " + RECOVER);
     } else {

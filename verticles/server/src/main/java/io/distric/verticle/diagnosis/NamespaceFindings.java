@@ -41,22 +41,16 @@ final class NamespaceFindings {
             .filter(node -> !"active".equals(node.getString("status")))
             .map(node -> node.getString("node_id"))
             .collect(Collectors.toSet());
-    // After a recovery, the list can name coordinators that the cluster does not have.
-    Set<Object> members =
-        objects(first.cluster().getJsonArray("groups", new JsonArray()))
-            .flatMap(group -> group.getJsonArray("members", new JsonArray()).stream())
-            .collect(Collectors.toSet());
     // A coordinator that has stopped in order is not in the list of nodes.
     JsonArray unreachable =
         first
             .cluster()
             .getJsonObject("engine_level", new JsonObject())
             .getJsonArray("unreachable", new JsonArray());
+    // After a recovery or a loss, the list can name coordinators that the cluster does not have.
+    Predicate<String> outside = node -> isOutside(first, node);
     Predicate<String> absent =
-        node ->
-            inactive.contains(node)
-                || unreachable.contains(node)
-                || (!members.isEmpty() && !members.contains(node));
+        node -> inactive.contains(node) || unreachable.contains(node) || outside.test(node);
     List<Finding> findings = new ArrayList<>();
     objects(first.cluster().getJsonArray("namespaces", new JsonArray()))
         .filter(namespace -> !"default".equals(namespace.getString("name")))
@@ -65,7 +59,7 @@ final class NamespaceFindings {
               String name = namespace.getString("name");
               List<Report> inside = reports.stream().map(report -> report.metricsOf(name)).toList();
               List<Finding> own = new ArrayList<>();
-              check(namespace, absent, reports, own);
+              check(namespace, absent, outside, reports, own);
               checkFull(name, inside, own);
               inside.forEach(report -> DamageFindings.ofNamespace(report).ifPresent(own::add));
               own.forEach(it -> findings.add(it.about(FindingTopic.NAMESPACE)));
@@ -74,6 +68,25 @@ final class NamespaceFindings {
             });
     reports.stream().filter(Report::isOfDefault).forEach(report -> checkHeap(report, findings));
     return findings;
+  }
+
+  /** Whether the logs of a report have members, and a node is in none of them. */
+  static boolean isOutside(Report report, String node) {
+    Set<Object> members =
+        objects(report.cluster().getJsonArray("groups", new JsonArray()))
+            .flatMap(group -> group.getJsonArray("members", new JsonArray()).stream())
+            .collect(Collectors.toSet());
+    return !members.isEmpty() && !members.contains(node);
+  }
+
+  /** Returns the first advice for coordinators that do not answer. A lost one must not start. */
+  private static String bringBack(List<?> nodes, Predicate<String> outside) {
+    List<String> gone = nodes.stream().map(Object::toString).filter(outside).toList();
+    String join = "let %s, which the cluster does not have, join it".formatted(gone);
+    if (gone.isEmpty()) {
+      return "start them";
+    }
+    return gone.size() == nodes.size() ? join : join + ", and start the others";
   }
 
   private static void checkHeap(Report report, List<Finding> findings) {
@@ -105,6 +118,7 @@ final class NamespaceFindings {
   private static void check(
       JsonObject namespace,
       Predicate<String> absent,
+      Predicate<String> outside,
       List<Report> reports,
       List<Finding> findings) {
     String name = namespace.getString("name");
@@ -112,6 +126,7 @@ final class NamespaceFindings {
         namespace.getJsonArray("coordinators").stream().map(Object::toString).toList();
     List<String> missing = wanted.stream().filter(absent).toList();
     String state = namespace.getString("state");
+    String place = ", or choose others with 'distric namespace place %s'".formatted(name);
     double seconds = highest(reports, "distric_namespace_unsettled_seconds", name);
     // An older release does not report the votes.
     List<?> silent = namespace.getJsonArray("not_voting", new JsonArray(missing)).getList();
@@ -126,19 +141,19 @@ final class NamespaceFindings {
               "namespace '%s' has no majority: of its coordinators %s, %s do not answer%s"
                   .formatted(
                       name, wanted, silent, missing.containsAll(silent) ? "" : " or cannot vote"),
-              ("start them again. If their data is lost, see 'distric namespace recover %s', or"
+              ("%s again. If their data is lost, see 'distric namespace recover %s', or"
                       + " delete the namespace and restore it from a backup")
-                  .formatted(name)));
+                  .formatted(bringBack(silent, outside), name)));
     } else if (!state.equals("ready") && !missing.isEmpty()) {
       findings.add(
           new Finding(
               true,
               "namespace '%s' is %s, but its coordinators %s do not answer"
                   .formatted(name, state, missing),
-              state.equals("creating")
-                  ? "start them, or delete the namespace and create it on others"
-                  : "start them, or choose others with 'distric namespace place %s'"
-                      .formatted(name)));
+              bringBack(missing, outside)
+                  + (state.equals("creating")
+                      ? ", or delete the namespace and create it on others"
+                      : place)));
     } else if (!state.equals("ready") && seconds >= UNSETTLED_MAX.toSeconds()) {
       findings.add(
           new Finding(
@@ -152,15 +167,18 @@ final class NamespaceFindings {
               false,
               "namespace '%s' %s, because its coordinators %s do not answer or cannot vote"
                   .formatted(name, survives(failures), silent),
-              "start them, or choose others with 'distric namespace place %s'".formatted(name)));
+              bringBack(silent, outside) + place));
     } else if (state.equals("ready") && wanted.size() == 2) {
-      findings.add(
-          new Finding(
-              false,
-              "namespace '%s' has only the coordinators %s, and loses its majority when one of them stops"
-                  .formatted(name, wanted),
-              "give it 3 with 'distric namespace place %s'".formatted(name)));
+      findings.add(ofPair(name, wanted));
     }
+  }
+
+  private static Finding ofPair(String name, List<String> wanted) {
+    return new Finding(
+        false,
+        "namespace '%s' has only the coordinators %s, and loses its majority when one of them stops"
+            .formatted(name, wanted),
+        "give it 3 with 'distric namespace place %s'".formatted(name));
   }
 
   /** Describes the field {@code survives_failures}. */

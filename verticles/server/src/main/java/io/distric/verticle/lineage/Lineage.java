@@ -17,10 +17,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Knows the predecessors of a coordinator's cluster, and whether it has a successor. It believes
- * only the answers from the addresses in the coordinator's own list: any copy of a data folder can
- * call in. Each namespace has a lineage too. Thread-safe, except for the two methods that block:
- * the starting thread calls them, and then the watch of the cluster.
+ * Knows the predecessors of a coordinator's cluster, and whether it has a successor or has lost
+ * this coordinator. It believes only the answers from the addresses in the coordinator's own list:
+ * any copy of a data folder can call in. Each namespace has a lineage too. Thread-safe, except for
+ * the two methods that block: the starting thread calls them, and then the watch of the cluster.
  */
 public final class Lineage {
 
@@ -29,6 +29,7 @@ public final class Lineage {
 
   private final LineageFiles files;
   private final Path logs;
+  private final LostMembers lost;
   private final Strangers strangers = new Strangers();
   private final Set<String> replacedNamespaces = ConcurrentHashMap.newKeySet();
   private final CompletableFuture<String> stopped = new CompletableFuture<>();
@@ -41,11 +42,13 @@ public final class Lineage {
   private volatile List<String> predecessors = List.of();
   private volatile List<String> members = List.of();
   private volatile String refusal = "";
+  private volatile boolean isLost;
   private List<String> stored = List.of();
 
   /** Creates the lineage of a data folder. It belongs to no cluster yet. */
   public Lineage(Path data) {
     this.files = new LineageFiles(data);
+    this.lost = new LostMembers(files);
     this.logs = data.resolve("raft");
   }
 
@@ -56,6 +59,7 @@ public final class Lineage {
     }
     stored = files.predecessors(id);
     predecessors = stored;
+    lost.read();
     try {
       members = Replicas.exist(logs) ? SoleMember.lastMembers(logs, "catalog") : List.of();
     } catch (IOException damaged) {
@@ -70,7 +74,12 @@ public final class Lineage {
   public void useMembers(List<String> nodes) {
     if (!nodes.isEmpty()) {
       members = List.copyOf(nodes);
+      lost.forget(nodes);
     }
+  }
+
+  public LostMembers lostMembers() {
+    return lost;
   }
 
   /** Sets a function that returns the replaced ids in the list of namespaces. It must not block. */
@@ -94,7 +103,9 @@ public final class Lineage {
 
   /** Adds the replaced ids to the status of this coordinator. */
   public Status addTo(Status own) {
-    return own.toBuilder()
+    Status.Builder status = own.toBuilder();
+    lost.addTo(status);
+    return status
         .addAllReplaces(predecessors)
         .addAllReplacedNamespaces(formerNamespaces.get())
         .build();
@@ -114,6 +125,12 @@ public final class Lineage {
       offers.put(address, peer);
     } else if (peer.getCluster().equals(own)) {
       learn(peer);
+      if (lost.learn(peer, members) && refusal.isEmpty()) {
+        isLost = true;
+        refusal =
+            "an operator has named this coordinator as lost: '%s' at %s leads cluster %s without it"
+                .formatted(peer.getNode(), address, own);
+      }
     } else if (peer.getReplacesList().contains(own) && mayBeMember(peer) && refusal.isEmpty()) {
       refusal =
           "a recovery has replaced cluster %s: coordinator '%s' at %s answers as its successor %s"
@@ -153,7 +170,7 @@ public final class Lineage {
         || (!listed.isEmpty() && listed.stream().noneMatch(it -> it.getCluster().equals(id)));
   }
 
-  /** Returns why the coordinator must accept nothing; empty unless a successor has answered. */
+  /** Returns why the coordinator must accept nothing; empty unless it is replaced or lost. */
   public String refusal() {
     return refusal;
   }
@@ -171,19 +188,22 @@ public final class Lineage {
     var _ = stopped.thenAccept(action);
   }
 
-  /** Writes new predecessors and a stop to the data folder. Call it regularly. Blocks. */
+  /**
+   * Writes new predecessors, lost members and a stop to the data folder. Call it regularly. Blocks.
+   */
   public void store() {
     if (!refusal.isEmpty() && !stopped.isDone()) {
       stopped.complete(storeStop());
     }
     List<String> known = predecessors;
-    if (!known.equals(stored)) {
-      try {
+    try {
+      if (!known.equals(stored)) {
         files.setPredecessors(cluster, known);
         stored = known;
-      } catch (IOException failed) {
-        LOG.debug("The predecessors were not stored; the next call tries again", failed);
       }
+      lost.store();
+    } catch (IOException failed) {
+      LOG.debug("The lineage was not stored; the next call tries again", failed);
     }
   }
 
@@ -192,11 +212,15 @@ public final class Lineage {
       return refusal + ". This coordinator has no data yet; start it again to join the successor";
     }
     try {
-      files.stop(refusal);
+      if (isLost) {
+        files.stopAsLost(refusal);
+      } else {
+        files.stop(refusal);
+      }
     } catch (IOException failed) {
       LOG.error("The stop was not stored, so do not start this node again: {}", failed.toString());
     }
-    return files.withAdvice(refusal);
+    return isLost ? files.withAdviceForLost(refusal) : files.withAdvice(refusal);
   }
 
   /**

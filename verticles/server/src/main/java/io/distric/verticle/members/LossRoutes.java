@@ -6,6 +6,7 @@ import io.distric.catalog.log.Author;
 import io.distric.codec.JsonText;
 import io.distric.replica.LogLoss;
 import io.distric.replica.supervision.ClusterLosses;
+import io.distric.verticle.lineage.LostMembers;
 import io.distric.verticle.refusal.RefusedException;
 import io.distric.verticle.route.AuditLog;
 import io.distric.verticle.route.BlockingReads;
@@ -17,6 +18,7 @@ import io.vertx.core.json.Json;
 import io.vertx.core.json.JsonArray;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -34,10 +36,12 @@ final class LossRoutes implements Routes {
   private static final Duration AUDIT_PAUSE = Duration.ofMillis(500);
 
   private final ClusterLosses losses;
+  private final LostMembers remembered;
   private final AuditLog audit;
   private final BlockingReads threads = new BlockingReads(INFLIGHT_MAX);
 
-  LossRoutes(ClusterLosses losses, AuditLog audit) {
+  LossRoutes(ClusterLosses losses, LostMembers remembered, AuditLog audit) {
+    this.remembered = remembered;
     this.losses = losses;
     this.audit = audit;
   }
@@ -76,8 +80,20 @@ final class LossRoutes implements Routes {
 
   private JsonText accept(Author author, Set<String> lost) throws InterruptedException {
     try {
+      ClusterLosses.Removal removal = losses.planRemoval(lost);
       List<LogLoss> damaged = losses.accept(lost);
-      record(author, damaged.stream().filter(LogLoss::isStuck).toList());
+      List<String> done =
+          new ArrayList<>(
+              damaged.stream().filter(LogLoss::isStuck).map(LossRoutes::action).toList());
+      try {
+        losses.remove(removal);
+        remembered.remember(removal.nodes());
+        if (!removal.logs().isEmpty()) {
+          done.add("remove the lost coordinators " + removal.nodes());
+        }
+      } finally {
+        record(author, done);
+      }
       return json(damaged);
     } catch (ClusterLosses.NotAcceptedException refused) {
       throw new RefusedException(
@@ -87,14 +103,16 @@ final class LossRoutes implements Routes {
     }
   }
 
+  private static String action(LogLoss loss) {
+    LogLoss.Copy kept = loss.copies().getFirst();
+    return "accept the loss in replicated log %s after entry %d of %s"
+        .formatted(loss.log(), kept.lastIndex(), kept.node());
+  }
+
   /** The audit log is in the catalog, which may elect its leader only after the action. */
-  private void record(Author author, List<LogLoss> accepted) throws InterruptedException {
+  private void record(Author author, List<String> actions) throws InterruptedException {
     long deadline = System.nanoTime() + AUDIT_PATIENCE.toNanos();
-    for (LogLoss loss : accepted) {
-      LogLoss.Copy kept = loss.copies().getFirst();
-      String what =
-          "accept the loss in replicated log %s after entry %d of %s"
-              .formatted(loss.log(), kept.lastIndex(), kept.node());
+    for (String what : actions) {
       while (audit.record(author, AuditText.of("done: " + what)).isPresent()) {
         if (System.nanoTime() - deadline > 0) {
           LOG.warn("The audit log may lack the record '{}' of client '{}'", what, author.who());

@@ -52,7 +52,10 @@ public final class MemberSubject implements Subject {
   public List<Routes> routes() {
     MemberCommands commands = namespace.cluster.commands(namespace.replicas);
     var losses =
-        new LossRoutes(namespace.replicas.losses(), namespace.clients.service()::recordText);
+        new LossRoutes(
+            namespace.replicas.losses(),
+            namespace.cluster.lostMembers(),
+            namespace.clients.service()::recordText);
     return List.of(nodes, new MemberRoutes(commands, namespace.upgrade, nodes), losses);
   }
 

@@ -1,6 +1,7 @@
 package io.distric.verticle.diagnosis;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertx.core.json.JsonArray;
@@ -142,6 +143,36 @@ final class NamespaceFindingsTest {
     Metrics metrics = Metrics.parse("dead 1\ndead{namespace=\"pay\"} 5");
 
     assertEquals(1, metrics.sum("dead"));
+  }
+
+  @Test
+  void shouldNotAdviseToStartACoordinatorThatIsNoMember() {
+    // given
+    JsonObject pay =
+        JsonObject.of(
+                "name", "pay", "state", "ready", "coordinators", JsonArray.of("n1", "n2", "n3"))
+            .put("not_voting", JsonArray.of("n3"));
+    JsonObject log =
+        JsonObject.of("id", "catalog", "leader", "n1", "members", JsonArray.of("n1", "n2"));
+    JsonObject cluster =
+        JsonObject.of("namespaces", JsonArray.of(pay), "groups", JsonArray.of(log));
+    JsonArray nodes =
+        JsonArray.of(
+            JsonObject.of("node_id", "n3", "node_type", "coordinator", "status", "failed"));
+    Findings findings = new Findings();
+
+    // when
+    findings.add(
+        new Diagnosis.Report(
+            "n1", new JsonObject(), cluster, nodes, new JsonArray(), Metrics.parse("")),
+        List.of(),
+        List.of());
+
+    // then
+    String advice = findings.list().stream().map(Finding::advice).toList().toString();
+    assertTrue(advice.contains("it is no member of the cluster"), advice);
+    assertTrue(advice.contains("let [n3], which the cluster does not have, join it"), advice);
+    assertFalse(advice.contains("start "), advice);
   }
 
   private static List<String> advice(JsonObject health, JsonObject cluster, String metrics) {

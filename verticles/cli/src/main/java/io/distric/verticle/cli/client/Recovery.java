@@ -73,7 +73,7 @@ record Recovery(Terminal terminal, OutputOption output) {
     return ExitCode.OK;
   }
 
-  /** Lifts the stop of a coordinator whose cluster was replaced. Returns the exit code. */
+  /** Lifts the stop of a coordinator that is replaced or lost. Returns the exit code. */
   int resume(Path data) throws IOException {
     if (!Files.exists(data.resolve(IdentityFile.NAME))) {
       throw new IOException(

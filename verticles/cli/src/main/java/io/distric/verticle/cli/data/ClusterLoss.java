@@ -25,6 +25,9 @@ record ClusterLoss(Terminal terminal, ClientBuilder settings, List<String> lost)
   /** The catalog has to elect a leader before it can revoke keys. */
   private static final Duration ELECTION_MAX = Duration.ofMinutes(1);
 
+  /** The node waits for the logs, for the removal of lost members, and for the audit log. */
+  private static final Duration ACCEPTANCE_MAX = Duration.ofMinutes(2);
+
   private static final long POLL_MILLIS = 100;
 
   /** Returns the exit code. */
@@ -33,8 +36,9 @@ record ClusterLoss(Terminal terminal, ClientBuilder settings, List<String> lost)
     List<LogLoss> damaged = client.cluster().losses();
     damaged.forEach(this::print);
     List<LogLoss> losses = damaged.stream().filter(it -> !it.heals()).toList();
-    if (losses.isEmpty() && !confirmation.kept().isEmpty()) {
-      return confirmKeys(confirmation);
+    if (losses.isEmpty()
+        && (!confirmation.kept().isEmpty() || (confirmation.given() && !lost.isEmpty()))) {
+      return complete(confirmation);
     }
     if (losses.isEmpty()) {
       terminal.print(
@@ -54,9 +58,33 @@ record ClusterLoss(Terminal terminal, ClientBuilder settings, List<String> lost)
     } else {
       confirmation.require(Optional.empty());
     }
-    settings.timeout(ELECTION_MAX).build().cluster().acceptLosses(lost);
+    acceptLosses();
     terminal.print("The loss is accepted.");
+    printLost();
     return ofCatalog ? confirmKeys(confirmation) : ExitCode.OK;
+  }
+
+  /** Does what an earlier call has left. The keys come first, because they are urgent. */
+  private int complete(Confirmation confirmation) throws CliException, InterruptedException {
+    int exit = confirmation.kept().isEmpty() ? ExitCode.OK : confirmKeys(confirmation);
+    if (!lost.isEmpty()) {
+      acceptLosses();
+      printLost();
+    }
+    return exit;
+  }
+
+  private void acceptLosses() {
+    settings.timeout(ACCEPTANCE_MAX).build().cluster().acceptLosses(lost);
+  }
+
+  private void printLost() {
+    if (!lost.isEmpty()) {
+      terminal.print(
+          ("Each of %s that does not answer is removed from the cluster, and does not start with"
+                  + " its old data folder. With an empty one, it joins as a new member.")
+              .formatted(lost));
+    }
   }
 
   private void print(LogLoss loss) {
