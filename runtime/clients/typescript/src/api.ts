@@ -2842,7 +2842,7 @@ export interface components {
         Finding: {
             /** @description problem or hint */
             kind: string;
-            /** @description namespace, backup, old_copy, late_timers, damage or other */
+            /** @description namespace, backup, old_copy, late_timers, used_keys, damage or other */
             topic?: string;
             what: string;
             advice: string;

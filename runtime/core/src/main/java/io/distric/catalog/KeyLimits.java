@@ -40,7 +40,7 @@ final class KeyLimits {
   /** Returns the number of rules with a limit whose key does not select the partition. */
   static long count(Model model, PartitionFields fields) {
     SelectingKeys keys = new SelectingKeys(model, fields);
-    Set<String> limited = withKeyOptions(model);
+    Set<String> limited = withOnRunning(model);
     return model.rules().stream()
         .filter(it -> hasLimit(it, limited) && !keys.coverRuns(it))
         .count();
@@ -90,9 +90,10 @@ final class KeyLimits {
               }
             });
     SelectingKeys keys = new SelectingKeys(plan.model(), fields);
-    Set<String> limited = withKeyOptions(plan.model());
+    Set<String> limited = withOnRunning(plan.model());
     Set<String> edited = new HashSet<>(limited);
     edited.removeIf(id -> !plan.edits().containsKey(new ItemKey(ItemKind.WORKFLOW, id)));
+    warnings.addAll(ofSimultaneousStarts(plan, partitions));
     warnings.addAll(ofOtherStarts(plan, partitions, fields));
     for (Rule rule : plan.model().rules()) {
       ItemKey key = new ItemKey(ItemKind.RULE, rule.id());
@@ -124,16 +125,13 @@ final class KeyLimits {
     return warnings;
   }
 
-  /** Returns the warnings for detached steps, direct starts and schedules. */
+  /** Returns the warnings for detached steps and schedules. */
   private static List<Diagnostic> ofOtherStarts(
       ChangePlan plan, int partitions, PartitionFields fields) {
     List<Diagnostic> warnings = new ArrayList<>();
     Set<String> limited = withKeyOptions(plan.model());
     for (Workflow workflow : plan.model().workflows()) {
       warnings.addAll(ofDetachedStarts(workflow, plan, partitions));
-      if (fields.isEmpty()) {
-        warnings.addAll(ofDirectStarts(workflow, plan));
-      }
       ItemKey key = new ItemKey(ItemKind.WORKFLOW, workflow.id());
       for (Step step : limited.isEmpty() ? List.<Step>of() : workflow.allSteps()) {
         if (step instanceof Step.Detached start
@@ -146,8 +144,9 @@ final class KeyLimits {
         }
       }
     }
+    Set<String> withOnRunning = withOnRunning(plan.model());
     for (Schedule schedule : plan.model().schedules()) {
-      if (fields.isEmpty() && limited.contains(schedule.workflow())) {
+      if (fields.isEmpty() && withOnRunning.contains(schedule.workflow())) {
         ItemKey key = new ItemKey(ItemKind.SCHEDULE, schedule.id());
         String hint =
             "schedules run in the first partition, so start its keys in no other way; for a run by"
@@ -174,20 +173,42 @@ final class KeyLimits {
             hint));
   }
 
-  /** Returns a warning for {@code once}, unless a rule that runs the workflow gets one. */
-  private static List<Diagnostic> ofDirectStarts(Workflow workflow, ChangePlan plan) {
-    ItemKey key = new ItemKey(ItemKind.WORKFLOW, workflow.id());
-    if (workflow.keyOptions().once().isEmpty()
-        || !plan.edits().containsKey(key)
-        || plan.model().rules().stream().anyMatch(it -> runsAny(it, Set.of(workflow.id())))) {
-      return List.of();
+  /**
+   * Warns of each workflow with {@code once} if a change has it, or an item that starts it. No
+   * setting excludes twins, because each sender can choose a partition key.
+   */
+  private static List<Diagnostic> ofSimultaneousStarts(ChangePlan plan, int partitions) {
+    Set<String> started = new HashSet<>();
+    for (Rule rule : plan.model().rules()) {
+      for (Effect effect : rule.effects()) {
+        if (effect instanceof Effect.Run run && isEdited(plan, ItemKind.RULE, rule.id())) {
+          started.add(run.workflow());
+        }
+      }
     }
-    return List.of(
-        CatalogFault.LIMIT_PER_PARTITION.at(
-            plan.files().getOrDefault(key, "catalog"),
-            workflow.span(),
-            key + " has once, but a start with another partition key can run a business key again",
-            "send each direct start with its business key as header Message-Key"));
+    plan.model().schedules().stream()
+        .filter(it -> isEdited(plan, ItemKind.SCHEDULE, it.id()))
+        .forEach(it -> started.add(it.workflow()));
+    List<Diagnostic> warnings = new ArrayList<>();
+    for (Workflow workflow : plan.model().workflows()) {
+      ItemKey key = new ItemKey(ItemKind.WORKFLOW, workflow.id());
+      if (workflow.keyOptions().once().isPresent()
+          && (plan.edits().containsKey(key) || started.contains(workflow.id()))) {
+        warnings.add(
+            CatalogFault.LIMIT_PER_PARTITION.at(
+                plan.files().getOrDefault(key, "catalog"),
+                workflow.span(),
+                "%s has once, but two simultaneous starts of a key can both run if they reach two of the %d partitions"
+                    .formatted(key, partitions),
+                "give the starts of a business key the same partition key; 'distric doctor' names"
+                    + " the instances that share a key"));
+      }
+    }
+    return warnings;
+  }
+
+  private static boolean isEdited(ChangePlan plan, ItemKind kind, String id) {
+    return plan.edits().containsKey(new ItemKey(kind, id));
   }
 
   private static List<Diagnostic> ofDetachedStarts(
@@ -214,6 +235,13 @@ final class KeyLimits {
   private static Set<String> withKeyOptions(Model model) {
     return model.workflows().stream()
         .filter(it -> !it.keyOptions().equals(Workflow.KeyOptions.NONE))
+        .map(Workflow::id)
+        .collect(Collectors.toSet());
+  }
+
+  private static Set<String> withOnRunning(Model model) {
+    return model.workflows().stream()
+        .filter(it -> it.keyOptions().onRunning().isPresent())
         .map(Workflow::id)
         .collect(Collectors.toSet());
   }

@@ -15,6 +15,8 @@ public enum FindingTopic {
   OLD_COPY,
   /** The time of workflows is behind the clock. */
   LATE_TIMERS,
+  /** Instances of several partitions share a key of {@code once}. */
+  USED_KEYS,
   /** Damaged or missing data on a coordinator. */
   DAMAGE;
 

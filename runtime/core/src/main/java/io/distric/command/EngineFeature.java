@@ -723,6 +723,9 @@ public enum EngineFeature {
   /** The key of a workflow can have {@code other_input}. */
   OTHER_INPUT(12),
 
+  /** A leader looks up the keys of {@code once} in the other partitions, and marks used ones. */
+  KEYS_OF_OTHER_PARTITIONS(12),
+
   /** Instances of a version without {@code once} keep their keys if the catalog has it. */
   KEYS_OF_OLDER_VERSIONS(12),
 

@@ -14,6 +14,7 @@ import io.distric.storage.EventJournal;
 import io.distric.storage.journal.StoredRetention;
 import io.distric.workflow.DueWork;
 import io.distric.workflow.InstanceLists;
+import io.distric.workflow.OnceKeys;
 import io.distric.workflow.PartitionEngine;
 import io.distric.workflow.StepGraph;
 import io.distric.workflow.outcome.Applied;
@@ -401,6 +402,13 @@ public final class PartitionMachine implements LogMachine {
    */
   synchronized <T> T read(Function<InstanceLists, T> query) {
     return query.apply(listsBeforeReplay == null ? engine.lists() : listsBeforeReplay);
+  }
+
+  /** Reads the keys of {@code once}; empty while the state is rebuilt after a fault. Blocks. */
+  synchronized <T> Optional<T> readOnceKeys(Function<OnceKeys, T> query) {
+    return engine.gauges().index() < indexBeforeReplay
+        ? Optional.empty()
+        : Optional.of(query.apply(engine.onceKeys()));
   }
 
   /** Returns the steps of an instance. Any thread. */

@@ -64,6 +64,12 @@ public record EvaluatedBatch(
         new Relayed(definitions, hashes, connections));
   }
 
+  /** Returns a copy in which each message is replaced by the one at its position. */
+  public EvaluatedBatch withMessages(List<Command.AcceptMessage> others) {
+    return new EvaluatedBatch(
+        replyTo, partition, catalogVersion, correlations, others, receivedAt, inbound, relayed);
+  }
+
   /** Returns a copy whose replies go to another address. */
   public EvaluatedBatch withReplyTo(String address) {
     return new EvaluatedBatch(

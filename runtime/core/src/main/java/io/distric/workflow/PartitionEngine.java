@@ -332,6 +332,11 @@ public final class PartitionEngine {
     return new InstanceLists(state);
   }
 
+  /** Returns the keys of {@code once} in the current state. */
+  public OnceKeys onceKeys() {
+    return new OnceKeys(state, language, this::atLevel);
+  }
+
   /** Returns a copy of the state for the search of an erasure. The caller closes it. */
   public SearchedState searched() {
     return new SearchedState(state, holdFiles());

@@ -25,6 +25,7 @@ import io.distric.dsl.ast.Options;
 import io.distric.dsl.compile.MatcherCompiler;
 import io.distric.dsl.match.DecoderLimits;
 import io.distric.partition.DefinitionReader;
+import io.distric.partition.OtherPartitions;
 import io.distric.partition.PartitionChoice;
 import io.distric.partition.PartitionMachine;
 import io.distric.protocol.Addresses;
@@ -97,6 +98,7 @@ final class CoordinationTest {
             level,
             cursors,
             PartitionChoice.withoutFields(),
+            OtherPartitions.NONE,
             LEAST_LOADED,
             meters,
             OFF);

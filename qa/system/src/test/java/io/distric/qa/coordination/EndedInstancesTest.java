@@ -8,6 +8,7 @@ import io.distric.command.TaggedFields;
 import io.distric.config.ConfigLoader;
 import io.distric.dsl.ast.Options;
 import io.distric.partition.DefinitionReader;
+import io.distric.partition.OtherPartitions;
 import io.distric.partition.PartitionChoice;
 import io.distric.partition.PartitionMachine;
 import io.distric.placement.StandardStrategies;
@@ -62,6 +63,7 @@ final class EndedInstancesTest {
             () -> PartitionEngine.LEVEL_MAX,
             new ClusterCursors("c1", () -> 0),
             PartitionChoice.withoutFields(),
+            OtherPartitions.NONE,
             StandardStrategies.LEAST_LOADED,
             registry,
             Tracing.OFF);

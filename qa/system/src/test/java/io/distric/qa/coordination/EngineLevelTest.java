@@ -8,6 +8,7 @@ import io.distric.command.Entry;
 import io.distric.command.EntryCodec;
 import io.distric.config.ConfigLoader;
 import io.distric.partition.DefinitionReader;
+import io.distric.partition.OtherPartitions;
 import io.distric.partition.PartitionChoice;
 import io.distric.partition.PartitionMachine;
 import io.distric.placement.StandardStrategies;
@@ -85,6 +86,7 @@ final class EngineLevelTest {
             () -> levelMax,
             new ClusterCursors("c1", () -> 0),
             PartitionChoice.withoutFields(),
+            OtherPartitions.NONE,
             StandardStrategies.LEAST_LOADED,
             registry,
             Tracing.OFF);

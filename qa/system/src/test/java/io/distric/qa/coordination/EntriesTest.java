@@ -15,6 +15,7 @@ import io.distric.dsl.ast.Options;
 import io.distric.dsl.compile.MatcherCompiler;
 import io.distric.dsl.match.DecoderLimits;
 import io.distric.partition.DefinitionReader;
+import io.distric.partition.OtherPartitions;
 import io.distric.partition.PartitionChoice;
 import io.distric.partition.PartitionMachine;
 import io.distric.placement.StandardStrategies;
@@ -80,6 +81,7 @@ final class EntriesTest {
             () -> PartitionEngine.LEVEL_MAX,
             new ClusterCursors("c1", () -> 0),
             PartitionChoice.withoutFields(),
+            OtherPartitions.NONE,
             StandardStrategies.LEAST_LOADED,
             registry,
             Tracing.OFF);

@@ -15,6 +15,7 @@ import io.distric.config.NodeConfig;
 import io.distric.message.JsonHash;
 import io.distric.message.Xxh64;
 import io.distric.partition.DefinitionReader;
+import io.distric.partition.OtherPartitions;
 import io.distric.partition.PartitionChoice;
 import io.distric.partition.PartitionMachine;
 import io.distric.placement.StandardStrategies;
@@ -103,6 +104,7 @@ final class RepeatedMessagesTest {
               () -> PartitionEngine.LEVEL_MAX,
               new ClusterCursors("c1", () -> 0),
               PartitionChoice.withoutFields(),
+              OtherPartitions.NONE,
               StandardStrategies.LEAST_LOADED,
               meters,
               Tracing.OFF);

@@ -179,19 +179,9 @@ final class OnceTest {
   void shouldWarnOfStartsThatCanReachAnotherPartition() throws Exception {
     assertHas(
         tryOtherStarts(node),
-        "R509: schedule 'weekly' starts workflow 'order'",
+        "R509: workflow 'order' has once",
         "R509: workflow 'opening' starts workflow 'order'",
         "R509: workflow 'fee' has once");
-  }
-
-  @Test
-  void shouldStartOnceInEachPartitionThatTheSenderChooses() throws Exception {
-    Set<String> instances = new HashSet<>();
-    for (int key = 0; key < 12; key++) {
-      instances.add(instance(post(node, "workflows/order/run", "k" + key, order("twin", 1))));
-    }
-
-    assertEquals(2, instances.size());
   }
 
   @Test
@@ -231,7 +221,8 @@ final class OnceTest {
       }
       assertHas(output(by, "schedule run daily -o json"), "\"skipped\"");
       String warnings = tryOtherStarts(by);
-      assertFalse(warnings.contains("R509: schedule") || warnings.contains("has once"), warnings);
+      assertFalse(warnings.contains("R509: schedule"), warnings);
+      assertHas(warnings, "R509: workflow 'fee' has once, but two simultaneous starts");
     }
   }
 

@@ -48,7 +48,7 @@ final class KeyEdits {
       return "the used keys stay for their time, and count again after a rollback";
     }
     return "its open instances and dead letters keep the business keys that they have; check"
-               + " whether senders can still repeat the starts of ended ones";
+        + " whether senders can still repeat the starts of ended ones";
   }
 
   private static boolean isOnce(Workflow workflow) {

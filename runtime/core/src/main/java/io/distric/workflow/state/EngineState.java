@@ -19,6 +19,7 @@ import io.distric.workflow.state.messages.KeptSignals;
 import io.distric.workflow.state.messages.LastingIds;
 import io.distric.workflow.state.messages.PlannedTimes;
 import io.distric.workflow.state.messages.RefusedRecords;
+import io.distric.workflow.state.messages.SoughtKey;
 import io.distric.workflow.state.messages.SourcePositions;
 import io.distric.workflow.state.messages.UsedKey;
 import io.distric.workflow.state.messages.UsedKeys;
@@ -251,15 +252,21 @@ public final class EngineState {
    * @param ignored an instance whose own use does not count
    */
   public @Nullable UsedKey usedKey(InstanceHeader like, UUID ignored) {
-    String workflow = like.plan.workflow;
     String key = Objects.requireNonNull(like.start.key());
-    return firstUse(keys.all(workflow, key).stream(), ignored)
+    return usedKey(new SoughtKey(like.plan.workflow, key, UsedKey.keyOf(like), ignored), now);
+  }
+
+  /** Does the same at an engine time, which can be later than the last entry. */
+  public @Nullable UsedKey usedKey(SoughtKey sought, long time) {
+    String workflow = sought.workflow();
+    UUID ignored = sought.ignored();
+    return firstUse(keys.all(workflow, sought.key()).stream(), ignored)
         .or(
             () ->
-                Optional.ofNullable(usedKeys.find(workflow, UsedKey.keyOf(like), now))
+                Optional.ofNullable(usedKeys.find(workflow, sought.standard(), time))
                     .filter(it -> !it.instance().equals(ignored)))
-        .or(() -> firstUse(deadLetters.withKey(workflow, key), ignored))
-        .orElseGet(() -> original == null ? null : original.usedKey(like, ignored));
+        .or(() -> firstUse(deadLetters.withKey(workflow, sought.key()), ignored))
+        .orElseGet(() -> original == null ? null : original.usedKey(sought, time));
   }
 
   private Optional<Duration> currentOnce(String workflow) {
@@ -268,7 +275,7 @@ public final class EngineState {
         : Optional.empty();
   }
 
-  private Optional<UsedKey> firstUse(Stream<UUID> ids, UUID ignored) {
+  private Optional<UsedKey> firstUse(Stream<UUID> ids, @Nullable UUID ignored) {
     return ids.filter(id -> !id.equals(ignored))
         .map(id -> Objects.requireNonNull(openOrFailed(id)))
         .filter(it -> !UsedKey.isLeftFreeBy(it))

@@ -31,6 +31,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -85,12 +86,40 @@ final class Admission {
     reserve.applied(events, state.outermostInstances());
   }
 
+  /** Returns whether messages may join those that wait for a look-up. Otherwise refuses them. */
+  boolean mayWait(Work.Messages work, int waiting, PartitionLeader leader) {
+    if (waiting + work.size() <= config.queueMax() || isAttempt(work.batch())) {
+      return true;
+    }
+    meters.refused(MessageLimit.QUEUE, work.size());
+    leader.refuse(work, queueFull(waiting));
+    return false;
+  }
+
+  /**
+   * Passes messages to a leader, or refuses them.
+   *
+   * @param undecided the positions of the messages whose keys another partition may have used
+   */
+  void admit(Work.Messages work, Set<Integer> undecided, PartitionLeader leader) {
+    Problem ofAll = check(work.batch(), leader);
+    if (ofAll != null) {
+      leader.refuse(work, ofAll);
+      return;
+    }
+    Work.Messages accepted =
+        work.without(refusals(work.batch(), undecided, leader), leader::refuse);
+    if (accepted.size() > 0) {
+      leader.add(accepted);
+    }
+  }
+
   /**
    * Checks the limits that hold for all messages.
    *
    * @return the reply to the messages; null if {@link #refusals} decides
    */
-  @Nullable Problem check(EvaluatedBatch batch, PartitionLeader leader) {
+  private @Nullable Problem check(EvaluatedBatch batch, PartitionLeader leader) {
     int messages = batch.messages().size();
     if (diskIsFull.getAsBoolean()) {
       meters.refused(MessageLimit.FREE_SPACE, messages);
@@ -120,12 +149,13 @@ final class Admission {
    *
    * @return the replies to the refused messages, by their positions in the batch
    */
-  Map<Integer, Problem> refusals(EvaluatedBatch batch, PartitionLeader leader) {
+  private Map<Integer, Problem> refusals(
+      EvaluatedBatch batch, Set<Integer> undecided, PartitionLeader leader) {
     Round round = new Round(batch, leader);
     attempts.expire(round.nanos);
     Map<Integer, Problem> replies = new HashMap<>();
     for (int i = 0; i < batch.messages().size(); i++) {
-      Problem reply = round.refusal(i);
+      Problem reply = undecided.contains(i) ? round.undecided(i) : round.refusal(i);
       if (reply == null) {
         round.admit(i);
       } else {
@@ -166,6 +196,13 @@ final class Admission {
       this.seesAllRefusals =
           EngineFeature.ORDERED_REFUSALS.isIn(leader.state().level())
               || catalogs.get().matcher().windows().isEmpty();
+    }
+
+    /** Refuses a start whose key could not be looked up. Its signals must not overtake it. */
+    Problem undecided(int position) {
+      remember(position, MessageLimit.PARTITIONS);
+      meters.refused(MessageLimit.PARTITIONS, 1);
+      return LogProblems.KEYS_UNKNOWN;
     }
 
     @Nullable Problem refusal(int position) {

@@ -12,6 +12,7 @@ import io.distric.command.Pause;
 import io.distric.config.NodeConfig;
 import io.distric.membership.MemberEvent;
 import io.distric.membership.MemberNews;
+import io.distric.partition.OtherPartitions;
 import io.distric.partition.PartitionChoice;
 import io.distric.partition.PartitionMachine;
 import io.distric.placement.SilentWorkers;
@@ -27,6 +28,7 @@ import io.distric.protocol.WorkerHello;
 import io.distric.replica.ReplicaGroup;
 import io.distric.task.api.PlacementStrategy;
 import io.distric.tracing.Tracing;
+import io.distric.verticle.coordinate.once.KeyLookups;
 import io.distric.verticle.coordinate.time.EngineClock;
 import io.distric.verticle.coordinate.time.SleepTime;
 import io.distric.verticle.node.PendingWork;
@@ -44,11 +46,9 @@ import io.vertx.core.eventbus.ReplyException;
 import java.security.SecureRandom;
 import java.time.InstantSource;
 import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.SortedMap;
+import java.util.Set;
 import java.util.SplittableRandom;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -85,6 +85,8 @@ public final class CoordinateVerticle extends VerticleBase {
   private final Workers workers;
   private final LiveLogs liveLogs = new LiveLogs();
   private final ScheduledRuns schedules;
+  private final OtherPartitions others;
+  private KeyLookups lookups;
   private EngineClock clock;
   private PartitionLeader leader;
   private LeaderClock leaderClock;
@@ -105,6 +107,7 @@ public final class CoordinateVerticle extends VerticleBase {
    *     if it must not raise it
    * @param cursors writes the positions in receipts
    * @param choice has the fields that select partitions
+   * @param others finds the keys of {@code once} that other partitions have used
    * @param strategy distributes tasks among workers
    * @param registry for metrics
    * @param tracing for the spans of log entries and workflow instances
@@ -121,6 +124,7 @@ public final class CoordinateVerticle extends VerticleBase {
       IntSupplier engineLevel,
       ClusterCursors cursors,
       PartitionChoice choice,
+      OtherPartitions others,
       PlacementStrategy strategy,
       MeterRegistry registry,
       Tracing tracing) {
@@ -132,6 +136,7 @@ public final class CoordinateVerticle extends VerticleBase {
     this.clockIsWrong = clockIsWrong;
     this.engineLevel = engineLevel;
     this.cursors = cursors;
+    this.others = others;
     this.schedules = new ScheduledRuns(partition, choice);
     this.workers = new Workers(config.coordinate().leaseDuration().toNanos(), strategy);
     this.meters = new CoordinateMeters(registry, partition, tracing);
@@ -196,6 +201,7 @@ public final class CoordinateVerticle extends VerticleBase {
             meters,
             engineLevel);
     ForwardedMessages forwarded = new ForwardedMessages(bus, partition, catalogs, machine, replies);
+    lookups = new KeyLookups(context, others, catalogs, clock::now);
     PartitionLeaders leaders = new PartitionLeaders(bus, log, leader, forwarded, this::onMessages);
     HeldRequests held = new HeldRequests(config.coordinate(), meters);
     route =
@@ -261,8 +267,12 @@ public final class CoordinateVerticle extends VerticleBase {
   @Override
   public Future<?> stop() {
     draining = true;
-    return Drain.await(vertx, config.http().drainTimeout(), () -> leader.isIdle() && route.isIdle())
+    return Drain.await(vertx, config.http().drainTimeout(), this::isIdle)
         .onComplete(drained -> machine.listen(null));
+  }
+
+  private boolean isIdle() {
+    return leader.isIdle() && route.isIdle() && lookups.size() == 0;
   }
 
   private boolean isHeld() {
@@ -321,7 +331,7 @@ public final class CoordinateVerticle extends VerticleBase {
       leader.onTimer();
     }
     long due = Math.min(state.nextTimer(), schedules.nextTime(this::isPaused));
-    boolean writes = !leader.leads() || !leader.isIdle() || !route.isIdle();
+    boolean writes = !leader.leads() || !isIdle();
     return new PendingWork(state, runsTasks(), writes ? 0 : due - clock.now());
   }
 
@@ -403,43 +413,24 @@ public final class CoordinateVerticle extends VerticleBase {
   }
 
   private void onMessages(Work.Messages work) {
-    Problem refusal = null;
-    if (draining) {
-      refusal = LogProblems.STOPPING;
-    } else if (isHeld()) {
-      refusal = StorageLimits.held(config.scope().name());
-    } else if (leader.leads()) {
-      refusal = admission.check(work.batch(), leader);
-    }
-    if (refusal != null) {
-      leader.refuse(work, refusal);
-      return;
-    }
-    Work.Messages accepted =
-        leader.leads() ? without(work, admission.refusals(work.batch(), leader)) : work;
-    if (accepted.size() > 0) {
-      leader.add(accepted);
+    if (!leader.leads() || !lookups.delays(work.batch(), leader.state().level())) {
+      admit(work, Set.of());
+    } else if (admission.mayWait(work, lookups.size(), leader)) {
+      long arrived = work.arrivedNanos();
+      lookups.add(work.batch(), (batch, open) -> admit(new Work.Messages(batch, arrived), open));
     }
   }
 
-  /**
-   * Refuses some messages, and returns the others.
-   *
-   * @param replies the replies by the positions of their messages
-   */
-  private Work.Messages without(Work.Messages work, Map<Integer, Problem> replies) {
-    if (replies.isEmpty()) {
-      return work;
+  private void admit(Work.Messages work, Set<Integer> undecided) {
+    if (draining) {
+      leader.refuse(work, LogProblems.STOPPING);
+    } else if (isHeld()) {
+      leader.refuse(work, StorageLimits.held(config.scope().name()));
+    } else if (leader.leads()) {
+      admission.admit(work, undecided, leader);
+    } else {
+      leader.add(work);
     }
-    SortedMap<Integer, Command.AcceptMessage> others = new TreeMap<>();
-    Map<Problem, SortedMap<Integer, Command.AcceptMessage>> refused = new LinkedHashMap<>();
-    for (int i = 0; i < work.size(); i++) {
-      Problem reply = replies.get(i);
-      (reply == null ? others : refused.computeIfAbsent(reply, _ -> new TreeMap<>()))
-          .put(i, work.commands().get(i));
-    }
-    refused.forEach((reply, messages) -> leader.refuse(work.part(messages), reply));
-    return work.part(others);
   }
 
   /** Passes calls from the apply thread to the event loop, in order. */
@@ -482,6 +473,7 @@ public final class CoordinateVerticle extends VerticleBase {
           event -> {
             workers.setHeld(isHeld(), System.nanoTime());
             leader.onLeadershipChange(leads, term, gauges);
+            lookups.giveUp();
           });
     }
   }

@@ -24,6 +24,13 @@ record LogProblems(ReplicaGroup log) {
   static final Problem OLD_RULES =
       ProblemCode.NOT_READY.retry(ReleasedTexts.OLD_RULES, RETRY_SECONDS).because(Cause.OLD_RULES);
 
+  /** The reply to a start with {@code once} while another partition does not answer. */
+  static final Problem KEYS_UNKNOWN =
+      ProblemCode.NOT_READY.retry(
+          "the workflow has once, and another partition has not confirmed that the business key is"
+              + " free; nothing was started, so try again",
+          RETRY_SECONDS);
+
   /** Whether a request was certainly not accepted, and another leader may accept it. */
   static boolean lacksLeader(Problem problem) {
     return problem.cause() == Cause.NO_LEADER;

@@ -1,13 +1,17 @@
 package io.distric.verticle.coordinate;
 
+import io.distric.api.Problem;
 import io.distric.command.Command;
 import io.distric.protocol.EvaluatedBatch;
 import io.distric.protocol.OperatorCommands;
 import io.distric.protocol.ReportBatch;
 import io.vertx.core.eventbus.Message;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 
 /** Commands that arrived together. They may be split over several log entries, in order. */
 sealed interface Work {
@@ -37,6 +41,26 @@ sealed interface Work {
     /** Returns a part of the messages, see {@link EvaluatedBatch#part}. */
     Messages part(SortedMap<Integer, Command.AcceptMessage> selected) {
       return new Messages(batch.part(selected), arrivedNanos);
+    }
+
+    /**
+     * Refuses some messages, and returns the others.
+     *
+     * @param replies the replies by the positions of their messages
+     */
+    Messages without(Map<Integer, Problem> replies, BiConsumer<Work, Problem> refuse) {
+      if (replies.isEmpty()) {
+        return this;
+      }
+      SortedMap<Integer, Command.AcceptMessage> others = new TreeMap<>();
+      Map<Problem, SortedMap<Integer, Command.AcceptMessage>> refused = new LinkedHashMap<>();
+      for (int i = 0; i < size(); i++) {
+        Problem reply = replies.get(i);
+        (reply == null ? others : refused.computeIfAbsent(reply, _ -> new TreeMap<>()))
+            .put(i, commands().get(i));
+      }
+      refused.forEach((reply, messages) -> refuse.accept(part(messages), reply));
+      return part(others);
     }
 
     /**

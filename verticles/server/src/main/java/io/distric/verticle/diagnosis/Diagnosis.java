@@ -418,6 +418,8 @@ public final class Diagnosis {
       case "coordinate.deadLetterBytesMax" ->
           "retry or discard failed instances, see %s, or raise %s"
               .formatted(report.command("dead-letter list"), report.toRaise(limit));
+      case "coordinate.partitions" ->
+          "starts with 'once' need a leader in each partition; see 'distric cluster status'";
       case "replica.freeSpaceMin" -> "free space on the disk of the node, or use a larger disk";
       default -> "increase the limit if the node has memory left, or add coordinators";
     };

@@ -68,12 +68,16 @@ public final class Findings {
             FindingTopic.NAMESPACE,
             FindingTopic.BACKUP,
             FindingTopic.OLD_COPY,
+            FindingTopic.USED_KEYS,
             FindingTopic.DAMAGE));
   }
 
-  /** Adds only the old copies, damage and late timers among the findings of a coordinator. */
+  /**
+   * Adds only the old copies, shared keys, damage and late timers among the findings of a
+   * coordinator.
+   */
   public void addOfWholeCluster(List<OpenPoint> all) {
-    take(all, Set.of(FindingTopic.OLD_COPY, FindingTopic.DAMAGE));
+    take(all, Set.of(FindingTopic.OLD_COPY, FindingTopic.USED_KEYS, FindingTopic.DAMAGE));
   }
 
   private void take(List<OpenPoint> points, Set<FindingTopic> topics) {

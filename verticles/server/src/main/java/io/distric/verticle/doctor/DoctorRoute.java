@@ -44,7 +44,8 @@ record DoctorRoute(
     SecretSubject secrets,
     WorkerSubject workers,
     PauseSubject pauses,
-    OldCopies oldCopies)
+    OldCopies oldCopies,
+    TwinSearch twins)
     implements Routes {
 
   @Override
@@ -142,6 +143,7 @@ record DoctorRoute(
     findings.addPauses(Json.parseObject(pauses.list(Findings.PAUSES_MAX).toString()));
     addBackups(findings);
     hints(oldCopies.inStores(withNamespaces)).forEach(findings::add);
+    twins.finding().ifPresent(findings::add);
     return findings.list();
   }
 

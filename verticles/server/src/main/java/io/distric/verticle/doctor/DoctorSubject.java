@@ -26,6 +26,14 @@ public record DoctorSubject(
   public List<Routes> routes() {
     return List.of(
         new ChecklistRoute(namespace, workers.connected()),
-        new DoctorRoute(namespace, monitoring.own(), members, secrets, workers, pauses, oldCopies));
+        new DoctorRoute(
+            namespace,
+            monitoring.own(),
+            members,
+            secrets,
+            workers,
+            pauses,
+            oldCopies,
+            new TwinSearch(namespace)));
   }
 }

@@ -8,6 +8,8 @@ import io.distric.command.Erasure;
 import io.distric.command.KeyText;
 import io.distric.config.NodeConfig;
 import io.distric.facts.FactsLog;
+import io.distric.partition.OtherPartitions;
+import io.distric.partition.PartitionMachine;
 import io.distric.protocol.Evaluator;
 import io.distric.replica.ReplicaGroup;
 import io.distric.task.HideableTask;
@@ -38,6 +40,8 @@ import java.io.IOException;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
 
 /** Deploys the verticles through which the messages and tasks of a namespace pass. */
 final class Verticles {
@@ -112,6 +116,8 @@ final class Verticles {
 
   List<CoordinateVerticle> deployPartitions() throws IOException, InterruptedException {
     List<CoordinateVerticle> coordinators = new ArrayList<>();
+    List<PartitionMachine> machines =
+        IntStream.range(0, partitions.size()).mapToObj(partitions::machine).toList();
     for (int p = 0; p < partitions.size(); p++) {
       ReplicaGroup log = namespace.replicas.group(Partitions.group(p));
       CoordinateVerticle coordinator =
@@ -126,6 +132,10 @@ final class Verticles {
               namespace.upgrade.automaticLevel(p),
               namespace.cursors,
               namespace.choice,
+              new OtherPartitions(
+                  p,
+                  machines,
+                  other -> namespace.gateway.confirm(other).thenApply(Optional::isEmpty)),
               PlacementPlugins.load(config),
               registry,
               tracing);

@@ -3,6 +3,7 @@ package io.distric.workflow.decide.repair;
 import io.distric.cause.Cause;
 import io.distric.command.Command;
 import io.distric.command.EngineFeature;
+import io.distric.command.KeyLimit;
 import io.distric.command.Retry;
 import io.distric.command.TaggedFields;
 import io.distric.workflow.decide.draft.Decider;
@@ -80,9 +81,14 @@ public final class Retries {
       return null;
     }
     UsedKey used = state.usedKey(failed.header, failed.header.id());
-    return used == null
-        ? null
-        : "instance " + used.instance() + " has used its business key; discard this one";
+    if (used != null) {
+      return "instance " + used.instance() + " has used its business key; discard this one";
+    }
+    // Only a new start is looked up in the other partitions.
+    return state.has(EngineFeature.KEYS_OF_OTHER_PARTITIONS)
+            && KeyLimit.isPerPartition(state.values.all())
+        ? "its invalid input has left its business key to other partitions; restart it instead"
+        : null;
   }
 
   private static Optional<InstanceState> outermost(EngineState state, UUID id) {

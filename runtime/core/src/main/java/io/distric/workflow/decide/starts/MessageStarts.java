@@ -144,7 +144,7 @@ public final class MessageStarts {
         decision.answer(ofKey);
         return false;
       }
-      ids.set(i, add(header, once, rekeyed, verdict.approvals()));
+      ids.set(i, add(run, header, once, rekeyed, verdict.approvals()));
       if (ids.get(i).equals(header.id())) {
         PendingAuditEntry.add(state.values, decision, header, verdict);
       }
@@ -154,10 +154,10 @@ public final class MessageStarts {
 
   /** Adds the instance that a run would start, and returns the id that the receipt names for it. */
   private UUID add(
-      InstanceHeader run, OnceStarts once, Rekeyed rekeyed, ApprovalHistory approvals) {
+      Run sent, InstanceHeader run, OnceStarts once, Rekeyed rekeyed, ApprovalHistory approvals) {
     StartReceipt receipt;
     if (DeclaredKey.isOnce(run.plan)) {
-      receipt = startOnce(run, once, approvals);
+      receipt = startOnce(sent, run, once, approvals);
     } else if (looksAtOthers(run)) {
       receipt = combine(run, rekeyed, approvals);
     } else if (DeclaredKey.limit(run.plan) != null) {
@@ -169,8 +169,9 @@ public final class MessageStarts {
     return receipt.instance();
   }
 
-  private StartReceipt startOnce(InstanceHeader run, OnceStarts once, ApprovalHistory approvals) {
-    StartReceipt skipped = once.skip(run, created());
+  private StartReceipt startOnce(
+      Run sent, InstanceHeader run, OnceStarts once, ApprovalHistory approvals) {
+    StartReceipt skipped = once.skip(sent, run, created());
     if (skipped == null) {
       return receipt(run, create(run, approvals).header.id());
     }

@@ -5,6 +5,7 @@ import io.distric.api.StartReceipt;
 import io.distric.api.StartReceipt.Effect;
 import io.distric.command.Command.AcceptMessage;
 import io.distric.command.Command.Run;
+import io.distric.command.EngineFeature;
 import io.distric.command.KeyLimit;
 import io.distric.command.Starter;
 import io.distric.command.TaggedFields.Field;
@@ -60,7 +61,7 @@ record OnceStarts(EngineState state, EntryContext context, AcceptMessage message
    *
    * @param others new instances of the same message, which are not in the state yet
    */
-  @Nullable StartReceipt skip(InstanceHeader run, List<InstanceHeader> others) {
+  @Nullable StartReceipt skip(Run sent, InstanceHeader run, List<InstanceHeader> others) {
     // A restart has passed the same test in refusal().
     if (!takesKey(run) || restarted() != null) {
       return null;
@@ -71,7 +72,7 @@ record OnceStarts(EngineState state, EntryContext context, AcceptMessage message
             .filter(it -> UsedKey.keyOf(it).equals(UsedKey.keyOf(run)))
             .findFirst()
             .map(it -> UsedKey.of(it, Long.MAX_VALUE))
-            .orElseGet(() -> state.usedKey(run, run.id()));
+            .orElseGet(() -> usedKey(sent, run, run.id()));
     if (used == null) {
       return null;
     }
@@ -92,6 +93,14 @@ record OnceStarts(EngineState state, EntryContext context, AcceptMessage message
         .map(InstanceHeader::id)
         .findFirst()
         .orElseGet(() -> state.deadLetters.withRequest(marked));
+  }
+
+  /** Returns the use of a key in this partition, or else the one that the leader has found. */
+  private @Nullable UsedKey usedKey(Run run, InstanceHeader header, UUID ignored) {
+    UsedKey own = state.usedKey(header, ignored);
+    return own == null && state.has(EngineFeature.KEYS_OF_OTHER_PARTITIONS)
+        ? UsedKey.elsewhere(run, header)
+        : own;
   }
 
   /** Returns the ended instance that the message starts again, or null. */
@@ -148,7 +157,7 @@ record OnceStarts(EngineState state, EntryContext context, AcceptMessage message
       return "a restart stays in its partition, which may not know the new key; start the workflow"
           + " by a new message instead";
     }
-    UsedKey used = state.usedKey(header, ended);
+    UsedKey used = usedKey(run, header, ended);
     return used == null
         ? null
         : "instance " + used.instance() + " has used this key; retry or restart that one instead";

@@ -88,7 +88,7 @@ public record StartHeaders(EngineState state, EntryContext context, AcceptMessag
             .without(TaggedFields.Field.SOURCE_OFFSET)
             .without(TaggedFields.Field.SIGNALS)
             .without(TaggedFields.Field.REPLY)
-            .with(ownFields(run, keys));
+            .with(ownFields(run, keys).without(TaggedFields.Field.USED_ELSEWHERE));
     // A restart has the mark of the instance that it repeats, whose keys it can send again.
     if (context.has(EngineFeature.ENCODED_KEYS)
         && fields.text(TaggedFields.Field.RETRIED_BY) == null) {

@@ -1,6 +1,9 @@
 package io.distric.workflow.state.messages;
 
 import io.distric.api.Event;
+import io.distric.command.Command.AcceptMessage;
+import io.distric.command.Command.Run;
+import io.distric.command.TaggedFields.Field;
 import io.distric.command.ViolationText;
 import io.distric.dsl.ast.Options;
 import io.distric.message.JsonHash;
@@ -10,9 +13,12 @@ import io.distric.workflow.state.instance.InstanceHeader;
 import io.distric.workflow.state.instance.InstanceState;
 import io.distric.workflow.state.instance.OtherInputs;
 import io.distric.workflow.state.steps.TaskState;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The business key of an instance whose workflow has {@code once}.
@@ -31,6 +37,38 @@ public record UsedKey(String workflow, String key, long until, UUID instance, in
   /** Returns the standard spelling of the key of an instance that has one. */
   public static String keyOf(InstanceHeader instance) {
     return DeclaredKey.standard(instance.plan, Objects.requireNonNull(instance.start.key()));
+  }
+
+  /** Returns the use in another partition with which the leader has marked a run, or null. */
+  public static @Nullable UsedKey elsewhere(Run run, InstanceHeader started) {
+    String mark = run.fields().text(Field.USED_ELSEWHERE);
+    if (mark == null) {
+      return null;
+    }
+    String[] parts = mark.split(" ", 2);
+    UUID instance = UUID.fromString(parts[0]);
+    return new UsedKey(
+        run.workflow(), keyOf(started), Long.MAX_VALUE, instance, Integer.parseInt(parts[1]));
+  }
+
+  /** Returns a message whose run at a position tells the engine about this use. */
+  public AcceptMessage mark(AcceptMessage message, int position) {
+    List<Run> runs = new ArrayList<>(message.runs());
+    runs.set(position, runs.get(position).with(Field.USED_ELSEWHERE, instance + " " + inputHash));
+    return new AcceptMessage(
+        message.client(),
+        message.messageId(),
+        message.bodyHash(),
+        message.key(),
+        message.type(),
+        message.receivedAt(),
+        message.catalogVersion(),
+        message.matched(),
+        message.payload(),
+        message.changes(),
+        runs,
+        message.emits(),
+        message.fields());
   }
 
   /** Returns whether an instance has failed for its input before any step, and so uses no key. */

@@ -16,10 +16,12 @@ import io.distric.command.Starter;
 import io.distric.command.TaggedFields;
 import io.distric.command.TaggedFields.Field;
 import io.distric.dsl.ast.Options;
+import io.distric.message.JsonHash;
 import io.distric.workflow.EngineRig;
 import io.distric.workflow.TestWorld;
 import io.distric.workflow.decide.StartRig;
 import io.distric.workflow.outcome.Outcome;
+import io.distric.workflow.state.messages.UsedKey;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -109,7 +111,9 @@ final class OnceModelTest {
 
     for (int i = 0; i < ACTIONS; i++) {
       int choice = random.nextInt(10);
-      if (choice < 4 || uses.isEmpty()) {
+      if (random.nextInt(10) == 0) {
+        startUsedElsewhere(any(KEYS));
+      } else if (choice < 4 || uses.isEmpty()) {
         start(input(any(KEYS)));
       } else if (choice < 5) {
         rig.world.advance(any(List.of(1L, ONCE / 2, ONCE - 1, ONCE)));
@@ -140,6 +144,22 @@ final class OnceModelTest {
     }
     Effect effect = owner.input.equals(input) ? Effect.REPEATED : Effect.REPEATED_WITH_OTHER_INPUT;
     assertEquals(new StartReceipt("main", effect, owner.id), receipt);
+  }
+
+  /** The leader has found the key in another partition. An owner in this one comes first. */
+  private void startUsedElsewhere(String key) {
+    Use owner = owner(key);
+    Input input = owner == null ? new Input(key, "1") : owner.input;
+    byte[] json = TestWorld.json(input.json());
+    UUID other = new UUID(1, random.nextLong());
+    int hash = Long.hashCode(new JsonHash().of(json, 0, json.length));
+    Command.AcceptMessage message = (Command.AcceptMessage) rig.message(input.json());
+    Command marked = new UsedKey("main", key, 0, other, hash).mark(message, 0);
+
+    StartReceipt receipt = rig.send(marked).starts().getFirst();
+
+    assertEquals(
+        new StartReceipt("main", Effect.REPEATED, owner == null ? other : owner.id), receipt);
   }
 
   private void add(StartReceipt receipt, Input input) {

@@ -1,0 +1,232 @@
+package io.distric.qa.coordination;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.distric.api.ClusterCursors;
+import io.distric.api.Problem;
+import io.distric.api.Receipt;
+import io.distric.command.Command;
+import io.distric.command.EngineFeature;
+import io.distric.command.Entry;
+import io.distric.command.TaggedFields;
+import io.distric.config.ConfigLoader;
+import io.distric.dsl.ast.Options;
+import io.distric.partition.DefinitionReader;
+import io.distric.partition.OtherPartitions;
+import io.distric.partition.PartitionChoice;
+import io.distric.partition.PartitionMachine;
+import io.distric.placement.StandardStrategies;
+import io.distric.protocol.Addresses;
+import io.distric.protocol.EvaluatedBatch;
+import io.distric.protocol.OperatorCommands;
+import io.distric.protocol.ReplyBatch;
+import io.distric.tracing.Tracing;
+import io.distric.verticle.coordinate.CoordinateVerticle;
+import io.distric.verticle.vertx.LocalCodec;
+import io.distric.workflow.PartitionEngine;
+import io.distric.workflow.outcome.Outcome;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.vertx.core.Vertx;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** The leader of one partition, beside a replica of another one that the test brings up to date. */
+final class KeyLookupsTest {
+
+  private static final int LEVEL = EngineFeature.KEYS_OF_OTHER_PARTITIONS.level();
+  private static final List<Entry.Definition> ORDER =
+      List.of(
+          new Entry.Definition(
+              "order",
+              1,
+              """
+              {"id": "order", "key": {"ref": "input.id"}, "once": "1d",
+               "tasks": [{"id": "t", "wait": {"signal": "go"}}]}
+              """
+                  .getBytes(UTF_8)));
+
+  private final Vertx vertx = Vertx.vertx();
+  private final PartitionMachine own = machine(0);
+  private final PartitionMachine other = machine(1);
+  private final ScriptedGroup group = new ScriptedGroup(own);
+  private final BlockingQueue<CompletableFuture<Boolean>> rounds = new LinkedBlockingQueue<>();
+  private final BlockingQueue<Object> replies = new LinkedBlockingQueue<>();
+
+  @AfterEach
+  void stop() {
+    vertx.close().await();
+    group.close();
+  }
+
+  @Test
+  void shouldSkipAKeyThatTheReplicaGetsDuringTheConfirmation() throws Exception {
+    // given
+    lead(LEVEL);
+    send(start("m", "a"));
+    CompletableFuture<Boolean> round = next(rounds);
+    UUID first = startInOther("a");
+
+    // when
+    round.complete(true);
+
+    // then
+    assertEquals(List.of(first), receipt().instances());
+    assertEquals(0, own.gauges().openInstances());
+  }
+
+  @Test
+  void shouldStartNothingIfTheOtherPartitionDoesNotAnswer() throws Exception {
+    // given
+    lead(LEVEL);
+    send(start("m", "a"));
+
+    // when
+    next(rounds).complete(false);
+
+    // then
+    assertEquals(503, assertInstanceOf(Problem.class, next(replies)).status());
+    assertEquals(0, own.gauges().openInstances());
+    send(start("m", "a"));
+    next(rounds).complete(true);
+    assertEquals(1, receipt().instances().size());
+  }
+
+  @Test
+  void shouldKeepTheOrderAndLetLaterBatchesShareTheNextRound() throws Exception {
+    // given
+    lead(LEVEL);
+    send(start("1", "a"));
+    CompletableFuture<Boolean> round = next(rounds);
+    send(TestBatches.of("2", 1, input("none"), List.of()));
+    send(start("3", "b"));
+    send(start("4", "c"));
+    awaitDelivery();
+
+    // when
+    round.complete(true);
+    assertEquals("1", receipt().messageId());
+    UUID first = startInOther("c");
+    next(rounds).complete(true);
+
+    // then
+    assertEquals("2", receipt().messageId());
+    assertEquals("3", receipt().messageId());
+    assertEquals(List.of(first), receipt().instances());
+    assertTrue(rounds.isEmpty());
+  }
+
+  @Test
+  void shouldNotWaitForTheConfirmationAfterLosingTheLeadership() throws Exception {
+    // given
+    lead(LEVEL);
+    send(start("m", "a"));
+    var _ = next(rounds);
+
+    // when
+    group.lead(false);
+
+    // then
+    assertEquals(503, assertInstanceOf(Problem.class, next(replies)).status());
+  }
+
+  @Test
+  void shouldMarkNothingWhileOlderNodesCanReadTheLog() throws Exception {
+    // given
+    lead(LEVEL - 1);
+    UUID first = startInOther("a");
+
+    // when
+    send(start("m", "a"));
+
+    // then
+    assertNotEquals(List.of(first), receipt().instances());
+    assertTrue(rounds.isEmpty());
+  }
+
+  private static PartitionMachine machine(int partition) {
+    PartitionEngine engine = new PartitionEngine(partition, DefinitionReader::read);
+    return new PartitionMachine(partition, engine, new NoJournal());
+  }
+
+  private void lead(int level) {
+    LocalCodec.register(vertx.eventBus());
+    vertx.eventBus().<ReplyBatch>localConsumer("ingest", it -> replies.addAll(it.body().replies()));
+    MeterRegistry registry = new SimpleMeterRegistry();
+    CoordinateVerticle verticle =
+        new CoordinateVerticle(
+            ConfigLoader.with(Map.of()),
+            0,
+            own,
+            group,
+            EntriesTest.catalog(),
+            () -> false,
+            () -> false,
+            () -> level,
+            new ClusterCursors("c1", () -> 0),
+            PartitionChoice.withoutFields(),
+            new OtherPartitions(0, List.of(own, other), _ -> beginRound()),
+            StandardStrategies.LEAST_LOADED,
+            registry,
+            Tracing.OFF);
+    vertx.deployVerticle(verticle).await();
+    group.lead(true);
+    EntriesTest.await(() -> own.gauges().level() == level && verticle.isReady());
+  }
+
+  private CompletableFuture<Boolean> beginRound() {
+    CompletableFuture<Boolean> round = new CompletableFuture<>();
+    rounds.add(round);
+    return round;
+  }
+
+  /** Stores a key as the previous release does. */
+  private UUID startInOther(String key) {
+    List<Command> raise = List.of(new Command.RaiseLevel(LEVEL - 1));
+    other.engine().apply(1, new Entry(1, 1, List.of(), List.of(), raise));
+    List<Command> start = List.copyOf(start("first", key).messages());
+    Outcome outcome =
+        other.engine().apply(2, new Entry(1, 2, List.of(), ORDER, start)).outcomes().getFirst();
+    return assertInstanceOf(Outcome.Accepted.class, outcome).instances().getFirst();
+  }
+
+  private static EvaluatedBatch start(String id, String key) {
+    Command.Run run = new Command.Run("r", "order", 1, input(key), Options.NONE, TaggedFields.NONE);
+    return TestBatches.of(id, 1, input(key), List.of(run));
+  }
+
+  private static byte[] input(String key) {
+    return ("{\"id\":\"" + key + "\"}").getBytes(UTF_8);
+  }
+
+  /** Sends a batch as a node does whose catalog is ahead of the leader's. */
+  private void send(EvaluatedBatch batch) {
+    vertx.eventBus().send(Addresses.coordinate(0), batch.relay(ORDER));
+  }
+
+  /** The leader answers this request after it has got all earlier batches. */
+  private void awaitDelivery() {
+    OperatorCommands advance = new OperatorCommands(0, List.of(new Command.Advance()));
+    vertx.eventBus().request(Addresses.coordinate(0), advance).await();
+  }
+
+  private Receipt receipt() throws InterruptedException {
+    return assertInstanceOf(Receipt.class, next(replies));
+  }
+
+  private static <T> T next(BlockingQueue<T> queue) throws InterruptedException {
+    return Objects.requireNonNull(queue.poll(30, TimeUnit.SECONDS), "nothing has arrived");
+  }
+}
