@@ -82,7 +82,8 @@ record Notices(Path top, List<Path> classPath) {
       jars.add(Jar.read(file));
     }
     jars.sort(Comparator.comparing(Jar::id));
-    return jars;
+    // A library can have a jar for each processor.
+    return jars.stream().distinct().toList();
   }
 
   private List<String> write(Path folder, List<Jar> jars, String appendix) throws IOException {

@@ -125,6 +125,22 @@ final class NoticesTest {
     assertEquals(1, first.lines().filter("© Example"::equals).count());
   }
 
+  @Test
+  void shouldListALibraryOnceIfItHasAJarForEachProcessor() throws IOException {
+    // given
+    Path jar = jar("io.netty", "netty-transport-native-epoll", "Apache-2.0", "liba.so");
+    Path forArm = Files.copy(jar, jar.resolveSibling("epoll-1-linux-aarch_64.jar"));
+    new Notices(TOP, List.of(jar)).writeForJar(folder);
+    String ofOne = Files.readString(folder.resolve(Notices.FILE));
+
+    // when
+    List<String> problems = new Notices(TOP, List.of(jar, forArm)).writeForJar(folder);
+
+    // then
+    assertEquals(List.of(), problems);
+    assertEquals(ofOne, Files.readString(folder.resolve(Notices.FILE)));
+  }
+
   /** Creates a jar with one entry. It inherits its group and its licence. */
   private Path jar(String group, String artifact, String licence, String entry) throws IOException {
     Files.writeString(
