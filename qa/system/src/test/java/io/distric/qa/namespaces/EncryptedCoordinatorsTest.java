@@ -112,6 +112,22 @@ final class EncryptedCoordinatorsTest {
     assertTrue(recorded().noneMatch(it -> it.contains("to-the-new-one")));
   }
 
+  @Test
+  void shouldNotTakeAForwardedWebhookForARequestOfABrowserWithACertificate() throws Exception {
+    // given
+    LocalCluster cluster = start(tls(), EngineFeature.LEVEL_MAX);
+    byte[] body = "{}".getBytes(UTF_8);
+
+    for (LocalNode node : List.of(cluster.node(0), cluster.node(2))) {
+      // when
+      HttpResponse<String> answer =
+          node.post("/hooks/pay/unknown", "application/json", body, "Origin", "https://shop.test");
+
+      // then
+      assertStatus(404, answer);
+    }
+  }
+
   private List<String> tls() throws Exception {
     List<String> settings = new ArrayList<>(List.of("tls.coordinators", "node"));
     new TestAuthority(dir.resolve("tls"))

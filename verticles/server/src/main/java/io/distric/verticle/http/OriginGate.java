@@ -31,6 +31,10 @@ final class OriginGate {
   private final KeyGate gate;
   private final CrossOrigin allowed;
   private final String host;
+
+  /** Not so if the port has only {@link OptionalTls}. */
+  private final boolean asksForCertificate;
+
   private final @Nullable URI console;
   private final IntSupplier port;
 
@@ -46,6 +50,7 @@ final class OriginGate {
     this.gate = gate;
     this.allowed = allowed;
     this.host = config.http().host().toLowerCase(Locale.ROOT);
+    this.asksForCertificate = config.http().tls();
     this.console = config.console().address().orElse(null);
     this.port = port;
   }
@@ -53,7 +58,7 @@ final class OriginGate {
   /** Returns why a request is refused, or null. */
   @Nullable String refusal(HttpServerRequest request) {
     // Without a key, a certificate that the browser has added can identify the client.
-    boolean certificate = gate.asksForKey() && request.isSSL() && !gate.hasKey(request);
+    boolean certificate = gate.asksForKey() && asksForCertificate && !gate.hasKey(request);
     if (gate.asksForKey() && !certificate) {
       return null;
     }
