@@ -148,8 +148,8 @@ public final class FolderCheck {
   private String remedyOfLoss() throws IOException {
     return isSole()
         ? folder.remedyWithoutCopy()
-        : ("move '%s' away, and start the node in its cluster: it copies the data of the other"
-                + " coordinators")
+        : ("keep the old data, and start the node in its cluster with a new, empty folder in place"
+                + " of '%s': it copies the data of the other coordinators")
             .formatted(folder.dir());
   }
 

@@ -52,7 +52,7 @@ record IdentityCheck(
     }
     String loss =
         (exists ? "is damaged" : "is missing") + ", and the folder has no replicated logs";
-    String remedy = "put the files back, restore a backup, or start with an empty folder";
+    String remedy = "put the files back, restore a backup, or choose another folder with --data";
     return exists || used ? refused(Flaw.refusal(file, loss, remedy), Optional.empty()) : NO_DATA;
   }
 
@@ -166,8 +166,8 @@ record IdentityCheck(
     Optional<String> sole = Optional.empty();
     if (members.size() > 1) {
       remedy +=
-          (", or write its three lines: the id of this node (one of %s), the second line of the"
-                  + " same file on another coordinator, and JOINED")
+          (", or set node.id to the id of this node (one of %s), and node.clusterId to the id that"
+                  + " 'distric cluster status' shows on another coordinator")
               .formatted(String.join(", ", members));
     } else if (members.size() == 1 && folder.isDefault()) {
       sole = members.stream().findFirst();

@@ -69,6 +69,23 @@ final class InstallScriptIT {
   }
 
   @Test
+  void shouldNameTheWayForTheDataOfANodeWithoutAKey() throws Exception {
+    try (Shell shell = cluster()) {
+      // given
+      Path data = Files.createDirectories(dir.resolve("a root/var/lib/distric/data"));
+      Files.writeString(data.resolve("identity"), "single\ncluster\nFOUNDER\n");
+
+      // when
+      String refusal = shell.run(2, INSTALL.formatted("n1"));
+
+      // then
+      assertTrue(refusal.contains("with another id"), refusal);
+      assertTrue(refusal.contains("cluster init --from " + data), refusal);
+      assertFalse(refusal.contains("away") || Files.exists(etc("node.key")), refusal);
+    }
+  }
+
+  @Test
   void shouldInstallAnAgentWithoutKeysOfGossip() throws Exception {
     try (Shell shell = cluster()) {
       // given

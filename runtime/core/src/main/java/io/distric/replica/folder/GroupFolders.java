@@ -153,7 +153,7 @@ public final class GroupFolders {
     throw new IOException(
         ("'%s' contains the replicated logs %s, but the configuration of this node requires %s. The"
                 + " partitions of a cluster (coordinate.partitions) and its identity cannot change"
-                + " after its creation. Restore the setting, or give the node another data folder")
+                + " after its creation. Restore the setting")
             .formatted(dir, String.join(", ", known), String.join(", ", wanted)));
   }
 

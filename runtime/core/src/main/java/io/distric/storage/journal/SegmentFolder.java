@@ -445,7 +445,7 @@ final class SegmentFolder {
     int stored = marks().inventory().map(JournalMarks.Inventory::partition).orElse(partition);
     if (stored != partition && Arrays.equals(readHeader(file), header(stored))) {
       throw new IOException(
-          "'%s' is not a journal segment of %s; restore it from a backup, or move its folder away to start with an empty event journal"
+          "'%s' is not a journal segment of %s; put the right folder back, or restore a backup"
               .formatted(file, owner()));
     }
   }

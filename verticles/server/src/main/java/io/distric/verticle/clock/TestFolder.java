@@ -24,7 +24,7 @@ public final class TestFolder {
     if (Files.exists(mark)) {
       throw new IOException(
           ("the data folder %s was used with --test-clock, so its times can be in the future;"
-                  + " delete it, or choose another folder with --data")
+                  + " choose another folder with --data")
               .formatted(folder.dir()));
     }
     if (config.scope().clock() instanceof NodeClock.Wall) {

@@ -44,9 +44,9 @@ final class OtherCluster {
         String conflict =
             ("coordinator '%s' of cluster %s lists this node in cluster.coordinators, but the data"
                  + " folder of this node belongs to cluster %s. To move this node to the cluster of"
-                 + " '%s', set cluster.coordinators here too, and start the node with an empty data"
-                 + " folder. Otherwise remove the address of this node from the configuration of"
-                 + " '%s'")
+                 + " '%s', set cluster.coordinators here too, and give the node a new data folder;"
+                 + " the present data does not reach that cluster. Otherwise remove the address of"
+                 + " this node from the configuration of '%s'")
                 .formatted(peer.node(), peer.cluster(), own, peer.node(), peer.node());
         if (!reported.getAndSet(true)) {
           LOG.error("This node accepts no messages: {}", conflict);

@@ -261,7 +261,7 @@ public final class DataFolder implements AutoCloseable {
       throw new IOException(
           file
               + " is damaged: it must have two lines, the node id and the cluster id;"
-              + " correct it, or choose another folder with --data");
+              + " put the file back, or restore a backup");
     }
     requireSame("node.id", configured.id(), stored.nodeId());
     requireSame("node.clusterId", configured.clusterId(), stored.clusterId());
@@ -399,8 +399,9 @@ public final class DataFolder implements AutoCloseable {
     if (!configured.isEmpty() && !configured.equals(stored)) {
       throw new IOException(
           ("%s is '%s', but the data folder %s belongs to '%s'; remove the setting, or choose"
-                  + " another folder with --data. If both are right, correct the file %s")
-              .formatted(key, configured, dir, stored, dir.resolve(IdentityFile.NAME)));
+                  + " another folder with --data. A node keeps its ids, also when it becomes a"
+                  + " cluster; see docs/operate/growth.md")
+              .formatted(key, configured, dir, stored));
     }
   }
 

@@ -19,9 +19,11 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The folder of a cluster, with its authority, its keys and a folder for each host. These folders
@@ -47,11 +49,19 @@ final class ClusterFolder {
     this.now = now;
   }
 
-  /** Creates the folder, or nothing. */
-  static void create(Path dir, List<Host> hosts, Instant now, Duration validity)
+  /**
+   * Creates the folder, or nothing.
+   *
+   * @param grown the node whose data the cluster continues
+   */
+  static void create(
+      Path dir, List<Host> hosts, @Nullable SingleNode grown, Instant now, Duration validity)
       throws CliException, IOException, GeneralSecurityException {
     for (int i = 0; i < hosts.size(); i++) {
       requireNew(hosts.get(i), hosts.subList(0, i));
+    }
+    if (grown != null) {
+      grown.requireOwnId(hosts);
     }
     if (Files.exists(dir, LinkOption.NOFOLLOW_LINKS)) {
       throw CliException.usage(
@@ -60,14 +70,17 @@ final class ClusterFolder {
               .formatted(dir));
     }
     Authority authority = Authority.create(now);
-    String adminKey = "dk_" + HexFormat.of().formatHex(random(ADMIN_KEY_BYTES));
+    String adminKey =
+        Optional.ofNullable(grown)
+            .flatMap(SingleNode::key)
+            .orElseGet(() -> "dk_" + HexFormat.of().formatHex(random(ADMIN_KEY_BYTES)));
     String gossipKeys = Base64.getEncoder().encodeToString(random(KeyRing.KEY_BYTES)) + "\n";
     Map<String, String> files = new TreeMap<>();
     files.put(AUTHORITY_KEY, Pem.of(authority.key()));
     files.put(HostFiles.AUTHORITIES, Pem.of(authority.certificate()));
     files.put(ADMIN_KEY, adminKey + "\n");
     files.put(HostFiles.GOSSIP_KEYS, gossipKeys);
-    HostFiles templates = new HostFiles(authority, adminKey, gossipKeys, hosts);
+    HostFiles templates = new HostFiles(authority, adminKey, gossipKeys, hosts, grown);
     for (Host host : hosts) {
       templates
           .of(host, now, validity)
@@ -142,7 +155,7 @@ final class ClusterFolder {
           missed.add(file);
         }
       }
-      HostFiles templates = new HostFiles(authority, adminKey, gossipKeys, all);
+      HostFiles templates = new HostFiles(authority, adminKey, gossipKeys, all, null);
       draft.create(dir.resolve(added.name()), templates.of(added, now, validity));
       draft.publish();
     }
@@ -154,7 +167,7 @@ final class ClusterFolder {
   void addAgents(List<Host> added, Duration validity)
       throws CliException, IOException, GeneralSecurityException {
     var _ = with(added);
-    HostFiles templates = new HostFiles(authority, "", "", hosts);
+    HostFiles templates = new HostFiles(authority, "", "", hosts, null);
     try (Draft draft = new Draft(dir)) {
       for (Host host : added) {
         draft.create(dir.resolve(host.name()), templates.of(host, now, validity));
@@ -222,12 +235,17 @@ final class ClusterFolder {
   private String adminKey() throws CliException, IOException {
     Path file = dir.resolve(ADMIN_KEY);
     String key = Files.readString(file).strip();
-    if (!key.matches("[!-~&&[^\"\\\\]]+")) {
+    if (!isKey(key)) {
       throw CliException.usage(
           "'%s' must have one line with the http.key of the coordinators; correct it"
               .formatted(file));
     }
     return key;
+  }
+
+  /** Whether a key can stand in the settings as it is. */
+  static boolean isKey(String key) {
+    return key.matches("[!-~&&[^\"\\\\]]+");
   }
 
   private static void requireNew(Host host, List<Host> others) throws CliException {

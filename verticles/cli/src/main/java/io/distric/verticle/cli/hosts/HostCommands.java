@@ -28,8 +28,12 @@ public final class HostCommands {
   static void printFolders(Terminal terminal, Path dir, List<Host> written, List<Host> all) {
     for (Host host : written) {
       String id = host.kind() == Host.Kind.LIBRARY ? "with a library" : host.nodeId(all);
-      terminal.print("Wrote %s: %s %s".formatted(dir.resolve(host.name()), host.kind().role(), id));
+      printFolder(terminal, dir, host, id);
     }
+  }
+
+  static void printFolder(Terminal terminal, Path dir, Host host, String id) {
+    terminal.print("Wrote %s: %s %s".formatted(dir.resolve(host.name()), host.kind().role(), id));
   }
 
   /** Prints the commands that copy and install the folder of a host. */

@@ -1,5 +1,6 @@
 package io.distric.verticle.cli.hosts;
 
+import io.vertx.core.json.Json;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -11,8 +12,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Creates the texts in the folder of a host, from the templates among the resources. */
 final class HostFiles {
@@ -21,20 +24,35 @@ final class HostFiles {
   static final String AUTHORITIES = "authorities.pem";
   static final String GOSSIP_KEYS = "gossip.keys";
 
+  /** The data folder of the service. */
+  static final String DATA = "/var/lib/distric/data";
+
+  /** The {@code execute.capacity} of a single node. */
+  private static final int SINGLE_CAPACITY = 4096;
+
   private static final int GRPC_PORT = 9090;
   private static final int GOSSIP_PORT = 7946;
+  private static final Pattern PLACEHOLDER = Pattern.compile("\\{([a-z]+)}");
 
   private final Authority authority;
   private final String adminKey;
   private final String gossipKeys;
   private final List<Host> hosts;
+  private final @Nullable SingleNode grown;
 
   /**
    * Takes the keys of a cluster.
    *
    * @param hosts all hosts of the cluster, with the new ones
+   * @param grown the node whose data a new cluster continues
    */
-  HostFiles(Authority authority, String adminKey, String gossipKeys, List<Host> hosts) {
+  HostFiles(
+      Authority authority,
+      String adminKey,
+      String gossipKeys,
+      List<Host> hosts,
+      @Nullable SingleNode grown) {
+    this.grown = grown;
     this.authority = authority;
     this.adminKey = adminKey;
     this.gossipKeys = gossipKeys;
@@ -53,16 +71,28 @@ final class HostFiles {
     if (host.isCoordinator() || host.kind() == Host.Kind.WORKER) {
       files.put(GOSSIP_KEYS, gossipKeys);
     }
-    files.put(
-        host.kind().settings(),
-        resource(host.kind().settings() + ".template")
-            .replace("{host}", host.name())
-            .replace("{namespace}", host.agent() == null ? "" : host.agent().namespace())
-            .replace("{id}", host.nodeId(hosts))
-            .replace("{coordinators}", addresses(hosts, GRPC_PORT))
-            .replace("{seeds}", addresses(hosts, GOSSIP_PORT))
-            .replace("{key}", adminKey));
+    files.put(host.kind().settings(), settings(host));
     return files;
+  }
+
+  private String settings(Host host) throws IOException {
+    SingleNode own = grown != null && grown.host().equals(host) ? grown : null;
+    String data = own == null ? DATA : own.data().toString();
+    Map<String, String> values =
+        Map.of(
+            "host", host.name(),
+            "namespace", host.agent() == null ? "" : host.agent().namespace(),
+            "id", own == null ? host.nodeId(hosts) : own.id(),
+            "data", data.matches("[\\w./-]+") ? data : Json.encode(data),
+            "coordinators", addresses(hosts, GRPC_PORT),
+            "seeds", addresses(hosts, GOSSIP_PORT),
+            "key", adminKey,
+            "partitions", Long.toString(grown == null ? 1 : grown.partitions()),
+            "capacity", Integer.toString(grown == null ? 0 : SINGLE_CAPACITY));
+    // One pass, so that braces in a value stay text.
+    return PLACEHOLDER
+        .matcher(resource(host.kind().settings() + ".template"))
+        .replaceAll(it -> Matcher.quoteReplacement(values.getOrDefault(it.group(1), it.group())));
   }
 
   /** Adds a coordinator to each list in the settings of a host. Keeps all other changes in them. */
