@@ -87,6 +87,7 @@ CLUSTER_FAULTS = "qa/faults/*/ClusterFaultsIT.java"
 LOST_SITE = "qa/faults/*/LostSiteIT.java"
 ZONES = "qa/faults/*/SitesIT.java"
 ADDRESSES = "qa/faults/*/ReusedAddressesIT.java"
+LIFE = "qa/faults/*/InstallationLifeIT.java"
 UPGRADE = "qa/faults/*/UpgradeIT.java"
 DAMAGE = "qa/system/*/DamageMatrixTest.java"
 EVENT_BUS = "qa/faults/*/EventBusCutIT.java"
@@ -258,7 +259,7 @@ SHARDS = [
     java("crashes", "faults",
          "qa/faults " + without(f"{NAMESPACES} {GROWTH} {MEMBERS} {LOST_SITE} {ZONES}"
                                 f" {CLUSTER_FAULTS} {UPGRADE} {PROXY} {ADDRESSES} {OUTGOING}"
-                                f" {EVENT_BUS}"),
+                                f" {EVENT_BUS} {LIFE}"),
          FULL, NODE, "linux"),
     java("namespace-faults", "faults", NAMESPACES, FULL, NODE, "linux"),
     java("damage", "faults", DAMAGE, FULL, f"{NODE} verticles/cli"),
@@ -267,6 +268,7 @@ SHARDS = [
     java("lost-site", "faults", LOST_SITE, FULL, NODE, "linux"),
     java("zones", "faults", ZONES, FULL, NODE, "linux"),
     replace(java("addresses", "faults", ADDRESSES, FULL, NODE, "linux"), exclusive=True),
+    java("installation", "faults", LIFE, FULL, f"{NODE} verticles/cli", "linux"),
     java("mistakes", "faults", CLUSTER_FAULTS, FULL, NODE, "linux"),
     faults("network", "SILENCE,DEAFNESS,PACKET_LOSS,CERTIFICATES"),
     java("network-bus", "faults", EVENT_BUS, FULL, f"{NODE} verticles/cli",
