@@ -95,7 +95,7 @@ final class PayrollCrashIT {
     // then: the lost attempt may have paid dan, so the block does not run for dan
     String error = ended(payroll).getJsonObject("error").getString("message");
     assertTrue(
-        error.contains("2 of 5 elements of 'each' failed: 2 (http_4xx), 3 (http_4xx)"), error);
+        error.contains("2 of 5 elements of 'each' failed: 2 (http_401), 3 (http_402)"), error);
     List<String> first = List.of("pay ann", "pay bob", "tell bob", LOCKED, HELD, HELD, "pay eve");
     assertEquals(first, requests);
 

@@ -1,6 +1,8 @@
 package io.distric.workflow.state.steps;
 
+import io.distric.api.ErrorFields;
 import io.distric.api.Event;
+import io.distric.dsl.ast.TaskError;
 import io.distric.workflow.state.collections.ChunkedList;
 import org.jspecify.annotations.Nullable;
 
@@ -8,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * The elements of a loop with {@code keep_going} that have failed, and have not completed since.
  * Immutable.
  *
- * @param codes the error codes by the numbers of the elements; null for other elements
+ * @param codes the exact error codes by the numbers of the elements; null for other elements
  * @param size the number of codes
  * @param sinceRetry the number of failures since the start or the last retry of the loop
  * @param first the first of these failures, or else that of the run before; null if size is 0
@@ -39,11 +41,17 @@ public record FailedElements(
 
   public FailedElements with(int number, Event.Failure failure) {
     return new FailedElements(
-        codes.with(number, failure.code()),
+        codes.with(number, exactCode(failure)),
         contains(number) ? size : size + 1,
         sinceRetry + 1,
         sinceRetry == 0 ? failure : first,
         comeFirst);
+  }
+
+  /** Tells a wrong login from a declined payment, which both have the code {@code http_4xx}. */
+  private static String exactCode(Event.Failure failure) {
+    String exact = "http_" + ErrorFields.status(failure);
+    return TaskError.general(exact).equals(failure.code()) ? exact : failure.code();
   }
 
   public FailedElements without(int number) {
