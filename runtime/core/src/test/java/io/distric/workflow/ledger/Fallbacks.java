@@ -89,7 +89,7 @@ final class Fallbacks {
     if (owner != null) {
       checkBlock(effect.place.beside(owner));
     }
-    if (!isInOnFailure(effect) && effect.basis.stream().anyMatch(contested::contains)) {
+    if (!isInOnFailure(effect) && contested.stream().anyMatch(it -> effect.place.isBehind(it.place))) {
       journal.broke(Rule.WENT_ON_BEHIND_DOUBT, effect);
     }
     String place = effect.place.text();

@@ -40,6 +40,11 @@ final class LedgerSimulationTest {
   }
 
   @Test
+  void shouldNotGoOnBehindAnOptionalStepWithADoubtedRefusal() {
+    Stories.ofRefusals(EngineFeature.LEVEL_MAX).expectNoFault(429, 1);
+  }
+
+  @Test
   void shouldKeepEachRequestWithAnotherInput() {
     Stories.ofOtherInputs(EngineFeature.LEVEL_MAX).expectNoFault(first, Cases.of(400, 5000));
   }
