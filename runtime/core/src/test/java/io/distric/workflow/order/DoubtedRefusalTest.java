@@ -207,6 +207,38 @@ final class DoubtedRefusalTest {
     assertEquals("APPPC", String.join("", locked.world.requests));
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "parallel { OUTER { LOOP } STOP }",
+        "parallel { workflow c: c {} with { optional: true } STOP } } } workflow c { steps { LOOP",
+        "parallel { workflow c: c {} STOP } } } workflow c { steps { D undo { W } OUTER { LOOP }",
+        "wait s: signal('go') with { timeout: 1s, optional: true } while { OUTER { LOOP } } C"
+      })
+  void shouldLetNoStopOfAnOptionalStepHideTheDoubt(String form) {
+    // given
+    String steps =
+        form.replace("OUTER", "foreach all: m in [1] with { optional: true }")
+            .replace("STOP", "steps { wait v: 1s finish f: {} }")
+            .replace(
+                "LOOP",
+                "foreach each: n in [1, 2] with { keep_going: 5 } { if n == 1 { "
+                    + TWICE
+                    + " on refusal { B continue } } wait w: 1h }");
+    MoveRig doubted = answering(steps, "timeout", "declined");
+    MoveRig locked = answering(steps, "http_401");
+
+    // when
+    doubted.world.advance(1000);
+    locked.world.advance(1000);
+
+    // then
+    assertEquals("failed declined", doubted.world.status());
+    assertTrue(doubted.world.error().contains("'on refusal' has not run"), doubted.world.error());
+    assertEquals("PP", String.join("", doubted.world.requests).replace("D", ""));
+    assertEquals("completed", locked.world.status());
+  }
+
   @Test
   void shouldGoOnInsideAnOptionalLoopIfAnOperatorSuppliesTheResult() {
     // given

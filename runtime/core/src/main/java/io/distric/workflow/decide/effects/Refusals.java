@@ -112,13 +112,16 @@ public final class Refusals {
   /** Keeps an {@code optional} loop or child that has failed from hiding a contested effect. */
   public static void noteFailure(InstanceDraft instance, PlanNode node) {
     if (node.work() instanceof PlanNode.RunNested && instance.effects() != null) {
-      instance
-          .step(node)
-          .markContested(
-              instance.record().ended().list().stream()
-                  .filter(run -> run.place().step().equals(node.id()) && !run.place().onFailure())
-                  .anyMatch(run -> contestedIn(run.record()) != null));
+      instance.step(node).markContested(hasContestedRun(instance, node));
     }
+  }
+
+  /** Returns whether an ended run of a loop or child has a contested effect, at any depth. */
+  public static boolean hasContestedRun(InstanceDraft instance, PlanNode node) {
+    return instance.effects() != null
+        && instance.record().ended().list().stream()
+            .filter(run -> run.place().step().equals(node.id()) && !run.place().onFailure())
+            .anyMatch(run -> contestedIn(run.record()) != null);
   }
 
   private static Effect last(InstanceDraft instance, PlanNode node) {

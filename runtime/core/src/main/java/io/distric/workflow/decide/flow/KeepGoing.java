@@ -4,6 +4,7 @@ import io.distric.api.Event;
 import io.distric.command.EngineFeature;
 import io.distric.workflow.decide.draft.Causes;
 import io.distric.workflow.decide.draft.InstanceDraft;
+import io.distric.workflow.decide.effects.Refusals;
 import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.state.effects.EffectRecord;
 import io.distric.workflow.state.effects.RunPlace;
@@ -123,8 +124,8 @@ final class KeepGoing {
         var _ = fail(instance, node);
         first = first == null ? node : first;
       }
-      int number = first != null || node.optional() ? -1 : failedRun(runs);
-      if (number >= 0) {
+      int number = first != null ? -1 : failedRun(runs);
+      if (number >= 0 && (!node.optional() || Refusals.hasContestedRun(instance, node))) {
         Event.Failure inner = Objects.requireNonNull(runs.stopped().get(number)).cause();
         String place = RunPlace.of(instance.plan(), node, "", number).description();
         Event.Failure failure = new Event.Failure(inner.code(), place + ": " + inner.message());
@@ -137,6 +138,11 @@ final class KeepGoing {
 
   /** Returns whether a stop would fail an open instance, see {@link #failInsteadOfStop}. */
   static boolean wouldFailAtStop(InstanceDraft instance) {
+    return wouldFailAtStop(instance, false);
+  }
+
+  /** In an optional step, only a refusal behind a doubt counts. */
+  private static boolean wouldFailAtStop(InstanceDraft instance, boolean inOptional) {
     if (!instance.has(EngineFeature.KEEP_GOING) || Causes.isUndoneByWait(instance)) {
       return false;
     }
@@ -144,15 +150,17 @@ final class KeepGoing {
     for (PlanNode node : instance.plan().nodes) {
       int ordinal = node.ordinal();
       boolean isOpen = runsOn && instance.isIn(ordinal, TaskState.Stage.NESTED);
-      if (node.optional() || !(isOpen || instance.failedTask() == ordinal)) {
+      if (!isOpen && instance.failedTask() != ordinal) {
         continue;
       }
-      if (hasFailedElements(instance.find(ordinal))) {
+      boolean isOptional = inOptional || node.optional();
+      if (hasFailedElements(instance.find(ordinal))
+          && (!isOptional || Refusals.hasContestedRun(instance, node))) {
         return true;
       }
       for (UUID id : isOpen ? instance.runs(ordinal).open() : List.<UUID>of()) {
         InstanceState nested = instance.decision().instances.get(id);
-        if (nested != null && wouldFailAtStop(instance.decision().view(nested))) {
+        if (nested != null && wouldFailAtStop(instance.decision().view(nested), isOptional)) {
           return true;
         }
       }
