@@ -89,7 +89,8 @@ final class Fallbacks {
     if (owner != null) {
       checkBlock(effect.place.beside(owner));
     }
-    if (!isInOnFailure(effect) && contested.stream().anyMatch(it -> effect.place.isBehind(it.place))) {
+    if (!isInOnFailure(effect)
+        && contested.stream().anyMatch(it -> effect.place.isBehind(it.place))) {
       journal.broke(Rule.WENT_ON_BEHIND_DOUBT, effect);
     }
     String place = effect.place.text();
