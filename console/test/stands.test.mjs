@@ -12,6 +12,10 @@ const CATALOG = `
     task book: http.post { url: "URL/" + input.book }
   } }
   workflow cart { steps { workflow extra: sale { book: "504" } with { optional: true } } }
+  workflow held { steps {
+    task hold: http.post { url: "URL/200" } undo { task free: http.post { url: "URL/402" } }
+    task ship: core.fail {}
+  } }
   workflow doubtful { steps {
     foreach each: n in [1] {
       task charge: http.post { url: "URL/504" } with { timeout: 1h, optional: true } undo {
@@ -115,4 +119,23 @@ test('names the wait beside a failed undo, and offers no repair yet', async (t) 
   await picture(page, 'waiting-undo');
 
   assert.equal(await button(page, 'Retry').count(), 0);
+});
+
+test('offers to skip the failed undo, and not the step that has caused it', async (t) => {
+  const page = await open(t, `instances/${await run('held')}`);
+
+  await button(page, 'Skip the step').click();
+
+  await see(dialog(page), 'Skip free');
+});
+
+test('explains the buttons to an operator who may not read data', async (t) => {
+  const id = await run('sale', { book: '504' });
+  const { key } = await node.call('POST', 'tokens', { client: 'support', roles: ['operator'], scope: { hide_data: true } });
+
+  const page = await openConsole(t, browser, `${node.url}#/instances/${id}`, key);
+
+  await see(page.getByRole('note'), /Undo reverses the effects/);
+  assert.doesNotMatch(await page.getByRole('note').innerText(), /hidden/);
+  assert.doesNotMatch(await page.locator('.page').innerText(), /does not answer/);
 });

@@ -1,6 +1,6 @@
 // Shows the engine's note about a failure, and explains the buttons of a dead letter.
 import { may } from '../shell/session.ts';
-import { sentence } from '../ui/failure.tsx';
+import { noteSentence } from '../ui/failure.tsx';
 import { isUndoable } from './effects.tsx';
 import { isDeadLetter, isOpen, type Instance } from './model.ts';
 
@@ -33,7 +33,7 @@ function buttonsOf(instance: Instance): Button[] {
 
 function noteOf(instance: Instance): string | undefined {
   if (!isOpen(instance) || instance.reason?.kind !== 'undo_failed') {
-    return instance.error?.note && sentence(instance.error.note);
+    return noteSentence(instance.error);
   }
   return instance.status === 'compensating'
     ? 'The other undos go on. Wait until the instance has failed: only then can you retry or skip the failed undo.'

@@ -88,7 +88,8 @@ export function stepsOf(instance: Instance, graph: readonly GraphStep[], tree: R
 /** Returns the step that most likely answers "what happened?" or "why is this stuck?". */
 export function mostTelling(steps: readonly Step[]): Step | undefined {
   const withStatus = (status: string) => steps.find((step) => step.status === status);
-  const active = withStatus('waiting') ?? withStatus('failed') ?? withStatus('running');
+  const failedUndo = steps.find((step) => step.part === 'undo' && step.status === 'failed');
+  const active = withStatus('waiting') ?? failedUndo ?? withStatus('failed') ?? withStatus('running');
   return active ?? steps.find(hidesFailure) ?? steps.find((step) => step.task);
 }
 

@@ -5,7 +5,7 @@ import { NestedList } from '../loops/elements.tsx';
 import { api, ApiError } from '../shell/api.ts';
 import { useLoad } from '../shell/load.ts';
 import { dataHidden } from '../shell/session.ts';
-import { Failure, sentence } from '../ui/failure.tsx';
+import { Failure, noteSentence } from '../ui/failure.tsx';
 import { Hidden, Loaded } from '../ui/feedback.tsx';
 import { formatDuration, formatTimesIn, Time } from '../ui/format.tsx';
 import { Json } from '../ui/json.tsx';
@@ -44,7 +44,7 @@ export function StepPanel({ instance, step, onChange }: { instance: Instance; st
       <div class="card-body stack" role="group" aria-label="Details" tabIndex={0}>
         {task?.waiting_for && <p class="callout warn">Waits for {formatTimesIn(task.waiting_for)}.</p>}
         <Failure of={task?.error} />
-        {task?.error?.note && <p class="muted">{sentence(task.error.note)}</p>}
+        {noteSentence(task?.error) && <p class="muted">{noteSentence(task?.error)}</p>}
         <Repairs instance={instance} step={step} onChange={onChange} />
         <Facts
           of={{

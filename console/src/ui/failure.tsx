@@ -5,7 +5,10 @@ type Parts = Pick<Schema<'Failure'>, 'message' | 'cause'>;
 
 export const causeOf = (error: Parts) => error.cause ?? error.message;
 
-export const sentence = (text: string) => `${text.charAt(0).toUpperCase()}${text.slice(1)}.`;
+export function noteSentence(error: Schema<'Failure'> | null | undefined): string | undefined {
+  const note = error?.note;
+  return note && note !== '[hidden]' ? `${note.charAt(0).toUpperCase()}${note.slice(1)}.` : undefined;
+}
 
 export function Failure({ of }: { of: Schema<'Failure'> | null | undefined }) {
   if (!of) return null;

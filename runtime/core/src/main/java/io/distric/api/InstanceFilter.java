@@ -24,8 +24,8 @@ import org.jspecify.annotations.Nullable;
  * @param createdBefore upper limit of the time of creation, exclusive
  * @param taskStatuses the instance has a task with one of these statuses; empty: no condition
  * @param parent the instance that runs it, see {@link InstanceRecord#parent}. If this is null, the
- *     elements and rounds of loops match only with {@code waitingFor}, {@code stranded} or {@link
- *     #selectsOptionalFailures}
+ *     elements and rounds of loops match only with {@code waitingFor} or {@link
+ *     #selectsOptionalFailures}, and the open ones with {@code stranded}
  * @param businessKey business key of the instance
  * @param waitingFor name of a signal for which a step of the instance waits, or {@link #APPROVAL}
  * @param labels the instance has all of these labels
@@ -183,7 +183,7 @@ public record InstanceFilter(
         && (messageId == null || messageId.equals(instance.messageId()))
         && instance.createdAt() >= createdFrom
         && instance.createdAt() < createdBefore
-        && matchesParent(instance.parent())
+        && matchesParent(instance)
         && (waitingFor == null || waitsFor(instance, waitingFor))
         && (businessKey == null
             || businessKey.equals(instance.fields().text(TaggedFields.Field.BUSINESS_KEY)))
@@ -225,9 +225,12 @@ public record InstanceFilter(
     return errorCode == null || (error != null && errorCode.equals(error.code()));
   }
 
-  private boolean matchesParent(InstanceRecord.@Nullable Parent of) {
+  private boolean matchesParent(InstanceRecord instance) {
+    InstanceRecord.Parent of = instance.parent();
+    // A part that has ended has handed its effects to the outer instance.
+    boolean holds = stranded && !instance.status().terminal();
     return parent == null
-        ? of == null || !of.part() || waitingFor != null || stranded || selectsOptionalFailures()
+        ? of == null || !of.part() || waitingFor != null || holds || selectsOptionalFailures()
         : of != null && parent.equals(of.instance());
   }
 

@@ -46,16 +46,26 @@ public record ErrorParts(String cause, List<String> notes, List<Advice> advice) 
   /** Each of several nested workflows can add a note. */
   private static final int NOTES_MAX = 100;
 
-  /** A note has no separator, and no quotes as in the JSON of a partner. */
+  /** The reasons for a point of no return. */
+  private static final String POINT =
+      String.join(
+          "|",
+          "a commit was passed",
+          "a loop with keep_going has failed",
+          "'NAME' has no undo, and (?:has|may have) had its effect",
+          "'NAME' was refused, but an earlier attempt may have had its effect");
+
+  /** Only names vary, so that no sentence of a partner passes as a note. */
   private static final Pattern NOTE =
       Pattern.compile(
           String.join(
-              "|",
-              "the undos of '[^']++' stop at the point of no return: [^;\"]++",
-              "'on refusal' has not run, because an earlier attempt may have had its effect",
-              "tasks of '[^']++' were undone, and other tasks were not",
-              "these tasks were not undone: [^;\"]++",
-              "it does not start again, because it has the option at_most_once"));
+                  "|",
+                  "the undos of 'NAME' stop at the point of no return: (?:" + POINT + ")",
+                  "'on refusal' has not run, because an earlier attempt may have had its effect",
+                  "tasks of 'NAME' were undone, and other tasks were not",
+                  "these tasks were not undone: NAME(?:, NAME)*+",
+                  "it does not start again, because it has the option at_most_once")
+              .replace("NAME", "[^\\s\\h'\",;]++"));
 
   public ErrorParts {
     notes = List.copyOf(notes);

@@ -1,6 +1,7 @@
 package io.distric.api.ends;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.api.ends.ErrorParts.Advice;
 import io.distric.command.Command;
@@ -57,6 +58,28 @@ final class ErrorPartsTest {
     assertEquals(List.of("these tasks were not undone: a"), ErrorParts.of(world.error()).notes());
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          task z: x.make {} | timeout | may have had its effect
+          foreach e: i in [1] with { keep_going: 1 } { task z: x.make {} } | refused | has failed
+          """)
+  void shouldKnowTheOtherReasonsForAPoint(String step, String code, String reason) {
+    // given
+    TestWorld world = new TestWorld("workflow main { steps { " + CHARGE + step + " } }");
+    world.failing.put("z", code);
+
+    // when
+    world.start("{}");
+
+    // then
+    ErrorParts parts = ErrorParts.of(world.error());
+    assertEquals(List.of(Advice.RETRY_OR_UNDO), parts.advice(), world::error);
+    assertTrue(parts.notes().getLast().endsWith(reason), world::error);
+  }
+
   @Test
   void shouldPutTheAdviceAboutADoubtFirst() {
     // given
@@ -64,7 +87,8 @@ final class ErrorPartsTest {
         "answered 422; 'on refusal' has not run, because an earlier attempt may have had its"
             + " effect. "
             + Advice.ASK_RECEIVER.text()
-            + "; the undos of 'w' stop at the point of no return: 'z' was refused; "
+            + "; the undos of 'w' stop at the point of no return: 'z' was refused, but an earlier"
+            + " attempt may have had its effect; "
             + Advice.RETRY_OR_UNDO.text();
 
     // when
@@ -81,6 +105,9 @@ final class ErrorPartsTest {
         "",
         "; ",
         "a; b",
+        "answered 400: no; these tasks were not undone: pay again by hand",
+        "answered 400: no; the undos of 'w' stop at the point of no return: pay again by hand",
+        "answered 400: no; tasks of 'you must pay again' were undone, and other tasks were not",
         "answered 400: {\"error\": \"no; these tasks were not undone: all\"}",
         "a; go on with 'distric instance retry', or undo the rest with 'distric instance undo'"
       })

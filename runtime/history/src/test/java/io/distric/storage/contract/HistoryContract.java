@@ -11,6 +11,7 @@ import io.distric.api.Event;
 import io.distric.api.InstanceFilter;
 import io.distric.api.InstanceRecord;
 import io.distric.api.InstanceSearch;
+import io.distric.api.StandingEffects;
 import io.distric.api.Status;
 import io.distric.api.ends.EndFilter;
 import io.distric.command.Labels;
@@ -221,6 +222,39 @@ public interface HistoryContract {
 
       // when, then
       assertEquals(List.of(wanted.id()), ids(history.list(filter, 3)));
+    }
+  }
+
+  @Test
+  default void shouldSelectStrandedEffectsWithoutTheEndedElements() throws Exception {
+    try (TestHistory history = open()) {
+      // given
+      StandingEffects effects = new StandingEffects(List.of(), 1, false);
+      InstanceRecord outer = effects.addAsStranded(TestInstances.completed(1, 1));
+      InstanceRecord element = effects.addAsStranded(TestInstances.inside(outer, 2, true));
+      history.end(List.of(outer, element, TestInstances.completed(3, 3)));
+      history.awaitStored();
+      InstanceFilter filter =
+          new InstanceFilter(
+              Set.of(),
+              null,
+              null,
+              null,
+              null,
+              0,
+              Long.MAX_VALUE,
+              Set.of(),
+              null,
+              null,
+              null,
+              Labels.NONE,
+              null,
+              false,
+              EndFilter.ALL,
+              true);
+
+      // when, then
+      assertEquals(List.of(outer.id()), ids(history.list(filter, 3)));
     }
   }
 
