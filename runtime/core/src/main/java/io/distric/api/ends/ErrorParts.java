@@ -55,7 +55,7 @@ public record ErrorParts(String cause, List<String> notes, List<Advice> advice) 
           "'NAME' has no undo, and (?:has|may have) had its effect",
           "'NAME' was refused, but an earlier attempt may have had its effect");
 
-  /** Only names vary, so that no sentence of a partner passes as a note. */
+  /** Only names vary, so that a partner cannot add a sentence of its own to a note. */
   private static final Pattern NOTE =
       Pattern.compile(
           String.join(
@@ -63,9 +63,9 @@ public record ErrorParts(String cause, List<String> notes, List<Advice> advice) 
                   "the undos of 'NAME' stop at the point of no return: (?:" + POINT + ")",
                   "'on refusal' has not run, because an earlier attempt may have had its effect",
                   "tasks of 'NAME' were undone, and other tasks were not",
-                  "these tasks were not undone: NAME(?:, NAME)*+",
+                  "these tasks were not undone: [^\\s,\"]++(?:, [^\\s,\"]++)*+",
                   "it does not start again, because it has the option at_most_once")
-              .replace("NAME", "[^\\s\\h'\",;]++"));
+              .replace("NAME", "[^']++"));
 
   public ErrorParts {
     notes = List.copyOf(notes);

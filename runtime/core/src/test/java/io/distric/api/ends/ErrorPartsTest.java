@@ -87,7 +87,7 @@ final class ErrorPartsTest {
         "answered 422; 'on refusal' has not run, because an earlier attempt may have had its"
             + " effect. "
             + Advice.ASK_RECEIVER.text()
-            + "; the undos of 'w' stop at the point of no return: 'z' was refused, but an earlier"
+            + "; the undos of 'a b' stop at the point of no return: 'z' was refused, but an earlier"
             + " attempt may have had its effect; "
             + Advice.RETRY_OR_UNDO.text();
 
@@ -107,7 +107,6 @@ final class ErrorPartsTest {
         "a; b",
         "answered 400: no; these tasks were not undone: pay again by hand",
         "answered 400: no; the undos of 'w' stop at the point of no return: pay again by hand",
-        "answered 400: no; tasks of 'you must pay again' were undone, and other tasks were not",
         "answered 400: {\"error\": \"no; these tasks were not undone: all\"}",
         "a; go on with 'distric instance retry', or undo the rest with 'distric instance undo'"
       })
