@@ -101,11 +101,10 @@ public final class Lineage {
     return strangers;
   }
 
-  /** Adds the replaced ids to the status of this coordinator. */
+  /** Adds the replaced ids and the lost members to the status of this coordinator. */
   public Status addTo(Status own) {
-    Status.Builder status = own.toBuilder();
-    lost.addTo(status);
-    return status
+    return own.toBuilder()
+        .addAllLostMembers(lost.list())
         .addAllReplaces(predecessors)
         .addAllReplacedNamespaces(formerNamespaces.get())
         .build();

@@ -22,9 +22,6 @@ public final class LostMembers {
 
   static final int NODES_MAX = 64;
 
-  /** Key in the settings of a status. Older releases compare only the keys that they know. */
-  static final String KEY = "cluster.lostMembers";
-
   private static final Logger LOG = LoggerFactory.getLogger(LostMembers.class);
 
   private final LineageFiles files;
@@ -83,7 +80,8 @@ public final class LostMembers {
     nodes.updateAndGet(old -> old.stream().filter(it -> !members.contains(it)).toList());
   }
 
-  private List<String> list() {
+  /** Returns their node ids. */
+  public List<String> list() {
     return nodes.get();
   }
 
@@ -101,16 +99,9 @@ public final class LostMembers {
     }
   }
 
-  void addTo(Status.Builder own) {
-    List<String> lost = list();
-    if (!lost.isEmpty()) {
-      own.getReplicasBuilder().putSettings(KEY, String.join("\n", lost));
-    }
-  }
-
   /** Takes the list of another coordinator. Returns whether it proves that this node is lost. */
   boolean learn(Status peer, List<String> members) {
-    List<String> theirs = peer.getReplicas().getSettingsOrDefault(KEY, "").lines().toList();
+    List<String> theirs = peer.getLostMembersList();
     add(theirs.stream().filter(it -> !members.contains(it)).toList());
     if (!theirs.contains(self)) {
       if (members.contains(self) && members.contains(peer.getNode())) {
