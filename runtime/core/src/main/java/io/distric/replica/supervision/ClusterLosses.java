@@ -84,10 +84,14 @@ public final class ClusterLosses {
   /**
    * Finds the lost members that do not answer. Changes nothing.
    *
-   * @throws NotAcceptedException if a log waits for one that answers for other logs
+   * @throws NotAcceptedException if a log waits for one that answers for other logs, or if there is
+   *     no loss to accept and no majority to remove them
    */
   public Removal planRemoval(Set<String> lost) throws IOException, InterruptedException {
-    List<LogLoss> logs = lost.isEmpty() ? List.of() : all();
+    return planRemoval(lost, lost.isEmpty() ? List.of() : all());
+  }
+
+  static Removal planRemoval(Set<String> lost, List<LogLoss> logs) throws NotAcceptedException {
     Set<String> silent = new TreeSet<>(lost);
     logs.forEach(log -> log.copies().forEach(copy -> silent.remove(copy.node())));
     Set<String> names = new TreeSet<>();
@@ -103,7 +107,22 @@ public final class ClusterLosses {
         }
       }
     }
+    if (logs.stream().noneMatch(LogLoss::isStuck)) {
+      requireMajority(logs, silent);
+    }
     return new Removal(silent, names);
+  }
+
+  /** A namespace without a majority does not keep the cluster from removing a member. */
+  private static void requireMajority(List<LogLoss> logs, Set<String> removed)
+      throws NotAcceptedException {
+    for (LogLoss log : logs) {
+      Optional<String> refusal = log.refusal(Set.copyOf(log.absent()));
+      boolean ofCluster = !log.log().contains("/");
+      if (ofCluster && refusal.isPresent() && !Collections.disjoint(log.absent(), removed)) {
+        throw new NotAcceptedException(refusal.get());
+      }
+    }
   }
 
   /**
