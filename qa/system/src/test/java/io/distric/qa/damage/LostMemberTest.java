@@ -2,6 +2,7 @@ package io.distric.qa.damage;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -30,7 +31,10 @@ final class LostMemberTest {
     try (Coordinators nodes = sample.nodes()) {
       acceptLoss(nodes);
       sample.home().assertWorks(nodes.node(0));
-      console.run("doctor --data %s --url %s".formatted(nodes.data(0), nodes.url(0)));
+      String target = " --data %s --url %s".formatted(nodes.data(0), nodes.url(0));
+      assertEquals(0, console.run("cluster remove n2" + target), console::err);
+      assertNotEquals(0, console.run("cluster remove n7" + target), console::out);
+      console.run("doctor" + target);
       assertTrue(console.out().contains("the cluster has 2 coordinators"), console::out);
       assertFalse(console.out().matches("(?s).*start (it|them).*"), console::out);
       nodes.stop(0);
