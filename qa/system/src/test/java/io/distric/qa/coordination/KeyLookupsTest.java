@@ -99,9 +99,48 @@ final class KeyLookupsTest {
     // then
     assertEquals(503, assertInstanceOf(Problem.class, next(replies)).status());
     assertEquals(0, own.gauges().openInstances());
+    answerInOrder(next(rounds));
     send(start("m", "a"));
     next(rounds).complete(true);
     assertEquals(1, receipt().instances().size());
+  }
+
+  @Test
+  void shouldLetNoMessageWaitWhileTheOtherPartitionStaysSilent() throws Exception {
+    // given
+    lead(LEVEL);
+    send(start("1", "a"));
+    next(rounds).complete(false);
+    assertInstanceOf(Problem.class, next(replies));
+    next(rounds).complete(false);
+    var _ = next(rounds);
+
+    // when
+    send(start("2", "b"));
+    send(TestBatches.of("3", 1, input("none"), List.of()));
+
+    // then
+    assertEquals(503, assertInstanceOf(Problem.class, next(replies)).status());
+    assertEquals("3", receipt().messageId());
+    assertTrue(rounds.isEmpty());
+  }
+
+  @Test
+  void shouldRepeatTheFirstAnswerIfTheOtherPartitionDoesNotAnswer() throws Exception {
+    // given
+    lead(LEVEL);
+    send(start("m", "a"));
+    next(rounds).complete(true);
+    Receipt first = receipt();
+
+    // when
+    send(start("m", "a"));
+    next(rounds).complete(false);
+
+    // then
+    Receipt second = receipt();
+    assertTrue(second.duplicate());
+    assertEquals(first.instances(), second.instances());
   }
 
   @Test
@@ -190,6 +229,12 @@ final class KeyLookupsTest {
     CompletableFuture<Boolean> round = new CompletableFuture<>();
     rounds.add(round);
     return round;
+  }
+
+  /** Confirms a round, so that the leader knows of it before it gets the next batch. */
+  private void answerInOrder(CompletableFuture<Boolean> round) {
+    awaitDelivery();
+    round.complete(true);
   }
 
   /** Stores a key as the previous release does. */

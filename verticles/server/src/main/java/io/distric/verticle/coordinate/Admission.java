@@ -108,7 +108,8 @@ final class Admission {
       return;
     }
     Work.Messages accepted =
-        work.without(refusals(work.batch(), undecided, leader), leader::refuse);
+        work.withUnknownKeys(undecided)
+            .without(refusals(work.batch(), undecided, leader), leader::refuse);
     if (accepted.size() > 0) {
       leader.add(accepted);
     }
@@ -198,8 +199,11 @@ final class Admission {
               || catalogs.get().matcher().windows().isEmpty();
     }
 
-    /** Refuses a start whose key could not be looked up. Its signals must not overtake it. */
-    Problem undecided(int position) {
+    /** Refuses a new start whose key could not be looked up. Its signals must not overtake it. */
+    @Nullable Problem undecided(int position) {
+      if (wasAccepted(batch.messages().get(position))) {
+        return refusal(position);
+      }
       remember(position, MessageLimit.PARTITIONS);
       meters.refused(MessageLimit.PARTITIONS, 1);
       return LogProblems.KEYS_UNKNOWN;

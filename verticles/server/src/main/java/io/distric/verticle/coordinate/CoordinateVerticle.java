@@ -268,6 +268,7 @@ public final class CoordinateVerticle extends VerticleBase {
   public Future<?> stop() {
     draining = true;
     return Drain.await(vertx, config.http().drainTimeout(), this::isIdle)
+        .andThen(drained -> lookups.giveUp())
         .onComplete(drained -> machine.listen(null));
   }
 

@@ -5,10 +5,13 @@ import io.distric.command.Command;
 import io.distric.protocol.EvaluatedBatch;
 import io.distric.protocol.OperatorCommands;
 import io.distric.protocol.ReportBatch;
+import io.distric.workflow.state.messages.UsedKey;
 import io.vertx.core.eventbus.Message;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
@@ -41,6 +44,16 @@ sealed interface Work {
     /** Returns a part of the messages, see {@link EvaluatedBatch#part}. */
     Messages part(SortedMap<Integer, Command.AcceptMessage> selected) {
       return new Messages(batch.part(selected), arrivedNanos);
+    }
+
+    /** Marks the messages at some positions, so that the engine starts no key of them. */
+    Messages withUnknownKeys(Set<Integer> positions) {
+      if (positions.isEmpty()) {
+        return this;
+      }
+      List<Command.AcceptMessage> marked = new ArrayList<>(batch.messages());
+      positions.forEach(i -> marked.set(i, UsedKey.markUnknown(marked.get(i))));
+      return new Messages(batch.withMessages(marked), arrivedNanos);
     }
 
     /**

@@ -33,6 +33,11 @@ record OnceStarts(EngineState state, EntryContext context, AcceptMessage message
 
   /** Returns why the message of a run is refused, or null. */
   Outcome.@Nullable Rejection refusal(Run run, InstanceHeader header) {
+    if (DeclaredKey.isOnce(header.plan) && UsedKey.isUnknown(run)) {
+      // The leader took it for a repetition, but its id has expired since.
+      String why = "another partition has not confirmed that the key is free; try again";
+      return new Outcome.Rejection(Outcome.Reason.OVERLOADED, explained(header, why));
+    }
     if (!DeclaredKey.isOnce(header.plan) || isScheduled(header)) {
       return null;
     }

@@ -28,6 +28,8 @@ import org.jspecify.annotations.Nullable;
  */
 public record UsedKey(String workflow, String key, long until, UUID instance, int inputHash) {
 
+  private static final String UNKNOWN = "unknown";
+
   /** Returns the key of an instance that has one. */
   public static UsedKey of(InstanceHeader instance, long until) {
     return new UsedKey(
@@ -55,6 +57,22 @@ public record UsedKey(String workflow, String key, long until, UUID instance, in
   public AcceptMessage mark(AcceptMessage message, int position) {
     List<Run> runs = new ArrayList<>(message.runs());
     runs.set(position, runs.get(position).with(Field.USED_ELSEWHERE, instance + " " + inputHash));
+    return withRuns(message, runs);
+  }
+
+  /** Returns a message that can only get its first answer, because its keys were not looked up. */
+  public static AcceptMessage markUnknown(AcceptMessage message) {
+    return withRuns(
+        message,
+        message.runs().stream().map(it -> it.with(Field.USED_ELSEWHERE, UNKNOWN)).toList());
+  }
+
+  /** Returns whether a run has the mark of {@link #markUnknown}. */
+  public static boolean isUnknown(Run run) {
+    return UNKNOWN.equals(run.fields().text(Field.USED_ELSEWHERE));
+  }
+
+  private static AcceptMessage withRuns(AcceptMessage message, List<Run> runs) {
     return new AcceptMessage(
         message.client(),
         message.messageId(),

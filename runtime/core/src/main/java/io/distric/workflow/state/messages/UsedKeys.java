@@ -89,11 +89,13 @@ public final class UsedKeys implements StatePart<UsedKeys.Change> {
 
   private Optional<UsedKey> keyOf(InstanceState instance, long now) {
     InstanceHeader header = instance.header;
-    if (header.nesting != null || header.start.key() == null) {
+    if (header.start.key() == null || !header.workflowInstance().equals(header.id())) {
       return Optional.empty();
     }
-    Optional<Duration> once =
-        header.plan.source.keyOptions().once().or(() -> currentTimes.apply(header.plan.workflow));
+    // A child can only have begun before its workflow got once.
+    Optional<Duration> own =
+        header.nesting == null ? header.plan.source.keyOptions().once() : Optional.empty();
+    Optional<Duration> once = own.or(() -> currentTimes.apply(header.plan.workflow));
     return once.filter(_ -> !UsedKey.isLeftFreeBy(instance))
         .map(time -> time.compareTo(ONCE_MAX) > 0 ? ONCE_MAX : time)
         .map(time -> UsedKey.of(header, now + time.toMillis()));

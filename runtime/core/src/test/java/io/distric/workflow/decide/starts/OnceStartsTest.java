@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.api.StartReceipt;
 import io.distric.api.StartReceipt.Effect;
+import io.distric.command.ChildWorkflows;
 import io.distric.command.Command;
 import io.distric.command.KeyLimit;
 import io.distric.command.PlannedTime;
@@ -25,7 +26,9 @@ import io.distric.workflow.EngineRig;
 import io.distric.workflow.TestWorld;
 import io.distric.workflow.decide.StartRig;
 import io.distric.workflow.outcome.Outcome;
+import io.distric.workflow.state.messages.UsedKey;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
@@ -226,6 +229,46 @@ final class OnceStartsTest {
     assertSkips(ORDER, Effect.REPEATED, first);
     rig.world.advance(1);
     assertEquals("started", effects(rig.send(ORDER)));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"11, started", "12, skipped"})
+  void shouldKeepTheKeyOfAChildThatIsOpenWhenOnceIsAdded(int level, String effect) {
+    // given
+    String parent = "workflow parent { workflow child: main { id: \"a\", n: 1 } }\n";
+    String without = MAIN.replace("with { once: 1h }", "");
+    rig = new StartRig(RULES + without, level);
+    rig.world.rig.define(rig.world.nextVersion(parent + without));
+    rig.version++;
+    String children = ChildWorkflows.of(Map.of("main", rig.version)).toText();
+    TaggedFields fields = TaggedFields.NONE.with(Field.CHILD_WORKFLOWS, children);
+    var run = new Command.Run("r", "parent", 2, TestWorld.json("{}"), Options.NONE, fields);
+    rig.send(EngineRig.message("client", "parent", List.of(run), List.of()));
+    rig.assertRequests("pay 1");
+    follow(MAIN);
+
+    // when
+    rig.world.advance(MINUTE);
+    rig.world.advance(HOUR - 1);
+
+    // then
+    assertEquals(effect, effects(rig.send(ORDER)));
+  }
+
+  @Test
+  void shouldOnlyRepeatTheAnswerIfTheKeysOfOtherPartitionsAreUnknown() {
+    // given
+    var accepted = (Command.AcceptMessage) rig.message(ORDER);
+    var fresh = (Command.AcceptMessage) rig.message("{'id':'b','n':2}");
+    UUID first = instance(rig.send(accepted));
+
+    // when
+    Outcome refused = rig.world.run(UsedKey.markUnknown(fresh)).outcomes().getFirst();
+
+    // then
+    assertInstanceOf(Outcome.Rejection.class, refused);
+    assertEquals(first, instance(rig.send(UsedKey.markUnknown(accepted))));
+    rig.assertRequests("pay 1");
   }
 
   /** Does what a leader does when the catalog gets another version of the workflow. */

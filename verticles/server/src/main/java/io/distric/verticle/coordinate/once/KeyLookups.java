@@ -29,10 +29,15 @@ import org.slf4j.LoggerFactory;
  * <p>One round runs at a time. The batches that arrive during a round share the next one, because
  * the running round may miss a start that was acknowledged before them. Batches without such keys
  * wait behind those with keys, so that a signal does not overtake its start.
+ *
+ * <p>After a round without a confirmation, no batch waits for one until the others answer again.
+ * Otherwise a partition without a leader would hold up all messages of this one.
  */
 public final class KeyLookups {
 
   private static final Logger LOG = LoggerFactory.getLogger(KeyLookups.class);
+
+  private static final long PROBE_PAUSE_MILLIS = 100;
 
   private final Context context;
   private final OtherPartitions others;
@@ -44,6 +49,8 @@ public final class KeyLookups {
 
   /** Changes when a round is given up, so that its result is ignored. */
   private long generation;
+
+  private boolean othersAreSilent;
 
   private long catalogVersion = -1;
   private Set<String> withOnce = Set.of();
@@ -89,11 +96,12 @@ public final class KeyLookups {
     }
   }
 
-  /** Passes all batches on as undecided. Call it when this replica has lost the leadership. */
+  /** Passes all batches on as undecided. Call it when this replica stops leading. */
   public void giveUp() {
     List<Waiting> all = new ArrayList<>(round);
     all.addAll(next);
     generation++;
+    othersAreSilent = false;
     round = List.of();
     next = new ArrayList<>();
     all.forEach(it -> release(it, undecided(it)));
@@ -132,7 +140,7 @@ public final class KeyLookups {
     round = batches;
     long begun = generation;
     long now = clock.getAsLong();
-    Future.fromCompletionStage(others.confirm(), context)
+    confirm(begun)
         .compose(
             isConfirmed ->
                 context.executeBlocking(
@@ -144,6 +152,33 @@ public final class KeyLookups {
                 endRound(results);
               }
             });
+  }
+
+  private Future<Boolean> confirm(long begun) {
+    return othersAreSilent ? Future.succeededFuture(false) : probe(begun);
+  }
+
+  /** Asks the others, and repeats this in the background until they answer. */
+  private Future<Boolean> probe(long begun) {
+    return Future.fromCompletionStage(others.confirm(), context)
+        .otherwise(false)
+        .andThen(answer -> onAnswer(answer.result(), begun));
+  }
+
+  private void onAnswer(boolean isConfirmed, long begun) {
+    if (begun != generation) {
+      return;
+    }
+    othersAreSilent = !isConfirmed;
+    if (othersAreSilent) {
+      context.owner().setTimer(PROBE_PAUSE_MILLIS, _ -> probeAgain(begun));
+    }
+  }
+
+  private void probeAgain(long begun) {
+    if (begun == generation) {
+      var _ = probe(begun);
+    }
   }
 
   /** Runs on a worker thread. */
@@ -191,8 +226,9 @@ public final class KeyLookups {
 
   private static OtherPartitions.Result undecided(Waiting waiting) {
     List<AcceptMessage> all = waiting.batch.messages();
-    int refused = waiting.mayHaveKeys ? all.size() : 0;
-    return new OtherPartitions.Result(
-        all, IntStream.range(0, refused).boxed().collect(Collectors.toSet()));
+    IntStream starts =
+        IntStream.range(0, waiting.mayHaveKeys ? all.size() : 0)
+            .filter(position -> !all.get(position).runs().isEmpty());
+    return new OtherPartitions.Result(all, starts.boxed().collect(Collectors.toSet()));
   }
 }
