@@ -22,6 +22,16 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Replacements {
 
+  private static final String STOPPED =
+      "has stopped at or behind its point of no return; the safe way is to repair that instance,"
+          + " and to discard this one. If you undo or discard that instance and then retry this"
+          + " one, the effects that remain are repeated";
+
+  /** The error is part of the state, so all replicas of an earlier level must write this text. */
+  private static final String CANCELLED =
+      "was cancelled behind its point of no return; undo or discard that instance, and then retry"
+          + " this one";
+
   private Replacements() {}
 
   /** Fails an instance that is about to start, if it must not run. Returns whether it did. */
@@ -65,9 +75,7 @@ public final class Replacements {
                 "this instance would repeat the effects of instance "
                     + old
                     + ", which has the same business key and "
-                    + (byRecord ? "has stopped at or" : "was cancelled")
-                    + " behind its point of no return; undo or discard that instance, and then"
-                    + " retry this one")
+                    + (byRecord ? STOPPED : CANCELLED))
         .orElse(null);
   }
 

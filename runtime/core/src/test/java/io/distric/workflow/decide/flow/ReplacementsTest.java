@@ -79,6 +79,40 @@ final class ReplacementsTest {
   }
 
   @Test
+  void shouldAdviseFirstTheWayThatRepeatsNothing() {
+    // given
+    UUID first = replaceFirst();
+    String error = world.error();
+
+    // when
+    world.run(new Command.RetryInstance(first, Retry.from(null)));
+    world.run(new Command.DiscardDeadLetter(world.instance()));
+    world.advance(MoveRig.DAY);
+
+    // then
+    String advice = ".*repair that instance, and to discard this one.*that remain are repeated.*";
+    assertTrue(error.matches(advice), error);
+    assertEquals("completed", world.record(first).status().word());
+    assertEquals("charge ship alert alert", effects());
+  }
+
+  @Test
+  void shouldStoreTheErrorOfTheEarlierLevelUntilTheUpgrade() {
+    // given
+    TestWorld earlier = new TestWorld(ORDER, EngineFeature.REPLACEMENTS_BY_RECORD.level() - 1);
+    earlier.start("{}");
+
+    // when
+    earlier.start("{}");
+
+    // then
+    String end =
+        "was cancelled behind its point of no return; undo or discard that instance, and then retry"
+            + " this one";
+    assertTrue(earlier.error().endsWith(end), earlier::error);
+  }
+
+  @Test
   void shouldStartAfterTheDeadLetterIsDiscarded() {
     // given
     world.run(new Command.DiscardDeadLetter(replaceFirst()));
