@@ -95,6 +95,7 @@ final class KeyLimits {
     edited.removeIf(id -> !plan.edits().containsKey(new ItemKey(ItemKind.WORKFLOW, id)));
     warnings.addAll(ofSimultaneousStarts(plan, partitions));
     warnings.addAll(ofOtherStarts(plan, partitions, fields));
+    warnings.addAll(ofDirectStarts(plan, partitions, fields));
     for (Rule rule : plan.model().rules()) {
       ItemKey key = new ItemKey(ItemKind.RULE, rule.id());
       boolean isNew = plan.edits().containsKey(key) || runsAny(rule, edited);
@@ -152,6 +153,42 @@ final class KeyLimits {
             "schedules run in the first partition, so start its keys in no other way; for a run by"
                 + " hand, use 'distric schedule run'";
         warnings.addAll(ofStart(plan, key, schedule.workflow(), schedule.span(), hint));
+      }
+    }
+    return warnings;
+  }
+
+  /**
+   * Warns of each changed workflow with {@code on_running}, unless a rule or schedule that starts it
+   * gets the warning. With partition fields, the business key of a direct start selects its
+   * partition.
+   */
+  private static List<Diagnostic> ofDirectStarts(
+      ChangePlan plan, int partitions, PartitionFields fields) {
+    if (!fields.isEmpty()) {
+      return List.of();
+    }
+    Set<String> direct = new HashSet<>(withOnRunning(plan.model()));
+    plan.model().schedules().forEach(it -> direct.remove(it.workflow()));
+    for (Rule rule : plan.model().rules()) {
+      for (Effect effect : rule.effects()) {
+        if (effect instanceof Effect.Run run) {
+          direct.remove(run.workflow());
+        }
+      }
+    }
+    List<Diagnostic> warnings = new ArrayList<>();
+    for (Workflow workflow : plan.model().workflows()) {
+      ItemKey key = new ItemKey(ItemKind.WORKFLOW, workflow.id());
+      if (direct.contains(workflow.id()) && plan.edits().containsKey(key)) {
+        warnings.add(
+            CatalogFault.LIMIT_PER_PARTITION.at(
+                plan.files().getOrDefault(key, "catalog"),
+                workflow.span(),
+                "%s has on_running, but two direct starts of a key both run if they reach two of the %d partitions"
+                    .formatted(key, partitions),
+                "send the business key of each start as header Message-Key, or with"
+                    + " 'distric workflow run --message-key'"));
       }
     }
     return warnings;
