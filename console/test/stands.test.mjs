@@ -74,6 +74,14 @@ test('shows the dry run before a retry that can repeat an effect', async (t) => 
   await picture(page, 'retry-selected');
 });
 
+test('warns before a retry from a step that may have had its effect', async (t) => {
+  const page = await open(t, `instances/${await run('sale', { book: '504' })}`);
+
+  await button(page, 'Retry from here').click();
+
+  await see(dialog(page), /may already have had their effect: book\..*Ask the receiver first/);
+});
+
 test('keeps the advice apart, and tells certain effects from possible ones', async (t) => {
   const page = await open(t, `instances/${await run('sale', { book: '504' })}`);
 
@@ -109,6 +117,9 @@ test('finds the effects that an optional child has left behind', async (t) => {
   await see(page.locator('.callout'), /optional child or loop: extra.charge, extra.ship; also extra.book, which may/);
   assert.ok(page.url().includes(id));
   await picture(page, 'stranded');
+
+  await page.getByRole('tab', { name: /^Effects/ }).click();
+  await page.getByRole('row', { name: /extra.charge .* refund will not run/ }).waitFor();
 });
 
 test('names the wait beside a failed undo, and offers no repair yet', async (t) => {
@@ -127,6 +138,7 @@ test('offers to skip the failed undo, and not the step that has caused it', asyn
   await button(page, 'Skip the step').click();
 
   await see(dialog(page), 'Skip free');
+  await see(dialog(page), /the effect of its task counts as undone/);
 });
 
 test('explains the buttons to an operator who may not read data', async (t) => {

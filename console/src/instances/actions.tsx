@@ -169,6 +169,7 @@ function RetryFromDialog({ instance, from, onChange, onClose }: DialogProps & { 
   return (
     <FormDialog wide title={`Retry from ${from}`} action={action} onSubmit={retry} onClose={onClose}>
       <p>This step and all steps after it run again, also those that have completed.</p>
+      <RepeatWarning of={preview.data?.effects} />
       <Loaded from={preview}>{({ effects }) => <DryRunEffects of={effects} />}</Loaded>
     </FormDialog>
   );

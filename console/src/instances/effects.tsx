@@ -3,7 +3,7 @@ import type { Schema } from '../shell/api.ts';
 import { Button } from '../ui/controls.tsx';
 import { formatCount } from '../ui/format.tsx';
 import { Table, type Column } from '../ui/table.tsx';
-import type { Instance } from './model.ts';
+import { isDeadLetter, isOpen, type Instance } from './model.ts';
 
 type Effect = Schema<'StandingEffect'>;
 
@@ -11,8 +11,15 @@ const COLUMNS: Column<Effect>[] = [
   { title: 'Step', width: 170, cell: (it) => it.step },
   { title: 'Effect', width: 90, cell: (it) => (it.certain ? 'certain' : 'possible') },
   { title: 'Idempotency key', cell: (it) => <span class="mono">{it.idempotency_key}</span> },
-  { title: 'Undo task', cell: (it) => (it.undo_error ? `${it.undo} has failed: ${it.undo_error}` : (it.undo ?? 'none')) },
 ];
+
+function undoOf({ step, undo, undo_error: error }: Effect, instance: Instance): string {
+  if (!undo) return 'none';
+  if (error) return `${undo} has failed: ${error}`;
+  if (!instance.stranded_effects?.listed.some((it) => it.step === step)) return undo;
+  const final = !isOpen(instance) && !isDeadLetter(instance) && !instance.parent_instance_id;
+  return final ? `${undo} will not run` : `${undo} has not run, and the effect was left behind`;
+}
 
 function countOf({ standing_effects: effects }: Instance): number {
   return effects ? effects.listed.length + effects.more : 0;
@@ -92,7 +99,7 @@ export function StandingEffects({ instance }: { instance: Instance }) {
     <>
       <Table
         label="Effects that stand"
-        columns={COLUMNS}
+        columns={[...COLUMNS, { title: 'Undo task', cell: (it) => undoOf(it, instance) }]}
         rows={listed}
         rowKey={(it) => listed.indexOf(it)}
         empty={more === 0 ? 'No effect stands.' : undefined}

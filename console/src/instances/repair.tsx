@@ -60,6 +60,11 @@ function RepairDialog({
   return (
     <FormDialog title={title} action={skip ? 'Skip' : 'Continue'} onSubmit={repair} onClose={onClose}>
       <p>The step does not run again. The instance continues {skip ? 'without a result of it' : 'with this result'}.</p>
+      {(step.part === 'undo' || (runsNested(step.type) && instance.reason?.kind === 'undo_failed')) && (
+        <p class="callout warn">
+          If you go on after a failed undo, the effect of its task counts as undone. So first reverse it by hand.
+        </p>
+      )}
       {runsNested(step.type) && (
         <Field label="Step" hint="For a step inside of this one, enter its id, or its place such as each[3].charge.">
           <input name="step" required defaultValue={step.id} />
