@@ -159,8 +159,8 @@ final class KeyLimits {
   }
 
   /**
-   * Warns of each changed workflow with {@code on_running}, unless a rule or schedule that starts it
-   * gets the warning. With partition fields, the business key of a direct start selects its
+   * Warns of each changed workflow with {@code on_running}, unless a rule or schedule that starts
+   * it gets the warning. With partition fields, the business key of a direct start selects its
    * partition.
    */
   private static List<Diagnostic> ofDirectStarts(

@@ -34,7 +34,8 @@ final class KeyLimitsTest {
   void shouldWarnOfAWorkflowThatNoRuleStarts(String option) {
     // when
     List<Diagnostic> warnings =
-        KeyLimits.warnings(plan(ORDER.replace("replace", option), "order"), 3, PartitionFields.NONE);
+        KeyLimits.warnings(
+            plan(ORDER.replace("replace", option), "order"), 3, PartitionFields.NONE);
 
     // then
     assertEquals(List.of("R509"), warnings.stream().map(Diagnostic::code).toList());
