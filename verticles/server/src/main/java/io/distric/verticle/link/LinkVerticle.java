@@ -489,7 +489,7 @@ public final class LinkVerticle extends VerticleBase implements Relay {
     peerStreams.sendStatus(coordinator.lineage().addTo(own.encode()));
     peerStreams.closeOwn(coordinator);
     peerStreams.noteAddresses();
-    coordinators = peerStreams.coordinators();
+    coordinators = peerStreams.coordinators(own.proposedCluster());
     peerStreams.followUnlisted(peers(), address -> connect(address, coordinator));
     members.update(own, peers());
     if (guest != null) {

@@ -1,11 +1,11 @@
 package io.distric.verticle.link;
 
+import io.distric.api.ClusterStatus.Link;
 import io.distric.grpc.v1.Status;
 import io.distric.verticle.lineage.Lineage;
 import io.distric.verticle.link.names.Answerer;
 import io.distric.verticle.link.names.Claim;
 import io.distric.verticle.link.names.ResolvedName;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -13,11 +13,12 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SequencedMap;
 import java.util.Set;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The streams from and to other coordinators. Confined to the context of the link. */
@@ -143,14 +144,9 @@ final class PeerStreams {
   /** Sends the status of this node. It passes on the status of those that another one misses. */
   void sendStatus(Status own) {
     Status.Builder builder = own.toBuilder();
-    List<PeerStatus> peers = collectPeers();
-    for (PeerStatus peer : peers) {
-      builder.addHeard(peer.node());
-      if (peers.stream()
-          .anyMatch(it -> !it.node().equals(peer.node()) && it.contacts().misses(peer.node()))) {
-        builder.addRelayed(peer.encode());
-      }
-    }
+    Heard heard = heard();
+    heard.peers().forEach(peer -> builder.addHeard(peer.node()));
+    heard.toRelay().forEach(peer -> builder.addRelayed(peer.encode()));
     Status status = builder.build();
     clients.values().forEach(peer -> peer.sendStatus(status));
     servers().forEach(peer -> peer.sendStatus(status));
@@ -176,7 +172,7 @@ final class PeerStreams {
     Map.copyOf(ownAddresses)
         .forEach((address, name) -> name.ifMoved(() -> disown(address, coordinator)));
     Map<String, String> stated = new HashMap<>();
-    collectPeers().forEach(peer -> stated.put(peer.node(), peer.address()));
+    heard().peers().forEach(peer -> stated.put(peer.node(), peer.address()));
     Map<PeerClient, Answerer> answerers = new HashMap<>();
     clients.forEach(
         (address, peer) -> {
@@ -246,9 +242,10 @@ final class PeerStreams {
         List.of(), listed, Set.of(), listed.size(), listed.size(), List.of(), Map.of(), List.of());
   }
 
-  /** The other coordinators at this time. */
-  LinkVerticle.Coordinators coordinators() {
-    List<PeerStatus> peers = collectPeers();
+  /** The other coordinators at this time, for a node with the id of a cluster. */
+  LinkVerticle.Coordinators coordinators(String cluster) {
+    Heard streams = heard();
+    List<PeerStatus> peers = streams.peers();
     List<PeerStatus> running = withRelayed(peers);
     // A coordinator that sends its status runs, even if its own port refuses connections.
     Set<String> heard = running.stream().map(PeerStatus::node).collect(Collectors.toSet());
@@ -265,20 +262,7 @@ final class PeerStreams {
         (int) clients.values().stream().filter(PeerClient::isAwaited).count(),
         running,
         Map.copyOf(answeredAt),
-        claims());
-  }
-
-  private List<Claim> claims() {
-    List<Claim> claims = new ArrayList<>();
-    BiConsumer<@Nullable PeerStatus, Boolean> add =
-        (status, isListed) -> {
-          if (status != null && !status.raftAddress().isEmpty()) {
-            claims.add(new Claim(status.node(), status.raftAddress(), isListed));
-          }
-        };
-    servers.forEach(peer -> add.accept(peer.status(), false));
-    clients.forEach((address, peer) -> add.accept(peer.status(), listed.contains(address)));
-    return List.copyOf(claims);
+        streams.claims(cluster));
   }
 
   private List<PeerStatus> withRelayed(List<PeerStatus> peers) {
@@ -296,16 +280,89 @@ final class PeerStreams {
     return peer != null && peer.status() == null;
   }
 
-  private List<PeerStatus> collectPeers() {
-    Map<String, PeerStatus> byNode = new LinkedHashMap<>();
-    List<@Nullable PeerStatus> statuses = new ArrayList<>();
-    servers.forEach(peer -> statuses.add(peer.status()));
-    clients.values().forEach(peer -> statuses.add(peer.status()));
-    for (PeerStatus status : statuses) {
-      if (status != null && !status.node().equals(node)) {
-        byNode.put(status.node(), status);
+  private Heard heard() {
+    Stream<@Nullable PeerStatus> all =
+        Stream.concat(
+            servers.stream().map(PeerServer::status),
+            clients.values().stream().map(PeerClient::status));
+    Stream<@Nullable PeerStatus> configured =
+        listed.stream().map(clients::get).filter(Objects::nonNull).map(PeerClient::status);
+    return new Heard(ofOthers(all), ofOthers(configured));
+  }
+
+  private List<PeerStatus> ofOthers(Stream<@Nullable PeerStatus> statuses) {
+    return statuses.filter(Objects::nonNull).filter(it -> !it.node().equals(node)).toList();
+  }
+
+  /**
+   * The last status on each stream with another coordinator. A member and a copy of its data folder
+   * state the same node id.
+   *
+   * @param all in the order of rising priority
+   * @param listed those on streams to addresses in the configuration
+   */
+  record Heard(List<PeerStatus> all, List<PeerStatus> listed) {
+
+    /**
+     * Returns one status for each node id. An old copy that has given up its data does not hide the
+     * running member, which the leaders would remove.
+     */
+    List<PeerStatus> peers() {
+      Map<String, PeerStatus> byNode = new LinkedHashMap<>();
+      for (PeerStatus status : all) {
+        byNode.merge(status.node(), status, (one, next) -> yields(next, one) ? one : next);
       }
+      return List.copyOf(byNode.values());
     }
-    return List.copyOf(byNode.values());
+
+    private static boolean yields(PeerStatus status, PeerStatus other) {
+      return !status.joining().isEmpty()
+          && status.raftAddress().isEmpty()
+          && !other.raftAddress().isEmpty()
+          && other.cluster().equals(status.proposedCluster());
+    }
+
+    /**
+     * Returns what another coordinator misses. One that gets no answer from the logs of a member
+     * must learn that the member still runs there, or it would adopt a copy.
+     */
+    List<PeerStatus> toRelay() {
+      List<PeerStatus> peers = peers();
+      Set<List<String>> seen = new HashSet<>();
+      return Stream.concat(peers.stream(), all.stream())
+          .filter(status -> peers.stream().anyMatch(peer -> lacks(peer, status.node())))
+          .filter(status -> seen.add(List.of(status.node(), status.raftAddress())))
+          .toList();
+    }
+
+    private static boolean lacks(PeerStatus peer, String node) {
+      return !peer.node().equals(node)
+          && (peer.contacts().misses(node)
+              || peer.contacts().silent().stream()
+                  .anyMatch(
+                      link -> link.to().equals(node) && link.protocol() == Link.Protocol.RAFT));
+    }
+
+    /**
+     * Returns the addresses that the connected node ids state, also to other coordinators.
+     *
+     * @param cluster id of the cluster of this node; a newcomer can want to join another one
+     */
+    List<Claim> claims(String cluster) {
+      Stream<PeerStatus> relayed =
+          all.stream()
+              .flatMap(peer -> peer.contacts().relayed().stream())
+              .filter(status -> all.stream().anyMatch(it -> it.node().equals(status.node())));
+      return Stream.concat(
+              claims(listed.stream(), cluster, true),
+              claims(Stream.concat(all.stream(), relayed), cluster, false))
+          .distinct()
+          .toList();
+    }
+
+    private static Stream<Claim> claims(Stream<PeerStatus> from, String cluster, boolean isListed) {
+      return from.filter(it -> !it.raftAddress().isEmpty() && it.proposedCluster().equals(cluster))
+          .map(it -> new Claim(it.node(), it.raftAddress(), isListed));
+    }
   }
 }
