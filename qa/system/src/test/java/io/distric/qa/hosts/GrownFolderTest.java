@@ -48,6 +48,12 @@ final class GrownFolderTest {
     }
     assertTrue(console.err().contains("can write only in /var/lib/distric"), console.err());
     assertFalse(console.err().contains("runs tasks"), console.err());
+
+    // when
+    assertEquals(0, console.run("cluster add-coordinator d.test --dir " + dir.resolve("cluster")));
+
+    // then
+    assertLines("d.test", "  partitions: 2");
   }
 
   @Test

@@ -144,6 +144,8 @@ final class ClusterFolder {
     List<Host> all = with(List.of(added));
     String gossipKeys = Files.readString(dir.resolve(HostFiles.GOSSIP_KEYS));
     String adminKey = added.isCoordinator() ? adminKey() : "";
+    HostFiles templates = new HostFiles(authority, adminKey, gossipKeys, all, null);
+    Map<String, String> files = new TreeMap<>(templates.of(added, now, validity));
     List<Path> missed = new ArrayList<>();
     try (Draft draft = new Draft(dir)) {
       // The new folder comes last, so that an interrupted command can be repeated.
@@ -154,9 +156,12 @@ final class ClusterFolder {
         if (!HostFiles.lists(settings, added)) {
           missed.add(file);
         }
+        if (other.isCoordinator()) {
+          files.computeIfPresent(
+              added.kind().settings(), (_, own) -> HostFiles.withPartitionsOf(own, settings));
+        }
       }
-      HostFiles templates = new HostFiles(authority, adminKey, gossipKeys, all, null);
-      draft.create(dir.resolve(added.name()), templates.of(added, now, validity));
+      draft.create(dir.resolve(added.name()), files);
       draft.publish();
     }
     hosts.add(added);

@@ -32,6 +32,7 @@ final class HostFiles {
 
   private static final int GRPC_PORT = 9090;
   private static final int GOSSIP_PORT = 7946;
+  private static final Pattern PARTITIONS = Pattern.compile("(?m)^( +partitions: +)(\\d+)");
   private static final Pattern PLACEHOLDER = Pattern.compile("\\{([a-z]+)}");
 
   private final Authority authority;
@@ -93,6 +94,14 @@ final class HostFiles {
     return PLACEHOLDER
         .matcher(resource(host.kind().settings() + ".template"))
         .replaceAll(it -> Matcher.quoteReplacement(values.getOrDefault(it.group(1), it.group())));
+  }
+
+  /** Gives new settings the number of partitions in those of another coordinator, if it has one. */
+  static String withPartitionsOf(String settings, String other) {
+    Matcher theirs = PARTITIONS.matcher(other);
+    return theirs.find()
+        ? PARTITIONS.matcher(settings).replaceFirst(own -> own.group(1) + theirs.group(2))
+        : settings;
   }
 
   /** Adds a coordinator to each list in the settings of a host. Keeps all other changes in them. */
