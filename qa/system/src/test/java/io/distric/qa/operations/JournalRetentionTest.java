@@ -1,12 +1,13 @@
 package io.distric.qa.operations;
 
 import static io.distric.qa.fixtures.LocalCluster.await;
-import static io.distric.qa.operations.LimitedData.NO_RULES;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.qa.fixtures.LocalNode;
 import io.distric.verticle.cli.Console;
+import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,6 +25,14 @@ import org.junit.jupiter.api.io.TempDir;
 final class JournalRetentionTest {
 
   private static final String AGE = Limit.JOURNAL_AGE.setting;
+  private static final String RULES =
+      """
+      rules: [{id: all, actions: [{workflow: echo}]}]
+      workflows: [{id: echo, tasks: [{id: a, task: core.noop}]}]
+      """;
+  private static final int MESSAGES = 50;
+  private static final byte[] MESSAGE =
+      JsonObject.of("text", "x".repeat(8000)).encode().getBytes(UTF_8);
 
   private final Console console = new Console();
 
@@ -33,14 +42,16 @@ final class JournalRetentionTest {
   void shouldKeepTheStoredRetentionUntilTheOperatorSetsAnother() throws Exception {
     // given
     List<Path> files = restore(8);
-    files.forEach(file -> age(file, 89));
-    age(files.getFirst(), 91);
+    files.forEach(file -> age(file, 45));
 
     // when
-    runUntilDeleted(files.getFirst());
+    try (LocalNode node = start()) {
+      send(node);
+      await("old and new instances are listed", () -> node.count("completed") == 2 * MESSAGES);
+    }
 
     // then
-    assertTrue(Files.exists(files.get(1)));
+    assertTrue(Files.exists(files.getFirst()));
     runUntilDeleted(files.get(1), AGE, "7d");
   }
 
@@ -62,11 +73,10 @@ final class JournalRetentionTest {
   /** Returns the files of the restored journal, oldest first. */
   private List<Path> restore(int level) throws Exception {
     String[] keys = {AGE, "90d", Limit.JOURNAL_FILES.setting, "64Ki"};
-    try (LocalNode node = LocalNode.start(level, dir.resolve("old"), NO_RULES, keys)) {
-      LimitedData data = new LimitedData(node, "default");
-      for (int from = 1000; from < 1300; from += 100) {
-        data.send(node, "open", from, 100);
-      }
+    // No file is older than its records, so the times of the files decide.
+    Duration ago = Duration.ofDays(45);
+    try (LocalNode node = LocalNode.inThePast(level, ago, dir.resolve("old"), RULES, keys)) {
+      send(node);
       run("backup create " + dir.resolve("backup") + " --url " + node.node().url());
     }
     run("backup restore " + dir.resolve("backup") + " --data " + dir.resolve("data"));
@@ -78,8 +88,21 @@ final class JournalRetentionTest {
   }
 
   private void runUntilDeleted(Path file, String... keys) throws Exception {
-    try (var _ = LocalNode.start(dir, NO_RULES, keys)) {
+    try (var _ = start(keys)) {
       await(file + " is deleted", () -> Files.notExists(file));
+    }
+  }
+
+  /** Starts the restored node, and lets its time jump to today. */
+  private LocalNode start(String... keys) throws Exception {
+    LocalNode node = LocalNode.start(dir, RULES, keys);
+    run("cluster confirm-clock --yes --url " + node.node().url());
+    return node;
+  }
+
+  private static void send(LocalNode node) throws Exception {
+    for (int i = 0; i < MESSAGES; i++) {
+      assertEquals(202, node.post("/api/v1/messages", "application/json", MESSAGE).statusCode());
     }
   }
 
