@@ -30,10 +30,7 @@ final class TwinSearch {
 
   /** The finding has no business keys, because its reader may lack the right to see data. */
   Optional<Finding> finding() {
-    return finding(namespace.config.scope().name(), search());
-  }
-
-  static Optional<Finding> finding(String namespace, Twins twins) {
+    Twins twins = search();
     if (twins.keys() == 0) {
       return Optional.empty();
     }
@@ -41,15 +38,15 @@ final class TwinSearch {
         twins.examples().stream().map(TwinSearch::describe).collect(Collectors.joining("; "));
     return Optional.of(
         new Finding(
-            true,
+            false,
             "in namespace '%s', %s run in several partitions despite 'once': %s"
                 .formatted(
-                    namespace,
+                    namespace.config.scope().name(),
                     twins.keys() == 1 ? "1 business key has" : twins.keys() + " business keys have",
                     examples),
             "compare these instances with 'distric instance show', and reverse the repeated"
-                + " effects. Give the starts of a business key the same partition key. This"
-                + " problem stays until the keys expire",
+                + " effects. Give the starts of a business key the same partition key. This hint"
+                + " stays until the keys expire",
             FindingTopic.USED_KEYS));
   }
 
