@@ -72,8 +72,8 @@ public final class StoredData {
     if (stored != configured) {
       throw new IOException(
           ("coordinate.partitions is %d, but the data in '%s' has %d. The number cannot change"
-               + " after the creation of a cluster. Set coordinate.partitions=%d. For another"
-               + " number, use 'distric namespace create NAME --partitions %1$d'")
+                  + " after the creation of a cluster. Set coordinate.partitions=%d. For another"
+                  + " number, use 'distric namespace create NAME --partitions %1$d'")
               .formatted(configured, folder.dir(), stored, stored));
     }
     // Without a note, the engine refuses a higher level when it reads the data.
