@@ -43,7 +43,7 @@ def test_no_other_file_pins_a_version():
     # These name the files of the previews, or of an invented release.
     files = Tree(ROOT).select(
         ". !qa/released !qa/released/README.md !docs/reference/upgrades.md"
-        " !scripts/checks/test_release.py"
+        " !scripts/checks/test_release.py !scripts/checks/test_docker.py"
     )
     pinning = {path for path in files if pin.search((ROOT / path).read_bytes())}
     assert "examples/vertx/pom.xml" in pinning
