@@ -15,7 +15,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests what {@code distric cluster init} takes from a single node, and what it warns of. */
+/** Tests the settings that {@code distric cluster init} copies from a node, and its warnings. */
 final class GrownFolderTest {
 
   private static final String KEY = "dk_{host}$1_0123456789abcdef0123456789";

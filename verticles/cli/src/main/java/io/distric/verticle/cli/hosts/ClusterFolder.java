@@ -248,7 +248,7 @@ final class ClusterFolder {
     return key;
   }
 
-  /** Whether a key can stand in the settings as it is. */
+  /** Whether a key can be written into the settings without quotes. */
   static boolean isKey(String key) {
     return key.matches("[!-~&&[^\"\\\\]]+");
   }
