@@ -248,7 +248,7 @@ final class ClusterFolder {
     return key;
   }
 
-  /** Whether a key can be written into the settings without quotes. */
+  /** Whether a key can be written into the settings without escapes. */
   static boolean isKey(String key) {
     return key.matches("[!-~&&[^\"\\\\]]+");
   }
