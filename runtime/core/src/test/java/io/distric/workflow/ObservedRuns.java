@@ -34,6 +34,7 @@ import java.util.regex.Pattern;
 final class ObservedRuns {
 
   private static final int MOVES_MAX = 40;
+  private static final String REFUSAL = "broken";
   private static final Pattern CHOICE = Pattern.compile("<([^<>]*)>");
   private static final String MESSAGE =
       "{'bank':{'url':'http://bank.example'},'user_id':'u','amount_eur':1}";
@@ -174,7 +175,7 @@ final class ObservedRuns {
     boolean optional = step != null && step.optional();
     note(
         random.nextInt(optional ? 2 : 12) == 0
-            ? rig.fail(task, "broken", false)
+            ? rig.fail(task, REFUSAL, false)
             : rig.complete(task, EngineRig.text(result)));
   }
 
@@ -250,6 +251,9 @@ final class ObservedRuns {
       if (step != null) {
         String result = task.result() == null ? "" : EngineRig.text(task.result());
         outcomes.add(step.id() + " " + outcome(step, task, result));
+        if (task.error() != null && task.error().code().equals(REFUSAL)) {
+          outcomes.add(step.id() + " is refused");
+        }
         addField(step.id() + ".result.", "value", result, outcomes);
         if (step instanceof Step.Wait wait) {
           wait.answer()
