@@ -105,7 +105,12 @@ final class BackupRoutes implements Routes {
 
   private void write(Call call, ResponseStream out, Order order, Semaphore permit) {
     try {
-      source.writeTo(out, order);
+      try {
+        source.writeTo(out, order);
+      } finally {
+        // A client can ask for the next backup as soon as it has the answer.
+        permit.release();
+      }
       out.close();
     } catch (IOException | InterruptedException | RuntimeException failed) {
       LOG.warn(
@@ -117,8 +122,6 @@ final class BackupRoutes implements Routes {
               : ProblemCode.BACKUP_FAILED.retry(
                   "the backup failed: " + FailureText.of(failed), RETRY_SECONDS);
       out.fail(() -> HttpResponses.problem(call.request(), problem));
-    } finally {
-      permit.release();
     }
   }
 }
