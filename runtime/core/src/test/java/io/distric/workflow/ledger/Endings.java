@@ -6,8 +6,10 @@ import io.distric.api.Status;
 import io.distric.workflow.EngineRig;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -45,6 +47,9 @@ final class Endings {
    * know of those from an earlier run. Then the outermost instance has to report them.
    */
   private final List<Effect> leftToOuter = new ArrayList<>();
+
+  /** The runs that were cancelled. A retry can finish their undos, under their earlier error. */
+  private final Set<String> cancelledRuns = new HashSet<>();
 
   private boolean undoFailed;
   private boolean compensationFailed;
@@ -121,9 +126,12 @@ final class Endings {
     boolean namesEffects =
         mayFail && !place.step().onFailure.isEmpty() && error.message().contains("undo");
     boolean cancelled = instance.status() == Status.CANCELLED && error.code().equals("cancelled");
+    if (cancelled) {
+      cancelledRuns.add(run(instance.id()));
+    }
     Matcher loop = FAILED_ELEMENTS.matcher(error.message());
     if (loop.find() && !undosOrdered && !error.code().equals("cancelled")) {
-      if (instance.status() != Status.FAILED) {
+      if (instance.status() != Status.FAILED && !cancelledRuns.contains(run(instance.id()))) {
         journal.broke(Rule.FAILED_ELEMENTS_HIDDEN, instance.status().word());
       }
       expectNone(Rule.UNDONE_BEFORE_POINT, ledger.undoneBefore(catalog.step(loop.group(1))));

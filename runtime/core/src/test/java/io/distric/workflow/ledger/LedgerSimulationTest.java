@@ -35,6 +35,11 @@ final class LedgerSimulationTest {
   }
 
   @Test
+  void shouldFinishTheUndosOfACancelledChildWithFailedElements() {
+    Stories.ofKeepGoing(EngineFeature.LEVEL_MAX).expectNoFault(1_004_021, 1);
+  }
+
+  @Test
   void shouldKeepTheRulesOfRefusals() {
     Stories.ofRefusals(EngineFeature.LEVEL_MAX).expectNoFault(first, Cases.of(600, 10_000));
   }
