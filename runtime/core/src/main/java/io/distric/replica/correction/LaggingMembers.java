@@ -97,6 +97,11 @@ public final class LaggingMembers {
     return open != null && !isNeeded(open) && delayed > 0;
   }
 
+  /** Whether a member gets a snapshot or the entries after it, or is being added. */
+  public synchronized boolean exist() {
+    return !lagging.isEmpty() || joining.getAsBoolean();
+  }
+
   private boolean isNeeded(RaftServer.Division open) {
     Set<String> laggingNow = new HashSet<>();
     if (open.getInfo().isLeader()) {
@@ -114,6 +119,6 @@ public final class LaggingMembers {
       }
     }
     lagging = laggingNow;
-    return !lagging.isEmpty() || joining.getAsBoolean();
+    return exist();
   }
 }

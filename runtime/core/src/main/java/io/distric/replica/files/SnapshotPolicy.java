@@ -5,10 +5,9 @@ import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Decides when the next snapshot is due. A start after a crash applies the log since the last
- * snapshot, which takes seconds for each 16 MiB. So a snapshot is due earlier than {@code
- * replica.snapshotLogBytes} requires if the state is small, or if the entries took long to apply.
- * Thread-safe.
+ * Decides when the next regular snapshot is due, after which old log entries are deleted. It is due
+ * earlier than {@code replica.snapshotLogBytes} requires if the state is small, or if the entries
+ * took long to apply. {@link ReplayCost} asks for extra snapshots in between. Thread-safe.
  */
 public final class SnapshotPolicy {
 
@@ -34,12 +33,6 @@ public final class SnapshotPolicy {
   /** For a large state, that CPU time is this multiple of the time that its last snapshot took. */
   private static final int WORK_FACTOR = 4;
 
-  /** A snapshot that costs little is already due after this CPU time for entries. */
-  private static final long CHEAP_WORK_NANOS = Duration.ofSeconds(1).toNanos();
-
-  /** A snapshot costs little if the time since the last one is this multiple of its CPU time. */
-  private static final int CHEAP_FACTOR = 50;
-
   /** Before a log closes, a snapshot is due after {@code logBytes} divided by this number. */
   private static final int DIVISOR_BEFORE_CLOSE = 16;
 
@@ -52,19 +45,18 @@ public final class SnapshotPolicy {
   /** Size of the log entries since the last snapshot. */
   private final AtomicLong bytes = new AtomicLong();
 
-  /** Number of these entries. */
-  private final AtomicLong entries = new AtomicLong();
-
   /** CPU time that applying these entries took, in nanoseconds. */
   private final AtomicLong work = new AtomicLong();
 
+  private final ReplayCost replay = new ReplayCost(System.nanoTime());
+
   private volatile long workMax = WORK_NANOS_MIN;
-  private volatile long cheapAfterNanos;
   private volatile long last = System.nanoTime();
 
   /** Size of the log entries after which the next snapshot is due. */
   private volatile long logBytes;
 
+  private volatile long restoredIndex = -1;
   private volatile boolean failed;
   private volatile Runnable wake = () -> {};
 
@@ -82,8 +74,10 @@ public final class SnapshotPolicy {
     wake = task;
   }
 
-  public void applied(int entryBytes) {
-    entries.incrementAndGet();
+  /** Counts an entry, and the CPU time that applying it took. */
+  public void applied(int entryBytes, long nanos) {
+    replay.applied(entryBytes, nanos);
+    work.addAndGet(nanos);
     // Empty entries count too, so that a snapshot covers them after the interval.
     long before = bytes.getAndAdd(entryBytes + 1L);
     if (before < logBytes && before + entryBytes + 1 >= logBytes) {
@@ -91,9 +85,8 @@ public final class SnapshotPolicy {
     }
   }
 
-  /** Adds the CPU time that applying an entry took. */
-  public void worked(long nanos) {
-    work.addAndGet(nanos);
+  public ReplayCost replay() {
+    return replay;
   }
 
   public boolean due() {
@@ -102,7 +95,7 @@ public final class SnapshotPolicy {
     if (failed && since < Math.min(intervalNanos, RETRY_NANOS)) {
       return false;
     }
-    boolean worked = work.get() >= (since >= cheapAfterNanos ? CHEAP_WORK_NANOS : workMax);
+    boolean worked = work.get() >= workMax;
     return applied >= logBytes || (applied > 0 && (since > intervalNanos || worked));
   }
 
@@ -114,30 +107,31 @@ public final class SnapshotPolicy {
    */
   public boolean dueBeforeClose(boolean onlyChanges) {
     long worthwhile = onlyChanges ? Math.min(logBytes, LOG_BYTES_MIN) : logBytes;
-    boolean hasManyEntries = onlyChanges && entries.get() >= ENTRIES_BEFORE_CLOSE;
-    return !failed && (hasManyEntries || bytes.get() >= worthwhile / DIVISOR_BEFORE_CLOSE);
+    boolean hasManyEntries = onlyChanges && replay.entries() >= ENTRIES_BEFORE_CLOSE;
+    return !failed && (hasManyEntries || replay.bytes() >= worthwhile / DIVISOR_BEFORE_CLOSE);
   }
 
-  /** A snapshot begins. Entries that are applied from now on count for the next one. */
+  public boolean hasFailed() {
+    return failed;
+  }
+
+  /** A regular snapshot begins. Entries that are applied from now on count for the next one. */
   public long began() {
     last = System.nanoTime();
     failed = false;
     work.set(0);
-    entries.set(0);
     return bytes.getAndSet(0);
   }
 
   /**
-   * Notes a new snapshot and the CPU time that it took. One with only changes counts like a
-   * complete one. More snapshots would shorten the log, so that members need the whole state
-   * sooner.
+   * Notes a new snapshot. One with only changes counts like a complete one. More snapshots would
+   * shorten the log, so that members need the whole state sooner.
    */
-  public void written(StoredSnapshot snapshot, long nanos) {
+  public void written(StoredSnapshot snapshot) {
     if (snapshot.isComplete()) {
       written(snapshot.bytes());
-      cost(nanos);
     } else {
-      restored(snapshot.bytes());
+      estimate(snapshot.bytes());
     }
   }
 
@@ -147,21 +141,26 @@ public final class SnapshotPolicy {
   }
 
   /** The state was read from a snapshot. The next one will cost about as much as that one did. */
-  void restored(long snapshotBytes) {
-    long nanos = NANOS_PER_BYTE * snapshotBytes;
-    workMax = Math.max(WORK_NANOS_MIN, WORK_FACTOR * nanos);
+  void restored(long index, long snapshotBytes) {
+    restoredIndex = index;
+    estimate(snapshotBytes);
+    replay.began();
+    replay.ended(System.nanoTime(), NANOS_PER_BYTE * snapshotBytes, snapshotBytes);
+  }
+
+  /** Index of the snapshot from which the state was last read; -1: none. */
+  public long restoredIndex() {
+    return restoredIndex;
+  }
+
+  private void estimate(long snapshotBytes) {
+    workMax = Math.max(WORK_NANOS_MIN, WORK_FACTOR * NANOS_PER_BYTE * snapshotBytes);
     logBytes = logBytesAfter(snapshotBytes);
-    cost(nanos);
   }
 
   private long logBytesAfter(long snapshotBytes) {
     long most = snapshotBytes < LARGE_BYTES ? logBytesMax : Math.max(logBytesMax, snapshotBytes);
     return Math.clamp(LOG_FACTOR * snapshotBytes, Math.min(logBytesMax, LOG_BYTES_MIN), most);
-  }
-
-  /** Notes the CPU time that writing the last snapshot took. */
-  void cost(long nanos) {
-    cheapAfterNanos = CHEAP_FACTOR * nanos;
   }
 
   /** The snapshot was not written. Its entries count for the next one, after a short wait. */

@@ -60,7 +60,7 @@ public final class SnapshotRecovery {
       if (damage == null) {
         requireLog(candidate.getIndex() + 1, logFrom, damaged.isEmpty(), "snapshot '" + file + "'");
         candidate.restore(machine, HeapRoom.OF_PROCESS.watch(group, candidate.bytes()));
-        policy.restored(candidate.bytes());
+        policy.restored(candidate.getIndex(), candidate.bytes());
         LOG.info("The state of replicated log '{}' was restored from {}", group, file);
         return candidate.getTermIndex();
       }

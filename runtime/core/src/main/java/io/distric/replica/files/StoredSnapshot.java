@@ -52,7 +52,7 @@ public record StoredSnapshot(
   }
 
   /** Returns the size of all files of the chain. */
-  long bytes() {
+  public long bytes() {
     return file.getFileSize() + (earlier == null ? 0 : earlier.bytes());
   }
 

@@ -10,16 +10,12 @@ import io.distric.replica.ReplicaGroup.EntryTooLargeException;
 import io.distric.replica.ReplicaGroup.NotLeadingException;
 import io.distric.replica.ReplicaGroup.OutcomeUnknownException;
 import io.distric.replica.ReplicaGroup.Status;
-import io.distric.replica.StateCopy;
 import io.distric.replica.correction.LaggingMembers;
 import io.distric.replica.correction.OwnVote;
 import io.distric.replica.correction.RoleThread;
 import io.distric.replica.correction.RunningLog;
 import io.distric.replica.files.SnapshotPolicy;
-import io.distric.replica.files.StoredSnapshot;
 import java.io.IOException;
-import java.lang.management.ManagementFactory;
-import java.lang.management.ThreadMXBean;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -31,28 +27,23 @@ import org.apache.ratis.proto.RaftProtos.CommitInfoProto;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftClientAsynchronousProtocol;
+import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftClientRequest;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.protocol.SnapshotManagementRequest;
 import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftServer;
-import org.apache.ratis.statemachine.SnapshotInfo;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
 import org.apache.ratis.util.LifeCycle;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
- * A replicated log in a running Ratis server: proposes entries, reports the status of the log, and
- * writes its snapshots. Thread-safe.
+ * A replicated log in a running Ratis server: proposes entries, and reports the status of the log.
+ * Thread-safe.
  */
 public final class RatisGroup implements RunningLog {
-
-  private static final Logger LOG = LoggerFactory.getLogger(RatisGroup.class);
-  private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
 
   /** An entry without effect. */
   private static final byte[] EMPTY = {};
@@ -64,20 +55,16 @@ public final class RatisGroup implements RunningLog {
   private final int entryBytesMax;
   private final Duration proposalTimeout;
   private final Executor submitter;
-  private final Executor snapshots;
   private final Relay relay;
   private final Proposals proposals = new Proposals();
-  private final SnapshotPolicy policy;
   private final ReplicatedMachine machine;
   private final RatisMembers members;
   private final LeaderTransfer transfer;
-  private final LaggingMembers lagging;
+  private final LogSnapshots snapshots;
   private final CommitNotice notice;
   private final OwnVote vote;
   private final RoleThread role = new RoleThread();
   private final boolean followersWait;
-  private volatile boolean purgeWanted;
-  private volatile CompletableFuture<Long> lastSnapshot = CompletableFuture.completedFuture(-1L);
   private volatile CompletableFuture<Void> membersChange = CompletableFuture.completedFuture(null);
 
   /**
@@ -104,26 +91,22 @@ public final class RatisGroup implements RunningLog {
     this.entryBytesMax = config.entryBytesMax();
     this.proposalTimeout = proposalTimeout;
     this.submitter = submitter;
-    this.snapshots = snapshots;
     this.relay = relay;
-    this.policy = new SnapshotPolicy(config);
+    SnapshotPolicy policy = new SnapshotPolicy(config);
     this.machine =
         new ReplicatedMachine(
             spec, proposals, client.toByteString(), policy, config.skippedEntries(name));
     this.members = new RatisMembers(server, id, client, proposals, proposalTimeout);
     this.transfer = new LeaderTransfer(name, members, this::status, submitter);
     // The delay of deletions ends before the disk is so full that the node refuses messages.
-    this.lagging =
+    var lagging =
         new LaggingMembers(
             name, this::division, () -> !membersChange.isDone(), 2 * config.freeSpaceMin());
-    machine.delayDeletion(lagging::deletable);
+    this.snapshots =
+        new LogSnapshots(name, machine, policy, lagging, snapshots, this::requestDeletion);
     this.vote = new OwnVote(name);
     this.followersWait = spec.machine().followersWait();
     this.notice = new CommitNotice(this::division, machine, this::writeEmpty);
-    policy.onDue(
-        () -> {
-          var _ = takeSnapshot();
-        });
   }
 
   @Override
@@ -388,69 +371,15 @@ public final class RatisGroup implements RunningLog {
   }
 
   public CompletableFuture<Long> takeSnapshot() {
-    CompletableFuture<Long> taken = new CompletableFuture<>();
-    lastSnapshot = taken;
-    try {
-      snapshots.execute(() -> takeSnapshot(taken));
-    } catch (RejectedExecutionException closed) {
-      taken.completeExceptionally(closed);
-    }
-    return taken;
+    return snapshots.take();
   }
 
-  private void takeSnapshot(CompletableFuture<Long> taken) {
-    long covered = policy.began();
-    try (StateCopy copy = machine.copy()) {
-      SnapshotInfo latest = machine.getLatestSnapshot();
-      if (copy.index() >= 0 && (latest == null || copy.index() != latest.getIndex())) {
-        long cpuBefore = THREADS.getCurrentThreadCpuTime();
-        StoredSnapshot written = machine.getStateMachineStorage().write(copy);
-        if (written != null) {
-          policy.written(written, THREADS.getCurrentThreadCpuTime() - cpuBefore);
-        }
-        purge();
-      }
-      taken.complete(copy.index());
-    } catch (IOException | RuntimeException | Error failed) {
-      LOG.error(
-          "Writing a snapshot of replicated log '"
-              + name
-              + "' failed, and is tried again. Until then, the log uses more disk space. Check the"
-              + " disk",
-          failed);
-      policy.failed(covered);
-      taken.completeExceptionally(failed);
-    }
-  }
-
-  /**
-   * Deletes log entries that the last snapshot covers, see {@link ReplicatedMachine#takeSnapshot}.
-   * Ratis can only do this after another entry was applied, so it is tried again later.
-   *
-   * <p>The request is also repeated after a time-out, which is no fault: Ratis reads it only
-   * between two batches of entries, and the timer of an earlier request can end it. Ratis itself
-   * logs a file that it cannot delete.
-   */
-  private synchronized void purge() {
-    SnapshotInfo latest = machine.getLatestSnapshot();
-    purgeWanted = latest == null || status().applied() <= latest.getIndex();
-    if (purgeWanted) {
-      return;
-    }
+  /** Asks Ratis to delete the entries that {@link ReplicatedMachine#takeSnapshot} allows. */
+  private CompletableFuture<RaftClientReply> requestDeletion() {
     long timeoutMillis = proposalTimeout.toMillis();
-    SnapshotManagementRequest request =
+    return server.snapshotManagementAsync(
         SnapshotManagementRequest.newCreate(
-            client, server.getId(), id, proposals.nextCallId(), timeoutMillis, 1);
-    var _ =
-        server
-            .snapshotManagementAsync(request)
-            .whenComplete(
-                (reply, failed) -> {
-                  if (failed != null || !reply.isSuccess()) {
-                    LOG.debug("Replicated log '{}' deletes its old entries later", name, failed);
-                    purgeWanted = true;
-                  }
-                });
+            client, server.getId(), id, proposals.nextCallId(), timeoutMillis, 1));
   }
 
   /** Does regular work. Call it twice a second. */
@@ -467,16 +396,11 @@ public final class RatisGroup implements RunningLog {
       // Ratis notices this only when it receives another one.
       writeEmpty();
     }
-    if (!writesSnapshot() && policy.due()) {
-      var _ = takeSnapshot();
-    }
-    if (lagging.haveCaughtUp() || purgeWanted) {
-      purge();
-    }
+    snapshots.tick();
   }
 
   public boolean writesSnapshot() {
-    return !lastSnapshot.isDone();
+    return snapshots.isWriting();
   }
 
   public void closed() {

@@ -289,8 +289,7 @@ public final class ReplicatedMachine extends BaseStateMachine implements Running
     synchronized (lock) {
       result = apply(entry, data.getLogData().asReadOnlyByteBuffer());
     }
-    policy.worked(THREADS.getCurrentThreadCpuTime() - cpuBefore);
-    policy.applied(data.getLogData().size());
+    policy.applied(data.getLogData().size(), THREADS.getCurrentThreadCpuTime() - cpuBefore);
     if ((result != null || data.getLogData().isEmpty()) && data.getClientId().equals(client)) {
       // An empty entry has no result of its own, see RatisGroup.catchUp.
       proposals.applied(data.getCallId(), result == null ? entry.getIndex() : result);

@@ -20,10 +20,10 @@ class SnapshotPolicyTest {
     policy.onDue(woken::incrementAndGet);
 
     // when
-    policy.applied(900);
+    policy.applied(900, 0);
     boolean early = policy.due();
-    policy.applied(200);
-    policy.applied(200);
+    policy.applied(200, 0);
+    policy.applied(200, 0);
 
     // then
     assertFalse(early);
@@ -34,11 +34,11 @@ class SnapshotPolicyTest {
   @Test
   void shouldCountFromTheBeginningOfTheLastSnapshot() {
     // given
-    policy.applied(2000);
+    policy.applied(2000, 0);
 
     // when
     policy.began();
-    policy.applied(10);
+    policy.applied(10, 0);
 
     // then
     assertFalse(policy.due());
@@ -51,11 +51,11 @@ class SnapshotPolicyTest {
 
     // when
     large.written(1000);
-    large.applied(16 << 20);
+    large.applied(16 << 20, 0);
     boolean afterSmall = large.due();
     large.began();
     large.written(30 << 20);
-    large.applied(100 << 20);
+    large.applied(100 << 20, 0);
     boolean afterLarge = large.due();
 
     // then
@@ -69,11 +69,11 @@ class SnapshotPolicyTest {
     SnapshotPolicy large = new SnapshotPolicy(TestReplicas.config(256 << 20, 1 << 20, 0));
 
     // when
-    large.restored(1 << 30);
-    large.applied(1000 << 20);
-    large.worked(TimeUnit.SECONDS.toNanos(10));
+    large.restored(1, 1 << 30);
+    large.applied(1000 << 20, 0);
+    large.applied(0, TimeUnit.SECONDS.toNanos(10));
     boolean early = large.due();
-    large.applied(24 << 20);
+    large.applied(24 << 20, 0);
 
     // then
     assertFalse(early);
@@ -83,16 +83,15 @@ class SnapshotPolicyTest {
   @Test
   void shouldWriteASnapshotWhenFewEntriesTookLongToApply() {
     // given
-    policy.cost(TimeUnit.MINUTES.toNanos(1));
-    policy.applied(10);
+    policy.applied(10, 0);
 
     // when
-    policy.worked(TimeUnit.SECONDS.toNanos(4));
+    policy.applied(0, TimeUnit.SECONDS.toNanos(4));
     boolean early = policy.due();
-    policy.worked(TimeUnit.SECONDS.toNanos(1));
+    policy.applied(0, TimeUnit.SECONDS.toNanos(1));
     boolean afterFiveSeconds = policy.due();
     policy.began();
-    policy.applied(10);
+    policy.applied(10, 0);
 
     // then
     assertFalse(early);
@@ -101,35 +100,19 @@ class SnapshotPolicyTest {
   }
 
   @Test
-  void shouldWriteACheapSnapshotAfterLessWork() {
-    // given
-    policy.cost(0);
-    policy.applied(10);
-
-    // when
-    policy.worked(TimeUnit.MILLISECONDS.toNanos(900));
-    boolean early = policy.due();
-    policy.worked(TimeUnit.MILLISECONDS.toNanos(100));
-
-    // then
-    assertFalse(early);
-    assertTrue(policy.due());
-  }
-
-  @Test
   void shouldWriteOnlyChangesForManySmallEntriesBeforeTheLogCloses() {
     // given
     SnapshotPolicy large = new SnapshotPolicy(TestReplicas.config(256 << 20, 1 << 20, 0));
     for (int i = 1; i < SnapshotPolicy.ENTRIES_BEFORE_CLOSE; i++) {
-      large.applied(10);
+      large.applied(10, 0);
     }
 
     // when
     boolean early = large.dueBeforeClose(true);
-    large.applied(10);
+    large.applied(10, 0);
     boolean changes = large.dueBeforeClose(true);
     boolean complete = large.dueBeforeClose(false);
-    large.began();
+    large.replay().began();
 
     // then
     assertFalse(early);
@@ -141,7 +124,7 @@ class SnapshotPolicyTest {
   @Test
   void shouldDelayTheNextSnapshotAfterAFailure() {
     // given
-    policy.applied(2000);
+    policy.applied(2000, 0);
 
     // when
     long covered = policy.began();

@@ -24,6 +24,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.apache.ratis.server.protocol.TermIndex;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -178,6 +179,49 @@ class SnapshotTest {
       assertTrue(machine.restored() > 0);
       assertHas(machine, 400);
       assertTrue(replicas.group("ledger").status().running());
+    }
+  }
+
+  @Test
+  void shouldShortenTheReplayOfManySmallEntriesButNotTheLog() throws IOException {
+    // given
+    LedgerMachine machine = new LedgerMachine();
+    try (Replicas replicas = TestReplicas.alone(dir, machine, byHand)) {
+      fill(replicas, 0, 100);
+
+      // when: far fewer bytes than the limit of the log
+      awaitExtraSnapshot(replicas);
+      awaitExtraSnapshot(replicas);
+      snapshot(replicas);
+      awaitExtraSnapshot(replicas);
+      boolean goneEarly = firstSegmentGone();
+      snapshot(replicas);
+      fill(replicas, 100, 101);
+
+      // then
+      assertFalse(goneEarly);
+      Waiting.until("the second regular snapshot purges the log", this::firstSegmentGone);
+    }
+  }
+
+  private void awaitExtraSnapshot(Replicas replicas) throws IOException {
+    long before = replicas.group("ledger").status().applied();
+    for (int batch = 0; batch < 8; batch++) {
+      IntStream.range(0, 500)
+          .mapToObj(_ -> TestReplicas.submit(replicas, "small"))
+          .toList()
+          .forEach(CompletableFuture::join);
+    }
+    Path folder = files("current", "log_.*").getFirst().getParent().resolveSibling("sm");
+    Waiting.until("a snapshot has the small entries", () -> newestIndex(folder) > before);
+  }
+
+  private static long newestIndex(Path folder) {
+    try {
+      TermIndex newest = SnapshotFiles.newest(folder);
+      return newest == null ? -1 : newest.getIndex();
+    } catch (IOException changing) {
+      return -1;
     }
   }
 
