@@ -62,7 +62,7 @@ public record SentInputs(List<Input> inputs) {
     if (isEmpty()) {
       return instance;
     }
-    WireWriter out = new WireWriter(256);
+    WireWriter out = new WireWriter(Math.toIntExact(bytes()));
     writeTo(out);
     return instance.with(
         instance.fields().withBytes(TaggedFields.Field.SENT_INPUTS, out.toByteArray()));

@@ -3,6 +3,7 @@ package io.distric.command;
 import io.distric.codec.DamagedBytesException;
 import io.distric.codec.WireReader;
 import io.distric.codec.WireWriter;
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.TreeMap;
@@ -301,10 +302,23 @@ public final class TaggedFields {
 
   /** Returns a copy with a field that is not text. */
   public TaggedFields withBytes(Field field, byte[] value) {
-    WireWriter out = new WireWriter(value.length + 4);
-    out.varint(field.key);
-    out.bytes(value);
-    return with(new TaggedFields(out.toByteArray(), bit(field.number)));
+    WireWriter head = new WireWriter(0);
+    head.varint(field.key);
+    head.varint(value.length);
+    Cursor own = new Cursor(encoded);
+    while (own.key < field.key) {
+      own.next();
+    }
+    int from = own.start;
+    if (own.key == field.key) {
+      own.next();
+    }
+    // Values can be large, so each byte is copied only once.
+    int rest = encoded.length - own.start;
+    ByteBuffer out = ByteBuffer.allocate(from + head.size() + value.length + rest);
+    out.put(encoded, 0, from).put(head.buffer(), 0, head.size());
+    out.put(value).put(encoded, own.start, rest);
+    return new TaggedFields(out.array(), bits | bit(field.number));
   }
 
   /** Returns the fields of both objects. If both have a field, uses the value of {@code more}. */

@@ -5,8 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 
 import io.distric.command.TaggedFields;
 import io.distric.command.TaggedFields.Field;
+import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 final class TaggedFieldsTest {
@@ -26,6 +28,27 @@ final class TaggedFieldsTest {
     // then
     assertEquals(read("020162" + "070163" + UNKNOWN + "280174"), merged);
     assertEquals(read("020162" + UNKNOWN + "280174"), merged.without(Field.CLIENT));
+  }
+
+  @Test
+  void shouldInsertAndReplaceBytesAsAMergeDoes() {
+    // given
+    Random random = new Random(1);
+    List<TaggedFields.Field> some = List.of(TaggedFields.Field.values()).subList(0, 12);
+    TaggedFields inserted = TaggedFields.NONE;
+    TaggedFields merged = TaggedFields.NONE;
+
+    for (int i = 0; i < 200; i++) {
+      // when
+      TaggedFields.Field field = some.get(random.nextInt(some.size()));
+      String text = "x".repeat(random.nextInt(300));
+      inserted = inserted.withBytes(field, text.getBytes(StandardCharsets.UTF_8));
+      merged = merged.with(field, text);
+
+      // then
+      assertEquals(merged, inserted);
+      assertEquals(text, inserted.text(field));
+    }
   }
 
   @Test
