@@ -2,9 +2,7 @@ package io.distric.verticle.process;
 
 import io.distric.config.TelemetryConfig;
 
-/**
- * Settings of the whole process: its log, its standard streams, and its end when the heap is full.
- */
+/** Settings of the whole process: its log, its standard streams, and its heap. */
 public final class ProcessSettings {
 
   private static volatile boolean startedByMain;
@@ -36,6 +34,9 @@ public final class ProcessSettings {
     }
     Logging.queueStandardStreams();
     OutOfMemory.exitWhenHeapIsFull();
+    if (startedByMain) {
+      SoftHeapLimit.start();
+    }
   }
 
   /**
