@@ -160,7 +160,8 @@ final class ShopStory {
 
   /** A dry run is no decision, so it can warn of more than it did in the release. */
   private static MovePreview released(MovePreview preview) {
-    Set<MoveEffect.Kind> warnings = EnumSet.of(MoveEffect.Kind.MISSING, MoveEffect.Kind.FORGET);
+    Set<MoveEffect.Kind> warnings =
+        EnumSet.of(MoveEffect.Kind.MISSING, MoveEffect.Kind.FORGET, MoveEffect.Kind.FUTILE);
     return new MovePreview(
         preview.outcome(),
         preview.effects().stream().filter(it -> !warnings.contains(it.kind())).toList());
