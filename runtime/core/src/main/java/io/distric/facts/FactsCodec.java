@@ -8,9 +8,11 @@ import io.distric.dsl.window.WindowShape;
 import io.distric.facts.FactsCommand.Count;
 import io.distric.facts.FactsCommand.Keep;
 import io.distric.facts.FactsCommand.Maintain;
+import io.distric.replica.EntrySharing;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.LongSupplier;
 
 /** The stored format of the entries of the log {@code facts}: a list of commands with tags. */
 @SuppressWarnings("EnumOrdinal") // constants are only appended
@@ -251,5 +253,71 @@ public final class FactsCodec {
     WindowAccess access =
         new WindowAccess(shapes.get(number), in.i64(), in.i64(), in.signed(), in.bytesOrNull());
     return access.window().hasTime() ? access.at(in.i64()) : access;
+  }
+
+  /**
+   * Joins entries that count, uncount and keep messages, and encodes their outcomes.
+   *
+   * @param tablesChangedAt returns the index of the last change of live tables, which rules read
+   *     from the replica of their own node
+   */
+  record Sharing(LongSupplier tablesChangedAt) implements EntrySharing {
+
+    @Override
+    public byte[] join(List<byte[]> parts) {
+      WireWriter out = new WireWriter(parts.stream().mapToInt(part -> part.length).sum());
+      out.varint(parts.stream().mapToLong(part -> new WireReader(part).varint()).sum());
+      for (byte[] part : parts) {
+        WireReader in = new WireReader(part);
+        var _ = in.varint();
+        out.raw(part, part.length - in.remaining(), in.remaining());
+      }
+      return out.toByteArray();
+    }
+
+    @Override
+    public List<Object> split(List<byte[]> parts, Object result) {
+      List<FactsOutcome> outcomes = ((FactsMachine.Applied) result).outcomes();
+      List<Object> results = new ArrayList<>(parts.size());
+      int from = 0;
+      for (byte[] part : parts) {
+        int to = from + (int) new WireReader(part).varint();
+        results.add(new FactsMachine.Applied(outcomes.subList(from, to)));
+        from = to;
+      }
+      return results;
+    }
+
+    @Override
+    public byte[] encode(Object result) {
+      List<FactsOutcome> outcomes = ((FactsMachine.Applied) result).outcomes();
+      WireWriter out = new WireWriter(256);
+      out.varint(outcomes.size());
+      for (FactsOutcome outcome : outcomes) {
+        out.flag(outcome instanceof FactsOutcome.Counted);
+        if (outcome instanceof FactsOutcome.Counted(List<WindowValues> messages)) {
+          out.varint(messages.size());
+          messages.forEach(values -> values.write(out));
+        }
+      }
+      return out.toByteArray();
+    }
+
+    @Override
+    public Object decode(byte[] result) {
+      WireReader in = new WireReader(result);
+      return new FactsMachine.Applied(in.list(1, () -> outcome(in)));
+    }
+
+    private static FactsOutcome outcome(WireReader in) {
+      return in.flag()
+          ? new FactsOutcome.Counted(in.list(1, () -> WindowValues.read(in)))
+          : new FactsOutcome.Done();
+    }
+
+    @Override
+    public long requiredIndex() {
+      return tablesChangedAt.getAsLong();
+    }
   }
 }

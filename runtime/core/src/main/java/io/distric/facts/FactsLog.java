@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -49,17 +50,28 @@ public record FactsLog(
    * has applied them, with an outcome for each. Fails as {@link ReplicaGroup#submit} does.
    */
   public CompletableFuture<List<FactsOutcome>> submit(List<FactsCommand> commands) {
-    return submit(commands, new WireWriter(1024));
+    return submit(log -> log.submitToLeader(FactsCodec.encode(commands)));
   }
 
-  /** Like {@link #submit(List)}, with working memory that the caller can use again at once. */
-  public CompletableFuture<List<FactsOutcome>> submit(
+  private CompletableFuture<List<FactsOutcome>> submit(
+      Function<SupervisedGroup, CompletableFuture<Object>> entry) {
+    return group.get().map(entry).orElseGet(FactsLog::notCreated).thenApply(FactsLog::outcomes);
+  }
+
+  /**
+   * Sends commands that count, uncount or keep messages. The leader joins them with those of other
+   * nodes, and returns their outcomes. This node then has all earlier changes of live tables.
+   *
+   * @param buffer working memory that the caller can use again at once
+   */
+  public CompletableFuture<List<FactsOutcome>> submitShared(
       List<FactsCommand> commands, WireWriter buffer) {
-    return group
-        .get()
-        .map(log -> log.submitToLeader(FactsCodec.encode(commands, buffer)))
-        .orElseGet(FactsLog::notCreated)
-        .thenApply(FactsLog::outcomes);
+    return submit(log -> log.submitShared(FactsCodec.encode(commands, buffer)));
+  }
+
+  /** Whether {@link #machine} lacks commands whose outcomes the leader has returned. */
+  public boolean lacksAnswers() {
+    return group.get().filter(SupervisedGroup::lacksAnswers).isPresent();
   }
 
   private static List<FactsOutcome> outcomes(Object result) {

@@ -3,6 +3,7 @@ package io.distric.facts;
 import io.distric.codec.WireReader;
 import io.distric.dsl.window.WindowAccess;
 import io.distric.message.ForgottenIds;
+import io.distric.replica.EntrySharing;
 import io.distric.replica.LogMachine;
 import io.distric.storage.block.DecisionBlock;
 import io.distric.storage.block.ErasedDecisions;
@@ -39,6 +40,9 @@ public final class FactsMachine implements LogMachine {
 
   /** The index of the entry after which {@link #tables} were taken. */
   private long tablesIndex;
+
+  /** The index of the last entry that has changed the rows, or of a later snapshot. */
+  private volatile long tablesChangedAt;
 
   private final AtomicLong outdated = new AtomicLong();
   private final UnstoredDecisions unstored = new UnstoredDecisions();
@@ -134,7 +138,9 @@ public final class FactsMachine implements LogMachine {
     // While the log is opened again, rules must not see earlier rows, or none.
     if (index >= tablesIndex) {
       tablesIndex = index;
-      tables = next.tableVersion();
+      TableVersion rows = next.tableVersion();
+      tablesChangedAt = rows.number() == tables.number() ? tablesChangedAt : index;
+      tables = rows;
     }
   }
 
@@ -144,8 +150,8 @@ public final class FactsMachine implements LogMachine {
   }
 
   @Override
-  public boolean followersWait() {
-    return true;
+  public EntrySharing sharing() {
+    return new FactsCodec.Sharing(() -> tablesChangedAt);
   }
 
   /** The latest rows that this replica has had. */

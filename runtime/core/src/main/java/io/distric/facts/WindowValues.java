@@ -1,5 +1,7 @@
 package io.distric.facts;
 
+import io.distric.codec.WireReader;
+import io.distric.codec.WireWriter;
 import java.util.List;
 
 /**
@@ -27,6 +29,28 @@ public record WindowValues(
   /** Creates the values of a message that is not repeated. */
   public WindowValues(long sequence, List<byte[]> results, boolean conflict) {
     this(sequence, results, conflict, 0, List.of(), false);
+  }
+
+  /** Writes the values for the coordinator that has sent the message. */
+  void write(WireWriter out) {
+    out.varint(sequence);
+    out.varint(results.size());
+    results.forEach(out::bytes);
+    out.flag(conflict);
+    out.signed(firstReceivedAt);
+    out.varint(uncounted.size());
+    uncounted.forEach(out::i64);
+    out.flag(erased);
+  }
+
+  static WindowValues read(WireReader in) {
+    return new WindowValues(
+        in.varint(),
+        in.list(1, in::bytes),
+        in.flag(),
+        in.signed(),
+        in.list(Long.BYTES, in::i64),
+        in.flag());
   }
 
   /** Returns the time that belongs to these values, for a message that was received at a time. */

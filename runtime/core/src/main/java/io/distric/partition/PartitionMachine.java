@@ -457,7 +457,7 @@ public final class PartitionMachine implements LogMachine {
   }
 
   /**
-   * Replaces the listener. If this replica leads, the new listener is called immediately.
+   * Replaces the listener. If this replica leads, the new listener is called immediately. Blocks.
    *
    * @param newListener null: none
    */

@@ -17,6 +17,9 @@ public final class Addresses {
   /** Publishes the {@link EventBatch}es of all partitions when this node has applied them. */
   public static final String EVENTS = "distric.events";
 
+  /** Publishes the {@link EndedInstances} of other leaders, often before their events. */
+  public static final String RESULTS = "distric.results";
+
   /** Publishes {@link LiveEvent}s. */
   public static final String LIVE = "distric.live";
 
@@ -126,5 +129,10 @@ public final class Addresses {
   /** Answers a {@link Question} with a topic. The message and its reply are bytes. */
   public static String question(String topic) {
     return "distric.question." + topic;
+  }
+
+  /** Receives the {@link ReplyBatch}es and {@link EndedInstances} of a leader on another node. */
+  public static String forwarded(int partition) {
+    return replies("forwarded-" + partition);
   }
 }

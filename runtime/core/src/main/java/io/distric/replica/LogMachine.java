@@ -64,12 +64,9 @@ public interface LogMachine {
     return "";
   }
 
-  /**
-   * Whether clients wait for the results of entries that followers have sent. The leader then tells
-   * the followers at once that such an entry is committed, at the cost of an empty entry.
-   */
-  default boolean followersWait() {
-    return false;
+  /** Returns how entries are joined; null if each sender needs an entry of its own. Any thread. */
+  default @Nullable EntrySharing sharing() {
+    return null;
   }
 
   /** An entry needs a newer release. Skipping it would not help. */

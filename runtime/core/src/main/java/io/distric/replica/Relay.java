@@ -11,5 +11,5 @@ public interface Relay {
    *
    * @return completes and fails as {@code SupervisedGroup.submitFor} does
    */
-  CompletableFuture<Void> send(String leader, RelayedEntry entry);
+  CompletableFuture<RelayedEntry.Answer> send(String leader, RelayedEntry entry);
 }

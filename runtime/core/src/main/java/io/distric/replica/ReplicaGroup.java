@@ -64,12 +64,10 @@ public interface ReplicaGroup {
   }
 
   /**
-   * Announces that the leader collects commands for its next entry. This entry tells the followers
-   * that the last one is committed, so that the log need not send an empty one.
-   *
-   * @param nanos maximum time for which the leader collects commands
+   * Notes that this node gives its clients the leader's answer from a committed entry, which its
+   * replica may not have applied yet.
    */
-  default void expectEntry(long nanos) {}
+  default void noteAnswer(long index) {}
 
   /** Writes a snapshot. Completes with its log index. */
   CompletableFuture<Long> takeSnapshot();

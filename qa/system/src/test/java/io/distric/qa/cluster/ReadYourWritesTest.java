@@ -140,6 +140,21 @@ final class ReadYourWritesTest {
     assertFalse(findings.contains("gives no report"), findings);
   }
 
+  @Test
+  void shouldShowAnInstanceAsCompletedWhereItsResultWasGiven() throws Exception {
+    for (int i = 0; i < PAIRS; i++) {
+      // given
+      LocalNode node = cluster.node(i % 3);
+      JsonObject result = node.result(JsonObject.of("load", i).encode());
+
+      // when
+      JsonObject read = ok(node.get(INSTANCES + result.getString("workflow_instance_id")));
+
+      // then
+      assertEquals("completed", read.getString("status"));
+    }
+  }
+
   /** Returns a sum over the activity of all three coordinators. */
   private long count(String what, String status) throws Exception {
     JsonObject activity = new JsonObject(cluster.node(1).get("/api/v1/cluster/activity").body());

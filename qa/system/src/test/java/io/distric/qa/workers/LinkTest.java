@@ -77,7 +77,7 @@ final class LinkTest {
     awaitConnection(link);
 
     // when
-    CompletableFuture<Void> sent =
+    CompletableFuture<?> sent =
         link.send("leader", new RelayedEntry("catalog", new byte[16], 1, new byte[1]));
 
     // then

@@ -63,6 +63,7 @@ public final class LastingSenders implements RpcType {
 
     private final Backlogs backlogs;
     private final Backlog backlog;
+    private final CommitNotice.Follower notice;
     private long stored;
     private int failures;
 
@@ -76,17 +77,25 @@ public final class LastingSenders implements RpcType {
       super(log, leader, member);
       this.backlogs = backlogs;
       this.backlog = new Backlog(member);
+      this.notice = ((RunningLog.Machine) log.getStateMachine()).commitNotice().new Follower(this);
       this.lastStart = member.getNextIndex();
     }
 
     @Override
     public void run() throws IOException {
       backlogs.add(backlog);
+      notice.start();
       try {
         send();
       } finally {
+        notice.stop();
         backlogs.remove(backlog);
       }
+    }
+
+    @Override
+    public long getHeartbeatWaitTimeMs() {
+      return Math.min(super.getHeartbeatWaitTimeMs(), notice.waitMillis(hasPendingDataRequests()));
     }
 
     @Override
@@ -94,7 +103,11 @@ public final class LastingSenders implements RpcType {
         long callId, boolean heartbeat) throws RaftLogIOException {
       repeatUnansweredEntry();
       lastStart = getFollower().getNextIndex();
+      boolean behindEntries = hasPendingDataRequests();
       AppendEntriesRequestProto request = super.newAppendEntriesRequest(callId, heartbeat);
+      if (request != null) {
+        notice.sent(request, behindEntries);
+      }
       if (request != null && request.getEntriesCount() > 0) {
         backlog.add(request);
         lastSent = request.getEntriesList().getLast().getIndex();

@@ -22,6 +22,8 @@ public interface RunningLog {
 
     LogWriterThread data();
 
+    CommitNotice commitNotice();
+
     /** The reason why the log has stopped, or null. */
     @Nullable Fault fault();
   }

@@ -55,7 +55,7 @@ public final class LogRenewal {
   }
 
   private void applyEmptyEntry() throws ExecutionException, InterruptedException {
-    group.submitToLeader(EMPTY).get();
+    group.requests().submitToLeader(EMPTY).get();
   }
 
   /** Gives slow members some time, because entries are cheaper to send than a snapshot. */

@@ -3,8 +3,11 @@ package io.distric.replica.group;
 import io.distric.replica.ReplicaGroup.NotLeadingException;
 import io.distric.replica.ReplicaGroup.OutcomeUnknownException;
 import java.time.Duration;
+import java.util.List;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
@@ -18,6 +21,13 @@ final class Proposals {
 
   private final ConcurrentHashMap<Long, Proposal> open = new ConcurrentHashMap<>();
   private final AtomicLong lastCallId = new AtomicLong();
+
+  /** Answers of the leader that wait for this replica. Each belongs to a proposal. */
+  private final Queue<EarlyAnswer> early = new ConcurrentLinkedQueue<>();
+
+  private volatile long lastApplied = -1;
+
+  private record EarlyAnswer(long callId, Object result, long requiredIndex) {}
 
   /** A proposed entry. */
   static final class Proposal {
@@ -57,6 +67,35 @@ final class Proposals {
     Proposal proposal = open.remove(callId);
     if (proposal != null) {
       proposal.result.complete(result);
+    }
+  }
+
+  /** The leader has returned a result, which counts when this replica has applied an index. */
+  void answered(long callId, Object result, long requiredIndex) {
+    // The entry is committed, so it must never count as refused.
+    taken(callId);
+    early.add(new EarlyAnswer(callId, result, requiredIndex));
+    releaseAnswers();
+  }
+
+  /** This replica has applied all entries up to an index. Only the apply thread calls it. */
+  void reached(long index) {
+    lastApplied = index;
+    if (!early.isEmpty()) {
+      releaseAnswers();
+    }
+  }
+
+  long lastApplied() {
+    return lastApplied;
+  }
+
+  private void releaseAnswers() {
+    for (EarlyAnswer answer : List.copyOf(early)) {
+      boolean due = answer.requiredIndex <= lastApplied || !open.containsKey(answer.callId);
+      if (due && early.remove(answer)) {
+        applied(answer.callId, answer.result);
+      }
     }
   }
 

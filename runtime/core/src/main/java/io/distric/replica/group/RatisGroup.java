@@ -45,9 +45,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RatisGroup implements RunningLog {
 
-  /** An entry without effect. */
-  private static final byte[] EMPTY = {};
-
   private final String name;
   private final RaftGroupId id;
   private final RaftServer server;
@@ -55,16 +52,14 @@ public final class RatisGroup implements RunningLog {
   private final int entryBytesMax;
   private final Duration proposalTimeout;
   private final Executor submitter;
-  private final Relay relay;
   private final Proposals proposals = new Proposals();
   private final ReplicatedMachine machine;
   private final RatisMembers members;
   private final LeaderTransfer transfer;
   private final LogSnapshots snapshots;
-  private final CommitNotice notice;
+  private final LeaderRequests requests;
   private final OwnVote vote;
   private final RoleThread role = new RoleThread();
-  private final boolean followersWait;
   private volatile CompletableFuture<Void> membersChange = CompletableFuture.completedFuture(null);
 
   /**
@@ -91,7 +86,6 @@ public final class RatisGroup implements RunningLog {
     this.entryBytesMax = config.entryBytesMax();
     this.proposalTimeout = proposalTimeout;
     this.submitter = submitter;
-    this.relay = relay;
     SnapshotPolicy policy = new SnapshotPolicy(config);
     this.machine =
         new ReplicatedMachine(
@@ -105,8 +99,7 @@ public final class RatisGroup implements RunningLog {
     this.snapshots =
         new LogSnapshots(name, machine, policy, lagging, snapshots, this::requestDeletion);
     this.vote = new OwnVote(name);
-    this.followersWait = spec.machine().followersWait();
-    this.notice = new CommitNotice(this::division, machine, this::writeEmpty);
+    this.requests = new LeaderRequests(this, proposals, client, spec.machine().sharing(), relay);
   }
 
   @Override
@@ -123,51 +116,14 @@ public final class RatisGroup implements RunningLog {
     return propose(entry, "", call -> write(client, call, entry));
   }
 
-  public void expectEntry(long nanos) {
-    notice.expectEntry(nanos);
-  }
-
-  private void writeEmpty() {
-    var _ = write(client, proposals.nextCallId(), EMPTY);
-  }
-
-  /** Proposes an entry on the leader. This replica recognises its call id when applying it. */
-  public CompletableFuture<Object> submitToLeader(byte[] entry) {
-    String leader = status().leader();
-    if (leader.isEmpty() || leader.equals(server.getId().toString())) {
-      return submit(entry);
-    }
-    byte[] sender = client.toByteString().toByteArray();
-    return propose(
-        entry, leader, call -> relay.send(leader, new RelayedEntry(name, sender, call, entry)));
-  }
-
-  /** See {@code SupervisedGroup.catchUp}. */
-  public CompletableFuture<?> catchUp() {
-    Status status = status();
-    if (status.leads() && status.members().size() == 1) {
-      return CompletableFuture.completedFuture(null);
-    }
-    String leader = status.leader();
-    if (leader.isEmpty() || status.elected()) {
-      return submit(EMPTY);
-    }
-    // Only a further entry tells this follower at once that the first one is committed.
-    return propose(
-        EMPTY,
-        leader,
-        call ->
-            relayEmpty(leader, call).thenCompose(_ -> relayEmpty(leader, proposals.nextCallId())));
-  }
-
-  private CompletableFuture<Void> relayEmpty(String leader, long call) {
-    return relay.send(
-        leader, new RelayedEntry(name, client.toByteString().toByteArray(), call, EMPTY));
+  /** The way to the leader, for the entries of any member. */
+  public LeaderRequests requests() {
+    return requests;
   }
 
   /** Sends an entry with its call id. The apply thread completes the proposal. */
-  private CompletableFuture<Object> propose(
-      byte[] entry, String relayedTo, LongFunction<CompletableFuture<Void>> sender) {
+  CompletableFuture<Object> propose(
+      byte[] entry, String relayedTo, LongFunction<CompletableFuture<?>> sender) {
     if (entry.length > entryBytesMax) {
       return CompletableFuture.failedFuture(tooLarge(entry));
     }
@@ -196,27 +152,23 @@ public final class RatisGroup implements RunningLog {
     proposals.refused(proposal, name, String.valueOf(cause.getMessage()), cause);
   }
 
-  /** Proposes an entry for another member. Completes when it is committed. */
-  public CompletableFuture<Void> submitFor(RelayedEntry entry) {
+  /** Writes an entry with the call id of another member. Completes when it is committed. */
+  CompletableFuture<Void> writeFor(RelayedEntry entry) {
     if (entry.bytes().length > entryBytesMax) {
       return CompletableFuture.failedFuture(tooLarge(entry.bytes()));
     }
-    if (!status().leads()) {
-      return CompletableFuture.failedFuture(
-          new NotLeadingException(
-              "node '" + server.getId() + "' does not lead replicated log '" + name + "'"));
-    }
     ClientId sender = ClientId.valueOf(ByteString.copyFrom(entry.client()));
-    CompletableFuture<Void> written = write(sender, entry.call(), entry.bytes());
-    if (followersWait && entry.bytes().length > 0) {
-      var _ = written.thenRun(notice::sendNow);
-    }
-    return written.exceptionallyCompose(
-        error ->
-            CompletableFuture.failedFuture(
-                cause(error) instanceof NotLeadingException refused
-                    ? refused
-                    : new OutcomeUnknownException(String.valueOf(cause(error)), error)));
+    return write(sender, entry.call(), entry.bytes())
+        .exceptionallyCompose(
+            error ->
+                CompletableFuture.failedFuture(
+                    cause(error) instanceof NotLeadingException refused
+                        ? refused
+                        : new OutcomeUnknownException(String.valueOf(cause(error)), error)));
+  }
+
+  String nodeId() {
+    return server.getId().toString();
   }
 
   private EntryTooLargeException tooLarge(byte[] entry) {
@@ -394,7 +346,7 @@ public final class RatisGroup implements RunningLog {
     if (!membersChange.isDone()) {
       // If a new member already has all entries, for example from an earlier attempt to add it,
       // Ratis notices this only when it receives another one.
-      writeEmpty();
+      var _ = write(client, proposals.nextCallId(), LeaderRequests.EMPTY);
     }
     snapshots.tick();
   }

@@ -4,6 +4,7 @@ import io.distric.replica.Fault;
 import io.distric.replica.GroupSpec;
 import io.distric.replica.LogMachine;
 import io.distric.replica.StateCopy;
+import io.distric.replica.correction.CommitNotice;
 import io.distric.replica.correction.ForgottenMembers;
 import io.distric.replica.correction.LogWriterThread;
 import io.distric.replica.correction.ReceivedSnapshot;
@@ -63,6 +64,7 @@ public final class ReplicatedMachine extends BaseStateMachine implements Running
   private final SnapshotFiles files;
   private final LogWriterThread writer = new LogWriterThread();
   private final ForgottenMembers forgottenMembers = new ForgottenMembers();
+  private final CommitNotice commitNotice = new CommitNotice();
   private final String group;
   private final LogMachine machine;
   private final Runnable onChange;
@@ -72,7 +74,6 @@ public final class ReplicatedMachine extends BaseStateMachine implements Running
   private final SnapshotRecovery recovery;
   private final Set<Long> skipped;
   private volatile Consumer<RaftServer.Division> beforeOpen = _ -> {};
-  private volatile Runnable onApplied = () -> {};
   private volatile LongUnaryOperator deletable = index -> index;
   private @Nullable RaftStorage storage;
   private volatile @Nullable TermCopy termCopy;
@@ -111,12 +112,9 @@ public final class ReplicatedMachine extends BaseStateMachine implements Running
     this.recovery = new SnapshotRecovery(group, files, machine, policy);
   }
 
-  /**
-   * Sets an action that runs on the apply thread after each entry with content, and when this node
-   * begins to lead.
-   */
-  void onApplied(Runnable action) {
-    onApplied = action;
+  @Override
+  public CommitNotice commitNotice() {
+    return commitNotice;
   }
 
   /**
@@ -243,6 +241,7 @@ public final class ReplicatedMachine extends BaseStateMachine implements Running
     synchronized (lock) {
       setLastAppliedTermIndex(recovery.recover(from));
     }
+    proposals.reached(getLastAppliedTermIndex().getIndex());
     onChange.run();
   }
 
@@ -290,12 +289,12 @@ public final class ReplicatedMachine extends BaseStateMachine implements Running
       result = apply(entry, data.getLogData().asReadOnlyByteBuffer());
     }
     policy.applied(data.getLogData().size(), THREADS.getCurrentThreadCpuTime() - cpuBefore);
+    proposals.reached(entry.getIndex());
     if ((result != null || data.getLogData().isEmpty()) && data.getClientId().equals(client)) {
-      // An empty entry has no result of its own, see RatisGroup.catchUp.
+      // An empty entry has no result of its own, see LeaderRequests.catchUp.
       proposals.applied(data.getCallId(), result == null ? entry.getIndex() : result);
     }
     if (!data.getLogData().isEmpty()) {
-      onApplied.run();
       onChange.run();
     }
   }
@@ -368,6 +367,7 @@ public final class ReplicatedMachine extends BaseStateMachine implements Running
     synchronized (lock) {
       super.notifyTermIndexUpdated(term, index);
     }
+    proposals.reached(index);
   }
 
   @Override
@@ -390,7 +390,6 @@ public final class ReplicatedMachine extends BaseStateMachine implements Running
       leads = true;
       machine.leading(true, confTerm);
     }
-    onApplied.run();
     onChange.run();
   }
 

@@ -76,7 +76,7 @@ public final class RatisSettings {
     storage(properties, dir);
     log(properties);
     sizes(properties, config, longestEntry, SEGMENTS_PER_HEAP);
-    // Ratis would add an entry after each commit. CommitNotice needs fewer of them.
+    // Ratis would add an entry after each commit. CommitNotice sends a heartbeat instead.
     Log.setLogMetadataEnabled(properties, false);
     elections(properties, config, alone);
     snapshots(properties);
@@ -191,6 +191,8 @@ public final class RatisSettings {
     GrpcConfigKeys.Server.setPort(properties, port);
     GrpcConfigKeys.Server.setHeartbeatChannel(properties, true);
     GrpcConfigKeys.Server.setLeaderOutstandingAppendsMax(properties, THREADS);
+    // Ratis would sleep 1 ms between two requests to a follower. Our entries are batches already.
+    Log.Appender.setWaitTimeMin(properties, TimeDuration.ZERO);
     // Pauses after errors, and their numbers. By default, a restarted member would wait up to 7 s.
     Log.Appender.setRetryPolicy(properties, "1ms,10, 1s,1000000000");
     GrpcConfigKeys.setFlowControlWindow(properties, SizeInBytes.valueOf("4MB"));

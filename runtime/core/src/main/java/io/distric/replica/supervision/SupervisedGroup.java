@@ -73,7 +73,15 @@ public final class SupervisedGroup implements ReplicaGroup {
 
   @Override
   public CompletableFuture<Object> submitToLeader(byte[] entry) {
-    return propose(entry, group -> group.submitToLeader(entry));
+    return propose(entry, group -> group.requests().submitToLeader(entry));
+  }
+
+  /**
+   * Does the same as {@link #submitToLeader}, but the leader may join the entry with others, and
+   * returns its result. So this replica need not have applied it, see {@link #lacksAnswers}.
+   */
+  public CompletableFuture<Object> submitShared(byte[] entry) {
+    return propose(entry, group -> group.requests().submitShared(entry));
   }
 
   /**
@@ -84,15 +92,15 @@ public final class SupervisedGroup implements ReplicaGroup {
    * member of a log needs no entry.
    */
   public CompletableFuture<Void> catchUp() {
-    return ask(group -> group.catchUp().thenRun(() -> {}));
+    return ask(group -> group.requests().catchUp().thenRun(() -> {}));
   }
 
   /**
-   * Proposes an entry for another member, which recognises it when it applies it. Completes when
-   * the entry is committed, and fails as {@link ReplicaGroup#submit} does.
+   * Proposes an entry for another member. Completes when the entry is committed, and fails as
+   * {@link ReplicaGroup#submit} does.
    */
-  public CompletableFuture<Void> submitFor(RelayedEntry entry) {
-    return propose(entry.bytes(), group -> group.submitFor(entry));
+  public CompletableFuture<RelayedEntry.Answer> submitFor(RelayedEntry entry) {
+    return propose(entry.bytes(), group -> group.requests().submitFor(entry));
   }
 
   /**
@@ -249,11 +257,17 @@ public final class SupervisedGroup implements ReplicaGroup {
   }
 
   @Override
-  public void expectEntry(long nanos) {
+  public void noteAnswer(long index) {
     RatisGroup group = group();
     if (group != null) {
-      group.expectEntry(nanos);
+      group.requests().noteAnswer(index);
     }
+  }
+
+  /** Whether this replica lacks an entry from which this node has answered a client. */
+  public boolean lacksAnswers() {
+    RatisGroup group = group();
+    return group != null && group.requests().lacksAnswers();
   }
 
   @Override

@@ -95,4 +95,20 @@ class ProposalsTest {
   private static Throwable error(CompletableFuture<Object> result) {
     return assertThrows(CompletionException.class, result::join).getCause();
   }
+
+  @Test
+  void shouldHoldAnAnswerOfTheLeaderUntilThisReplicaHasTheRequiredIndex() {
+    // given
+    Proposals all = new Proposals();
+    Proposals.Proposal proposal = all.begin();
+    all.answered(proposal.callId, "values", 7);
+    all.reached(6);
+    assertFalse(proposal.result.isDone());
+
+    // when
+    all.reached(7);
+
+    // then
+    assertEquals("values", proposal.result.resultNow());
+  }
 }

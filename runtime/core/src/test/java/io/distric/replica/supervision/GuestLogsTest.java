@@ -332,7 +332,7 @@ class GuestLogsTest {
   private Peers peers(String set) {
     return new Peers() {
       @Override
-      public CompletableFuture<Void> send(String leader, RelayedEntry entry) {
+      public CompletableFuture<RelayedEntry.Answer> send(String leader, RelayedEntry entry) {
         return TestReplicas.NO_RELAY.send(leader, entry);
       }
 

@@ -253,7 +253,7 @@ class MajorityTest implements Peers {
   }
 
   @Override
-  public CompletableFuture<Void> send(String leader, RelayedEntry entry) {
+  public CompletableFuture<RelayedEntry.Answer> send(String leader, RelayedEntry entry) {
     return TestReplicas.NO_RELAY.send(leader, entry);
   }
 

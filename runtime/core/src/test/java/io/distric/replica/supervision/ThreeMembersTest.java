@@ -208,6 +208,24 @@ class ThreeMembersTest {
   }
 
   @Test
+  void shouldTellFollowersOfACommitWithoutAFurtherEntry() throws IOException {
+    // given
+    startAll();
+    int leader = leader();
+    long before = replicas[leader].group("ledger").lastEntry();
+
+    // when
+    replicas[(leader + 1) % MEMBERS].group("ledger").catchUp().join();
+    submit(leader, 0, 1);
+
+    // then
+    for (Replicas member : replicas) {
+      Waiting.until("the commit", () -> member.group("ledger").status().applied() >= before + 2);
+      assertEquals(before + 2, member.group("ledger").lastEntry());
+    }
+  }
+
+  @Test
   @Tag("all")
   void shouldLetAnotherMemberLeadWhileTheDiskOfTheLeaderHangs() throws IOException {
     // given
@@ -371,7 +389,7 @@ class ThreeMembersTest {
     return new LocalMember(dir.resolve("n" + i), cluster, "n" + i, start, null);
   }
 
-  private CompletableFuture<Void> relay(String leader, RelayedEntry entry) {
+  private CompletableFuture<RelayedEntry.Answer> relay(String leader, RelayedEntry entry) {
     int i = Integer.parseInt(leader.substring(1));
     return replicas[i].group(entry.group()).submitFor(entry);
   }

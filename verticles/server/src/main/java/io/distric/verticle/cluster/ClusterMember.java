@@ -465,7 +465,7 @@ final class ClusterMember implements LocalCoordinator {
   }
 
   @Override
-  public CompletableFuture<Void> submitFor(RelayedEntry entry) {
+  public CompletableFuture<RelayedEntry.Answer> submitFor(RelayedEntry entry) {
     Replicas open = replicas;
     return open == null || open.find(entry.group()).isEmpty()
         ? CompletableFuture.failedFuture(notOpen())

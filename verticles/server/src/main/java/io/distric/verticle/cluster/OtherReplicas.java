@@ -157,7 +157,7 @@ final class OtherReplicas implements Peers {
   }
 
   @Override
-  public CompletableFuture<Void> send(String leader, RelayedEntry entry) {
+  public CompletableFuture<RelayedEntry.Answer> send(String leader, RelayedEntry entry) {
     return relay.send(leader, entry);
   }
 }

@@ -1,6 +1,7 @@
 package io.distric.verticle.coordinate;
 
 import io.distric.api.ClusterCursors;
+import io.distric.api.Event;
 import io.distric.api.Problem;
 import io.distric.api.ProblemCode;
 import io.distric.api.Receipt;
@@ -9,6 +10,8 @@ import io.distric.command.Command;
 import io.distric.message.FirstCopy;
 import io.distric.protocol.Addresses;
 import io.distric.protocol.CommandResult;
+import io.distric.protocol.Correlations;
+import io.distric.protocol.EndedInstances;
 import io.distric.protocol.EvaluatedBatch;
 import io.distric.protocol.InboundMessage;
 import io.distric.protocol.MessageBatch;
@@ -21,9 +24,13 @@ import io.vertx.core.eventbus.Message;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.SequencedMap;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.function.BiFunction;
 import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
@@ -31,12 +38,18 @@ import org.jspecify.annotations.Nullable;
 /** Replies to the senders of commands. Confined to the partition's context. */
 final class CommandReplies {
 
+  /** Beyond this number, the results of the oldest instances come from the sender's replica. */
+  private static final int AWAITED_MAX = 1 << 14;
+
   private final EventBus bus;
   private final int partition;
   private final EntryBuilder builder;
   private final ClusterCursors cursors;
   private final BiPredicate<CommandQueue.Slice, Problem> holder;
   private final BiFunction<String, String, @Nullable FirstCopy> firstCopies;
+
+  /** The reply address for each instance whose result a client of another node awaits. */
+  private final SequencedMap<UUID, String> awaited = new LinkedHashMap<>();
 
   /**
    * Creates the replies of a partition.
@@ -238,11 +251,43 @@ final class CommandReplies {
       if (!retries.containsKey(position)) {
         correlations[replies.size()] = batch.correlations()[position];
         replies.add(reply(batch.messages().get(position), outcomes.get(i)));
+        if (batch.relayed() != null
+            && Correlations.awaitsResults(batch.correlations()[position])
+            && outcomes.get(i) instanceof Outcome.Accepted accepted) {
+          accepted.instances().forEach(instance -> await(instance, batch.replyTo()));
+        }
       }
     }
     if (!replies.isEmpty()) {
       send(batch, Arrays.copyOf(correlations, replies.size()), replies);
     }
+  }
+
+  private void await(UUID instance, String replyTo) {
+    awaited.put(instance, replyTo);
+    if (awaited.size() > AWAITED_MAX) {
+      awaited.pollFirstEntry();
+    }
+  }
+
+  /** Sends the results of an entry to the nodes that await them. Call it after the receipts. */
+  void sendResults(Applied applied) {
+    if (awaited.isEmpty()) {
+      return;
+    }
+    Map<String, List<Event.InstanceChanged>> byAddress = new LinkedHashMap<>();
+    for (Event event : applied.events()) {
+      if (event instanceof Event.InstanceChanged changed && changed.status().terminal()) {
+        String address = awaited.remove(changed.instance());
+        if (address != null) {
+          byAddress.computeIfAbsent(address, _ -> new ArrayList<>()).add(changed);
+        }
+      }
+    }
+    byAddress.forEach(
+        (address, ends) ->
+            bus.send(
+                address, new EndedInstances(partition, applied.index(), ends), Delivery.LOCAL));
   }
 
   private void send(EvaluatedBatch batch, long[] correlations, List<? extends Reply> replies) {

@@ -50,10 +50,12 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
+import org.jspecify.annotations.Nullable;
 
 /** Runs the leader of a partition on an event loop, and receives its messages and task results. */
 public final class CoordinateVerticle extends VerticleBase {
@@ -200,7 +202,8 @@ public final class CoordinateVerticle extends VerticleBase {
             new Outbox(vertx, context, partition, workers, liveLogs, clock, catalogs),
             meters,
             engineLevel);
-    ForwardedMessages forwarded = new ForwardedMessages(bus, partition, catalogs, machine, replies);
+    ForwardedMessages forwarded =
+        new ForwardedMessages(bus, partition, log, catalogs, machine, replies);
     lookups = new KeyLookups(context, others, catalogs, clock::now);
     PartitionLeaders leaders = new PartitionLeaders(bus, log, leader, forwarded, this::onMessages);
     HeldRequests held = new HeldRequests(config.coordinate(), meters);
@@ -216,7 +219,12 @@ public final class CoordinateVerticle extends VerticleBase {
     meters.registerGauges(machine, config.coordinate());
     meters.registerGauges(machine, config.scope().clock());
     listen(bus);
-    return Future.succeededFuture();
+    return listenToLog(new ContextListener());
+  }
+
+  /** The machine keeps its lock while it reads a snapshot, which can take a minute. */
+  private Future<?> listenToLog(@Nullable ContextListener listener) {
+    return context.executeBlocking(Executors.callable(() -> machine.listen(listener)), false);
   }
 
   private ConnectionLimits connectionLimits(Workers workers) {
@@ -260,7 +268,6 @@ public final class CoordinateVerticle extends VerticleBase {
           followSkips();
           startScheduled();
         });
-    machine.listen(new ContextListener());
   }
 
   /** Refuses new messages, and completes when all accepted commands have a result. */
@@ -269,7 +276,7 @@ public final class CoordinateVerticle extends VerticleBase {
     draining = true;
     return Drain.await(vertx, config.http().drainTimeout(), this::isIdle)
         .andThen(drained -> lookups.giveUp())
-        .onComplete(drained -> machine.listen(null));
+        .eventually(() -> listenToLog(null));
   }
 
   private boolean isIdle() {

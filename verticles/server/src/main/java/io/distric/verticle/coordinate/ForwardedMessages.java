@@ -10,8 +10,11 @@ import io.distric.command.Entry;
 import io.distric.command.MessageSignals;
 import io.distric.partition.PartitionMachine;
 import io.distric.protocol.Addresses;
+import io.distric.protocol.Correlations;
+import io.distric.protocol.EndedInstances;
 import io.distric.protocol.EvaluatedBatch;
 import io.distric.protocol.ReplyBatch;
+import io.distric.replica.ReplicaGroup;
 import io.distric.verticle.vertx.Delivery;
 import io.vertx.core.eventbus.DeliveryOptions;
 import io.vertx.core.eventbus.EventBus;
@@ -21,7 +24,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.LongStream;
 
 /**
  * Sends messages to a leader on another node, and keeps them until it has replied, so that refused
@@ -44,15 +46,26 @@ final class ForwardedMessages {
   ForwardedMessages(
       EventBus bus,
       int partition,
+      ReplicaGroup log,
       CatalogReference catalogs,
       PartitionMachine machine,
       CommandReplies replies) {
     this.bus = bus;
-    this.address = Addresses.replies("forwarded-" + partition);
+    this.address = Addresses.forwarded(partition);
     this.catalogs = catalogs;
     this.machine = machine;
     this.replies = replies;
-    bus.<ReplyBatch>localConsumer(address, message -> onReplies(message.body()));
+    // Results share the address of the replies, so that they do not overtake their receipts.
+    bus.localConsumer(
+        address,
+        message -> {
+          if (message.body() instanceof EndedInstances ended) {
+            log.noteAnswer(ended.index());
+            bus.publish(Addresses.RESULTS, ended, Delivery.LOCAL);
+          } else {
+            onReplies((ReplyBatch) message.body());
+          }
+        });
   }
 
   /** A batch whose replies are not complete. */
@@ -77,7 +90,10 @@ final class ForwardedMessages {
   void send(Work.Messages work, DeliveryOptions toLeader, Runnable onAnswered) {
     batches.put(++lastId, new Sent(work, onAnswered));
     long first = lastId << POSITION_BITS;
-    long[] correlations = LongStream.range(first, first + work.size()).toArray();
+    long[] own = work.batch().correlations();
+    long[] correlations = new long[work.size()];
+    Arrays.setAll(
+        correlations, i -> Correlations.marked(first + i, Correlations.awaitsResults(own[i])));
     EvaluatedBatch batch = withDefinitions(work.batch()).withReplyTo(address, correlations);
     bus.send(Addresses.leader(batch.partition()), batch, toLeader);
   }
@@ -110,7 +126,7 @@ final class ForwardedMessages {
   /** Receives replies for messages of one batch. */
   private void onReplies(ReplyBatch batch) {
     int count = batch.correlations().length;
-    long id = count == 0 ? 0 : batch.correlations()[0] >>> POSITION_BITS;
+    long id = count == 0 ? 0 : Correlations.withoutMark(batch.correlations()[0]) >>> POSITION_BITS;
     Sent sent = batches.get(id);
     if (sent == null) {
       return;

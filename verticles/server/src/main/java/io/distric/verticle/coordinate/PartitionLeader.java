@@ -271,6 +271,7 @@ final class PartitionLeader {
       outbox.awaitedEnds.ask(applied.awaited(), term);
       keepLiveLogs();
     }
+    replies.sendResults(applied);
     outbox.publish(applied);
     if (leads) {
       timer.schedule(state.nextTimer());
@@ -389,7 +390,6 @@ final class PartitionLeader {
     long nanos =
         pace.beginWait(entry.commands(), System.nanoTime() - entry.startNanos(), queue.size());
     if (nanos > 0) {
-      log.expectEntry(nanos);
       waitTimer =
           vertx.setTimer(
               Math.max(1, TimeUnit.NANOSECONDS.toMillis(nanos)),

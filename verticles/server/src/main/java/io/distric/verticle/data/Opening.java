@@ -1,6 +1,7 @@
 package io.distric.verticle.data;
 
 import io.distric.config.NodeConfig;
+import io.distric.replica.EntrySharing;
 import io.distric.replica.LogMachine;
 import java.io.IOException;
 import java.io.InputStream;
@@ -210,8 +211,8 @@ public final class Opening {
     }
 
     @Override
-    public boolean followersWait() {
-      return machine.followersWait();
+    public @Nullable EntrySharing sharing() {
+      return machine.sharing();
     }
   }
 }

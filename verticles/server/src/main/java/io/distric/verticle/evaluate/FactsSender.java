@@ -178,8 +178,10 @@ final class FactsSender implements CountStage.Log {
     }
     if (!commands.isEmpty()) {
       busy = true;
+      // The preview of the next message needs a replica that has counted the earlier ones.
+      boolean previews = messages.stream().anyMatch(message -> message.previewed);
       var _ =
-          log.submit(commands, buffer)
+          (previews ? log.submit(commands) : log.submitShared(commands, buffer))
               .whenComplete(
                   (outcomes, failure) ->
                       context.runOnContext(

@@ -49,6 +49,9 @@ final class MessageFacts {
    */
   boolean uncounted;
 
+  /** Whether the rules were tried with the values of this replica, because of a full partition. */
+  boolean previewed;
+
   private @Nullable WindowValues values;
   private @Nullable Problem refusal;
 

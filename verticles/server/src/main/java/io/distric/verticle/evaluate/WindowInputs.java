@@ -242,6 +242,7 @@ final class WindowInputs {
     if (!full && !parts.access().refusesStarts().test(partition)) {
       return;
     }
+    facts.previewed = true;
     WindowValues values = parts.access().log().machine().preview(facts.windowed);
     if (values.conflict()) {
       return;

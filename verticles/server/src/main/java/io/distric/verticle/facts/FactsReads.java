@@ -82,6 +82,13 @@ public final class FactsReads {
     return new Facts(values(request, client, id, time), log.machine().tables().at(time));
   }
 
+  /** Waits until this node has counted the messages that it has answered. */
+  public void awaitAnswered() {
+    if (log.lacksAnswers()) {
+      catchUp();
+    }
+  }
+
   /** Returns the time at which windows first counted a message, or else the given time. */
   public long firstTime(String client, String id, long time) {
     WindowedMessage message =

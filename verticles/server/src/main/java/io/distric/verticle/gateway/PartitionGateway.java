@@ -275,6 +275,18 @@ public final class PartitionGateway {
             (_, failure) -> failure == null ? Optional.empty() : Optional.of(noLeader(partition)));
   }
 
+  /**
+   * Completes when this node has the ends of the instances whose results it has given to clients,
+   * or with a problem.
+   */
+  public CompletableFuture<Optional<Problem>> reachAnswers() {
+    return firstProblem(
+        IntStream.range(0, partitions())
+            .filter(partition -> logs.get(partition).lacksAnswers())
+            .mapToObj(this::confirm)
+            .toList());
+  }
+
   private static Problem noLeader(int partition) {
     return ProblemCode.NOT_READY.retry(
         ("this node may lack recent changes, because no leader of partition %d has confirmed its"

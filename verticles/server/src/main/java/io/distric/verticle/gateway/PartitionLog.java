@@ -13,6 +13,11 @@ public interface PartitionLog {
   /** See {@link SupervisedGroup#catchUp}. */
   CompletableFuture<Void> catchUp();
 
+  /** See {@link SupervisedGroup#lacksAnswers}. */
+  default boolean lacksAnswers() {
+    return false;
+  }
+
   /** Returns the log that a state machine applies. */
   static PartitionLog of(SupervisedGroup log, PartitionMachine machine) {
     return new PartitionLog() {
@@ -25,6 +30,11 @@ public interface PartitionLog {
       @Override
       public CompletableFuture<Void> catchUp() {
         return log.catchUp();
+      }
+
+      @Override
+      public boolean lacksAnswers() {
+        return log.lacksAnswers();
       }
     };
   }

@@ -2,6 +2,7 @@ package io.distric.verticle.ingest;
 
 import io.distric.config.NodeConfig;
 import io.distric.protocol.Addresses;
+import io.distric.protocol.EndedInstances;
 import io.distric.protocol.EventBatch;
 import io.distric.verticle.entrance.Entrance;
 import io.distric.verticle.http.KeyGate;
@@ -96,6 +97,9 @@ public final class IngestEntrance implements Entrance {
     vertx
         .eventBus()
         .<EventBatch>localConsumer(Addresses.EVENTS, message -> waits.onEvents(message.body()));
+    vertx
+        .eventBus()
+        .<EndedInstances>localConsumer(Addresses.RESULTS, ended -> waits.onEnded(ended.body()));
   }
 
   @Override

@@ -144,7 +144,8 @@ final class Subjects {
             ApiDocuments.operations());
     List<Routes> routes = new ArrayList<>(List.of(new ApiDocuments(namespace.reads)));
     subjects.forEach(subject -> routes.addAll(subject.routes()));
-    return new ApiRouter(requests, catalog, new ReplayGate(namespace.machines()), routes);
+    ReplayGate replay = new ReplayGate(namespace.machines(), namespace.gateway::reachAnswers);
+    return new ApiRouter(requests, catalog, replay, routes);
   }
 
   /**

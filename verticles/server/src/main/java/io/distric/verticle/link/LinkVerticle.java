@@ -400,7 +400,7 @@ public final class LinkVerticle extends VerticleBase implements Relay {
   }
 
   @Override
-  public CompletableFuture<Void> send(String leader, RelayedEntry entry) {
+  public CompletableFuture<RelayedEntry.Answer> send(String leader, RelayedEntry entry) {
     return ask(leader, (peer, submitted) -> peer.submit(entry, submitted));
   }
 

@@ -47,7 +47,7 @@ public interface LocalCoordinator {
   CompletableFuture<Void> change(MemberChange change);
 
   /** Submits an entry for another coordinator, see {@code SupervisedGroup#submitFor}. */
-  CompletableFuture<Void> submitFor(RelayedEntry entry);
+  CompletableFuture<RelayedEntry.Answer> submitFor(RelayedEntry entry);
 
   /**
    * Reads events and finished instances for another coordinator.

@@ -14,7 +14,9 @@ import io.distric.grpc.v1.Status;
 import io.distric.grpc.v1.Submitted;
 import io.distric.grpc.v1.WorkerNames;
 import io.distric.grpc.v1.WorkerSessions;
+import io.distric.protocol.Addresses;
 import io.distric.protocol.CommandResult;
+import io.distric.protocol.EndedInstances;
 import io.distric.protocol.EvaluatedBatch;
 import io.distric.protocol.JournalPart;
 import io.distric.protocol.MemberChange;
@@ -25,6 +27,7 @@ import io.distric.replica.RelayedEntry;
 import io.distric.replica.ReplicaGroup;
 import io.distric.verticle.link.names.ResolvedName;
 import io.distric.verticle.link.wire.PeerMessages;
+import io.distric.verticle.link.wire.ResultMessages;
 import io.distric.verticle.vertx.Delivery;
 import io.vertx.core.eventbus.EventBus;
 import io.vertx.core.eventbus.Message;
@@ -59,7 +62,7 @@ final class PeerClient implements ClientStream.Listener<PeerRequest, PeerRespons
   private final Map<Long, SentBatch> batches = new HashMap<>();
 
   /** Log entries and member changes that have no answer yet. */
-  private final Map<Long, CompletableFuture<Void>> submissions = new HashMap<>();
+  private final Map<Long, CompletableFuture<RelayedEntry.Answer>> submissions = new HashMap<>();
 
   /** The event-bus requests with commands of operators that have no answer yet. */
   private final Map<Long, Message<?>> commandRequests = new HashMap<>();
@@ -205,13 +208,18 @@ final class PeerClient implements ClientStream.Listener<PeerRequest, PeerRespons
   }
 
   /** Submits an entry to a log that the coordinator leads. */
-  void submit(RelayedEntry entry, CompletableFuture<Void> submitted) {
+  void submit(RelayedEntry entry, CompletableFuture<RelayedEntry.Answer> submitted) {
     send(PeerRequest.newBuilder().setEntry(PeerMessages.encode(entry)), submitted);
   }
 
   /** Asks the coordinator to change the cluster's members. */
   void changeMembers(MemberChange change, CompletableFuture<Void> changed) {
-    send(PeerRequest.newBuilder().setMemberChange(PeerMessages.encode(change)), changed);
+    CompletableFuture<RelayedEntry.Answer> submitted = new CompletableFuture<>();
+    var _ =
+        submitted.handle(
+            (_, failure) ->
+                failure == null ? changed.complete(null) : changed.completeExceptionally(failure));
+    send(PeerRequest.newBuilder().setMemberChange(PeerMessages.encode(change)), submitted);
   }
 
   /**
@@ -263,7 +271,7 @@ final class PeerClient implements ClientStream.Listener<PeerRequest, PeerRespons
     }
   }
 
-  private void send(PeerRequest.Builder request, CompletableFuture<Void> submitted) {
+  private void send(PeerRequest.Builder request, CompletableFuture<RelayedEntry.Answer> submitted) {
     long id = ++lastId;
     if (send(request.setId(id).build())) {
       submissions.put(id, submitted);
@@ -301,6 +309,10 @@ final class PeerClient implements ClientStream.Listener<PeerRequest, PeerRespons
         status = PeerStatus.decode(response.getStatus());
       }
       case REPLIES -> onReplies(response.getId(), response.getReplies());
+      case ENDED -> {
+        EndedInstances ended = ResultMessages.decode(response.getEnded());
+        bus.send(Addresses.forwarded(ended.partition()), ended, Delivery.LOCAL);
+      }
       case SUBMITTED -> onSubmitted(response.getId(), response.getSubmitted());
       case CONNECTED_WORKERS -> onWorkers.accept(response.getConnectedWorkers().getSessionsList());
       case ANSWER -> {
@@ -325,13 +337,13 @@ final class PeerClient implements ClientStream.Listener<PeerRequest, PeerRespons
     if (request != null) {
       request.reply(PeerMessages.result(answer), Delivery.LOCAL);
     }
-    CompletableFuture<Void> submitted = submissions.remove(id);
+    CompletableFuture<RelayedEntry.Answer> submitted = submissions.remove(id);
     if (submitted == null) {
       return;
     }
     Throwable failure = PeerMessages.decode(answer);
     if (failure == null) {
-      submitted.complete(null);
+      submitted.complete(PeerMessages.answer(answer));
     } else {
       submitted.completeExceptionally(failure);
     }

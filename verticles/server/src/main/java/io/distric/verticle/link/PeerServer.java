@@ -8,14 +8,18 @@ import io.distric.grpc.v1.PeerRequest;
 import io.distric.grpc.v1.PeerResponse;
 import io.distric.grpc.v1.Replies;
 import io.distric.grpc.v1.Status;
+import io.distric.grpc.v1.Submitted;
 import io.distric.grpc.v1.WorkerSessions;
 import io.distric.protocol.Addresses;
 import io.distric.protocol.CommandResult;
+import io.distric.protocol.Correlations;
+import io.distric.protocol.EndedInstances;
 import io.distric.protocol.EvaluatedBatch;
 import io.distric.protocol.OperatorCommands;
 import io.distric.protocol.Question;
 import io.distric.protocol.ReplyBatch;
 import io.distric.verticle.link.wire.PeerMessages;
+import io.distric.verticle.link.wire.ResultMessages;
 import io.distric.verticle.vertx.Delivery;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -48,7 +52,7 @@ final class PeerServer {
   private final WorkerStreams workers;
   private final ServerStream<PeerRequest, PeerResponse> stream;
   private final String address = Addresses.replies("peer-" + UUID.randomUUID());
-  private final MessageConsumer<ReplyBatch> replies;
+  private final MessageConsumer<Object> replies;
   private @Nullable PeerStatus status;
   private @Nullable Set<String> workerNames;
   private long heardAt;
@@ -63,7 +67,7 @@ final class PeerServer {
     this.context = vertx.getOrCreateContext();
     this.local = local;
     this.workers = workers;
-    this.replies = vertx.eventBus().localConsumer(address, message -> onReplies(message.body()));
+    this.replies = vertx.eventBus().localConsumer(address, message -> onAnswer(message.body()));
     this.stream =
         new ServerStream<>(
             request,
@@ -121,9 +125,17 @@ final class PeerServer {
       }
       case MESSAGES -> onMessages(request.getId(), request.getMessages());
       case ENTRY ->
-          answer(request.getId(), local.submitFor(PeerMessages.decode(request.getEntry())));
+          answer(
+              request.getId(),
+              local
+                  .submitFor(PeerMessages.decode(request.getEntry()))
+                  .thenApply(PeerMessages::stored));
       case MEMBER_CHANGE ->
-          answer(request.getId(), local.change(PeerMessages.decode(request.getMemberChange())));
+          answer(
+              request.getId(),
+              local
+                  .change(PeerMessages.decode(request.getMemberChange()))
+                  .thenApply(_ -> PeerMessages.encode((Throwable) null)));
       case COMMANDS -> onCommands(request.getId(), PeerMessages.decode(request.getCommands()));
       case MISSING_WORKERS -> {
         List<String> missing = request.getMissingWorkers().getSessionsList();
@@ -192,6 +204,7 @@ final class PeerServer {
     long first = id << POSITION_BITS;
     // The batch has one hash for each message.
     long[] correlations = LongStream.range(first, first + batch.getByteHashesCount()).toArray();
+    batch.getAwaitedList().forEach(i -> correlations[i] = Correlations.marked(first + i, true));
     EvaluatedBatch messages = PeerMessages.decode(batch, address, correlations);
     vertx
         .eventBus()
@@ -201,10 +214,18 @@ final class PeerServer {
         .onFailure(failure -> PeerClient.refuse(vertx.eventBus(), messages));
   }
 
+  private void onAnswer(Object answer) {
+    if (answer instanceof EndedInstances ended) {
+      stream.send(PeerResponse.newBuilder().setEnded(ResultMessages.encode(ended)).build());
+    } else {
+      onReplies((ReplyBatch) answer);
+    }
+  }
+
   private void onReplies(ReplyBatch batch) {
     Map<Long, Replies.Builder> byId = new LinkedHashMap<>();
     for (int i = 0; i < batch.correlations().length; i++) {
-      long correlation = batch.correlations()[i];
+      long correlation = Correlations.withoutMark(batch.correlations()[i]);
       byId.computeIfAbsent(correlation >>> POSITION_BITS, id -> Replies.newBuilder())
           .addPositions((int) (correlation & ((1 << POSITION_BITS) - 1)))
           .addReplies(PeerMessages.encode(batch.replies().get(i)));
@@ -213,14 +234,11 @@ final class PeerServer {
         (id, some) -> stream.send(PeerResponse.newBuilder().setId(id).setReplies(some).build()));
   }
 
-  private void answer(long id, CompletableFuture<Void> submitted) {
+  private void answer(long id, CompletableFuture<Submitted> submitted) {
     var _ =
-        submitted.whenComplete(
-            (done, failure) -> context.runOnContext(event -> onSubmitted(id, failure)));
-  }
-
-  private void onSubmitted(long id, @Nullable Throwable failure) {
-    stream.send(
-        PeerResponse.newBuilder().setId(id).setSubmitted(PeerMessages.encode(failure)).build());
+        submitted
+            .exceptionally(PeerMessages::encode)
+            .thenApply(it -> PeerResponse.newBuilder().setId(id).setSubmitted(it).build())
+            .thenAccept(response -> context.runOnContext(_ -> stream.send(response)));
   }
 }

@@ -5,17 +5,24 @@ import io.distric.api.ProblemCode;
 import io.distric.partition.PartitionMachine;
 import io.distric.verticle.refusal.RefusedException;
 import io.distric.verticle.route.Operations.Operation;
+import io.vertx.core.Future;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /**
  * Refuses requests that depend on the state of the partitions, while this node replays their logs.
  * It does not wait, so that clients can ask another coordinator at once. Thread-safe.
+ *
+ * @param answers lets reads wait until this node has the results that it has given to clients
  */
-public record ReplayGate(List<PartitionMachine> machines) {
+public record ReplayGate(
+    List<PartitionMachine> machines, Supplier<CompletableFuture<Optional<Problem>>> answers) {
 
   /** Commands count too, because they check the state of this node before they are sent. */
   private static final Pattern PATHS =
@@ -52,6 +59,11 @@ public record ReplayGate(List<PartitionMachine> machines) {
     machines = List.copyOf(machines);
   }
 
+  /** Creates the gate of a node that answers only from its own replicas. */
+  public ReplayGate(List<PartitionMachine> machines) {
+    this(machines, () -> CompletableFuture.completedFuture(Optional.empty()));
+  }
+
   Consumer<Call> around(Operation operation, Consumer<Call> handler) {
     if (!needsState(operation)) {
       return handler;
@@ -64,8 +76,28 @@ public record ReplayGate(List<PartitionMachine> machines) {
       if (machines.stream().anyMatch(isOld)) {
         throw new RefusedException(REPLAYS);
       }
-      handler.accept(call);
+      // A command needs no wait: the leader decides, and a refusal is confirmed.
+      if (operation.reads()) {
+        afterAnswers(call, handler);
+      } else {
+        handler.accept(call);
+      }
     };
+  }
+
+  private void afterAnswers(Call call, Consumer<Call> handler) {
+    CompletableFuture<Optional<Problem>> reached = answers.get();
+    if (reached.isDone() && reached.join().isEmpty()) {
+      handler.accept(call);
+      return;
+    }
+    Future.fromCompletionStage(reached, call.vertx().getOrCreateContext())
+        .onSuccess(
+            problem ->
+                problem
+                    .map(RefusedException::new)
+                    .ifPresentOrElse(call::fail, () -> RequestGate.handle(call, handler)))
+        .onFailure(call::fail);
   }
 
   private static boolean needsState(Operation operation) {

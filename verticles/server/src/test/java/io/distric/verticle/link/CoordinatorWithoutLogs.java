@@ -82,7 +82,7 @@ public final class CoordinatorWithoutLogs implements LocalCoordinator {
   }
 
   @Override
-  public CompletableFuture<Void> submitFor(RelayedEntry entry) {
+  public CompletableFuture<RelayedEntry.Answer> submitFor(RelayedEntry entry) {
     return refuse();
   }
 
@@ -91,7 +91,7 @@ public final class CoordinatorWithoutLogs implements LocalCoordinator {
     return CompletableFuture.completedFuture(new JournalPart(from, to, partition, new byte[] {7}));
   }
 
-  private CompletableFuture<Void> refuse() {
+  private <T> CompletableFuture<T> refuse() {
     return CompletableFuture.failedFuture(
         new ReplicaGroup.NotLeadingException("the logs of " + node + " are not open yet"));
   }

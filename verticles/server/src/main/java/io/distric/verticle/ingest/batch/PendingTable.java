@@ -2,6 +2,7 @@ package io.distric.verticle.ingest.batch;
 
 import io.distric.api.ProblemCode;
 import io.distric.api.Reply;
+import io.distric.protocol.Correlations;
 import io.distric.protocol.ReplyBatch;
 import io.distric.tracing.LogIds;
 import io.distric.tracing.Tracing;
@@ -69,6 +70,11 @@ public final class PendingTable {
 
     /** Answers a list without messages. Requests with a single message never get this call. */
     default void replyToNone() {}
+
+    /** Whether the client also waits for the results of the workflows. */
+    default boolean awaitsResults() {
+      return false;
+    }
   }
 
   /** Returns the memory limit that includes waiting messages. */
@@ -107,7 +113,7 @@ public final class PendingTable {
     lengths[slot] = length;
     memory.keep(length + OVERHEAD);
     size++;
-    return (long) uses[slot] << 32 | slot;
+    return Correlations.marked((long) uses[slot] << 32 | slot, answer.awaitsResults());
   }
 
   /** Returns the time when the message was added, or 0 if it does not wait. */
@@ -162,7 +168,7 @@ public final class PendingTable {
       return;
     }
     answers[slot] = null;
-    uses[slot]++;
+    uses[slot] = (uses[slot] + 1) & Integer.MAX_VALUE;
     nextFree[slot] = firstFree;
     firstFree = slot;
     memory.giveBack(lengths[slot] + OVERHEAD);
@@ -192,7 +198,7 @@ public final class PendingTable {
     int slot = (int) correlation;
     return slot >= 0
         && slot < slots
-        && uses[slot] == (int) (correlation >>> 32)
+        && uses[slot] == (int) (Correlations.withoutMark(correlation) >>> 32)
         && answers[slot] != null;
   }
 

@@ -6,6 +6,7 @@ import io.distric.api.Event;
 import io.distric.api.InstanceRecord;
 import io.distric.api.Receipt;
 import io.distric.api.StartReceipt;
+import io.distric.protocol.EndedInstances;
 import io.distric.protocol.EventBatch;
 import io.distric.workflow.InstanceQueries;
 import io.vertx.core.Context;
@@ -26,9 +27,10 @@ import org.slf4j.LoggerFactory;
 /**
  * Requests that wait for results of workflow instances. Confined to the context of the HTTP server.
  *
- * <p>A result comes from an event. If the events of a log entry were published before the receipt
- * for it arrived, the instances are looked up, because they may have ended. This is so for
- * duplicate messages, and often if another node leads the partition.
+ * <p>A result comes from an event, of this replica or from the leader, whichever is first. If the
+ * events of a log entry were published before the receipt for it arrived, the instances are looked
+ * up, because they may have ended. This is so for duplicate messages, and often if another node
+ * leads the partition.
  */
 public final class ResultWaits {
 
@@ -146,6 +148,18 @@ public final class ResultWaits {
       if (event instanceof Event.InstanceChanged changed && changed.status().terminal()) {
         // A copy, because complete waits are removed.
         for (ResultWait wait : List.copyOf(waits.getOrDefault(changed.instance(), List.of()))) {
+          wait.add(changed);
+          advance(wait);
+        }
+      }
+    }
+  }
+
+  /** Takes results from a leader. The receivers of signals are left to this replica. */
+  public void onEnded(EndedInstances ended) {
+    for (Event.InstanceChanged changed : ended.events()) {
+      for (ResultWait wait : List.copyOf(waits.getOrDefault(changed.instance(), List.of()))) {
+        if (wait.receipt().signals().isEmpty()) {
           wait.add(changed);
           advance(wait);
         }

@@ -27,6 +27,11 @@ record TracedAnswer(Span span, PendingTable.Answer answer) implements PendingTab
   }
 
   @Override
+  public boolean awaitsResults() {
+    return answer.awaitsResults();
+  }
+
+  @Override
   public void reply(int item, Reply reply) {
     switch (reply) {
       case Receipt receipt -> {

@@ -20,6 +20,7 @@ import io.distric.verticle.facts.FactsReads;
 import io.distric.verticle.http.HttpResponses;
 import io.distric.verticle.ingest.batch.PendingTable;
 import io.distric.verticle.ingest.body.MessageHeaders;
+import io.distric.verticle.refusal.RefusedException;
 import io.vertx.core.Context;
 import io.vertx.core.http.HttpServerRequest;
 import java.nio.charset.StandardCharsets;
@@ -111,6 +112,8 @@ public final class Explanations {
             explained = fault("the message is invalid");
           } catch (ValueTooLargeException e) {
             explained = fault("the rules compute values that are too large");
+          } catch (RefusedException e) {
+            explained = fault("this node lacks the values of the windows; try again");
           } catch (RuntimeException bug) {
             LOG.error("A message cannot be explained because of a bug", bug);
             explained = fault("internal error; the log of the node has the cause");
@@ -125,6 +128,7 @@ public final class Explanations {
   /** Explains a message with the current catalog, and the values that its windows returned. */
   private byte[] explain(InboundMessage message, String client, String id, long receivedAt)
       throws MalformedMessage {
+    facts.awaitAnswered();
     long now = facts.firstTime(client, id, receivedAt);
     ActiveCatalog catalog = catalogs.get();
     InboundMessage read = catalog.decoder(config).read(message);

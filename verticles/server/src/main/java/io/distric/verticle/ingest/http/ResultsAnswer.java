@@ -75,6 +75,11 @@ public final class ResultsAnswer implements PendingTable.Answer {
   }
 
   @Override
+  public boolean awaitsResults() {
+    return true;
+  }
+
+  @Override
   public void reply(int item, Reply reply) {
     replies[item] = reply;
     repliesMissing--;

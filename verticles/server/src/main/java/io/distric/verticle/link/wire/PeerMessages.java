@@ -20,6 +20,7 @@ import io.distric.grpc.v1.LogEntry;
 import io.distric.grpc.v1.MessageBatch;
 import io.distric.grpc.v1.Submitted;
 import io.distric.protocol.CommandResult;
+import io.distric.protocol.Correlations;
 import io.distric.protocol.EvaluatedBatch;
 import io.distric.protocol.JournalPart;
 import io.distric.protocol.MemberChange;
@@ -30,6 +31,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletionException;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -59,6 +61,11 @@ public final class PeerMessages {
         .setEntry(UnsafeByteOperations.unsafeWrap(EntryCodec.encode(entry, format)))
         .addAllByteHashes(Arrays.stream(relayed.byteHashes()).boxed().toList())
         .addAllConnections(Arrays.stream(relayed.connections()).boxed().toList())
+        .addAllAwaited(
+            IntStream.range(0, batch.correlations().length)
+                .filter(i -> Correlations.awaitsResults(batch.correlations()[i]))
+                .boxed()
+                .toList())
         .build();
   }
 
@@ -191,6 +198,7 @@ public final class PeerMessages {
         .setGroup(entry.group())
         .setClient(UnsafeByteOperations.unsafeWrap(entry.client()))
         .setCall(entry.call())
+        .setShared(entry.shared())
         .setEntry(UnsafeByteOperations.unsafeWrap(entry.bytes()))
         .build();
   }
@@ -200,7 +208,24 @@ public final class PeerMessages {
         entry.getGroup(),
         entry.getClient().toByteArray(),
         entry.getCall(),
-        entry.getEntry().toByteArray());
+        entry.getEntry().toByteArray(),
+        entry.getShared());
+  }
+
+  /** Encodes the answer to a stored entry. */
+  public static Submitted stored(RelayedEntry.Answer answer) {
+    return Submitted.newBuilder()
+        .setResult(Submitted.Result.STORED)
+        .setIndex(answer.index())
+        .setAnswer(UnsafeByteOperations.unsafeWrap(answer.result()))
+        .setRequiredIndex(answer.requiredIndex())
+        .build();
+  }
+
+  /** Decodes the answer to a stored entry. */
+  public static RelayedEntry.Answer answer(Submitted stored) {
+    return new RelayedEntry.Answer(
+        stored.getIndex(), stored.getAnswer().toByteArray(), stored.getRequiredIndex());
   }
 
   /**

@@ -1,0 +1,90 @@
+package io.distric.replica.correction;
+
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.server.leader.LogAppender;
+
+/**
+ * Tells the followers of a log that its last entry is committed. They learn this with the next
+ * entry. If none follows, the leader sends an early heartbeat, because its regular one can be half
+ * a second away. Thread-safe.
+ */
+public final class CommitNotice {
+
+  /** After a commit for which no follower waits, the leader waits this long for another entry. */
+  private static final long WAIT_MILLIS = 10;
+
+  private final List<LogAppender> senders = new CopyOnWriteArrayList<>();
+
+  /** The highest committed index for which a follower waits. */
+  private final AtomicLong awaited = new AtomicLong(-1);
+
+  /** Tells the followers at once that an index is committed, unless they have been told. */
+  public void sendNow(long index) {
+    if (awaited.getAndAccumulate(index, Math::max) < index) {
+      senders.forEach(LogAppender::notifyLogAppender);
+    }
+  }
+
+  /** What one follower has been told. Confined to the thread of its sender. */
+  final class Follower {
+
+    private final LogAppender sender;
+    private long told = -1;
+    private boolean waits;
+    private long waitsSince;
+
+    Follower(LogAppender sender) {
+      this.sender = sender;
+    }
+
+    void start() {
+      senders.add(sender);
+    }
+
+    void stop() {
+      senders.remove(sender);
+    }
+
+    /**
+     * Notes a request to the follower.
+     *
+     * @param behindEntries whether earlier entries had no answer when it was created
+     */
+    void sent(AppendEntriesRequestProto request, boolean behindEntries) {
+      long commit = request.getLeaderCommit();
+      if (request.getEntriesCount() > 0) {
+        told = Math.min(commit, request.getEntriesList().getLast().getIndex());
+        waits = false;
+      } else if (!behindEntries && !sender.hasAppendEntries()) {
+        told = commit;
+        waits = false;
+      }
+    }
+
+    /**
+     * Returns the time after which the sender has to ask again; 0 if a heartbeat is due.
+     *
+     * @param behindEntries whether entries have no answer; a heartbeat then commits nothing
+     */
+    long waitMillis(boolean behindEntries) {
+      if (sender.hasAppendEntries() || told >= sender.getRaftLog().getNextIndex() - 1) {
+        return Long.MAX_VALUE;
+      }
+      if (behindEntries || told >= sender.getRaftLog().getLastCommittedIndex()) {
+        // Ratis wakes the sender after an answer and after a commit, but can miss the moment.
+        return WAIT_MILLIS;
+      }
+      if (told < awaited.get()) {
+        return 0;
+      }
+      long now = System.nanoTime();
+      waitsSince = waits ? waitsSince : now;
+      waits = true;
+      return Math.max(0, WAIT_MILLIS - TimeUnit.NANOSECONDS.toMillis(now - waitsSince));
+    }
+  }
+}
