@@ -51,6 +51,9 @@ final class ClusterLinks implements AutoCloseable {
   private final Map<Integer, Long> distances = new ConcurrentHashMap<>();
   private volatile int lossPercent;
 
+  /** The ports whose answers wait. */
+  private final Set<Integer> muted = new HashSet<>();
+
   ClusterLinks(Path dir, List<List<Integer>> ports) {
     this.dir = dir;
     this.ports = List.copyOf(ports);
@@ -137,6 +140,11 @@ final class ClusterLinks implements AutoCloseable {
     }
   }
 
+  /** Blocks the answers of a coordinator on its gRPC port. Its logs keep replicating. */
+  synchronized void blockAnswers(int coordinator) {
+    muted.add(ports.get(coordinator).getFirst());
+  }
+
   /** Delays both directions of the new connections between a coordinator and the others. */
   void delay(int coordinator, Duration oneWay) {
     distances.put(coordinator, oneWay.toNanos());
@@ -157,11 +165,18 @@ final class ClusterLinks implements AutoCloseable {
   synchronized void repair() {
     lossPercent = 0;
     blocked.clear();
+    muted.clear();
     notifyAll();
   }
 
   private synchronized void await(Direction direction) throws InterruptedException {
     while (blocked.contains(direction)) {
+      wait();
+    }
+  }
+
+  private synchronized void awaitAnswers(int port) throws InterruptedException {
+    while (muted.contains(port)) {
       wait();
     }
   }
@@ -199,6 +214,7 @@ final class ClusterLinks implements AutoCloseable {
         if (random.nextInt(100) < lossPercent) {
           LockSupport.parkNanos(RETRANSMISSION_NANOS);
         }
+        awaitAnswers(from.getPort());
         await(direction);
         out.write(buffer, 0, length);
       }

@@ -10,12 +10,22 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Predicate;
 
 /** Requests to one namespace of a test cluster. */
 record ClusterRequests(ClusterProcesses cluster, String namespace) {
 
   JsonObject get(String path) {
-    return new JsonObject(send(request(0, path)));
+    return get(0, path);
+  }
+
+  JsonObject get(int coordinator, String path) {
+    return new JsonObject(send(request(coordinator, path)));
+  }
+
+  /** Repeats a request until its answer is complete. */
+  JsonObject repeat(HttpRequest.Builder request, Predicate<JsonObject> isComplete) {
+    return new JsonObject(send(request, body -> isComplete.test(new JsonObject(body))));
   }
 
   String post(String path, String type, String body) {
@@ -28,15 +38,19 @@ record ClusterRequests(ClusterProcesses cluster, String namespace) {
         .timeout(Duration.ofMinutes(1));
   }
 
-  /** Repeats the request while a log has no leader, or a coordinator is not connected yet. */
   private String send(HttpRequest.Builder builder) {
+    return send(builder, _ -> true);
+  }
+
+  /** Repeats the request while a log has no leader, or a coordinator is not connected yet. */
+  private String send(HttpRequest.Builder builder, Predicate<String> isComplete) {
     HttpRequest request = builder.build();
     AtomicReference<String> body = new AtomicReference<>();
     LocalCluster.await(
         request.toString(),
         () -> {
           HttpResponse<String> answer = cluster.client().send(request, BodyHandlers.ofString());
-          if (answer.statusCode() / 100 != 2) {
+          if (answer.statusCode() / 100 != 2 || !isComplete.test(answer.body())) {
             throw new IOException(answer.body());
           }
           body.set(answer.body());

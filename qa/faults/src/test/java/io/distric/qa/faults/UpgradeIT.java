@@ -52,6 +52,9 @@ final class UpgradeIT {
 
   @TempDir private Path dir;
 
+  /** The number of payments so far. */
+  private int paid;
+
   @Test
   void shouldLoseNothingAndContinueWaitingInstances() throws Exception {
     assertNotNull(System.getProperty("distric.fault.jar"), "run scripts/check upgrade");
@@ -63,6 +66,10 @@ final class UpgradeIT {
       home.post("namespaces", JSON, "{\"name\": \"shop\"}");
       ClusterRequests shop = new ClusterRequests(cluster, "shop");
       shop.post("catalog", "text/x-distric", RULES_OF_NAMESPACE);
+      home.post("namespaces", JSON, "{\"name\": \"bank\"}");
+      Payments payments = new Payments(new ClusterRequests(cluster, "bank"));
+      payments.requests().post("catalog", "text/x-distric", Payments.RULES);
+      payAtAll(payments);
       String order = "instances/" + send(shop, "ordered").getJsonArray("instances").getString(0);
       List<ClusterLoad> loads = List.of(homeLoad, shopLoad);
       loads.forEach(load -> load.start(MESSAGES_PER_SECOND, CLIENTS));
@@ -74,10 +81,12 @@ final class UpgradeIT {
         cluster.upgrade(i);
         cluster.awaitNamespaces(i);
         awaitMore(loads);
+        payAtAll(payments);
       }
       cluster.rollBack(0);
       cluster.awaitNamespaces(0);
       awaitMore(loads);
+      payAtAll(payments);
       cluster.upgrade(0);
       cluster.awaitNamespaces(0);
       assertEquals(released, level(home, "used"));
@@ -95,6 +104,15 @@ final class UpgradeIT {
       send(shop, "shipped");
       LocalCluster.await(order, () -> shop.get(order).getString("status").equals("completed"));
       assertEquals(JsonObject.of("n", 42), shop.get(order).getJsonObject("output"));
+    }
+  }
+
+  /** Checks windows and results at each coordinator, and a repetition at the next one. */
+  private void payAtAll(Payments payments) {
+    for (int i = 0; i < SHAPE.coordinators(); i++) {
+      String instance = payments.pay(i, ++paid);
+      assertEquals(instance, payments.pay((i + 1) % SHAPE.coordinators(), paid));
+      assertEquals(paid, payments.count(i));
     }
   }
 
