@@ -9,6 +9,7 @@ import io.distric.dsl.match.MessageView;
 import io.distric.dsl.match.SavedMessage;
 import io.distric.protocol.InboundMessage;
 import io.distric.protocol.PayloadDecoder;
+import io.distric.verticle.refusal.LargeMessages;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -54,7 +55,8 @@ final class MessageReader {
   @Nullable Problem tooLarge(InboundMessage message) {
     return message.length() <= bytesMax
         ? null
-        : ProblemCode.MESSAGE_TOO_LARGE.problem(
+        : LargeMessages.problem(
+            ProblemCode.MESSAGE_TOO_LARGE,
             "the message has %s bytes, but ingest.messageBytesMax allows %s"
                 .formatted(message.length(), bytesMax));
   }

@@ -3,6 +3,7 @@ package io.distric.verticle.http;
 import io.distric.api.ProblemCode;
 import io.distric.config.NodeConfig;
 import io.distric.dsl.ast.Sender;
+import io.distric.verticle.refusal.LargeMessages;
 import io.distric.verticle.vertx.Connections;
 import io.netty.handler.codec.http.TooLongHttpHeaderException;
 import io.netty.handler.codec.http.TooLongHttpLineException;
@@ -126,10 +127,13 @@ public final class HttpPort {
     // The client does not send the body, so no other request can follow on this connection.
     request.response().putHeader(HttpHeaders.CONNECTION, "close");
     request.response().endHandler(sent -> request.connection().close());
+    String reason =
+        "the body has " + announced + " bytes, but at most " + bytesMax + " are allowed";
     HttpResponses.problem(
         request,
-        ProblemCode.BODY_TOO_LARGE.problem(
-            "the body has " + announced + " bytes, but at most " + bytesMax + " are allowed"));
+        request.uri().startsWith("/api/v1/messages")
+            ? LargeMessages.problem(ProblemCode.BODY_TOO_LARGE, reason)
+            : ProblemCode.BODY_TOO_LARGE.problem(reason));
     return false;
   }
 

@@ -29,6 +29,7 @@ import io.distric.verticle.ingest.batch.PendingTable;
 import io.distric.verticle.ingest.body.Envelope;
 import io.distric.verticle.ingest.body.MessageHeaders;
 import io.distric.verticle.refusal.GrpcResponses;
+import io.distric.verticle.refusal.LargeMessages;
 import io.distric.verticle.vertx.Drain;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.vertx.core.Context;
@@ -189,7 +190,8 @@ public final class GrpcIngest {
   void refuse(GrpcServerRequest<?, ?> request, InvalidMessageException invalid) {
     Problem problem =
         invalid instanceof MessageSizeOverflowException
-            ? ProblemCode.MESSAGE_TOO_LARGE.problem(
+            ? LargeMessages.problem(
+                ProblemCode.MESSAGE_TOO_LARGE,
                 "the request is longer than ingest.messageBytesMax, "
                     + config.messageBytesMax()
                     + " bytes")

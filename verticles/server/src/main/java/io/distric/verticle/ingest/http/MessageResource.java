@@ -18,6 +18,7 @@ import io.distric.verticle.ingest.body.MessageHeaders;
 import io.distric.verticle.ingest.body.MessageSplitter;
 import io.distric.verticle.ingest.body.StartList;
 import io.distric.verticle.instances.StateWaits;
+import io.distric.verticle.refusal.LargeMessages;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.handler.codec.http.HttpRequest;
@@ -157,7 +158,8 @@ public final class MessageResource implements Upload.Receiver {
   public void tooLarge(HttpServerRequest request) {
     HttpResponses.problem(
         request,
-        ProblemCode.BODY_TOO_LARGE.problem(
+        LargeMessages.problem(
+            ProblemCode.BODY_TOO_LARGE,
             "the body is longer than http.bodyBytesMax, " + bodyBytesMax + " bytes"));
   }
 

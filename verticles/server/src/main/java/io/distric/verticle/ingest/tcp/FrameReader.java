@@ -4,6 +4,7 @@ import io.distric.api.Problem;
 import io.distric.api.ProblemCode;
 import io.distric.codec.GrowingBytes;
 import io.distric.verticle.http.MemoryBudget;
+import io.distric.verticle.refusal.LargeMessages;
 import io.vertx.core.buffer.Buffer;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -162,7 +163,8 @@ final class FrameReader {
       skip();
       receiver.refused(
           id,
-          ProblemCode.BODY_TOO_LARGE.problem(
+          LargeMessages.problem(
+              ProblemCode.BODY_TOO_LARGE,
               "the body has " + size + " bytes, but at most " + bodyBytesMax + " are allowed"));
     } else {
       headers = new byte[headersLength];
