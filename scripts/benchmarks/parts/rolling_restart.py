@@ -10,7 +10,7 @@ from benchmarks.run import Part, Run
 BATCH = 100
 LOAD_SHARE = 1 / 3
 REMOVAL_SECONDS = 0.5
-# docs/operate/upgrade.md asks for this time between two restarts.
+# docs/operate/cluster.md asks for this time between two restarts.
 PAUSE_SECONDS = 60
 
 

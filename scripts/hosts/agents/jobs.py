@@ -65,7 +65,7 @@ def upgrade() -> None:
 
 def reboot() -> None:
     blocks = guide.blocks("recipes/reboot.md", "Reboot a host once, and go on")
-    catalog, _, boot_id, script = blocks
+    catalog, boot_id, script = blocks
     add_command("boot_id", boot_id, PLAIN)
     add_command("uptime", "cat /proc/uptime", PLAIN)
     add_command("reboot", script)

@@ -29,7 +29,7 @@ final class SecretGuideTest {
     List<MatchResult> blocks = BLOCK.matcher(pages).results().toList();
 
     // then
-    assertEquals(4, blocks.size());
+    assertEquals(3, blocks.size());
     for (MatchResult block : blocks) {
       String output = run("check", "a." + block.group(1), block.group(2));
       assertTrue(output.strip().endsWith("0 errors") && !output.contains("warning"), output);
