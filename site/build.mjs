@@ -1,11 +1,12 @@
 // Builds the site from the Markdown of the repository. Eleventy puts the pages into their layout, and writes them.
 import { execFileSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
-import { cp, rm } from 'node:fs/promises';
-import { join } from 'node:path';
+import { cp, mkdir, rm, writeFile } from 'node:fs/promises';
+import { dirname, join } from 'node:path';
 import Eleventy from '@11ty/eleventy';
 import { build } from 'esbuild';
 import { href } from './src/addresses.mjs';
+import { filesForModels } from './src/llms.mjs';
 import { navigation } from './src/navigation.mjs';
 import { readPages } from './src/pages.mjs';
 import { createRenderer } from './src/render.mjs';
@@ -50,8 +51,16 @@ async function writeAssets(pages) {
   await cp(join(ROOT, 'console/src/icon.svg'), join(OUTPUT, 'assets/icon.svg'));
 }
 
+async function writeTexts(texts) {
+  for (const [address, text] of texts) {
+    await mkdir(dirname(join(OUTPUT, address)), { recursive: true });
+    await writeFile(join(OUTPUT, address), text);
+  }
+}
+
 process.chdir(import.meta.dirname);
-const { pages, files, problems } = readPages(repository());
+const sources = repository();
+const { pages, files, problems } = readPages(sources);
 if (problems.length > 0) {
   console.error([...problems, 'The site was not built. Correct these places, and run scripts/site again.'].join('\n'));
   process.exit(1);
@@ -59,5 +68,6 @@ if (problems.length > 0) {
 await rm(OUTPUT, { recursive: true, force: true });
 await writePages(pages);
 await writeAssets(pages);
+await writeTexts(filesForModels(pages, sources.read));
 for (const path of files) await cp(join(ROOT, path), join(OUTPUT, path), { dereference: true });
 console.log(`The site has ${pages.length} pages. Open ${join(OUTPUT, 'index.html')}`);

@@ -25,7 +25,8 @@ import picocli.CommandLine.Parameters;
 @Command(
     description =
         "Creates a folder with example rules, a schema, a workflow, tests and messages, or with"
-            + " --lang a project with a task. Exits with 5 if one of the files exists.")
+            + " --lang a project with a task. Adds AGENTS.md for coding assistants, unless it"
+            + " exists. Exits with 5 if another of the files exists.")
 public final class InitCommand implements CliCommand {
 
   private static final List<String> FILES =
@@ -56,14 +57,17 @@ public final class InitCommand implements CliCommand {
   @Override
   public int run(Session session) throws IOException, CliException {
     Terminal terminal = session.terminal();
+    Installation installation = Installation.running();
     if (language == null) {
       write(ruleFiles(), terminal);
+      addNotes(AssistantNotes.text(installation, "."), terminal);
       terminal.print("next: distric check --pedantic -f " + folder + ", distric test -f " + folder);
       return ExitCode.OK;
     }
-    ProjectTemplate template = new ProjectTemplate(language, Installation.running(), folder);
+    ProjectTemplate template = new ProjectTemplate(language, installation, folder);
     Map<String, String> files = template.files();
     write(files, terminal);
+    addNotes(AssistantNotes.text(installation, "catalog"), terminal);
     terminal.print("\nnext (README.md says more):");
     template
         .commands(
@@ -96,6 +100,16 @@ public final class InitCommand implements CliCommand {
       }
       terminal.print(path.toString());
     }
+  }
+
+  /** Many repositories have notes of their own, which are no reason to refuse the folder. */
+  private void addNotes(String text, Terminal terminal) throws IOException, CliException {
+    Path path = folder.resolve(AssistantNotes.FILE);
+    if (Files.exists(path, LinkOption.NOFOLLOW_LINKS)) {
+      terminal.print(path + " exists and is kept; to get ours, run init in an empty folder");
+      return;
+    }
+    write(Map.of(AssistantNotes.FILE, text), terminal);
   }
 
   /** Fails if a file exists, or if another file has the name of one of its folders. */

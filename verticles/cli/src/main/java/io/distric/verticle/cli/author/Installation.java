@@ -90,6 +90,12 @@ record Installation(Path classes) {
         .or(() -> Optional.of(near("../bin")).filter(it -> Files.exists(it.resolve("distric"))));
   }
 
+  /** Returns the file of a page of the manual. A plain jar has none. */
+  Optional<Path> page(String path) {
+    return Optional.of(checkout().orElseGet(() -> near("..")).resolve(path))
+        .filter(Files::isRegularFile);
+  }
+
   private Optional<Path> checkout() {
     for (Path folder = classes; folder != null; folder = folder.getParent()) {
       // A package that was built in a checkout is not below these folders, and has its own

@@ -12,11 +12,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 final class InitCommandTest {
@@ -84,6 +87,89 @@ final class InitCommandTest {
     try (Stream<Path> files = Files.list(dir)) {
       assertEquals(List.of(own), files.toList());
     }
+  }
+
+  static Stream<String> templates() {
+    return Stream.concat(
+        Stream.of("init"), Stream.of(ProjectLanguage.values()).map(it -> "init --lang " + it));
+  }
+
+  @ParameterizedTest
+  @MethodSource("templates")
+  @Tag("slow")
+  void shouldPassTheCommandsOfTheNotesForAssistants(String init) throws IOException {
+    // given
+    assertEquals(0, console.run(init + " " + dir), console::err);
+    List<String> commands =
+        Files.readAllLines(dir.resolve("AGENTS.md")).stream()
+            .filter(line -> line.startsWith("distric "))
+            .toList();
+    assertEquals(4, commands.size(), commands::toString);
+
+    for (String command : commands) {
+      // when
+      String words =
+          Stream.of(command.split(" "))
+              .skip(1)
+              .map(word -> Files.exists(dir.resolve(word)) ? dir.resolve(word).toString() : word)
+              .collect(Collectors.joining(" "));
+
+      // then
+      assertEquals(0, console.run(words), () -> command + console.out() + console.err());
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("templates")
+  void shouldKeepTheNotesOfTheUser(String init) throws IOException {
+    // given
+    Path own = Files.writeString(dir.resolve("AGENTS.md"), "mine");
+
+    // when
+    int exit = console.run(init + " " + dir);
+
+    // then
+    assertEquals(0, exit, console::err);
+    assertTrue(console.out().contains(own + " exists and is kept"), console::out);
+    assertEquals("mine", Files.readString(own));
+    assertTrue(Files.exists(dir.resolve("outcomes.txt")));
+  }
+
+  @Test
+  void shouldNotWriteTheNotesThroughALink() throws IOException {
+    // given
+    Path target = dir.resolve("NOTES.md");
+    Files.createSymbolicLink(dir.resolve("AGENTS.md"), target);
+
+    // when
+    int exit = console.run("init " + dir);
+
+    // then
+    assertEquals(0, exit, console::err);
+    assertFalse(Files.exists(target));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"lib/distric.jar", "verticles/target/distric.jar"})
+  void shouldNameTheLanguagePageOfTheInstallation(String jar) throws IOException {
+    // given
+    create(dir.resolve("verticles/pom.xml"));
+    Path page = create(dir.resolve("docs/reference/by-example.md"));
+
+    // when
+    String notes = AssistantNotes.text(new Installation(dir.resolve(jar)), ".");
+
+    // then
+    assertTrue(notes.contains("`" + page + "`"), notes);
+  }
+
+  @Test
+  void shouldSayWhereAPlainJarFindsTheLanguagePage() throws IOException {
+    // when
+    String notes = AssistantNotes.text(new Installation(dir.resolve("downloads/distric.jar")), ".");
+
+    // then
+    assertTrue(notes.contains(":\n`docs/reference/by-example.md` in the repository"), notes);
   }
 
   @Test
