@@ -34,6 +34,7 @@ final class TutorialsTest {
 
   private static final Pattern BLOCK = Pattern.compile("(?ms)^```(\\w*)(?: (\\S+))?\n(.*?)^```$");
   private static final Pattern WORD = Pattern.compile("'([^']*)'|\\S+");
+  private static final Pattern REPORT = Pattern.compile("(?m)^(FOUND|NEW) ");
 
   /** Reads whose result can follow a receipt by a moment. */
   private static final Pattern LATE_READ = Pattern.compile("distric (table get|explain|replay) .*");
@@ -139,9 +140,11 @@ final class TutorialsTest {
   /** Runs a command as if the folder of the tutorial were the working folder. */
   private String distric(List<String> words) {
     List<String> arguments = new ArrayList<>(words);
-    int file = arguments.indexOf("-f") + 1;
-    if (file > 0) {
-      arguments.set(file, folder.resolve(arguments.get(file)).toString());
+    for (String option : List.of("-f", "--outcomes")) {
+      int file = arguments.indexOf(option) + 1;
+      if (file > 0) {
+        arguments.set(file, folder.resolve(arguments.get(file)).toString());
+      }
     }
     if (!List.of("check", "test").contains(words.getFirst())) {
       arguments.addAll(List.of("--data", folder.resolve("data").toString()));
@@ -153,15 +156,15 @@ final class TutorialsTest {
     System.setErr(System.out);
     try {
       int code = Main.run(arguments.toArray(String[]::new));
-      // A replay ends with 1 if a decision changes, and an exploration if it has a finding.
+      // A replay ends with 1 if a decision changes, and a test after a finding or a new row.
       boolean reports =
-          words.getFirst().equals("replay") || printed.toString(UTF_8).contains("\nFOUND ");
+          words.getFirst().equals("replay") || REPORT.matcher(printed.toString(UTF_8)).find();
       assertEquals(reports ? 1 : 0, code, () -> words + ": " + printed);
     } finally {
       System.setOut(out);
       System.setErr(err);
     }
-    return printed.toString(UTF_8);
+    return printed.toString(UTF_8).replace(folder + "/", "");
   }
 
   private void assertOutput(String kind, String shown) throws Exception {

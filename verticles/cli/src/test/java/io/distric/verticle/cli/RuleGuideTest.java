@@ -1,6 +1,7 @@
 package io.distric.verticle.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.dsl.ast.Dialects;
@@ -211,6 +212,11 @@ final class RuleGuideTest {
           mock shipped => {} with { takes: 73h }
           expect workflow order compensated with { ran: ["charge", "refund"] }
         }
+        test "the card is declined" {
+          given { type: "placed", id: "o" }
+          mock order.charge => { status: 402 }
+          expect workflow order completed with { output: { paid: false }, not_run: ["refund"] }
+        }
         test "the gateway times out" {
           given { type: "placed", id: "o" }
           mock order.charge => { status: 504 }
@@ -225,11 +231,11 @@ final class RuleGuideTest {
     String output = run("$ distric test -f readme.distric");
 
     // then
-    assertTrue(output.endsWith("4 tests, 0 failed\n"), output);
+    assertTrue(output.endsWith("5 tests, 0 failed\n"), output);
   }
 
   @Test
-  void shouldPrintTheFindingOfTheReadme() throws IOException {
+  void shouldPrintTheOutcomesOfTheReadme() throws IOException {
     // given
     take("order.distric", readmeBlock("distric order.distric"));
     String excerpt = readmeExploration();
@@ -244,19 +250,28 @@ final class RuleGuideTest {
   }
 
   @Test
-  void shouldFindNothingAfterTheCureOfTheReadme() throws IOException {
+  void shouldKeepTheChargeOfShippedGoodsAfterTheCureOfTheReadme() throws IOException {
     // given
-    Matcher cure = Pattern.compile("write '(key [^']+)'").matcher(readmeExploration());
-    assertTrue(cure.find());
+    String test =
+        """
+        test "the invoice is refused" {
+          given { type: "placed", id: "o" }
+          mock order.invoice => { status: 422 }
+          mock http.post => {}
+          mock shipped => {}
+          expect workflow order failed with { not_run: ["refund"] }
+        }
+        """;
     String order = readmeBlock("distric order.distric");
-    take("order.distric", order.replaceFirst("key .*", cure.group(1)));
+    take("order.distric", order.replace("task invoice", "commit\n    task invoice") + test);
 
     // when
     String output = run(readmeExploration());
 
     // then
     assertTrue(
-        output.contains("1 test, 0 failed\n") && output.contains("\n0 findings in "), output);
+        output.contains("2 tests, 0 failed\n") && output.contains("\n0 findings in "), output);
+    assertFalse(output.contains("called off | received: shipped"), output);
   }
 
   private static String readmeExploration() throws IOException {
