@@ -1,6 +1,7 @@
 package io.distric.workflow.decide.flow;
 
 import io.distric.api.Event;
+import io.distric.command.EngineFeature;
 import io.distric.workflow.decide.draft.Causes;
 import io.distric.workflow.decide.draft.FollowUp;
 import io.distric.workflow.decide.draft.InstanceDraft;
@@ -53,20 +54,37 @@ public final class Blocks {
     }
     PlanNode node = instance.node(ordinal);
     NestedRuns runs = instance.runs(ordinal);
-    String reason = "the wait '" + owner(instance, node) + "' has ended";
     if (!runs.open().isEmpty()) {
-      runs.open().forEach(id -> instance.follow(new FollowUp.Stop(id, reason)));
+      stopSteps(instance, node);
     } else if (!instance.rules().undoBlock(instance, node)) {
       instance.follow(new FollowUp.AdvanceBlock(instance.id(), ordinal));
     }
   }
 
-  /** Does the next thing for a block whose nested instance does not run. */
+  private static void stopSteps(InstanceDraft instance, PlanNode node) {
+    String reason = "the wait '" + owner(instance, node) + "' has ended";
+    instance
+        .runs(node.ordinal())
+        .open()
+        .forEach(id -> instance.follow(new FollowUp.Stop(id, reason)));
+  }
+
+  /** Does the next thing for a block. While its steps run, that can only be to end a catch-up. */
   public static void advance(InstanceDraft instance, int ordinal) {
-    if (!instance.isIn(ordinal, Stage.NESTED) || !instance.runs(ordinal).open().isEmpty()) {
+    if (!instance.isIn(ordinal, Stage.NESTED)) {
       return;
     }
     PlanNode node = instance.node(ordinal);
+    if (!instance.runs(ordinal).open().isEmpty()) {
+      if (instance.has(EngineFeature.KEEP_GOING)
+          && instance.error() == null
+          && hasEnded(instance, node)
+          && !hasUndoSignal(instance, node)
+          && !CatchUps.needsRun(instance, node)) {
+        stopSteps(instance, node);
+      }
+      return;
+    }
     NestedRuns runs = instance.runs(ordinal);
     Event.Failure failure = runs.failure();
     if (instance.rules().undoBlock(instance, node)) {
@@ -78,6 +96,8 @@ public final class Blocks {
       Flow.failed(instance, ordinal, NestedSteps.withFailedUndo(instance, node, failure));
     } else if (isOpen(instance, node)) {
       runSteps(instance, node, runs);
+    } else if (CatchUps.needsRun(instance, node)) {
+      startSteps(instance, node, runs);
     } else {
       finish(instance, node, runs);
     }
@@ -94,10 +114,15 @@ public final class Blocks {
       // Before the timer of the wait fires, a worker could start a task.
       Waits.timeOut(instance, block.owner(), (PlanNode.Wait) instance.node(block.owner()).work());
     } else {
-      UUID id = run == null ? NestedSteps.newId(instance, node.ordinal(), RUN) : run.id();
-      instance.step(node).progress(runs.started(RUN, id));
-      instance.follow(new FollowUp.Start(instance.id(), node.ordinal(), RUN, id));
+      startSteps(instance, node, runs);
     }
+  }
+
+  private static void startSteps(InstanceDraft instance, PlanNode node, NestedRuns runs) {
+    StoppedRun run = runs.stopped().get(RUN);
+    UUID id = run == null ? NestedSteps.newId(instance, node.ordinal(), RUN) : run.id();
+    instance.step(node).progress(runs.started(RUN, id));
+    instance.follow(new FollowUp.Start(instance.id(), node.ordinal(), RUN, id));
   }
 
   private static void finish(InstanceDraft instance, PlanNode node, NestedRuns runs) {
@@ -124,7 +149,9 @@ public final class Blocks {
    */
   static boolean startsTooLate(InstanceDraft instance, FollowUp.Start start) {
     PlanNode node = instance.node(start.ordinal());
-    if (!(node.work() instanceof Block) || isOpen(instance, node)) {
+    if (!(node.work() instanceof Block)
+        || isOpen(instance, node)
+        || CatchUps.needsRun(instance, node)) {
       return false;
     }
     instance.step(node).progress(instance.runs(node.ordinal()).ended(start.nested()));
@@ -156,7 +183,9 @@ public final class Blocks {
         && !KeepGoing.wouldFailAtStop(instance);
   }
 
-  /** Returns the place of a failure, with a warning if a retry is going to leave out elements. */
+  /**
+   * Returns the place of a failure, with a warning if a retry is going to run only failed elements.
+   */
   static String placeOfFailure(
       InstanceDraft instance, PlanNode block, @Nullable StoppedRun run, String place) {
     if (instance.error() != null
@@ -164,9 +193,9 @@ public final class Blocks {
         || !KeepGoing.hasFailedWithElements(run)) {
       return place;
     }
-    return "a retry goes on behind '"
+    return "'"
         + owner(instance, block)
-        + "', which has ended, and runs none of these elements: "
+        + "' has ended, so a retry runs only the failed elements, and then goes on behind it: "
         + place;
   }
 

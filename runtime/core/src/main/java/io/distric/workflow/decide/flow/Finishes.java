@@ -27,7 +27,7 @@ public final class Finishes {
 
   /** Starts the step. It ends the workflow when the other steps of this moment have started. */
   static void start(InstanceDraft instance, PlanNode node, PlanNode.Finish work) {
-    if (instance.has(EngineFeature.KEEP_GOING) && new HeldFinishes(instance).mustWait()) {
+    if (instance.has(EngineFeature.KEEP_GOING) && new CatchUps(instance).holdsFinish()) {
       return;
     }
     byte[] output = instance.counted(work.output().bind(instance.scope()));

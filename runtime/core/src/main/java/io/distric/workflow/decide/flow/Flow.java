@@ -138,6 +138,13 @@ public final class Flow {
     if (instance.node(ordinal).work() instanceof PlanNode.Wait wait && wait.block() >= 0) {
       Blocks.waitEnded(instance, wait.block());
     }
+    PlanNode node = instance.node(ordinal);
+    if ((node.work() instanceof PlanNode.Block
+            || (node.optional() && node.work() instanceof PlanNode.RunNested))
+        && CatchUps.arePossibleIn(instance)) {
+      // An optional step, or a block that is undone, can end without its failed elements.
+      new CatchUps(instance).release();
+    }
     switch (instance.phase()) {
       case MAIN -> startFollowers(instance, ordinal, Part.MAIN);
       case SETTLING -> Compensation.begin(instance);
@@ -202,6 +209,9 @@ public final class Flow {
       InstanceDraft instance, PlanNode node, ArrayDeque<Integer> ended) {
     if (node.part() == Part.MAIN && instance.isPaused()) {
       // The resume calls startRunnable.
+      return;
+    }
+    if (CatchUps.holdsStep(instance, node)) {
       return;
     }
     Successors.supersede(instance);

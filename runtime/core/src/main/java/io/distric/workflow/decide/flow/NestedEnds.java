@@ -290,7 +290,7 @@ public final class NestedEnds {
     if (KeepGoing.putsOff(instance, node, cause)) {
       if (!record.commits().isEmpty()) {
         // A finish can wait for a loop in this element.
-        new HeldFinishes(instance).release();
+        new CatchUps(instance).release();
       }
       return runs.with(
           runs.failedElements().with(end.number(), at(place(instance, node, end), error)));

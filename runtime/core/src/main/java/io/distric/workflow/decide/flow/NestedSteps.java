@@ -129,7 +129,7 @@ public final class NestedSteps {
   private static void resume(
       InstanceDraft instance, PlanNode node, RunNested work, NestedRuns kept) {
     int ordinal = node.ordinal();
-    NestedRuns runs = LoopResults.withinLimit(instance, node, kept);
+    NestedRuns runs = CatchUps.resumed(instance, LoopResults.withinLimit(instance, node, kept));
     instance.step(ordinal).beginNested(runs);
     Event.Failure failure = runs.failure();
     if (failure != null) {
@@ -313,7 +313,7 @@ public final class NestedSteps {
     } else if (runs.failedElements().comeFirst()) {
       // The timer starts the other elements, unless a finish ends the workflow first.
       instance.step(ordinal).progress(runs.with(FailedElements.NONE).again(0), instance.now() + 1);
-      new HeldFinishes(instance).release();
+      new CatchUps(instance).release();
     } else {
       LoopResults.complete(instance, node);
     }

@@ -246,19 +246,6 @@ final class KeepGoingTest {
     assertError("1 of 4 elements of 'each' failed");
   }
 
-  @Test
-  void shouldSayThatARetryGoesOnBehindAWaitThatHasEnded() {
-    String loop = loop("keep_going: 9", ONLY_PAY + "if p == 3 { wait w: 1h }");
-    start(main("wait limit: 1m while { " + loop + " } task last: x.last"), "pay 1");
-    world.advance(60_000);
-    assertRequests("pay 1, pay 2, pay 3");
-    assertError("a retry goes on behind 'limit', which has ended, and runs none of these elements");
-
-    world.repairAndRetry(null);
-
-    assertRequests("last");
-  }
-
   @ParameterizedTest
   @ValueSource(
       strings = {
