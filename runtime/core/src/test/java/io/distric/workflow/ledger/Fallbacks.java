@@ -33,6 +33,9 @@ final class Fallbacks {
   /** The effects of such tasks themselves. */
   private final Set<Effect> contested = new HashSet<>();
 
+  /** The contested effects that a retry has to request again before it may undo them. */
+  private final Set<Effect> unasked = new HashSet<>();
+
   Fallbacks(Journal journal) {
     this.journal = journal;
   }
@@ -94,6 +97,7 @@ final class Fallbacks {
       journal.broke(Rule.WENT_ON_BEHIND_DOUBT, effect);
     }
     String place = effect.place.text();
+    unasked.removeIf(it -> it.place.text().equals(place));
     requested.computeIfAbsent(place, _ -> new HashSet<>()).add(effect);
     if (isRefused && !doubted.contains(effect)) {
       cleared.add(place);
@@ -142,13 +146,22 @@ final class Fallbacks {
 
   /** Checks that an effect may be undone. A signal can order this inside a {@code while}. */
   void undone(Effect effect) {
-    if (kept.contains(effect) && !isInWhile(effect)) {
+    if ((kept.contains(effect) || unasked.contains(effect)) && !isInWhile(effect)) {
       journal.broke(Rule.UNDONE_BEHIND_DOUBT, effect);
     }
   }
 
+  /** Notes a retry that replaces no step. It settles a doubt only by a further request. */
+  void askedAgain() {
+    Set<Effect> open = new HashSet<>(unasked);
+    open.addAll(contested);
+    retried();
+    unasked.addAll(open);
+  }
+
   /** Notes that an operator has retried or undone the instance. */
   void retried() {
+    unasked.clear();
     doubted.clear();
     kept.clear();
     contested.clear();

@@ -112,7 +112,14 @@ final class Operator {
   boolean retry(@Nullable String from) {
     String name = from == null ? "retry" : "retry --from " + from;
     Command retry = new Command.RetryInstance(world.instance(), OTTO, Retry.from(from));
-    return world.apply(name, retry, () -> retried(name));
+    return world.apply(
+        name,
+        retry,
+        () -> {
+          world.failedSteps.clear();
+          world.fallbacks.askedAgain();
+          world.repaired(name);
+        });
   }
 
   /** Skips a step, or gives it a result. */

@@ -69,7 +69,7 @@ enum Rule {
   BLOCK_WITHOUT_CLEAR_REFUSAL,
   /** A block {@code on refusal} has run although an effect of its task stands. */
   BLOCK_BESIDE_EFFECT,
-  /** An effect was undone after a refusal behind a doubt, before an operator has acted. */
+  /** An effect was undone after a refusal behind a doubt, before the doubt was settled. */
   UNDONE_BEHIND_DOUBT,
   /** A step behind a refusal behind a doubt has run, before an operator has acted. */
   WENT_ON_BEHIND_DOUBT,

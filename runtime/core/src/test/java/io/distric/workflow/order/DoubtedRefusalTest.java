@@ -87,6 +87,54 @@ final class DoubtedRefusalTest {
     assertEquals("APPPBWU", String.join("", rig.world.requests));
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "parallel { %s steps { READ FAIL } }",
+        "parallel { steps { READ AGAIN FAIL } %s }",
+        "parallel { " + LOOP + " steps { READ AGAIN FAIL } }",
+        "parallel { steps { READ AGAIN FAIL } " + LOOP + " }"
+      })
+  void shouldAskTheReceiverBeforeAParallelFailUndoesTheTask(String form) {
+    // given: the reads delay D until P has failed, so the retry reaches the fail at once
+    String steps =
+        "A undo { U } "
+            + form.formatted(TWICE + " undo { V } on refusal { B continue }")
+                .replace("READ", "R with { read_only: true }")
+                .replace("AGAIN", "S with { read_only: true }")
+                .replace("FAIL", "D undo { W } fail no: 'no'");
+    MoveRig refused = answering(steps, "timeout", "declined", "declined");
+    MoveRig booked = answering(steps, "timeout", "declined");
+    assertEquals("D", refused.world.requests.getLast());
+    refused.world.requests.clear();
+    booked.world.requests.clear();
+
+    // when
+    refused.world.retry(null);
+    booked.world.retry(null);
+
+    // then
+    assertEquals("compensated no", refused.world.status());
+    assertEquals("PWU", String.join("", refused.world.requests));
+    assertEquals("compensated no", booked.world.status());
+    assertEquals("PVWU", String.join("", booked.world.requests));
+  }
+
+  @Test
+  void shouldUndoNothingIfARetryFailsBeforeItReachesTheTask() {
+    // given
+    String steps = "A undo { U } D with { read_only: true } " + TWICE;
+    MoveRig rig = answering(steps + " undo { V } on refusal { continue }", "timeout", "declined");
+    rig.world.failing.put("D", "declined");
+
+    // when
+    rig.world.retry("D");
+
+    // then
+    assertEquals("failed declined", rig.world.status());
+    assertEquals("ADPPD", String.join("", rig.world.requests));
+  }
+
   @Test
   void shouldKeepADoubtAcrossAnAnswerThatIsNoRefusal() {
     // given
@@ -237,6 +285,16 @@ final class DoubtedRefusalTest {
     assertTrue(doubted.world.error().contains("'on refusal' has not run"), doubted.world.error());
     assertEquals("PP", String.join("", doubted.world.requests).replace("D", ""));
     assertEquals("completed", locked.world.status());
+
+    // when
+    doubted.world.requests.clear();
+    doubted.world.failing.put("P", "declined");
+    doubted.world.retry(null);
+    doubted.world.advance(MoveRig.HOUR);
+
+    // then
+    assertEquals("completed", doubted.world.status());
+    assertEquals("PB", String.join("", doubted.world.requests).replace("C", ""));
   }
 
   @Test

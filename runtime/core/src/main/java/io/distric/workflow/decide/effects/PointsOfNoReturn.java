@@ -95,7 +95,7 @@ public final class PointsOfNoReturn {
     String why = Refusals.contestedIn(instance.record());
     InstanceDraft outer = Causes.isCancelled(instance) ? outer(instance) : null;
     for (; why == null && outer != null; outer = outer(outer)) {
-      why = Refusals.areHandledIn(outer) ? Refusals.contestedIn(outer.record()) : null;
+      why = Refusals.areHandledIn(outer) ? Refusals.contestedAround(outer.record()) : null;
     }
     return why;
   }

@@ -2,10 +2,13 @@ package io.distric.workflow.decide.effects;
 
 import io.distric.api.Event;
 import io.distric.api.ends.ErrorParts;
+import io.distric.command.Retry;
 import io.distric.dsl.ast.TaskError;
 import io.distric.dsl.order.Unnamed;
 import io.distric.dsl.task.FailIf;
 import io.distric.dsl.task.TaskDescriptions;
+import io.distric.workflow.decide.draft.Causes;
+import io.distric.workflow.decide.draft.Decision;
 import io.distric.workflow.decide.draft.InstanceDraft;
 import io.distric.workflow.decide.effects.FailureVerdict.Kind;
 import io.distric.workflow.plan.PlanNode;
@@ -13,10 +16,15 @@ import io.distric.workflow.state.effects.Effect;
 import io.distric.workflow.state.effects.EffectRecord;
 import io.distric.workflow.state.effects.EndedRun;
 import io.distric.workflow.state.effects.Request;
+import io.distric.workflow.state.instance.InstanceState;
+import io.distric.workflow.state.instance.Lineage;
 import io.distric.workflow.state.instance.Phase;
+import io.distric.workflow.state.steps.TaskState.Stage;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -26,8 +34,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A refusal behind a doubt proves little: the lost attempt may have booked, and so have caused
  * the refusal. The effect is then <em>contested</em>, and the instance fails without any undo. An
- * operator's retry forgets the doubts of the task, so the next refusal runs the block. The repair
- * of another step does not: the operator can name only one, and has not decided about this task.
+ * operator's retry asks the receiver again, and a refusal then runs the block. The effect stays
+ * contested until that attempt has ended. The repair of another step does not: the operator can
+ * name only one, and has not decided about this task.
  */
 public final class Refusals {
 
@@ -68,7 +77,8 @@ public final class Refusals {
     }
     Effect last = last(instance, node);
     boolean inDoubt =
-        (instance.task(node.ordinal()).mayHaveTakenEffect() && last.stands()) || isContested(last);
+        (instance.task(node.ordinal()).mayHaveTakenEffect() && last.stands())
+            || (isContested(last) && last.keepsDoubt());
     Kind kind = inDoubt ? Kind.REFUSED_BEHIND_DOUBT : Kind.HANDLED_REFUSAL;
     return new FailureVerdict(kind, verdict.isReported());
   }
@@ -144,15 +154,27 @@ public final class Refusals {
 
   /** Says why a contested effect in a record, at any depth, stops all undos; null without one. */
   static @Nullable String contestedIn(EffectRecord record) {
+    return contestedIn(record, _ -> true);
+  }
+
+  /**
+   * Does the same for the record around a running instance. Its copies of the runs that a retry
+   * continues lack the new answers.
+   */
+  static @Nullable String contestedAround(EffectRecord outer) {
+    return contestedIn(outer, Effect::keepsDoubt);
+  }
+
+  private static @Nullable String contestedIn(EffectRecord record, Predicate<Effect> counts) {
     for (Effect effect : record.own()) {
-      if (isContested(effect)) {
+      if (isContested(effect) && counts.test(effect)) {
         return "'"
             + effect.step()
             + "' was refused, but an earlier attempt may have had its effect";
       }
     }
     for (EndedRun run : record.ended().list()) {
-      String why = run.place().onFailure() ? null : contestedIn(run.record());
+      String why = run.place().onFailure() ? null : contestedIn(run.record(), counts);
       if (why != null) {
         return why;
       }
@@ -167,11 +189,31 @@ public final class Refusals {
         .anyMatch(it -> it.unnamed() == Unnamed.REFUSAL);
   }
 
-  /** Returns the record with which an operator's retry goes on. */
-  public static EffectRecord settled(EffectRecord record) {
-    return contestedIn(record) == null
-        ? record
-        : record.mapAll(each -> each.mapOwn(it -> it.contested(false)));
+  /** Returns the record with which a retry goes on. A repair then calls {@link #unsettled}. */
+  public static EffectRecord retried(EffectRecord record, Retry way) {
+    UnaryOperator<Effect> change =
+        way instanceof Retry.Repair ? it -> it.contested(false) : Effect::askedAgain;
+    return contestedIn(record) == null ? record : record.mapAll(each -> each.mapOwn(change));
+  }
+
+  /**
+   * Returns whether a failing instance waits for the attempt that decides about a contested effect.
+   * After a stop or an operator's cancellation, no further request is sent.
+   */
+  public static boolean awaitsAnswer(InstanceDraft instance, PlanNode node) {
+    int ordinal = node.ordinal();
+    if (instance.effects() == null
+        || !(instance.isIn(ordinal, Stage.READY) || instance.isIn(ordinal, Stage.RUNNING))) {
+      return false;
+    }
+    Effect last =
+        instance.plan().handlesRefusal(node.id()) ? instance.record().last(node.id()) : null;
+    if (last == null || !last.is(Effect.ASKED_AGAIN) || Causes.isStopping(instance)) {
+      return false;
+    }
+    Decision decision = instance.decision();
+    InstanceState outermost = Lineage.of(instance.toState(), decision.instances::get).outermost();
+    return !Causes.isCancelled(decision.view(outermost));
   }
 
   /** Returns a record in which the doubt about a task, if it has one, outlasts a repair. */

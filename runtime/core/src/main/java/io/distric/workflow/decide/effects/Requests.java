@@ -53,7 +53,7 @@ public final class Requests {
     Effect last = record.last(node.id());
     if (last != null && last.since() != effect.since() && !last.request().isCertain()) {
       // The step is going to have the result of another request.
-      record = record.with(last.with(last.values().with(outcome(node, NO_RESULT))));
+      record = record.with(last.afterAttempt().with(last.values().with(outcome(node, NO_RESULT))));
     }
     instance.keep(record.with(effect));
   }
@@ -170,7 +170,7 @@ public final class Requests {
         long timeLimit = instance.task(node.ordinal()).mark();
         request = request.activeUntil(timeLimit);
       }
-      instance.keep(record.with(effect.with(request, record.position() + 1)));
+      instance.keep(record.with(effect.afterAttempt().with(request, record.position() + 1)));
       return;
     }
     Effect effect = Objects.requireNonNull(record.lastUndone(node.id()));

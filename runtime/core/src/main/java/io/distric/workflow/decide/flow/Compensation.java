@@ -8,6 +8,7 @@ import io.distric.workflow.decide.draft.Causes;
 import io.distric.workflow.decide.draft.InstanceDraft;
 import io.distric.workflow.decide.effects.FailedUndos;
 import io.distric.workflow.decide.effects.PointsOfNoReturn;
+import io.distric.workflow.decide.effects.Refusals;
 import io.distric.workflow.decide.effects.Successors;
 import io.distric.workflow.decide.flow.Undos.Extent;
 import io.distric.workflow.plan.PlanNode;
@@ -46,6 +47,9 @@ public final class Compensation {
     if (instance.isIn(node.ordinal(), Stage.NESTED)) {
       return !instance.runs(node.ordinal()).open().isEmpty();
     }
+    if (Refusals.awaitsAnswer(instance, node)) {
+      return true;
+    }
     return instance.has(EngineFeature.UNDO_OF_UNKNOWN_EFFECTS)
         && (instance.header().compensates()
             || instance.header().isInBlock()
@@ -73,6 +77,7 @@ public final class Compensation {
       Event.Failure own = Objects.requireNonNull(instance.runs(failed.ordinal()).failure());
       Event.Failure cause = NestedSteps.withFailedUndo(instance, failed, own);
       instance.step(failed).failAfterAll(cause);
+      Refusals.noteFailure(instance, failed);
       instance.fail(cause, failed.ordinal());
     }
     PointsOfNoReturn.noteCommits(instance);

@@ -151,7 +151,7 @@ public final class Retries {
     InstanceState next = failed.with(header).with(failed.attempts.with(verdict.approvals()));
     next = HeldAnswers.dropped(decision, next, anew);
     if (next.effects != null && !rules.retriesOnlyUndos(failed)) {
-      next = next.with(Refusals.settled(next.effects));
+      next = next.with(Refusals.retried(next.effects, retry.way()));
     }
     if (retry.way() instanceof Retry.Repair repair && state.has(EngineFeature.REPAIRS)) {
       next = new Repairs(decision, rules, repair, retry.requester()).apply(next, state.values);

@@ -71,7 +71,7 @@ final class RetryProspects {
     return last != null
         && last.with(last.request().ended(Request.End.UNKNOWN), last.order()).stands()
         && last.request().isInDoubt()
-        && !last.is(Effect.CONTESTED)
+        && !last.keepsDoubt()
         && !isFinished(steps, node.ordinal());
   }
 

@@ -40,7 +40,10 @@ public record Effect(
   /** A refusal behind a doubt has failed the instance. Nothing is undone until an operator acts. */
   public static final int CONTESTED = 32;
 
-  public static final int FLAGS_MAX = 63;
+  /** An operator's retry sends a contested request again, and this attempt has not ended. */
+  public static final int ASKED_AGAIN = 64;
+
+  public static final int FLAGS_MAX = 127;
 
   private static final long OVERHEAD = 120;
 
@@ -111,8 +114,25 @@ public record Effect(
   }
 
   public Effect contested(boolean is) {
-    int others = flags & ~CONTESTED;
+    int others = flags & ~(CONTESTED | ASKED_AGAIN);
     return new Effect(step, request, since, order, is ? others | CONTESTED : others, values, undo);
+  }
+
+  /** Lets the next attempt decide about a contested effect. */
+  public Effect askedAgain() {
+    return is(CONTESTED)
+        ? new Effect(step, request, since, order, flags | ASKED_AGAIN, values, undo)
+        : this;
+  }
+
+  /** Returns the effect after the end of an attempt of its task. */
+  public Effect afterAttempt() {
+    return is(ASKED_AGAIN) ? contested(false) : this;
+  }
+
+  /** Returns whether a further refusal would not run the block {@code on refusal}. */
+  public boolean keepsDoubt() {
+    return is(CONTESTED) && !is(ASKED_AGAIN);
   }
 
   public Effect ofEarlierRun() {

@@ -129,7 +129,7 @@ final class CatchUpsTest {
             workflow main { steps { wait limit: 1m while { workflow c: child } task last: x.y } }
             workflow child {
               steps { task pay: bank.pay }
-              on failure { foreach each: p in [1] { wait w: 2m  task tell: hr.tell after w } }
+              on failure { foreach each: p in [1] { wait w: 2m  task tell: hr.tell } }
             }
             """);
     world.failing.put("pay", "declined");
