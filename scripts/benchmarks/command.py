@@ -14,9 +14,20 @@ from contextlib import suppress
 
 from benchmarks import ROOT, BenchmarkError, pages, results
 from benchmarks.goals import GOALS
-from benchmarks.parts import GROUPS, PARTS, USUAL, agent, availability, regression, workflows
+from benchmarks.parts import (
+    GROUPS,
+    PARTS,
+    RATIOS,
+    USUAL,
+    agent,
+    availability,
+    regression,
+    saga,
+    workflows,
+)
 from benchmarks.product import Product
 from benchmarks.run import LONG_FACTOR, Options, Part, Run
+from checks.table import PREVIOUS_RELEASE
 
 WORK = ROOT / "target/benchmark"
 DESCRIPTION = """\
@@ -43,7 +54,7 @@ def release(text: str) -> Product:
     if product.words and shutil.which(product.words[0]):
         return product
     try:
-        return Product.of_release(text)
+        return Product.of_release(PREVIOUS_RELEASE if text == "previous" else text)
     except BenchmarkError as failure:
         advice = "give a commit that builds, or the path of ./distric"
         raise argparse.ArgumentTypeError(f"'{text}' cannot be run; {advice}. {failure}") from None
@@ -54,6 +65,11 @@ def list_of_parts() -> str:
     for name, parts in GROUPS.items():
         lines.append(f"  {name:20}{', '.join(it.name for it in parts)}")
     return "\n".join(["parts:", *lines])
+
+
+def named(names: list[str]) -> list[Part]:
+    """A part that two groups share runs once."""
+    return list(dict.fromkeys(it for name in names for it in GROUPS.get(name) or [PARTS[name]]))
 
 
 def parse() -> argparse.Namespace:
@@ -68,7 +84,7 @@ def parse() -> argparse.Namespace:
         "--baseline",
         type=release,
         metavar="RELEASE",
-        help="a commit or its ./distric, for the parts regression and commands."
+        help="a commit, its ./distric, or 'previous', for regression and the parts of ratios."
         " With messages or workflows, it adds the part regression",
     )
     parser.add_argument(
@@ -97,14 +113,14 @@ def parse() -> argparse.Namespace:
     if given.baseline and given.parts and "regression" not in given.parts:
         if {"messages", "workflows"} & set(given.parts):
             given.parts.append("regression")
-        elif "commands" not in given.parts:
-            parser.error("--baseline needs the part regression or commands")
+        elif not set(RATIOS) & set(named(given.parts)):
+            parser.error("--baseline needs the part regression, or one of ratios")
     return given
 
 
 def arguments_of(part: Part, options: Options) -> str:
     words = ["--long"] if options.long else []
-    if part is regression.PART:
+    if part in (regression.PART, saga.MEMORY_PART) or (options.baseline and part in RATIOS):
         words.append(f"--baseline {regression.baseline(options).commit()}")
     if part is agent.PART:
         words.append(f"--minutes {options.minutes:g}")
@@ -181,6 +197,5 @@ def main() -> int:
             product.prepare()
     except (BenchmarkError, OSError) as failure:
         sys.exit(f"scripts/benchmark: {failure}")
-    named = [part for name in given.parts for part in GROUPS.get(name) or [PARTS[name]]]
-    parts = named or list(USUAL)
+    parts = named(given.parts) or list(USUAL)
     return 0 if run_parts(parts, options, given.prepare) else 1

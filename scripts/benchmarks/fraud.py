@@ -2,12 +2,10 @@
 
 import itertools
 import random
-import time
 from collections.abc import Callable
-from contextlib import suppress
 from datetime import datetime, timezone
 
-from benchmarks import ROOT, BenchmarkError, callers, payments, web
+from benchmarks import ROOT, callers, payments, web
 from benchmarks.nodes import Layout, Node
 from benchmarks.product import Product
 
@@ -15,7 +13,6 @@ TITLE = "a reply of the fraud example"
 LAYOUT = Layout("", settings={"facts.windowBytesMax": "30%"})
 USERS = 100_000
 SENDERS = 4
-REPETITIONS_MAX = 30
 PAYMENT = (
     '{"message_id":"p-%d","type":"payment","user":"u-%d","card":"%s","amount":%.2f,"at":"%s",'
     '"device":"d-%d"}\n'
@@ -28,15 +25,6 @@ def now() -> str:
 
 def card(user: int) -> str:
     return f"4{user * 7_919_348_134_961 % 10**15:015d}"
-
-
-def decide(connection: web.Connection, batch: bytes) -> bytes:
-    """Repeats a batch while the node is busy, or still creates its log. Each id counts once."""
-    for _ in range(REPETITIONS_MAX):
-        with suppress(BenchmarkError, OSError):
-            return payments.decide(connection, batch)
-        time.sleep(1)
-    return payments.decide(connection, batch)
 
 
 def apply(product: Product, node: Node) -> None:
@@ -59,7 +47,7 @@ def flood(node: Node) -> callers.Flood:
         draw = random.Random(sender).random
         with web.Connection(node.port) as connection:
             while True:
-                decide(connection, batch(next(ids), USERS, draw))
+                payments.decide_with_retries(connection, batch(next(ids), USERS, draw))
                 yield payments.BATCH
 
     return callers.flood(SENDERS, send)

@@ -4,7 +4,7 @@ from collections.abc import Callable
 from dataclasses import dataclass
 
 from benchmarks.parts import regression
-from benchmarks.results import NOT_MEASURED, Figures, names, shown
+from benchmarks.results import Figures, names, shown
 
 
 @dataclass(frozen=True)
@@ -23,12 +23,22 @@ class Goal:
     def is_missed(self, figures: Figures) -> bool:
         return names(self.result) <= set(figures) and not self.is_reached(figures)
 
-    def row(self, figures: Figures) -> str:
-        result = shown(self.result, figures)
-        reached = ""
-        if result != NOT_MEASURED:
-            reached = "yes" if self.is_reached(figures) else "**no**"
-        return f"| {self.question} | {result} | {self.goal} | {reached} |"
+    def row(self, figures: Figures) -> list[str]:
+        """Returns no cells if a figure is missing."""
+        if not (result := shown(self.result, figures)):
+            return []
+        return [self.question, result, self.goal, "yes" if self.is_reached(figures) else "**no**"]
+
+
+def _at_most(part: str, question: str, name: str, limit: float) -> Goal:
+    return Goal(
+        part, question, f"{{{name}}}", f"at most {limit:g}", lambda it: it[name].median <= limit
+    )
+
+
+def _none_failed(part: str) -> Goal:
+    question = f"failed requests in the turns of {part}"
+    return Goal(part, question, "{failed:exact}", "none", lambda it: it["failed"].median == 0)
 
 
 def _no_regression(name: str, title: str) -> Goal:
@@ -51,8 +61,6 @@ def _quiet_client(part: str, subject: str) -> Goal:
     )
 
 
-_COMMAND_SECONDS_MAX = {"version": 0.5, "check": 1, "test": 1.5, "call": 1}
-
 GOALS = (
     Goal(
         "decisions",
@@ -64,10 +72,19 @@ GOALS = (
     Goal(
         "decisions",
         "p99 of single replies at 2 000/s after a flood, one node",
-        "{single_p99}; {single_failed:exact} failed",
+        "{single_p99}",
         "below 10 ms",
-        lambda it: it["single_p99"].median < 10 and it["single_failed"].median == 0,
+        lambda it: it["single_p99"].median < 10,
     ),
+    _at_most("cluster-decisions", "reply at 2 000/s: all nodes to the leader", "all_ratio", 1.3),
+    _at_most("cluster-decisions", "reply at 2 000/s at all nodes, to etcd", "etcd_ratio", 0.7),
+    _at_most("cluster-decisions", "reply at 200/s: follower to leader", "follower_ratio", 1.3),
+    _at_most("orders", "time of an order at 10/s: follower to leader", "follower_ratio", 1.3),
+    _at_most("orders", "CPU time of an order: three nodes to one", "cpu_ratio", 2.3),
+    _at_most("memory", "resident memory at 500 orders/s, to the baseline", "memory_ratio", 0.15),
+    _at_most("memory", "p99 at 500 orders/s, to the baseline", "p99_ratio", 1.2),
+    _at_most("restart", "time until a node is ready: killed to stopped", "ratio", 1.5),
+    *map(_none_failed, ("decisions", "cluster-decisions", "orders", "memory")),
     Goal(
         "rule-changes",
         "median time to change one of 100 000 rules, 20 times a second",
@@ -76,67 +93,11 @@ GOALS = (
         lambda it: it["edit_p50"].median < 50,
     ),
     Goal(
-        "cluster-decisions",
-        "failed single replies on three coordinators",
-        "{single_failed:exact}",
-        "none",
-        lambda it: it["single_failed"].median == 0,
-    ),
-    Goal(
-        "past-decisions",
-        "explaining one of 10 million decisions; after a restart",
-        "{explain}; {restarted}",
-        "each below 100 ms",
-        lambda it: max(it["explain"].high, it["restarted"].high) < 100,
-    ),
-    Goal(
-        "past-decisions",
-        "the latest 50 of one card; a chart of seven days",
-        "{key}; {chart}",
-        "below 1 s; below 300 ms",
-        lambda it: it["key"].high < 1000 and it["chart"].high < 300,
-    ),
-    Goal(
-        "past-decisions",
-        "replay of a changed rule",
-        "{replay_rate}",
-        "100 000/s",
-        lambda it: it["replay_rate"].median >= 100_000,
-    ),
-    Goal(
-        "past-decisions",
-        "heap for the decisions; disk for each",
-        "{heap}; {disk}",
-        "50 MB; 300 bytes",
-        lambda it: it["heap"].median <= 50 and it["disk"].median <= 300,
-    ),
-    Goal(
         "five-coordinators",
         "rate of five warm coordinators on the cores of one node, compared with that node",
         "{ratio}; {elections:exact} elections",
         "a third, and no election",
         lambda it: it["ratio"].median >= 1 / 3 and it["elections"].median == 0,
-    ),
-    Goal(
-        "workflows",
-        "warm rate of workflows from a load generator, compared with Restate with steps",
-        "{load_ratio}",
-        "at least 20 times",
-        lambda it: it["load_ratio"].median >= 20,
-    ),
-    Goal(
-        "workflows",
-        "warm rate of the application in Java, compared with the load generator",
-        "{java_share}",
-        "at least 50 %",
-        lambda it: it["java_share"].median >= 50,
-    ),
-    Goal(
-        "workflows",
-        "the same after one minute",
-        "{java_after_share}",
-        "at least 25 %",
-        lambda it: it["java_after_share"].median >= 25,
     ),
     Goal(
         "real-work",
@@ -161,34 +122,6 @@ GOALS = (
         lambda it: max(it["silent_tasks"].high, it["silent_event"].high) <= 5,
     ),
     Goal(
-        "vertx",
-        "threads of a worker verticle with 10 and 10 000 waiting tasks",
-        "{few_threads:exact} and {many_threads:exact}",
-        "no more with 10 000",
-        lambda it: it["many_threads"].median <= it["few_threads"].median,
-    ),
-    Goal(
-        "vertx",
-        "rate of a worker verticle, compared with the Java library",
-        "{ratio}",
-        "at least 100 %",
-        lambda it: it["ratio"].median >= 100,
-    ),
-    Goal(
-        "fleet",
-        "rate of tasks while 100 000 wait for a missing host, and 100 000 more for keys",
-        "{one_host} and {keys}",
-        "at least 90 %",
-        lambda it: min(it["one_host"].median, it["keys"].median) >= 90,
-    ),
-    Goal(
-        "command-tasks",
-        "time from a message to the start of a shell script, on a warm node",
-        "{node_start}",
-        "at most 20 ms",
-        lambda it: it["node_start"].median <= 20,
-    ),
-    Goal(
         "agent",
         "resident memory of an idle agent, and its share of a core",
         "{agent_idle}, {agent_cpu}",
@@ -196,39 +129,11 @@ GOALS = (
         lambda it: it["agent_idle"].median <= 128 and it["agent_cpu"].median <= 0.5,
     ),
     Goal(
-        "task-run",
-        "time of `distric task run` for 1 000 hosts",
-        "{later}",
-        "at most 5 s",
-        lambda it: it["later"].median <= 5,
-    ),
-    Goal(
-        "lost-worker",
-        "cost of a lost worker with 1 million waiting instances, compared with 10 000",
-        "{ratio} times",
-        "at most twice",
-        lambda it: it["ratio"].median <= 2,
-    ),
-    Goal(
-        "large-state",
-        "start with 1 million waiting instances, compared with an empty one",
-        "{restart_ratio} times",
-        "at most twice",
-        lambda it: it["restart_ratio"].median <= 2,
-    ),
-    Goal(
         "waiting",
         "p99 of a signal to one of 5 million waiting instances, in a heap of 2 GB",
         "{signal_p99}",
         "at most 10 ms",
         lambda it: it["signal_p99"].median <= 10,
-    ),
-    Goal(
-        "commands",
-        "`version`, `check` and `test` of the shop, and a call to a node",
-        "{version:median}, {check:median}, {test:median} and {call:median}",
-        "at most 0.5, 1, 1.5 and 1 s",
-        lambda it: all(it[name].median <= limit for name, limit in _COMMAND_SECONDS_MAX.items()),
     ),
     Goal(
         "namespaces",
@@ -244,23 +149,8 @@ GOALS = (
         "at most 0.65",
         lambda it: max(it["cpu_ratio"].median, it["disk_ratio"].median) <= 0.65,
     ),
-    Goal(
-        "backups",
-        "rate of workflows with a backup every 5 s, compared with that without",
-        "{rate_share}",
-        "at least 90 %",
-        lambda it: it["rate_share"].median >= 90,
-    ),
-    Goal(
-        "backups",
-        "heap for a small and a large backup",
-        "{small_heap} for {small_size}, {large_heap} for {large_size}",
-        "the same, within 4 MB",
-        lambda it: it["large_heap"].median <= it["small_heap"].median + 4,
-    ),
     _quiet_client("overload-node", "one node"),
     _quiet_client("overload-cluster", "three coordinators"),
-    _quiet_client("overload-protocols", "TCP, gRPC and replies"),
     Goal(
         "overload-cluster",
         "completed work of a warm cluster at twice and ten times its maximum",

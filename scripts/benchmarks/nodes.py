@@ -16,6 +16,7 @@ from benchmarks.processes import Process, wait_until
 from benchmarks.product import Product
 
 WORKFLOW_LOG = "tasks-0"
+FACTS_LOG = "facts"
 WHO_AM_I = "/api/v1/identity"
 
 
@@ -125,17 +126,22 @@ class Cluster:
                 wait_until(f"{node.name} knows the key of {client}", ask)
         return key
 
-    def leader(self) -> Node:
-        """Waits until the log of the workflows has a leader."""
+    def leader(self, log: str = WORKFLOW_LOG) -> Node:
+        """Waits until a log has a leader."""
         found: list[Node] = []
 
         def is_known() -> bool:
-            name = self.workflow_log().get("leader")
+            name = next((it.get("leader") for it in self.logs() if it["id"] == log), None)
             found.extend(node for node in self.coordinators if node.name == name)
             return bool(found)
 
         wait_until("there is a leader", is_known)
         return found[0]
+
+    def ports(self, log: str = WORKFLOW_LOG) -> list[int]:
+        """Returns the HTTP ports of the coordinators, with that of the log's leader first."""
+        leader = self.leader(log)
+        return [leader.port, *(node.port for node in self.coordinators if node is not leader)]
 
     def followers(self) -> list[Node]:
         leader = self.leader()

@@ -1,14 +1,15 @@
 """Writes the figures into the documents, between `<!-- figures: NAME -->` and `<!-- end -->`."""
 
 import re
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from pathlib import Path
 
 from benchmarks import ROOT, BenchmarkError, chart
-from benchmarks.goals import GOALS
+from benchmarks.goals import GOALS, Goal
 from benchmarks.parts import PARTS, matching
 from benchmarks.requirements import REQUIREMENTS
-from benchmarks.results import Figure, Figures, Result, names, shown
+from benchmarks.results import Figure, Figures, Result, names, shown, shown_table, table
+from benchmarks.run import BASELINE
 
 Results = Mapping[str, Result]
 
@@ -53,15 +54,11 @@ HEADLINES = (
         "cluster-decisions",
         "the same",
         "3",
-        "median {single_p50:median}, p99 {single_p99}",
+        "median {fast_all_p50:median}, p99 {fast_all_p99}",
     ),
     ("real-work", "workflows of three HTTP calls, up to 20 KB each", "1", "{calls_rates:range}"),
 )
 _BLOCK = re.compile(r"(<!-- figures: ([\w-]+) -->\n).*?(<!-- end -->)", re.S)
-
-
-def table(head: str, rows: list[str]) -> str:
-    return "\n".join([head, "|---" * (head.count("|") - 1) + "|", *rows]) if rows else ""
 
 
 def figures_of(part: str, results: Results) -> Figures:
@@ -72,30 +69,39 @@ def check_complete(result: Result) -> None:
     """Fails if a run has not recorded a figure that its table or one of its goals names."""
     templates = [PARTS[result.part].table, *(it.result for it in GOALS if it.part == result.part)]
     missing = sorted(names("".join(templates)) - set(result.figures))
+    if "--baseline" not in result.arguments:
+        missing = [it for it in missing if not it.startswith(BASELINE)]
     if missing:
         raise BenchmarkError(f"the part {result.part} has not recorded {', '.join(missing)}")
 
 
+def judged(head: list[str], limits: Iterable[Goal], results: Results) -> str:
+    rows = (it.row(figures_of(it.part, results)) for it in limits)
+    return table(head, [row for row in rows if row])
+
+
 def goals(results: Results) -> str:
     """Returns the table that a run prints at its end. No document has it."""
-    rows = [goal.row(results[goal.part].figures) for goal in GOALS if goal.part in results]
-    return table("| question | result | goal | reached |", rows)
+    return judged(["question", "result", "goal", "reached"], GOALS, results)
 
 
 def requirements(results: Results) -> str:
-    rows = [it.row(figures_of(it.part, results)) for it in REQUIREMENTS]
-    return table("| requirement | result | required | met |", rows)
+    return judged(["requirement", "result", "required", "met"], REQUIREMENTS, results)
 
 
 def runs(results: Results) -> str:
-    def command(result: Result) -> str:
-        return f"`{result.part} {result.arguments}".strip() + "`"
-
-    rows = [
-        f"| {command(it)} | {it.commit} | {it.date} | {it.hardware} | {it.load_average} |"
-        for it in (results[name] for name in PARTS if name in results)
-    ]
-    return table("| part | commit | date | machine | load average before |", rows)
+    """Returns a table for each machine. Parts of the same day and commit share a row."""
+    machines: dict[str, dict[tuple[str, str], list[str]]] = {}
+    for it in (results[name] for name in PARTS if name in results):
+        command = f"`{it.part} {it.arguments}".strip() + "`" + (f" ({it.note})" if it.note else "")
+        machines.setdefault(it.hardware, {}).setdefault((it.date, it.commit), []).append(command)
+    return "\n\n".join(
+        table(
+            [f"parts on {machine}", "date", "commit"],
+            [[", ".join(commands[key]), *key] for key in sorted(commands, reverse=True)],
+        )
+        for machine, commands in machines.items()
+    )
 
 
 def with_ranges(figures: Figures) -> Figures:
@@ -109,11 +115,12 @@ def with_ranges(figures: Figures) -> Figures:
 
 def headlines(results: Results) -> str:
     rows = [
-        f"| {question} | {nodes} | {shown(result, with_ranges(figures_of(part, results)))} |"
+        [question, nodes, cell]
         for part, question, nodes, result in HEADLINES
+        if (cell := shown(result, with_ranges(figures_of(part, results))))
     ]
     image = "![DistriC beside Drools and Restate](docs/internals/benchmarks.svg)"
-    blocks = image if chart.svg(results) else "", table("| measurement | nodes | result |", rows)
+    blocks = image if chart.svg(results) else "", table(["measurement", "nodes", "result"], rows)
     return "\n\n".join(filter(None, blocks))
 
 
@@ -123,7 +130,8 @@ def block(name: str, results: Results) -> str:
         return summaries[name](results)
     if name not in PARTS:
         raise BenchmarkError(f"a document asks for the figures of '{name}', which is not a part")
-    return shown(PARTS[name].table.strip(), figures_of(name, results))
+    tables = (shown_table(it, figures_of(name, results)) for it in PARTS[name].table.split("\n\n"))
+    return "\n\n".join(filter(None, tables))
 
 
 def filled(text: str, results: Results) -> str:

@@ -2,10 +2,13 @@
 
 import itertools
 import random
+import time
 from collections.abc import Sequence
+from contextlib import suppress
 from dataclasses import replace
 
-from benchmarks import BenchmarkError, callers, loads, web
+from benchmarks import BenchmarkError, callers, web
+from benchmarks.light_client import Requests
 from benchmarks.nodes import Cluster, Layout
 from benchmarks.run import Run
 
@@ -34,6 +37,7 @@ CARDS = 20_000
 BATCH = 500
 CONNECTIONS = 8
 SINGLE_RATE = 2000
+RETRIES_MAX = 30
 
 
 def payment(card: int, device: int, amount: float) -> str:
@@ -64,6 +68,15 @@ def decide(connection: web.Connection, batch: bytes) -> bytes:
     return receipts
 
 
+def decide_with_retries(connection: web.Connection, batch: bytes) -> bytes:
+    """Repeats a batch while a new node is too slow for it, or still creates its log."""
+    for _ in range(RETRIES_MAX):
+        with suppress(BenchmarkError, OSError):
+            return decide(connection, batch)
+        time.sleep(1)
+    return decide(connection, batch)
+
+
 _batch_numbers = itertools.count()
 
 
@@ -75,20 +88,12 @@ def flood(cluster: Cluster, bodies: Sequence[bytes]) -> callers.Flood:
         with web.Connection(node.port) as connection:
             for number in _batch_numbers:
                 body = bodies[number % len(bodies)].replace(b"@", b"%d" % number)
-                decide(connection, body)
+                decide_with_retries(connection, body)
                 yield body.count(b"\n")
 
     return callers.flood(CONNECTIONS, send)
 
 
-def measure_single(run: Run, cluster: Cluster, messages: Sequence[str], warmup: int) -> None:
-    """Records the times of single decisions. The first turn has the longest warm-up."""
-    file = run.file("payments.ndjson", messages)
-    reports = []
-    for turn in run.turns(3):
-        times = loads.duration(run.seconds(5 if turn else warmup), run.seconds(6))
-        words = loads.arguments(cluster.coordinators, file, f"--rate={SINGLE_RATE}", *times)
-        reports.append(loads.send(run, words))
-    for name in "p50", "p99":
-        run.record(f"single_{name}", (report.millis[name] for report in reports), "ms")
-    run.record("single_failed", [sum(report.failed for report in reports)])
+def singles(messages: Sequence[str]) -> Requests:
+    bodies = itertools.cycle([it.encode() for it in messages])
+    return Requests(b"/api/v1/messages", bodies.__next__, b'"decision"')

@@ -13,10 +13,9 @@ REQUIREMENTS = (
     Goal(
         "messages",
         "REQ-PERF-001: messages of a coordinator",
-        "one node, single messages: {mixed_single_rate:median} if 1 % match,"
-        " {stored_single_rate:median} if all are stored",
+        "{stored_single_rate:median}, each stored",
         "10 000/s",
-        lambda it: min(it["mixed_single_rate"].median, it["stored_single_rate"].median) >= 10_000,
+        lambda it: it["stored_single_rate"].median >= 10_000,
     ),
     Goal(
         "matching",
@@ -28,7 +27,7 @@ REQUIREMENTS = (
     Goal(
         "commits",
         "REQ-PERF-003: assignment of a task",
-        "p50 {assignment_p50:median}, p99 {assignment_p99:median}",
+        "p99 {assignment_p99:median}",
         "below 50 ms",
         lambda it: it["assignment_p99"].median < 50,
     ),
@@ -56,21 +55,21 @@ REQUIREMENTS = (
     Goal(
         "workers",
         "criterion 2: a failed worker is detected",
-        "no new tasks after {silent_tasks}, event after {silent_event}",
+        "no new tasks after {silent_tasks:median}, event after {silent_event:median}",
         "each within 5 s",
         lambda it: max(it["silent_tasks"].high, it["silent_event"].high) <= 5,
     ),
     Goal(
         "five-coordinators",
         "criterion 3: all coordinators use a changed rule",
-        "p50 {change_p50}, longest {change_p100}",
+        "at most {change_p100}",
         "each within 1 s",
         lambda it: it["change_p100"].high < 1000,
     ),
     Goal(
         "workers",
         "criterion 4: concurrent workflows",
-        "12 000, each with a running task; the busiest coordinator uses {idle:median} of a core",
+        "12 000, for {idle:median} of a core",
         "1 000",
         _has_run,
     ),
@@ -84,8 +83,8 @@ REQUIREMENTS = (
     Goal(
         "rule-changes",
         "criterion 6: rules are reloaded without an interruption",
-        "10 000 rules at 50 000 messages/s: none is refused, and the longest wait is {all:median}",
-        "none is refused",
+        "none is refused; longest wait {all:median}",
+        "no message is refused",
         _has_run,
     ),
 )

@@ -6,14 +6,13 @@ import os
 import re
 import statistics
 import string
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import asdict, dataclass, field
 from pathlib import Path
 
 from benchmarks import ROOT, BenchmarkError
 
 FOLDER = ROOT / "scripts/benchmarks/results"
-NOT_MEASURED = "not measured"
 NOT_RECORDED = "not recorded"
 
 
@@ -67,6 +66,8 @@ class Result:
     arguments: str
     figures: dict[str, Figure] = field(default_factory=dict)
     commit: str = NOT_RECORDED
+    note: str = ""
+    """A fact for the table of runs, such as the version of another product."""
 
     def save(self, folder: Path) -> None:
         """Writes a file with one line for each figure."""
@@ -94,12 +95,28 @@ def names(template: str) -> set[str]:
 
 
 def shown(template: str, figures: Figures) -> str:
-    """Fills in a table or a cell. A cell that names a missing figure says so instead."""
+    """Fills in a cell. It is empty if a figure is missing."""
+    return template.format_map(figures) if names(template) <= set(figures) else ""
 
-    def cell(found: re.Match[str]) -> str:
-        return found[0].format_map(figures) if names(found[0]) <= set(figures) else NOT_MEASURED
 
-    return re.sub(r"[^|\s]([^|\n]*[^|\s])?", cell, template)
+def shown_table(template: str, figures: Figures) -> str:
+    """Fills in a table, without the rows and columns whose figures are all missing."""
+
+    def is_empty(cells: Iterable[str]) -> bool:
+        places = [cell for cell in cells if names(cell)]
+        return bool(places) and not any(shown(cell, figures) for cell in places)
+
+    lines = template.strip().splitlines()
+    head, _, *rows = ([cell.strip() for cell in line[1:-1].split("|")] for line in lines)
+    kept = [it for it in range(len(head)) if not is_empty(row[it] for row in rows)]
+    filled = [[shown(row[it], figures) for it in kept] for row in rows if not is_empty(row)]
+    return table([head[it] for it in kept], filled)
+
+
+def table(head: Sequence[str], rows: Sequence[Sequence[str]]) -> str:
+    """Returns Markdown, or nothing if there are no rows."""
+    first, *others = (f"| {' | '.join(cells)} |" for cells in (head, *rows))
+    return "\n".join([first, "|---" * len(head) + "|", *others]) if rows else ""
 
 
 def rounded(value: float) -> str:

@@ -9,6 +9,8 @@ from benchmarks import nodes
 from benchmarks.product import Product
 from benchmarks.results import Figure, Result
 
+BASELINE = "baseline_"
+"""Begins the name of a figure that only a run beside another release has."""
 LONG_FACTOR = 4
 QUICK_TIME_DIVISOR = 10
 QUICK_SIZE_DIVISOR = 50
@@ -28,6 +30,10 @@ class Options:
 
     def size(self, usual: int) -> int:
         return usual // QUICK_SIZE_DIVISOR if self.quick else usual
+
+    def sides(self) -> dict[str, Product]:
+        """Returns the products to measure, by the beginning of the names of their figures."""
+        return ({BASELINE: self.baseline} if self.baseline else {}) | {"": self.product}
 
 
 @dataclass(frozen=True)

@@ -11,23 +11,23 @@ import pytest
 
 from benchmarks import BenchmarkError, chart, pages, results
 from benchmarks.goals import GOALS
-from benchmarks.parts import PARTS, commits, workflows
+from benchmarks.parts import GROUPS, PARTS, commits, workflows
 from benchmarks.requirements import REQUIREMENTS
 from benchmarks.results import Figure, Result, names
 
-LOST_WORKER = Result(
-    "lost-worker",
+RESTART = Result(
+    "restart",
     "2026-01-15",
     "2 cores",
     0.1,
     "",
     {
-        "few": Figure.of([41.2, 38, 55], "µs"),
-        "many": Figure.of([123_456], "µs"),
+        "killed": Figure.of([41.2, 38, 55], "s"),
+        "stopped": Figure.of([123_456], "s"),
         "ratio": Figure.of([2.5], ""),
     },
 )
-INCOMPLETE = replace(LOST_WORKER, figures={"few": LOST_WORKER.figures["few"]})
+INCOMPLETE = replace(RESTART, figures={"killed": RESTART.figures["killed"]})
 
 
 def test_documents_and_chart_agree_with_the_saved_results() -> None:
@@ -42,30 +42,42 @@ def test_page_has_a_place_for_each_part() -> None:
 
 
 def test_table_replaces_only_the_text_between_its_markers() -> None:
-    text = "before\n<!-- figures: lost-worker -->\nold\n<!-- end -->\nafter\n"
-    written = pages.filled(text, {"lost-worker": LOST_WORKER})
-    assert written.startswith("before\n<!-- figures: lost-worker -->\n\n| instances")
-    assert written.endswith(
-        "| 10 000 | 41 µs (38 to 55) |\n| 1 million | 123 000 µs |\n\n<!-- end -->\nafter\n"
-    )
+    text = "before\n<!-- figures: restart -->\nold\n<!-- end -->\nafter\n"
+    written = pages.filled(text, {"restart": RESTART})
+    assert written.startswith("before\n<!-- figures: restart -->\n\n| one node")
+    assert written.endswith("| 123 000 s |\n| ratio | 2.5 |\n\n<!-- end -->\nafter\n")
 
 
-def test_part_without_a_result_is_shown_as_not_measured() -> None:
-    assert pages.block("lost-worker", {}).endswith(
-        "| 10 000 | not measured |\n| 1 million | not measured |"
-    )
+def test_part_without_a_result_has_no_table() -> None:
+    assert {pages.block(name, {}) for name in [*PARTS, "requirements", "runs", "headlines"]} == {""}
 
 
-def test_missing_figure_is_shown_as_not_measured() -> None:
-    saved = {"lost-worker": INCOMPLETE}
-    assert pages.block("lost-worker", saved).endswith("(38 to 55) |\n| 1 million | not measured |")
-    assert "| not measured | at most twice |  |" in pages.goals(saved)
+def test_row_and_column_without_a_figure_are_left_out() -> None:
+    saved = {"restart": INCOMPLETE}
+    assert pages.block("restart", saved).splitlines() == [
+        "| one node is ready | result |",
+        "|---|---|",
+        "| after a kill | 41 s (38 to 55) |",
+    ]
+    assert pages.goals(saved) == ""
+
+
+def test_baseline_has_its_own_column() -> None:
+    both = replace(RESTART, figures=RESTART.figures | {"baseline_ratio": Figure.of([3], "")})
+    assert pages.block("restart", {"restart": both}).endswith("s |  |\n| ratio | 2.5 | 3.0 |")
 
 
 def test_run_that_has_not_recorded_a_figure_fails() -> None:
-    pages.check_complete(LOST_WORKER)
-    with pytest.raises(BenchmarkError, match="lost-worker has not recorded many, ratio"):
+    pages.check_complete(RESTART)
+    with pytest.raises(BenchmarkError, match="restart has not recorded ratio, stopped"):
         pages.check_complete(INCOMPLETE)
+    with pytest.raises(BenchmarkError, match="restart has not recorded baseline_killed"):
+        pages.check_complete(replace(RESTART, arguments="--baseline 0123abcde"))
+
+
+def test_group_readme_has_the_parts_of_its_figures() -> None:
+    quoted = {part for part, _, _, _ in pages.HEADLINES} | {it.part for it in chart.PANELS}
+    assert {part.name for part in GROUPS["readme"]} == quoted
 
 
 def test_unknown_marker_is_refused() -> None:
@@ -89,9 +101,7 @@ def test_range_spans_the_medians_of_all_its_inputs() -> None:
 
 
 def test_missed_goal_is_printed() -> None:
-    assert pages.goals({"lost-worker": LOST_WORKER}).endswith(
-        "2.5 times | at most twice | **no** |"
-    )
+    assert pages.goals({"restart": RESTART}).endswith("2.5 | at most 1.5 | **no** |")
 
 
 def test_requirements_use_figures_of_the_tables() -> None:
@@ -100,7 +110,7 @@ def test_requirements_use_figures_of_the_tables() -> None:
 
 
 def test_missed_requirement_is_shown() -> None:
-    slow = replace(LOST_WORKER, figures={"commit_p99": Figure.of([120], "ms")})
+    slow = replace(RESTART, figures={"commit_p99": Figure.of([120], "ms")})
     assert "| p99 120 ms | p99 below 100 ms | **no** |" in pages.requirements({"commits": slow})
 
 
@@ -114,8 +124,8 @@ def test_share_is_never_rounded_up() -> None:
 
 
 def test_result_is_read_as_it_was_saved(tmp_path: Path) -> None:
-    LOST_WORKER.save(tmp_path)
-    assert results.read_all(tmp_path) == {"lost-worker": LOST_WORKER}
+    RESTART.save(tmp_path)
+    assert results.read_all(tmp_path) == {"restart": RESTART}
 
 
 def test_headlines_and_chart_use_figures_of_the_tables() -> None:
@@ -129,13 +139,13 @@ def test_headlines_and_chart_use_figures_of_the_tables() -> None:
 
 def test_bars_are_as_long_as_their_rates() -> None:
     figures = {"distric_cpu": Figure.of([10], "µs"), "drools_cpu": Figure.of([100], "µs")}
-    image = ElementTree.fromstring(chart.svg({"engines": replace(LOST_WORKER, figures=figures)}))
+    image = ElementTree.fromstring(chart.svg({"engines": replace(RESTART, figures=figures)}))
     assert [bar.get("width") for bar in image.findall("{*}rect")] == ["490", "49"]
     assert "100 000/s" in image.itertext()
 
 
 def test_chart_leaves_out_a_panel_without_its_peer() -> None:
-    alone = replace(LOST_WORKER, figures={"distric_cpu": Figure.of([10], "µs")})
+    alone = replace(RESTART, figures={"distric_cpu": Figure.of([10], "µs")})
     assert chart.svg({"engines": alone}) == ""
 
 
@@ -156,6 +166,16 @@ def test_slow_end_does_not_count_against_restate() -> None:
     assert workflows.best_of_restate(figures) == {"restate-best_rate": earlier}
 
 
-def test_run_names_its_commit() -> None:
-    saved = {"lost-worker": replace(LOST_WORKER, commit="0123abcde")}
-    assert "| `lost-worker` | 0123abcde | 2026-01-15 |" in pages.runs(saved)
+def test_only_runs_of_one_commit_share_a_row() -> None:
+    first = replace(RESTART, commit="0123abcde")
+    saved = {
+        "orders": replace(first, part="orders", note="etcd 3.5"),
+        "memory": replace(first, part="memory", commit="0000fffff"),
+        "restart": first,
+    }
+    assert pages.runs(saved).splitlines() == [
+        "| parts on 2 cores | date | commit |",
+        "|---|---|---|",
+        "| `orders` (etcd 3.5), `restart` | 2026-01-15 | 0123abcde |",
+        "| `memory` | 2026-01-15 | 0000fffff |",
+    ]

@@ -3,66 +3,56 @@
 from benchmarks.parts import (
     agent,
     availability,
-    backups,
     cluster_decisions,
-    command_tasks,
-    commands,
     commits,
     decisions,
     engines,
-    erasure,
     five,
-    fleet,
-    large_state,
     libraries,
-    lost_worker,
     matching,
     messages,
     namespaces,
     overload,
-    past_decisions,
     real_work,
     regression,
     replication,
     rolling_restart,
     rule_changes,
-    task_run,
-    vertx,
+    saga,
     waiting,
     workers,
     workflows,
 )
 
-OVERLOAD = (overload.NODE_PART, overload.CLUSTER_PART, rolling_restart.PART, overload.OTHERS_PART)
-USUAL = (
+OVERLOAD = (overload.NODE_PART, overload.CLUSTER_PART, rolling_restart.PART)
+RATIOS = (cluster_decisions.PART, saga.ORDERS_PART, saga.MEMORY_PART, saga.RESTART_PART)
+README = (
     decisions.PART,
     cluster_decisions.PART,
-    past_decisions.PART,
+    real_work.PART,
+    engines.PART,
+    messages.PART,
+    matching.PART,
+)
+USUAL = (
+    decisions.PART,
+    *RATIOS,
     workflows.PART,
     real_work.PART,
     regression.PART,
-    lost_worker.PART,
     replication.PART,
-    commands.PART,
-    command_tasks.PART,
     engines.PART,
     messages.PART,
     matching.PART,
     libraries.PART,
-    vertx.PART,
-    large_state.PART,
     waiting.PART,
     rule_changes.PART,
     *OVERLOAD,
     workers.PART,
-    fleet.PART,
-    task_run.PART,
     commits.PART,
     five.PART,
     namespaces.PART,
-    backups.PART,
-    erasure.PART,
 )
 PARTS = {part.name: part for part in (*USUAL, agent.PART, availability.PART)}
-GROUPS = {"overload": OVERLOAD}
+GROUPS = {"overload": OVERLOAD, "ratios": RATIOS, "readme": README}
 """Names for several parts."""

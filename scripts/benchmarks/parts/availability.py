@@ -184,18 +184,16 @@ TABLE = """
 | requests with a later receipt or none | {late:exact}, of which {unanswered:exact} got none |
 | time until the receipt | p50 {p50}, p99 {p99}, longest {longest} |
 | acknowledged messages without their reply or their completed instance | {lost:exact} |
-| pauses of the leader | {leader_paused:exact} |
-| kills of the leader | {leader_killed:exact} |
-| kills of a follower | {follower_killed:exact} |
+| pauses of the leader, and its kills | {leader_paused:exact} and {leader_killed:exact} |
+| kills of a follower, and of the worker | {follower_killed:exact} and {worker_killed:exact} |
 | orderly restarts of a coordinator | {restarted:exact} |
-| kills of the worker | {worker_killed:exact} |
 | processes that ended by themselves | {crashes:exact} |
 
-| coordinator without restarts | first quarter of the time | second | third | fourth |
-|---|---|---|---|---|
-| heap after a collection | {heap_1} | {heap_2} | {heap_3} | {heap_4} |
-| threads | {threads_1} | {threads_2} | {threads_3} | {threads_4} |
-| file descriptors | {descriptors_1} | {descriptors_2} | {descriptors_3} | {descriptors_4} |
-| disk | {disk_1} | {disk_2} | {disk_3} | {disk_4} |
+| coordinator without restarts | first quarter of the time | last quarter |
+|---|---|---|
+| heap after a collection | {heap_1} | {heap_4} |
+| threads | {threads_1} | {threads_4} |
+| file descriptors | {descriptors_1} | {descriptors_4} |
+| disk | {disk_1} | {disk_4} |
 """
 PART = Part("availability", "an hour under load, with a fault every three minutes", measure, TABLE)

@@ -6,12 +6,13 @@ import random
 import time
 from concurrent.futures import ThreadPoolExecutor
 
-from benchmarks import BenchmarkError, java, loads, payments, web
+from benchmarks import BenchmarkError, java, loads, payments, turns, web
 from benchmarks.nodes import Cluster, Node
 from benchmarks.processes import output
 from benchmarks.run import Part, Run
 
 WARMUP_SECONDS = 80
+SINGLE_WARMUP_SECONDS = 25
 KEYS = 1_000_000
 ROWS = 1_000_000
 BATCH_BESIDE_LOAD = 20
@@ -32,15 +33,18 @@ def first_letters(node: Node, messages: list[str]) -> str:
 
 
 def measure_batches(run: Run, cluster: Cluster, messages: list[str]) -> None:
-    kinds = {"batch": payments.batches(messages), "ids": payments.batches_with_ids(messages)}
-    with payments.flood(cluster, kinds["batch"] + kinds["ids"]):
-        time.sleep(run.seconds(WARMUP_SECONDS))
     node = {"node": cluster.first.process}
-    for name, bodies in kinds.items():
-        with payments.flood(cluster, bodies) as done:
-            turns = [loads.turn(run.seconds(3), done, node) for _ in run.turns(3)]
-        run.record(f"{name}_rate", (turn.rate for turn in turns), "/s")
-        run.record(f"{name}_cpu", (turn.micros("node") for turn in turns), "µs")
+    with payments.flood(cluster, payments.batches(messages)) as done:
+        time.sleep(run.seconds(WARMUP_SECONDS))
+        found = [loads.turn(run.seconds(3), done, node) for _ in run.turns(3)]
+    run.record("batch_rate", (turn.rate for turn in found), "/s")
+    run.record("batch_cpu", (turn.micros("node") for turn in found), "µs")
+
+
+def measure_single(run: Run, cluster: Cluster, messages: list[str]) -> None:
+    case = turns.Case(cluster.ports, payments.singles(messages), payments.SINGLE_RATE, seconds=6)
+    case.send(run.seconds(SINGLE_WARMUP_SECONDS))
+    turns.record(run, "single", turns.alternate(run, {"": case}, rounds=3)[""], "p50", "p99")
 
 
 def measure_keys(run: Run, node: Node) -> None:
@@ -86,9 +90,9 @@ def load_table(run: Run, node: Node, kind: str, messages: list[str]) -> tuple[fl
 def measure_table(run: Run, node: Node, messages: list[str]) -> None:
     waits: list[float] = []
     for kind in TABLE_FILES:
-        turns = [load_table(run, node, kind, messages) for _ in run.turns(2)]
-        run.record(f"table_{kind}", (seconds for seconds, _ in turns), "s")
-        waits += (wait for _, wait in turns)
+        found = [load_table(run, node, kind, messages) for _ in run.turns(2)]
+        run.record(f"table_{kind}", (seconds for seconds, _ in found), "s")
+        waits += (wait for _, wait in found)
     run.record("table_wait", waits, "ms")
 
 
@@ -112,7 +116,7 @@ def measure(run: Run) -> None:
         # The windows are empty, as in Drools. No payment leaves a window during the comparison.
         ours = first_letters(cluster.first, messages)
         measure_batches(run, cluster, messages)
-        payments.measure_single(run, cluster, messages, warmup=25)
+        measure_single(run, cluster, messages)
         measure_table(run, cluster.first, messages)
         measure_keys(run, cluster.first)
     measure_drools(run, messages, ours)
@@ -122,11 +126,9 @@ TABLE = """
 | one node | result |
 |---|---|
 | batches of 500 | {batch_rate}; CPU time for each: {batch_cpu} |
-| the same with message ids | {ids_rate}; CPU time for each: {ids_cpu} |
 | Drools in its fastest pass | {drools_rate}; CPU time of its thread for each: {drools_cpu} |
 | replies that differ from those of Drools | {different:exact} of {compared:exact} |
 | single replies at 2 000/s, after the batches | p50 {single_p50}, p99 {single_p99} |
-| those of them that failed | {single_failed:exact} |
 | `distric table load` of 1 million rows | from CSV {table_csv}, from NDJSON {table_ndjson} |
 | longest wait for a reply during this load, at 2 000/s | {table_wait} |
 | heap in use with {keys} keys in windows | {keys_heap}; {keys_evicted:exact} keys were evicted |

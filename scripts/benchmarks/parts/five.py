@@ -82,11 +82,7 @@ TABLE = """
 | five coordinators | result |
 |---|---|
 | messages in batches of 100, of which 1 % match one of 1 000 rules | {rate} |
-| the same in the first minute | {first_rate} |
-| one node, in turns with the cluster | {one_rate} |
-| rate of the cluster, compared with one node | {ratio} |
-| further elections for the log of the workflows | {elections:exact} |
-| time until all use a changed rule, at 10 000 messages/s | p50 {change_p50} |
-| the longest of these times | {change_p100} |
+| this rate against one node | {ratio} |
+| until all use a changed rule, at 10 000 messages/s | p50 {change_p50}, longest {change_p100} |
 """
 PART = Part("five-coordinators", "messages and changes of rules in a large cluster", measure, TABLE)

@@ -4,7 +4,7 @@ import itertools
 import os
 import statistics
 import time
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass, replace
 
@@ -20,6 +20,7 @@ workflow one { task a: core.noop }
 """
 NODE = replace(payments.NODE, catalog=CATALOG + payments.CATALOG, asks_for_keys=True)
 CLUSTER = replace(NODE, coordinators=3, workers=1)
+ROWS = ("warm", "cold")
 FACTORS = (2, 10)
 SETTLING_SECONDS = 3
 """A node takes a burst of some seconds without refusals, so the figures begin after this time."""
@@ -27,44 +28,10 @@ WARM_SECONDS = 5
 COLD_SECONDS = 10
 QUIET_RATE = 20
 OPERATOR_PAUSE_SECONDS = 0.2
-PORTS = {"http": "http.port", "tcp": "ports.tcp", "grpc": "ports.grpc"}
-
-
-@dataclass(frozen=True)
-class Load:
-    """`waiting` has the options of clients that keep a node busy, `many` those of a flood."""
-
-    title: str
-    protocol: str
-    waiting: tuple[str, ...]
-    many: tuple[str, ...]
-    messages: Sequence[str] = ('{"kind": "k", "amount": 1, "note": "a payment"}',)
-    count: loads.Count = loads.completed
-
-
-WORKFLOWS = Load(
-    "workflows over HTTP",
-    "http",
-    ("--connections=16", "--batch=100"),
-    ("--connections=512", "--batch=100"),
-)
-OTHER_LOADS = {
-    "tcp": replace(WORKFLOWS, title="workflows over TCP", protocol="tcp"),
-    "grpc": Load(
-        "workflows over gRPC",
-        "grpc",
-        ("--connections=3", "--pipelined=512"),
-        ("--connections=16", "--pipelined=256"),
-    ),
-    "decisions": Load(
-        "replies over HTTP",
-        "http",
-        ("--connections=9", "--batch=500"),
-        ("--connections=256", "--batch=500"),
-        [payments.payment(number, number, 25) for number in range(1000)],
-        loads.answered,
-    ),
-}
+MESSAGE = '{"kind": "k", "amount": 1, "note": "a payment"}'
+WAITING = ("--rate=max", "--connections=16")
+FLOODING = "--connections=512"
+BATCH = 100
 
 
 @dataclass(frozen=True)
@@ -113,7 +80,7 @@ class Clients:
         self.busy_key = cluster.create_key("busy")
         self._quiet_key = cluster.create_key("quiet")
 
-    def sample(self, load: Load, rate: float, usual_seconds: float) -> Sample:
+    def sample(self, rate: float, usual_seconds: float) -> Sample:
         """Sends at a rate, or with 0 as fast as the replies come."""
         run, cluster = self._run, self._cluster
         seconds = run.seconds(usual_seconds)
@@ -121,39 +88,37 @@ class Clients:
         ports = [node.port for node in cluster.coordinators]
         wait_until("earlier work has ended", lambda: cluster.metric("distric_instances_open") == 0)
         before = received(cluster)
-        words = self._arguments(load, rate, seconds)
+        words = self._arguments(rate, seconds)
         with loads.generator(run, words) as generator, ThreadPoolExecutor(1) as pool:
             generator.wait_until("the load has begun", lambda: received(cluster) > before)
             begin = time.monotonic() + SETTLING_SECONDS
             if len(cluster.nodes) == 1:
                 generator.pin(max(os.sched_getaffinity(0)))
             operator = pool.submit(operator_millis, ports[0], SETTLING_SECONDS + seconds)
-            with PacedClient(ports, self._quiet_key, load.messages[:1], QUIET_RATE) as quiet:
+            with PacedClient(ports, self._quiet_key, [MESSAGE], QUIET_RATE) as quiet:
                 time.sleep(max(0, begin - time.monotonic()))
-                work = loads.turn(seconds, lambda: load.count(cluster), processes)
+                work = loads.turn(seconds, lambda: loads.completed(cluster), processes)
             report = loads.report_of(generator)
         if not report.accepted_millis["p100"]:
             print("  no request was accepted in time, so the length of the load counts as its wait")
             report = replace(report, accepted_millis={"p99": 1000 * (SETTLING_SECONDS + seconds)})
         return Sample(work, report, quiet.summary(begin, begin + seconds), operator.result())
 
-    def _arguments(self, load: Load, rate: float, seconds: float) -> list[str]:
-        options = (f"--rate={rate:.0f}", *load.many) if rate else ("--rate=max", *load.waiting)
-        key = PORTS[load.protocol]
-        nodes = self._cluster.coordinators
+    def _arguments(self, rate: float, seconds: float) -> list[str]:
+        options = (f"--rate={rate:.0f}", FLOODING) if rate else WAITING
         return loads.arguments(
-            [replace(it, ports={"http.port": it.ports[key]}) for it in nodes],
-            self._run.file("messages.ndjson", load.messages),
+            self._cluster.coordinators,
+            self._run.file("messages.ndjson", [MESSAGE]),
             f"--key={self.busy_key}",
-            f"--protocol={load.protocol}",
+            f"--batch={BATCH}",
             "--grace=1s",
             *options,
             # The load must last until the metrics have been read.
             *loads.duration(SETTLING_SECONDS, seconds + 1),
         )
 
-    def warm_up(self, load: Load, usual_seconds: float) -> None:
-        self.sample(load, 0, usual_seconds)
+    def warm_up(self, usual_seconds: float) -> None:
+        self.sample(0, usual_seconds)
 
     def settle(self) -> None:
         """Ends the warm-up of new nodes."""
@@ -164,14 +129,14 @@ class Clients:
             # Otherwise the load generator would take more and more CPU time from the node.
             cluster.first.process.pin(min(os.sched_getaffinity(0)))
 
-    def measure_warm(self, name: str, load: Load) -> None:
+    def measure_warm(self) -> None:
         """Measures the maximum before and after the floods, because the nodes still get faster."""
         term = self._cluster.workflow_log()["term"]
-        before = self.sample(load, 0, WARM_SECONDS - 1)
-        floods = [self.sample(load, it * before.work.rate, WARM_SECONDS) for it in FACTORS]
-        after = self.sample(load, 0, WARM_SECONDS - 1)
+        before = self.sample(0, WARM_SECONDS - 1)
+        floods = [self.sample(it * before.work.rate, WARM_SECONDS) for it in FACTORS]
+        after = self.sample(0, WARM_SECONDS - 1)
         for factor, flood in zip(FACTORS, floods, strict=True):
-            record(self._run, f"{name}_{factor}", [before, after], flood)
+            record(self._run, f"warm_{factor}", [before, after], flood)
         if self._cluster.workflow_log()["term"] != term and not self._run.options.quick:
             raise BenchmarkError("the log has changed its leader under overload")
 
@@ -190,77 +155,50 @@ def record(run: Run, name: str, peaks: Sequence[Sample], flood: Sample) -> None:
     run.record(f"{name}_operator", [flood.operator_millis], "ms")
 
 
-def summarize(run: Run, rows: Mapping[str, str]) -> None:
+def summarize(run: Run) -> None:
     """Records the figure of the goal, with one turn for each row."""
-    found = (run.result.figures[f"{row}_{it}_quiet_refused"] for row in rows for it in FACTORS)
+    found = (run.result.figures[f"{row}_{it}_quiet_refused"] for row in ROWS for it in FACTORS)
     run.record("quiet_refused", (it.median for it in found))
 
 
 def measure_workflows(run: Run, layout: Layout, warmup: float) -> None:
     with run.start(layout) as cluster:
         clients = Clients(run, cluster)
-        cold_peak = clients.sample(WORKFLOWS, 0, COLD_SECONDS)
-        clients.warm_up(WORKFLOWS, warmup)
+        cold_peak = clients.sample(0, COLD_SECONDS)
+        clients.warm_up(warmup)
         clients.settle()
-        clients.measure_warm("warm", WORKFLOWS)
+        clients.measure_warm()
     for factor in FACTORS:
         with run.start(layout) as cluster:
             rate = factor * cold_peak.work.rate
-            flood = Clients(run, cluster).sample(WORKFLOWS, rate, COLD_SECONDS)
+            flood = Clients(run, cluster).sample(rate, COLD_SECONDS)
             record(run, f"cold_{factor}", [cold_peak], flood)
-    summarize(run, WORKFLOW_ROWS)
+    summarize(run)
 
 
-def measure_others(run: Run) -> None:
-    for name, layout, warmup in ("node", NODE, 4), ("cluster", CLUSTER, 15):
-        with run.start(layout) as cluster:
-            clients = Clients(run, cluster)
-            for load in OTHER_LOADS.values():
-                clients.warm_up(load, warmup)
-            clients.settle()
-            for kind, load in OTHER_LOADS.items():
-                clients.measure_warm(f"{name}_{kind}", load)
-    summarize(run, OTHER_ROWS)
-
-
-def table(subject: str, rows: Mapping[str, str]) -> str:
+def table(subject: str) -> str:
     lines = [
-        f"| {subject} | maximum | planned | sent | completed | for each CPU second | accepted"
-        " | refused | quiet: refused | quiet: p99 | operator |",
-        "|---" * 11 + "|",
+        f"| {subject} | maximum | sent, times that | completed | p99 of the accepted"
+        " | quiet client: refused | its p99 | longest wait of the operator |",
+        "|---" * 8 + "|",
     ]
-    for row, title in rows.items():
+    for row in ROWS:
         for factor in FACTORS:
-            maximum, *others = (f"{{{row}_{factor}_{figure}}}" for figure in FIGURES)
-            lines.append(f"| {' | '.join([title, maximum, str(factor), *others])} |")
+            cells = (f"{{{row}_{factor}_{figure}}}" for figure in FIGURES)
+            lines.append(f"| {' | '.join([row, *cells])} |")
     return "\n".join(lines)
 
 
-FIGURES = (
-    *("maximum", "sent", "work", "cpu", "accepted", "refused"),
-    *("quiet_refused", "quiet_p99", "operator"),
-)
-WORKFLOW_ROWS = {"warm": "warm", "cold": "cold"}
-OTHER_ROWS = {
-    f"{name}_{kind}": f"{nodes}, {load.title}"
-    for name, nodes in (("node", "one node"), ("cluster", "three coordinators"))
-    for kind, load in OTHER_LOADS.items()
-}
+FIGURES = ("maximum", "sent", "work", "accepted", "quiet_refused", "quiet_p99", "operator")
 NODE_PART = Part(
     "overload-node",
     "one node at 2 and 10 times its maximum, warm and cold",
     lambda run: measure_workflows(run, NODE, warmup=10),
-    table("one node", WORKFLOW_ROWS),
+    table("one node"),
 )
 CLUSTER_PART = Part(
     "overload-cluster",
     "the same for three coordinators",
     lambda run: measure_workflows(run, CLUSTER, warmup=40),
-    table("three coordinators", WORKFLOW_ROWS),
-)
-OTHERS_PART = Part(
-    "overload-protocols",
-    "the same over TCP and gRPC, and with replies, on warm nodes",
-    measure_others,
-    table("load", OTHER_ROWS),
+    table("three coordinators"),
 )

@@ -86,19 +86,18 @@ def measure(run: Run) -> None:
 ROWS = {
     **{name: it.title for name, it in orders.THREE_TASKS.items()},
     **{f"restate-{form}": f"the same in Restate, as a {form}" for form in RESTATE_FORMS},
-    **{name: it.title for name, it in orders.LONG.items()},
     "fraud": fraud.TITLE,
     "replies": "a reply with two windows and a live table",
 }
 TABLE = (
     "| job | rate | CPU time for each |\n|---|---|---|\n"
-    + "".join(f"| {title} | {{{it}_rate}} | {{{it}_cpu}} |\n" for it, title in ROWS.items())
+    + "".join(f"| {title} | {{{it}_rate}} | {{{it}_cpu:median}} |\n" for it, title in ROWS.items())
     + """
 | comparison | ratio |
 |---|---|
 | rate for the order of 5 KB, against the faster form of Restate | {restate_ratio} |
-| CPU time for ten times the tasks | {steps_growth} |
-| CPU time for ten times the elements | {elements_growth} |
+| CPU time for a chain of 300 tasks, against 30 | {steps_growth} |
+| CPU time for a loop over 3 000 elements, against 300 | {elements_growth} |
 """
 )
 PART = Part(

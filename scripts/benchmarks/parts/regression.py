@@ -206,11 +206,10 @@ ROWS = {
     for name, it in COSTS.items()
 }
 TABLE = """
-| coordinator | this commit | baseline | ratio | noise |
-|---|---|---|---|---|
+| against the baseline | CPU time | allocated memory |
+|---|---|---|
 """ + "".join(
-    f"| {title} | {{{it}}} | {{{it}_baseline}} | {{{it}_ratio}} | {{{it}_noise}} |\n"
-    for it, title in ROWS.items()
+    f"| {title} | {{{it}_cpu_ratio}} | {{{it}_bytes_ratio}} |\n" for it, title in TITLES.items()
 )
 PART = Part(
     "regression",

@@ -56,8 +56,6 @@ def until_accepted(nodes: list[Node]) -> float:
 def measure(run: Run) -> None:
     messages = catalogs.three_task_messages(run)
     with run.start(LAYOUT) as cluster:
-        follower = cluster.followers()[0]
-        run.record("empty_ready", [kill_and_start(follower) for _ in run.turns(2)], "s")
         with loads.flood(run, cluster, messages, loads.UNTIL_RESULTS) as flood:
             record(run, "first", cluster, [flood.turn(30)])
             record(run, "warm", cluster, flood.turns(warmup=45, count=4, seconds=3))
@@ -71,14 +69,13 @@ def measure(run: Run) -> None:
 TABLE = """
 | three coordinators | workflows | CPU time of the leader for each | of a follower |
 |---|---|---|---|
-| in the first 30 s | {first_rate} | {first_leader} | {first_follower} |
-| warm, with clients at each coordinator | {warm_rate} | {warm_leader} | {warm_follower} |
-| warm, with all clients at the leader | {direct_rate} | {direct_leader} | {direct_follower} |
+| cold, in the first 30 s | {first_rate} | {first_leader:median} | {first_follower:median} |
+| clients at all nodes | {warm_rate} | {warm_leader:median} | {warm_follower:median} |
+| clients at the leader | {direct_rate} | {direct_leader:median} | {direct_follower:median} |
 
 | a coordinator is killed at 1 000 workflows/s | time |
 |---|---|
 | from the kill of the leader until a message is accepted | {accepted} |
 | from the next start until the coordinator is ready | {ready} |
-| the same in the new cluster, without load and data | {empty_ready} |
 """
 PART = Part("replication", "workflows on three coordinators, and kills under load", measure, TABLE)

@@ -4,7 +4,7 @@ import time
 
 from benchmarks.nodes import Node
 from benchmarks.paced_client import PacedClient
-from benchmarks.parts.overload import CLUSTER, WARM_SECONDS, WORKFLOWS, Clients
+from benchmarks.parts.overload import CLUSTER, MESSAGE, WARM_SECONDS, Clients
 from benchmarks.run import Part, Run
 
 BATCH = 100
@@ -28,11 +28,11 @@ def restart(node: Node, client: PacedClient) -> float:
 def measure(run: Run) -> None:
     with run.start(CLUSTER) as cluster:
         clients = Clients(run, cluster)
-        clients.warm_up(WORKFLOWS, 50)
+        clients.warm_up(50)
         clients.settle()
-        rate = LOAD_SHARE * clients.sample(WORKFLOWS, 0, WARM_SECONDS).work.rate
+        rate = LOAD_SHARE * clients.sample(0, WARM_SECONDS).work.rate
         ports = [node.port for node in cluster.coordinators]
-        lines = BATCH * list(WORKFLOWS.messages)
+        lines = BATCH * [MESSAGE]
         ready = []
         with PacedClient(ports, clients.busy_key, lines, rate / BATCH) as client:
             time.sleep(run.seconds(2))

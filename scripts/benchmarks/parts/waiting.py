@@ -128,10 +128,6 @@ TABLE = """
 | their files | {files} |
 | a signal to a random business key, at 100/s | p50 {signal_p50}, p99 {signal_p99} |
 | p99 of a signal at 100/s, while a snapshot is written | {snapshot_signal_p99} |
-| p99 of all signals, with a snapshot every 2 s | {snapshot_all_p99} |
-| size of such a snapshot | {snapshot_size} |
-| workflows of three tasks beside them | {short_beside} |
-| the same on a node without them | {short_without} |
-| the first rate, compared with the second | {short_ratio} |
+| rate of short workflows beside them, against an empty node | {short_ratio} |
 """
 PART = Part("waiting", "5 million waiting instances on disk", measure, TABLE)

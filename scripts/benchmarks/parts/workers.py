@@ -33,21 +33,12 @@ def prepare(options: Options) -> str:
 class LightWorkers(Process):
     """A process with many workers that accept tasks and never end them."""
 
-    def __init__(
-        self,
-        run: Run,
-        cluster: Cluster,
-        count: int,
-        slots: int,
-        in_fleet: bool = False,
-        hosts: "Path | None" = None,
-    ) -> None:
+    def __init__(self, run: Run, cluster: Cluster, count: int, slots: int) -> None:
         log = run.new_log("workers")
         addresses = [node.grpc_address for node in cluster.coordinators]
-        self.prefix = "web" if hosts else f"{log.stem}-"
+        self.prefix = f"{log.stem}-"
         arguments = self.prefix, str(count), str(slots), *addresses
-        options = *JVM_OPTIONS, f"-Dfleet={in_fleet}", f"-Dhosts={hosts or ''}"
-        command = java.command(prepare(run.options), *options, "LightWorkers", *arguments)
+        command = java.command(prepare(run.options), *JVM_OPTIONS, "LightWorkers", *arguments)
         super().__init__(command, log)
         self.first_name = f"{self.prefix}0"
         self._all_streams = count * len(addresses)

@@ -2,19 +2,17 @@
 
 import time
 from collections.abc import Callable, Mapping
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from functools import partial
 
-from benchmarks import BenchmarkError, applications, catalogs, loads, nodes, restate, web
+from benchmarks import applications, loads, nodes, restate
 from benchmarks.processes import Process, wait_until
 from benchmarks.product import Product
 from benchmarks.results import Figures, percentile
 from benchmarks.run import Options, Part, Run
 
-LAYOUT = nodes.Layout(catalogs.THREE_TASKS, coordinators=1, workers=1)
-APPLICATION_LAYOUT = replace(LAYOUT, catalog=applications.CATALOG, workers=0)
+LAYOUT = nodes.Layout(applications.CATALOG, coordinators=1)
 WARMUP_SECONDS = 130
-LOW_RATE = 10
 SETTLING_SECONDS = 2
 LOW_RATE_SECONDS = 6
 
@@ -46,15 +44,6 @@ def record_times(run: Run, name: str, millis: list[float]) -> None:
         run.record(f"{name}_p{percent}", [percentile(millis, percent)], "ms")
 
 
-def record_requests(run: Run, name: str, port: int, one: Callable[[web.Connection], None]) -> None:
-    with web.Connection(port) as connection:
-        waits = [
-            loads.paced(lambda: one(connection), LOW_RATE, loads.for_seconds(run.seconds(seconds)))
-            for seconds in (SETTLING_SECONDS, LOW_RATE_SECONDS)
-        ]
-    record_times(run, name, waits[-1])
-
-
 def record_application(run: Run, name: str, client: applications.Client, others: Processes) -> None:
     processes = {**others, "client": client}
     record_flood(run, name, client.completed, processes)
@@ -67,23 +56,8 @@ def record_application(run: Run, name: str, client: applications.Client, others:
         run.record(f"{name}_{role}_slow_cpu", [slow.micros(role)], "µs")
 
 
-def run_workflow(connection: web.Connection) -> None:
-    answer = connection.post("/api/v1/messages?wait=result", catalogs.THREE)
-    if [result["status"] for result in answer.get("results", [])] != ["completed"]:
-        raise BenchmarkError(f"a workflow has not completed: {answer}")
-
-
-def measure_load(run: Run, name: str, _: list[str]) -> None:
-    messages = catalogs.three_task_messages(run)
-    with run.start(LAYOUT) as cluster:
-        processes = {"server": cluster.first.process, "worker": cluster.workers[0].process}
-        with loads.flood(run, cluster, messages, loads.UNTIL_RESULTS):
-            record_flood(run, name, lambda: loads.completed(cluster), processes)
-        record_requests(run, name, cluster.first.port, run_workflow)
-
-
 def measure_application(run: Run, name: str, command: list[str]) -> None:
-    with run.start(APPLICATION_LAYOUT) as cluster:
+    with run.start(LAYOUT) as cluster:
         node = cluster.first
         variables = {"DISTRIC_URL": node.url, "DISTRIC_COORDINATORS": node.grpc_address}
         with Process([*command, "worker"], run.new_log(f"{name}-worker"), variables) as worker:
@@ -92,13 +66,6 @@ def measure_application(run: Run, name: str, command: list[str]) -> None:
             )
             with applications.Client(command, run.new_log(f"{name}-client"), variables) as client:
                 record_application(run, name, client, {"server": node.process, "worker": worker})
-
-
-def measure_restate_load(run: Run, name: str, command: list[str]) -> None:
-    with restate.start(run.folder, command, "steps") as peer:
-        with peer.flood(loads.WORKFLOW_CONNECTIONS) as done:
-            record_flood(run, name, done, peer.processes)
-        record_requests(run, name, peer.port, peer.run_workflow)
 
 
 def measure_restate(
@@ -115,14 +82,12 @@ class Setup:
     """`program` builds the application, and returns the command that `measure` gets."""
 
     measure: Callable[[Run, str, list[str]], None]
-    program: Callable[[Product], list[str]] = lambda _: []
+    program: Callable[[Product], list[str]]
 
 
 # The speed of a machine drifts, so the two setups of a ratio are neighbours.
 COMPARED = {
     "java": Setup(measure_application, applications.in_java),
-    "load": Setup(measure_load),
-    "restate-load": Setup(measure_restate_load, restate.application),
     "typescript": Setup(measure_application, applications.in_typescript),
     "restate-tuned": Setup(partial(measure_restate, "steps", partitions=1), restate.application),
     "restate-steps": Setup(partial(measure_restate, "steps"), restate.application),
@@ -130,12 +95,6 @@ COMPARED = {
 }
 SETUPS = COMPARED | {"python": Setup(measure_application, applications.in_python)}
 RESTATE_APPLICATIONS = "restate-tuned", "restate-steps", "restate-calls"
-RATIOS = {
-    "application_ratio": ("typescript_rate", "restate-best_rate", "times"),
-    "load_ratio": ("load_rate", "restate-load_rate", "times"),
-    "java_share": ("java_rate", "load_rate", "%"),
-    "java_after_share": ("java_after", "load_rate", "%"),
-}
 
 
 def prepare(options: Options) -> dict[str, list[str]]:
@@ -160,58 +119,30 @@ def measure(run: Run) -> None:
         SETUPS[name].measure(run, name, command)
     figures = run.result.figures
     figures.update(best_of_restate(figures))
-    for name, (one, other, unit) in RATIOS.items():
-        if one in figures and other in figures:
-            ratio = figures[one].median / figures[other].median
-            run.record(name, [100 * ratio if unit == "%" else ratio], unit)
-
-
-def table(subject: str, columns: Mapping[str, str], roles: tuple[str, ...]) -> str:
-    rows = {
-        "first": "workflows in the first minute",
-        "after": "in the next 15 s",
-        "rate": "warm",
-        **{f"{it}_cpu:median": f"CPU time of the {it} for each" for it in roles},
-        **{f"{it}_memory": f"resident memory of the {it}" for it in roles},
-        "p50": "time until the result at 10/s, p50",
-        "p100": "the longest of these times",
-    }
-    lines = [f"| {subject} | {' | '.join(columns.values())} |", "|---" * (len(columns) + 1) + "|"]
-    for figure, title in rows.items():
-        cells = " | ".join(f"{{{name}_{figure}}}" for name in columns)
-        lines.append(f"| {title} | {cells} |")
-    return "\n".join(lines) + "\n"
+    if not run.options.only:
+        ratio = figures["typescript_rate"].median / figures["restate-best_rate"].median
+        run.record("application_ratio", [ratio], "times")
 
 
 APPLICATIONS = {
     "java": "DistriC, Java",
     "typescript": "DistriC, Node.js",
-    "restate-steps": "Restate with steps, Node.js",
+    "restate-steps": "Restate with steps",
     "restate-tuned": "the same with one partition",
-    "restate-calls": "Restate with calls, Node.js",
+    "restate-calls": "Restate with calls",
 }
-GENERATORS = {"load": "DistriC", "restate-load": "Restate with steps"}
-TABLES = (
-    table("application", APPLICATIONS, ("server", "worker", "client")),
-    """\
-| application | in the first minute | best rate afterwards |
-|---|---|---|
-| the fastest one of Restate | {restate-best_first} | {restate-best_rate} |
-""",
-    table("load generator", GENERATORS, ("server", "worker")),
-    """\
-| rate | compared with | ratio |
-|---|---|---|
-| DistriC's application in Node.js, warm | Restate's best application | {application_ratio} |
-| DistriC's load generator, warm | the load generator for Restate | {load_ratio} |
-| the application in Java, warm | DistriC's load generator | {java_share} |
-| the same in the 15 s after its first minute | DistriC's load generator | {java_after_share} |
-""",
+TABLE = (
+    "| application | first minute | warm | server: CPU time for each | resident memory"
+    " | p50 at 10/s |\n|---|---|---|---|---|---|\n"
+    + "".join(
+        f"| {title} | {{{it}_first}} | {{{it}_rate}} | {{{it}_server_cpu:median}}"
+        f" | {{{it}_server_memory}} | {{{it}_p50}} |\n"
+        for it, title in APPLICATIONS.items()
+    )
+    + """
+| DistriC with Node.js, against | ratio |
+|---|---|
+| Restate's best rate after the first minute, {restate-best_rate:median} | {application_ratio} |
+"""
 )
-PART = Part(
-    "workflows",
-    "workflows of applications and of a load generator, beside Restate",
-    measure,
-    "\n".join(TABLES),
-    prepare,
-)
+PART = Part("workflows", "workflows of applications, beside Restate", measure, TABLE, prepare)

@@ -48,17 +48,6 @@ class Restate:
         if result != {"value": "order"}:
             raise BenchmarkError(f"a workflow of Restate has the result {result!r}")
 
-    def flood(self, connections: int) -> callers.Flood:
-        """Runs workflows of three empty steps during a with block."""
-
-        def send(_: int) -> callers.Caller:
-            with web.Connection(self.port) as connection:
-                while True:
-                    self.run_workflow(connection)
-                    yield 1
-
-        return callers.flood(connections, send)
-
     def flood_orders(self, path: str, case: orders.Case) -> callers.Flood:
         """Each request has a new id in the braces of its path."""
 
