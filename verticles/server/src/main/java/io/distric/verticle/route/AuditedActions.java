@@ -51,8 +51,7 @@ public final class AuditedActions {
   /** Records a request, and then continues with it. */
   void begin(Call call, AuditText what, Runnable then) {
     Author author = call.author();
-    // Without a pause, the body could arrive before the route has set its handler.
-    call.request().pause();
+    call.pauseBody();
     threads.run(
         call,
         () -> audit.record(author, what.between("requested: ", "").visible()),
@@ -63,7 +62,7 @@ public final class AuditedActions {
             recordAtEnd(call.context(), author, what);
             then.run();
           }
-          call.request().resume();
+          call.resumeBody();
         });
   }
 

@@ -28,6 +28,9 @@ public final class Call {
   private final Client client;
   private final Operations operations;
 
+  /** Number of waits before the handler, which can overlap. */
+  private int pauses;
+
   Call(RoutingContext context, Client client, Operations operations) {
     this.operations = operations;
     this.context = context;
@@ -118,6 +121,19 @@ public final class Call {
   /** Runs an action when the response is sent, or the client has disconnected. */
   public void onEnd(Runnable action) {
     context.addEndHandler(_ -> action.run());
+  }
+
+  /** Holds the body back, because it could arrive before the route has set its handler. */
+  void pauseBody() {
+    pauses++;
+    request().pause();
+  }
+
+  /** Ends a {@link #pauseBody}. */
+  void resumeBody() {
+    if (--pauses == 0) {
+      request().resume();
+    }
   }
 
   RoutingContext context() {

@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
  * Refuses requests that depend on the state of the partitions, while this node replays their logs.
  * It does not wait, so that clients can ask another coordinator at once. Thread-safe.
  *
- * @param answers lets reads wait until this node has the results that it has given to clients
+ * @param answers lets requests wait until this node has the results that it has given to clients
  */
 public record ReplayGate(
     List<PartitionMachine> machines, Supplier<CompletableFuture<Optional<Problem>>> answers) {
@@ -29,6 +29,10 @@ public record ReplayGate(
       Pattern.compile(
           "/api/v1/(instances|tasks|dead-letters|bulk-actions|erasures|decisions|stored-messages"
               + "|outputs|task-limits|webhooks|cluster/release|.+/(move|signals|pause|resume))(/.*)?");
+
+  /** These commands choose their effect or their preview by the status of an instance. */
+  private static final Pattern DEPEND_ON_STATUS =
+      Pattern.compile("/api/v1/(instances|dead-letters)/.*(?<!/signals)");
 
   /** A schedule is shown with its pause and its last runs. */
   private static final Set<String> SCHEDULES = Set.of("listSchedules", "getSchedule");
@@ -72,12 +76,12 @@ public record ReplayGate(
         READ_KEPT_STATE.contains(operation.id())
             ? PartitionMachine::findsOldState
             : PartitionMachine::replays;
+    boolean waits = operation.reads() || DEPEND_ON_STATUS.matcher(operation.path()).matches();
     return call -> {
       if (machines.stream().anyMatch(isOld)) {
         throw new RefusedException(REPLAYS);
       }
-      // A command needs no wait: the leader decides, and a refusal is confirmed.
-      if (operation.reads()) {
+      if (waits) {
         afterAnswers(call, handler);
       } else {
         handler.accept(call);
@@ -91,13 +95,15 @@ public record ReplayGate(
       handler.accept(call);
       return;
     }
+    call.pauseBody();
     Future.fromCompletionStage(reached, call.vertx().getOrCreateContext())
         .onSuccess(
             problem ->
                 problem
                     .map(RefusedException::new)
                     .ifPresentOrElse(call::fail, () -> RequestGate.handle(call, handler)))
-        .onFailure(call::fail);
+        .onFailure(call::fail)
+        .onComplete(_ -> call.resumeBody());
   }
 
   private static boolean needsState(Operation operation) {
