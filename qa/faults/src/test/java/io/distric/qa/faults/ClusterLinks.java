@@ -54,6 +54,9 @@ final class ClusterLinks implements AutoCloseable {
   /** The ports whose answers wait. */
   private final Set<Integer> muted = new HashSet<>();
 
+  /** The ports whose requests wait. */
+  private final Set<Integer> deaf = new HashSet<>();
+
   ClusterLinks(Path dir, List<List<Integer>> ports) {
     this.dir = dir;
     this.ports = List.copyOf(ports);
@@ -145,6 +148,11 @@ final class ClusterLinks implements AutoCloseable {
     muted.add(ports.get(coordinator).getFirst());
   }
 
+  /** Blocks the log entries for a coordinator. Its gRPC streams keep working. */
+  synchronized void blockEntries(int coordinator) {
+    ports.get(coordinator).stream().skip(1).forEach(deaf::add);
+  }
+
   /** Delays both directions of the new connections between a coordinator and the others. */
   void delay(int coordinator, Duration oneWay) {
     distances.put(coordinator, oneWay.toNanos());
@@ -166,6 +174,7 @@ final class ClusterLinks implements AutoCloseable {
     lossPercent = 0;
     blocked.clear();
     muted.clear();
+    deaf.clear();
     notifyAll();
   }
 
@@ -175,8 +184,8 @@ final class ClusterLinks implements AutoCloseable {
     }
   }
 
-  private synchronized void awaitAnswers(int port) throws InterruptedException {
-    while (muted.contains(port)) {
+  private synchronized void awaitPorts(int from, int to) throws InterruptedException {
+    while (muted.contains(from) || deaf.contains(to)) {
       wait();
     }
   }
@@ -214,7 +223,7 @@ final class ClusterLinks implements AutoCloseable {
         if (random.nextInt(100) < lossPercent) {
           LockSupport.parkNanos(RETRANSMISSION_NANOS);
         }
-        awaitAnswers(from.getPort());
+        awaitPorts(from.getPort(), to.getPort());
         await(direction);
         out.write(buffer, 0, length);
       }

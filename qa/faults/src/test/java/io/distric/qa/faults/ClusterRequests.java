@@ -23,6 +23,17 @@ record ClusterRequests(ClusterProcesses cluster, String namespace) {
     return new JsonObject(send(request(coordinator, path)));
   }
 
+  /** Returns the number of the coordinator that leads a log. */
+  int leader(String log) {
+    JsonObject group =
+        get("cluster/status").getJsonArray("groups").stream()
+            .map(JsonObject.class::cast)
+            .filter(it -> it.getString("id").equals(log))
+            .findFirst()
+            .orElseThrow();
+    return Integer.parseInt(group.getString("leader").substring(1));
+  }
+
   /** Repeats a request until its answer is complete. */
   JsonObject repeat(HttpRequest.Builder request, Predicate<JsonObject> isComplete) {
     return new JsonObject(send(request, body -> isComplete.test(new JsonObject(body))));

@@ -67,7 +67,7 @@ final class LostAnswerIT {
     for (int i = 0; i < SIZE; i++) {
       payments.pay(i, ++paid);
     }
-    int leader = leader(payments.requests());
+    int leader = payments.requests().leader("facts");
     int follower = (leader + 1) % SIZE;
     int third = (leader + 2) % SIZE;
     int lost = ++paid;
@@ -97,15 +97,5 @@ final class LostAnswerIT {
     recovery.at(leader);
     cluster.awaitReady(leader);
     assertEquals(instance, payments.pay(leader, lost));
-  }
-
-  private static int leader(ClusterRequests requests) {
-    JsonObject facts =
-        requests.get("cluster/status").getJsonArray("groups").stream()
-            .map(JsonObject.class::cast)
-            .filter(group -> group.getString("id").equals("facts"))
-            .findFirst()
-            .orElseThrow();
-    return Integer.parseInt(facts.getString("leader").substring(1));
   }
 }

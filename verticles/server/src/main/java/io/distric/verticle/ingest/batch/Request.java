@@ -68,6 +68,11 @@ final class Request implements PendingTable.Answer {
     answer.reply(item, reply);
   }
 
+  @Override
+  public boolean awaitsResults() {
+    return answer.awaitsResults();
+  }
+
   void enqueue(long now) {
     queuedAt = now;
   }

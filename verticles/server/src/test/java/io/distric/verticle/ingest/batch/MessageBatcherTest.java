@@ -3,9 +3,11 @@ package io.distric.verticle.ingest.batch;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.distric.access.Client;
+import io.distric.api.Reply;
 import io.distric.config.ConfigLoader;
 import io.distric.config.NodeConfig;
 import io.distric.protocol.Addresses;
+import io.distric.protocol.Correlations;
 import io.distric.protocol.Evaluator;
 import io.distric.protocol.MessageBatch;
 import io.distric.protocol.ReplyBatch;
@@ -202,6 +204,31 @@ final class MessageBatcherTest {
         });
   }
 
+  @Test
+  void shouldMarkTheMessagesWhoseClientsWaitForResults(VertxTestContext test) {
+    // given
+    PendingTable.Answer waiting =
+        new PendingTable.Answer() {
+          @Override
+          public void reply(int item, Reply reply) {}
+
+          @Override
+          public boolean awaitsResults() {
+            return true;
+          }
+        };
+
+    context.runOnContext(
+        _ -> {
+          // when
+          batcher.take(waiting, ORIGIN, NO_HEADERS, new byte[2], 0, 2);
+          singles(7);
+
+          // then
+          test.verify(() -> assertEquals(1, evaluator.marked)).completeNow();
+        });
+  }
+
   /** Runs an action in one turn, and checks the batches during the turn and at its end. */
   private void inOneTurn(
       VertxTestContext test, Runnable what, List<Taken> within, List<Taken> after) {
@@ -242,6 +269,7 @@ final class MessageBatcherTest {
   private static final class Slow implements Evaluator {
     private final List<Taken> taken = new ArrayList<>();
     private long takes;
+    private long marked;
 
     @Override
     public long expandedBytes() {
@@ -256,6 +284,10 @@ final class MessageBatcherTest {
     @Override
     public long take(MessageBatch batch, Consumer<ReplyBatch> replies, long nanosMax) {
       taken.add(new Taken(batch.messages().size(), nanosMax));
+      marked +=
+          batch.messages().stream()
+              .filter(it -> Correlations.awaitsResults(it.correlation()))
+              .count();
       return takes;
     }
   }
