@@ -14,8 +14,8 @@ import org.apache.ratis.server.leader.LogAppender;
  */
 public final class CommitNotice {
 
-  /** After a commit for which no follower waits, the leader waits this long for another entry. */
-  private static final long WAIT_MILLIS = 10;
+  /** After an entry for which no follower waits, the leader waits this long for another one. */
+  static final long WAIT_MILLIS = 10;
 
   private final List<LogAppender> senders = new CopyOnWriteArrayList<>();
 
@@ -33,9 +33,8 @@ public final class CommitNotice {
   final class Follower {
 
     private final LogAppender sender;
-    private long told = -1;
-    private boolean waits;
-    private long waitsSince;
+    private volatile long told = -1;
+    private long entriesSentAt = System.nanoTime();
 
     Follower(LogAppender sender) {
       this.sender = sender;
@@ -58,11 +57,15 @@ public final class CommitNotice {
       long commit = request.getLeaderCommit();
       if (request.getEntriesCount() > 0) {
         told = Math.min(commit, request.getEntriesList().getLast().getIndex());
-        waits = false;
+        entriesSentAt = System.nanoTime();
       } else if (!behindEntries && !sender.hasAppendEntries()) {
         told = commit;
-        waits = false;
       }
+    }
+
+    /** Whether a follower waits for a commit that this one does not know. Thread-safe. */
+    boolean isAwaited() {
+      return told < awaited.get();
     }
 
     /**
@@ -75,16 +78,11 @@ public final class CommitNotice {
         return Long.MAX_VALUE;
       }
       if (behindEntries || told >= sender.getRaftLog().getLastCommittedIndex()) {
-        // Ratis wakes the sender after an answer and after a commit, but can miss the moment.
+        // During a short wait, answers and commits do not wake the sender, see SenderSignal.
         return WAIT_MILLIS;
       }
-      if (told < awaited.get()) {
-        return 0;
-      }
-      long now = System.nanoTime();
-      waitsSince = waits ? waitsSince : now;
-      waits = true;
-      return Math.max(0, WAIT_MILLIS - TimeUnit.NANOSECONDS.toMillis(now - waitsSince));
+      long waited = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - entriesSentAt);
+      return isAwaited() ? 0 : Math.max(0, WAIT_MILLIS - waited);
     }
   }
 }

@@ -18,6 +18,7 @@ import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.leader.LogAppender;
 import org.apache.ratis.server.raftlog.RaftLogIOException;
 import org.apache.ratis.statemachine.SnapshotInfo;
+import org.apache.ratis.util.AwaitForSignal;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -64,6 +65,7 @@ public final class LastingSenders implements RpcType {
     private final Backlogs backlogs;
     private final Backlog backlog;
     private final CommitNotice.Follower notice;
+    private final SenderSignal signal;
     private long stored;
     private int failures;
 
@@ -79,6 +81,16 @@ public final class LastingSenders implements RpcType {
       this.backlog = new Backlog(member);
       this.notice = ((RunningLog.Machine) log.getStateMachine()).commitNotice().new Follower(this);
       this.lastStart = member.getNextIndex();
+      this.signal =
+          new SenderSignal(
+              member.getName(),
+              CommitNotice.WAIT_MILLIS,
+              () -> hasAppendEntries() || notice.isAwaited());
+    }
+
+    @Override
+    public AwaitForSignal getEventAwaitForSignal() {
+      return signal;
     }
 
     @Override
