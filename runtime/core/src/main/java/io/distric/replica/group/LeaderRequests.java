@@ -7,6 +7,7 @@ import io.distric.replica.RelayedEntry.Answer;
 import io.distric.replica.ReplicaGroup.NotLeadingException;
 import io.distric.replica.ReplicaGroup.Status;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.server.RaftServer;
@@ -40,7 +41,19 @@ public final class LeaderRequests {
     this.proposals = proposals;
     this.client = client.toByteString().toByteArray();
     this.relay = relay;
-    this.shared = sharing == null ? null : new SharedEntries(sharing, log::submit);
+    this.shared = sharing == null ? null : new SharedEntries(sharing, log::submit, new JvmTimer());
+  }
+
+  private static final class JvmTimer implements SharedEntries.Timer {
+    @Override
+    public long nanos() {
+      return System.nanoTime();
+    }
+
+    @Override
+    public void schedule(long nanos, Runnable task) {
+      CompletableFuture.delayedExecutor(nanos, TimeUnit.NANOSECONDS, Runnable::run).execute(task);
+    }
   }
 
   /** Proposes an entry on the leader. This replica recognises its call id when applying it. */

@@ -23,7 +23,25 @@ final class SharedEntriesTest {
   private final FactsMachine machine = new FactsMachine();
   private final EntrySharing sharing = machine.sharing();
   private final List<Written> log = new ArrayList<>();
-  private final SharedEntries entries = new SharedEntries(sharing, this::write);
+  private final TestTimer timer = new TestTimer();
+  private final SharedEntries entries = new SharedEntries(sharing, this::write, timer);
+
+  private static final class TestTimer implements SharedEntries.Timer {
+    private final List<Long> delays = new ArrayList<>();
+    private final List<Runnable> tasks = new ArrayList<>();
+    private long now;
+
+    @Override
+    public long nanos() {
+      return now;
+    }
+
+    @Override
+    public void schedule(long nanos, Runnable task) {
+      delays.add(nanos);
+      tasks.add(task);
+    }
+  }
 
   @SuppressWarnings("ArrayRecordComponent") // never compared
   private record Written(byte[] bytes, CompletableFuture<Object> result) {}
@@ -65,6 +83,54 @@ final class SharedEntriesTest {
     assertFalse(later.isDone());
     commit(2);
     assertEquals(Future.State.SUCCESS, later.state());
+  }
+
+  @Test
+  void shouldTakeTheSenderOfTheLastEntryAlong() {
+    // given
+    var _ = entries.submit(counting("a1"));
+    var other = entries.submit(counting("b1"));
+    timer.now += 2000;
+    commit(0);
+
+    // when
+    var returned = entries.submit(counting("a2"));
+    commit(1);
+
+    // then
+    assertEquals(2, log.size());
+    assertTrue(other.isDone() && returned.isDone());
+  }
+
+  @Test
+  void shouldWaitHalfTheTimeOfAnEntryForASenderThatDoesNotReturn() {
+    // given
+    var _ = entries.submit(counting("a"));
+    var _ = entries.submit(counting("b"));
+    timer.now += 2000;
+    commit(0);
+    int before = log.size();
+
+    // when
+    timer.tasks.getFirst().run();
+
+    // then
+    assertEquals(List.of(1000L), timer.delays);
+    assertEquals(List.of(1, 2), List.of(before, log.size()));
+  }
+
+  @Test
+  void shouldNeverLetTheOnlySenderWait() {
+    for (int i = 0; i < 3; i++) {
+      // when
+      var _ = entries.submit(counting("a" + i));
+
+      // then
+      assertEquals(i + 1, log.size());
+      timer.now += 2000;
+      commit(i);
+    }
+    assertEquals(List.of(), timer.delays);
   }
 
   @Test
