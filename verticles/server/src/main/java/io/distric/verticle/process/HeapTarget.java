@@ -1,8 +1,8 @@
 package io.distric.verticle.process;
 
 /**
- * Computes how much heap a node needs for its live data, and for the garbage that it makes until a
- * collection has ended. Confined to one thread.
+ * Computes how much heap a node needs for its live data, and for so much garbage that collections
+ * cost little CPU time. Confined to one thread.
  */
 final class HeapTarget {
 
@@ -15,15 +15,35 @@ final class HeapTarget {
   /** The heap has room for the garbage of at least this time. */
   private static final double SECONDS_MIN = 1;
 
-  /** The time between two minor collections is this multiple of the time that one takes. */
-  private static final int PAUSE_FACTOR = 12;
+  private static final double SECONDS_MAX = 10;
 
-  /** The rate follows a burst at once. Afterwards, it halves in this time. */
+  /** The room for garbage grows while collections last longer than this share of the CPU time. */
+  private static final double COLLECTING_SHARE = 0.08;
+
+  /** That room doubles or halves in this time at the earliest. */
+  private static final double DOUBLING_SECONDS = 8;
+
+  /** The weight of a measurement halves in this time. A higher rate counts at once. */
   private static final double HALVING_SECONDS = 5;
 
   private final long bytesMin;
   private final long bytesMax;
   private double bytesPerSecond;
+  private double cpuSeconds;
+  private double collectingSeconds;
+  private double garbageSeconds = SECONDS_MIN;
+
+  /** What the process has done in some seconds. */
+  record Usage(double seconds, long allocatedBytes, double cpuSeconds, double collectingSeconds) {
+
+    Usage since(Usage earlier) {
+      return new Usage(
+          seconds - earlier.seconds,
+          allocatedBytes - earlier.allocatedBytes,
+          cpuSeconds - earlier.cpuSeconds,
+          collectingSeconds - earlier.collectingSeconds);
+    }
+  }
 
   /**
    * Creates a target for a process that has not allocated anything.
@@ -36,20 +56,24 @@ final class HeapTarget {
     this.bytesMax = bytesMax;
   }
 
-  /** Notes the bytes that the process has allocated since the last call. */
-  void allocated(long bytes, double seconds) {
-    double earlier = bytesPerSecond * Math.pow(0.5, seconds / HALVING_SECONDS);
-    bytesPerSecond = Math.max(earlier, bytes / seconds);
+  /** Notes what the process has done since the last call. */
+  void add(Usage usage) {
+    double kept = Math.pow(0.5, usage.seconds() / HALVING_SECONDS);
+    bytesPerSecond = Math.max(kept * bytesPerSecond, usage.allocatedBytes() / usage.seconds());
+    cpuSeconds = kept * cpuSeconds + usage.cpuSeconds();
+    collectingSeconds = kept * collectingSeconds + usage.collectingSeconds();
+    double excess = cpuSeconds > 0 ? collectingSeconds / (COLLECTING_SHARE * cpuSeconds) : 0;
+    double factor = Math.pow(Math.clamp(excess, 0.5, 2), usage.seconds() / DOUBLING_SECONDS);
+    garbageSeconds = Math.clamp(factor * garbageSeconds, SECONDS_MIN, SECONDS_MAX);
   }
 
   /**
    * Returns the target.
    *
    * @param liveBytes bytes in use after the last major collection
-   * @param minorSeconds the time that the last minor collection took
    */
-  long bytes(long liveBytes, double minorSeconds) {
-    double garbage = bytesPerSecond * Math.max(SECONDS_MIN, PAUSE_FACTOR * minorSeconds);
-    return Math.clamp((long) (LIVE_FACTOR * liveBytes + garbage), bytesMin, bytesMax);
+  long bytes(long liveBytes) {
+    double wanted = LIVE_FACTOR * liveBytes + bytesPerSecond * garbageSeconds;
+    return Math.clamp((long) wanted, bytesMin, bytesMax);
   }
 }

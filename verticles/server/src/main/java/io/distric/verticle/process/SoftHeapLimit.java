@@ -3,6 +3,7 @@ package io.distric.verticle.process;
 import com.sun.management.GarbageCollectorMXBean;
 import com.sun.management.GcInfo;
 import com.sun.management.HotSpotDiagnosticMXBean;
+import com.sun.management.OperatingSystemMXBean;
 import com.sun.management.ThreadMXBean;
 import com.sun.management.VMOption;
 import io.distric.job.Jobs;
@@ -27,15 +28,17 @@ final class SoftHeapLimit {
   private final HotSpotDiagnosticMXBean options =
       ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
   private final ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+  private final OperatingSystemMXBean system =
+      ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
   private final GarbageCollectorMXBean minor;
   private final GarbageCollectorMXBean major;
   private final HeapTarget target = new HeapTarget(option("MinHeapSize"), option(LIMIT));
-  private long allocated = threads.getTotalThreadAllocatedBytes();
-  private long measuredAt = System.nanoTime();
+  private HeapTarget.Usage last;
 
   private SoftHeapLimit(GarbageCollectorMXBean minor, GarbageCollectorMXBean major) {
     this.minor = minor;
     this.major = major;
+    this.last = total();
   }
 
   /** Starts a job that runs until the process ends, unless the user has set the limit. */
@@ -67,22 +70,23 @@ final class SoftHeapLimit {
   }
 
   private void adjust() {
-    long now = System.nanoTime();
-    long total = threads.getTotalThreadAllocatedBytes();
-    target.allocated(total - allocated, (now - measuredAt) / 1e9);
-    allocated = total;
-    measuredAt = now;
-    options.setVMOption(LIMIT, Long.toString(target.bytes(liveBytes(), minorSeconds())));
+    HeapTarget.Usage now = total();
+    target.add(now.since(last));
+    last = now;
+    options.setVMOption(LIMIT, Long.toString(target.bytes(liveBytes())));
+  }
+
+  private HeapTarget.Usage total() {
+    return new HeapTarget.Usage(
+        System.nanoTime() / 1e9,
+        threads.getTotalThreadAllocatedBytes(),
+        system.getProcessCpuTime() / 1e9,
+        (minor.getCollectionTime() + major.getCollectionTime()) / 1e3);
   }
 
   private long liveBytes() {
-    GcInfo last = major.getLastGcInfo();
-    MemoryUsage old = last == null ? null : last.getMemoryUsageAfterGc().get(OLD_OBJECTS);
+    GcInfo info = major.getLastGcInfo();
+    MemoryUsage old = info == null ? null : info.getMemoryUsageAfterGc().get(OLD_OBJECTS);
     return old == null ? 0 : old.getUsed();
-  }
-
-  private double minorSeconds() {
-    GcInfo last = minor.getLastGcInfo();
-    return last == null ? 0 : last.getDuration() / 1e3;
   }
 }

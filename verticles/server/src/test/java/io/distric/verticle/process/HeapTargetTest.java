@@ -12,17 +12,17 @@ class HeapTargetTest {
 
   @Test
   void shouldFollowTheLiveDataOfAnIdleNode() {
-    assertEquals(HeapTarget.BYTES_MIN, target.bytes(20 * MIB, 0.01));
-    assertEquals(1500 * MIB, target.bytes(1000 * MIB, 0.01));
+    assertEquals(HeapTarget.BYTES_MIN, target.bytes(20 * MIB));
+    assertEquals(1500 * MIB, target.bytes(1000 * MIB));
   }
 
   @Test
   void shouldMakeRoomForABurstAtOnceAndGiveItBackSlowly() {
     // when
-    target.allocated(200 * MIB, 0.25);
-    long during = target.bytes(200 * MIB, 0.01);
-    target.allocated(0, 5);
-    long afterwards = target.bytes(200 * MIB, 0.01);
+    target.add(new HeapTarget.Usage(0.25, 200 * MIB, 0, 0));
+    long during = target.bytes(200 * MIB);
+    target.add(new HeapTarget.Usage(5, 0, 0, 0));
+    long afterwards = target.bytes(200 * MIB);
 
     // then
     assertEquals((300 + 800) * MIB, during);
@@ -30,18 +30,29 @@ class HeapTargetTest {
   }
 
   @Test
-  void shouldCollectLessOftenIfACollectionTakesLong() {
+  void shouldMakeMoreRoomOnlyWhileCollectionsAreExpensive() {
     // when
-    target.allocated(100 * MIB, 1);
+    long cheap = roomAfter(60, 0.05);
+    long expensive = roomAfter(60, 0.3);
+    long cheapAgain = roomAfter(60, 0.01);
 
     // then
-    assertEquals((300 + 600) * MIB, target.bytes(200 * MIB, 0.5));
+    assertEquals(300 * MIB, cheap);
+    assertEquals(3000 * MIB, expensive);
+    assertEquals(300 * MIB, cheapAgain);
+  }
+
+  private long roomAfter(int seconds, double collectingShare) {
+    for (int i = 0; i < seconds; i++) {
+      target.add(new HeapTarget.Usage(1, 300 * MIB, 1, collectingShare));
+    }
+    return target.bytes(0);
   }
 
   @Test
   void shouldStayBetweenTheSmallestAndTheLargestHeapOfTheJvm() {
-    assertEquals(4000 * MIB, target.bytes(3000 * MIB, 0));
-    assertEquals(2000 * MIB, new HeapTarget(2000 * MIB, 4000 * MIB).bytes(0, 0));
-    assertEquals(64 * MIB, new HeapTarget(8 * MIB, 64 * MIB).bytes(0, 0));
+    assertEquals(4000 * MIB, target.bytes(3000 * MIB));
+    assertEquals(2000 * MIB, new HeapTarget(2000 * MIB, 4000 * MIB).bytes(0));
+    assertEquals(64 * MIB, new HeapTarget(8 * MIB, 64 * MIB).bytes(0));
   }
 }
