@@ -29,7 +29,7 @@ public final class CommitNotice {
     }
   }
 
-  /** What one follower has been told. Confined to the thread of its sender. */
+  /** The commit that one follower knows. Confined to the thread of its sender. */
   final class Follower {
 
     private final LogAppender sender;

@@ -33,7 +33,7 @@ final class HeapTarget {
   private double collectingSeconds;
   private double garbageSeconds = SECONDS_MIN;
 
-  /** What the process has done in some seconds. */
+  /** The work of the process within a period. */
   record Usage(double seconds, long allocatedBytes, double cpuSeconds, double collectingSeconds) {
 
     Usage since(Usage earlier) {
