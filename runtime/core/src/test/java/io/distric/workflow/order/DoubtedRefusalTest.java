@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.command.Command;
 import io.distric.command.Retry;
+import io.distric.workflow.EngineRig;
 import io.distric.workflow.decide.MoveRig;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -118,6 +119,122 @@ final class DoubtedRefusalTest {
     assertEquals("PWU", String.join("", refused.world.requests));
     assertEquals("compensated no", booked.world.status());
     assertEquals("PVWU", String.join("", booked.world.requests));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"%s", LOOP})
+  void shouldKeepTheDoubtIfTheReceiverHasNotJudgedTheRetry(String around) {
+    // given
+    MoveRig rig = answering(besideFail(around), "timeout", "declined", "http_401");
+    rig.world.requests.clear();
+
+    // when
+    rig.world.retry(null);
+    rig.world.advance(MoveRig.HOUR);
+
+    // then
+    assertEquals(List.of("P"), rig.world.requests);
+    assertEquals("failed no", rig.world.status());
+
+    // when
+    rig.world.failing.put("P", "declined");
+    rig.world.retry(null);
+
+    // then
+    assertEquals("PPWU", String.join("", rig.world.requests));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"%s", LOOP})
+  void shouldSendNothingIfAnOperatorCancelsARetryWithoutAWorker(String around) {
+    // given
+    MoveRig rig = answering(besideFail(around), "timeout", "declined");
+    retryWithoutWorker(rig);
+
+    // when
+    rig.apply(new Command.CancelInstance(rig.world.instance(), "by hand"));
+    rig.world.rig.reservations = List.of(EngineRig.WORKER);
+    rig.world.advance(MoveRig.HOUR);
+
+    // then
+    assertEquals(List.of(), rig.world.requests);
+    assertEquals("failed point_of_no_return", rig.world.status());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"%s", LOOP})
+  void shouldNotAwaitAWorkerAfterTheDeadline(String around) {
+    // given
+    String steps = around.formatted(TWICE + " undo { V } on refusal { B continue }");
+    String workflow =
+        tasks("A undo { U } " + steps).replaceFirst("steps", "defaults { deadline: 1h } steps");
+    MoveRig rig = MoveRig.answering(workflow, "P", List.of("timeout", "declined"));
+    retryWithoutWorker(rig);
+
+    // when
+    rig.world.advance(MoveRig.DAY);
+    rig.world.rig.reservations = List.of(EngineRig.WORKER);
+    rig.world.advance(MoveRig.HOUR);
+
+    // then
+    assertEquals(List.of(), rig.world.requests);
+    assertEquals("failed deadline", rig.world.status());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"%s", LOOP})
+  void shouldKeepTheBookingOfACancelledChildUntilTheReceiverHasAnswered(String around) {
+    // given
+    String steps =
+        besideFail(around).replace("parallel {", "parallel { workflow c: c {}")
+            + " } } workflow c { steps { E undo { X } wait w: 1h } on failure { compensate";
+    MoveRig refused = answering(steps, "timeout", "declined", "declined");
+    MoveRig locked = answering(steps, "timeout", "declined", "http_401");
+    assertTrue(refused.world.requests.contains("E"));
+    refused.world.requests.clear();
+    locked.world.requests.clear();
+
+    // when
+    refused.world.retry(null);
+    locked.world.retry(null);
+    locked.world.advance(MoveRig.HOUR);
+
+    // then
+    assertEquals(List.of("P"), locked.world.requests);
+    assertEquals("PXWU", String.join("", refused.world.requests));
+    assertEquals("compensated no", refused.world.status());
+  }
+
+  @Test
+  void shouldKeepThePointOfACancelledChildAfterTheReceiverHasAnswered() {
+    // given: F has no undo
+    String steps =
+        besideFail("%s").replace("parallel {", "parallel { workflow c: c {}")
+            + " } on failure { compensate } }"
+            + " workflow c { steps { parallel { E undo { X } F } wait w: 1h";
+    MoveRig rig = answering(steps, "timeout", "declined", "declined");
+    assertTrue(rig.world.requests.contains("F"));
+    rig.world.requests.clear();
+
+    // when
+    rig.world.retry(null);
+
+    // then
+    assertEquals("PW", String.join("", rig.world.requests));
+  }
+
+  /** Returns steps whose retry reaches a {@code fail} while {@code P} is open. */
+  private static String besideFail(String around) {
+    return "A undo { U } parallel { "
+        + around.formatted(TWICE + " undo { V } on refusal { B continue }")
+        + (around.equals(LOOP) ? " steps { S with { read_only: true }" : " steps {")
+        + " R with { read_only: true } D undo { W } fail no: 'no' } }";
+  }
+
+  private static void retryWithoutWorker(MoveRig rig) {
+    rig.world.requests.clear();
+    rig.world.rig.reservations = List.of();
+    rig.world.retry(null);
   }
 
   @Test
@@ -251,8 +368,8 @@ final class DoubtedRefusalTest {
     // then
     assertEquals("completed", refused.world.status());
     assertEquals("APPPBC", String.join("", refused.world.requests));
-    assertEquals("completed", locked.world.status());
-    assertEquals("APPPC", String.join("", locked.world.requests));
+    assertEquals("failed http_401", locked.world.status());
+    assertEquals("APPP", String.join("", locked.world.requests));
   }
 
   @ParameterizedTest

@@ -51,6 +51,11 @@ public final class Causes {
     return instance.has(EngineFeature.UNDO_AFTER_CANCELLATION) && endsBy(instance, CANCELLED);
   }
 
+  /** Returns whether its own deadline ends an instance. */
+  public static boolean isOverdue(InstanceDraft instance) {
+    return endsBy(instance, DEADLINE.code());
+  }
+
   /** Returns whether the end of a wait or a {@code finish} ends an instance. */
   public static boolean isStopping(InstanceDraft instance) {
     return endsBy(instance, INTERRUPTED);

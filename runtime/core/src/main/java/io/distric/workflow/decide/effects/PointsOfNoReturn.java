@@ -80,10 +80,13 @@ public final class PointsOfNoReturn {
     PointsOfNoReturn points = new PointsOfNoReturn(instance.scope(), isAutomatic(instance));
     String later = Causes.isUndoneByWait(instance) ? null : points.outside(instance);
     if (later == null && !Causes.isUndoneByWait(instance)) {
-      later = contested(instance);
+      later = points.contested(instance);
     }
     if (later == null && points.automatic) {
       later = points.beside(instance, !Causes.isCancelled(instance));
+    }
+    if (later == null && instance.has(EngineFeature.REFUSAL_BLOCKS)) {
+      record = Refusals.withoutSettledLimits(record);
     }
     return later == null
         ? points.limit(instance.plan(), record, hasUndosAround(instance) || failsForRetry(instance))
@@ -91,13 +94,19 @@ public final class PointsOfNoReturn {
   }
 
   /** A contested effect also keeps the effects of the instances that its failure cancels. */
-  private static @Nullable String contested(InstanceDraft instance) {
+  private @Nullable String contested(InstanceDraft instance) {
     String why = Refusals.contestedIn(instance.record());
+    if (why != null) {
+      return why;
+    }
     InstanceDraft outer = Causes.isCancelled(instance) ? outer(instance) : null;
     for (; why == null && outer != null; outer = outer(outer)) {
-      why = Refusals.areHandledIn(outer) ? Refusals.contestedAround(outer.record()) : null;
+      why = Refusals.areHandledIn(outer) ? Refusals.contestedAround(outer) : null;
     }
-    return why;
+    // A point of the instance itself has to outlast the doubt.
+    return why == null
+        ? null
+        : Objects.requireNonNullElse(obstacle(instance.plan(), instance.record()), why);
   }
 
   /**

@@ -2,6 +2,7 @@ package io.distric.workflow.decide.effects;
 
 import io.distric.api.Event;
 import io.distric.api.ends.ErrorParts;
+import io.distric.command.EngineFeature;
 import io.distric.command.Retry;
 import io.distric.dsl.ast.TaskError;
 import io.distric.dsl.order.Unnamed;
@@ -16,7 +17,7 @@ import io.distric.workflow.state.effects.Effect;
 import io.distric.workflow.state.effects.EffectRecord;
 import io.distric.workflow.state.effects.EndedRun;
 import io.distric.workflow.state.effects.Request;
-import io.distric.workflow.state.instance.InstanceState;
+import io.distric.workflow.state.effects.UndoLimit;
 import io.distric.workflow.state.instance.Lineage;
 import io.distric.workflow.state.instance.Phase;
 import io.distric.workflow.state.steps.TaskState.Stage;
@@ -35,8 +36,9 @@ import org.jspecify.annotations.Nullable;
  * <p>A refusal behind a doubt proves little: the lost attempt may have booked, and so have caused
  * the refusal. The effect is then <em>contested</em>, and the instance fails without any undo. An
  * operator's retry asks the receiver again, and a refusal then runs the block. The effect stays
- * contested until that attempt has ended. The repair of another step does not: the operator can
- * name only one, and has not decided about this task.
+ * contested until the receiver has judged an attempt, or may have acted on it. The repair of
+ * another step settles nothing: the operator can name only one, and has not decided about this
+ * task.
  */
 public final class Refusals {
 
@@ -61,6 +63,9 @@ public final class Refusals {
   private static final String CONTESTED =
       "; 'on refusal' has not run, because an earlier attempt may have had its effect. "
           + ErrorParts.Advice.ASK_RECEIVER.text();
+
+  private static final String KEPT =
+      "' was refused, but an earlier attempt may have had its effect";
 
   private Refusals() {}
 
@@ -154,27 +159,41 @@ public final class Refusals {
 
   /** Says why a contested effect in a record, at any depth, stops all undos; null without one. */
   static @Nullable String contestedIn(EffectRecord record) {
-    return contestedIn(record, _ -> true);
+    return contestedIn(record, _ -> true, _ -> true);
   }
 
   /**
-   * Does the same for the record around a running instance. Its copies of the runs that a retry
-   * continues lack the new answers.
+   * Does the same for an instance around a running one. Its copies of the runs that a retry
+   * continues lack the new answers. They count only if it is going to undo the rest itself, see
+   * {@link #withoutSettledLimits}.
    */
-  static @Nullable String contestedAround(EffectRecord outer) {
-    return contestedIn(outer, Effect::keepsDoubt);
+  static @Nullable String contestedAround(InstanceDraft outer) {
+    boolean undoesLater =
+        outer.phase() == Phase.SETTLING && Causes.compensates(outer) && !Causes.isStopping(outer);
+    return contestedIn(outer.record(), _ -> true, it -> undoesLater || it.keepsDoubt());
   }
 
-  private static @Nullable String contestedIn(EffectRecord record, Predicate<Effect> counts) {
+  /** Returns a record whose ended runs keep no effects for a doubt that has been settled. */
+  static EffectRecord withoutSettledLimits(EffectRecord record) {
+    return contestedIn(record) != null
+        ? record
+        : record.mapAll(it -> isKeptByDoubt(it) ? it.withoutLimit() : it);
+  }
+
+  private static boolean isKeptByDoubt(EffectRecord run) {
+    UndoLimit limit = run.limit();
+    return limit != null && limit.point().endsWith(KEPT);
+  }
+
+  private static @Nullable String contestedIn(
+      EffectRecord record, Predicate<Effect> ofOwn, Predicate<Effect> ofRuns) {
     for (Effect effect : record.own()) {
-      if (isContested(effect) && counts.test(effect)) {
-        return "'"
-            + effect.step()
-            + "' was refused, but an earlier attempt may have had its effect";
+      if (isContested(effect) && ofOwn.test(effect)) {
+        return "'" + effect.step() + KEPT;
       }
     }
     for (EndedRun run : record.ended().list()) {
-      String why = run.place().onFailure() ? null : contestedIn(run.record(), counts);
+      String why = run.place().onFailure() ? null : contestedIn(run.record(), ofRuns, ofRuns);
       if (why != null) {
         return why;
       }
@@ -198,7 +217,7 @@ public final class Refusals {
 
   /**
    * Returns whether a failing instance waits for the attempt that decides about a contested effect.
-   * After a stop or an operator's cancellation, no further request is sent.
+   * After a stop, a deadline or an operator's cancellation, no further request is sent.
    */
   public static boolean awaitsAnswer(InstanceDraft instance, PlanNode node) {
     int ordinal = node.ordinal();
@@ -212,8 +231,19 @@ public final class Refusals {
       return false;
     }
     Decision decision = instance.decision();
-    InstanceState outermost = Lineage.of(instance.toState(), decision.instances::get).outermost();
-    return !Causes.isCancelled(decision.view(outermost));
+    Lineage lineage = Lineage.of(instance.toState(), decision.instances::get);
+    boolean isTooLate =
+        instance.isIn(ordinal, Stage.READY)
+            && lineage.instances().stream().map(decision::view).anyMatch(Causes::isOverdue);
+    return !isTooLate && !Causes.isCancelled(decision.view(lineage.outermost()));
+  }
+
+  /** Returns whether an ending instance, or one inside it, can be waiting for such an attempt. */
+  public static boolean mayAwaitAnswer(InstanceDraft instance) {
+    return instance.has(EngineFeature.REFUSAL_BLOCKS)
+        && instance.phase() == Phase.SETTLING
+        && !Causes.isStopping(instance)
+        && areHandledIn(instance);
   }
 
   /** Returns a record in which the doubt about a task, if it has one, outlasts a repair. */

@@ -170,7 +170,8 @@ public final class Requests {
         long timeLimit = instance.task(node.ordinal()).mark();
         request = request.activeUntil(timeLimit);
       }
-      instance.keep(record.with(effect.afterAttempt().with(request, record.position() + 1)));
+      Effect after = end == Request.End.NO_EFFECT ? effect : effect.afterAttempt();
+      instance.keep(record.with(after.with(request, record.position() + 1)));
       return;
     }
     Effect effect = Objects.requireNonNull(record.lastUndone(node.id()));

@@ -9,6 +9,7 @@ import io.distric.workflow.decide.draft.Causes;
 import io.distric.workflow.decide.draft.EffectRules.Ending;
 import io.distric.workflow.decide.draft.Failures;
 import io.distric.workflow.decide.draft.InstanceDraft;
+import io.distric.workflow.decide.effects.Refusals;
 import io.distric.workflow.decide.values.SentValues;
 import io.distric.workflow.decide.values.StateScope;
 import io.distric.workflow.plan.PlanNode;
@@ -37,6 +38,10 @@ public final class Endings {
   /** Fails an instance because of a step: cancels the open steps, and starts compensation. */
   static void fail(InstanceDraft instance, int ordinal, Event.Failure cause) {
     instance.fail(cause, ordinal);
+    settle(instance);
+  }
+
+  private static void settle(InstanceDraft instance) {
     for (PlanNode node : instance.plan().nodes) {
       if (!Compensation.mayFinish(instance, node)) {
         cancelIfOpen(instance, node);
@@ -92,9 +97,17 @@ public final class Endings {
       cancelAtOnce(instance, reason);
     } else if (earlier == null) {
       fail(instance, new Event.Failure(Causes.CANCELLED, reason));
-    } else if (!repeated) {
-      // The instance has failed, and its tasks are being undone. Only the reason changes.
-      instance.fail(new Event.Failure(Causes.CANCELLED, Failures.withEarlier(reason, earlier)), -1);
+    } else {
+      boolean mayAwaitAnswer = Refusals.mayAwaitAnswer(instance);
+      if (!repeated) {
+        // The instance has failed, and its tasks are being undone. Only the reason changes.
+        String message = Failures.withEarlier(reason, earlier);
+        instance.fail(new Event.Failure(Causes.CANCELLED, message), -1);
+      }
+      if (mayAwaitAnswer) {
+        // Otherwise a worker could still start the task.
+        settle(instance);
+      }
     }
   }
 

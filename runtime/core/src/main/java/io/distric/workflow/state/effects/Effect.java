@@ -40,7 +40,7 @@ public record Effect(
   /** A refusal behind a doubt has failed the instance. Nothing is undone until an operator acts. */
   public static final int CONTESTED = 32;
 
-  /** An operator's retry sends a contested request again, and this attempt has not ended. */
+  /** An operator's retry sends a contested request again, and no attempt has settled it yet. */
   public static final int ASKED_AGAIN = 64;
 
   public static final int FLAGS_MAX = 127;
@@ -125,7 +125,7 @@ public record Effect(
         : this;
   }
 
-  /** Returns the effect after the end of an attempt of its task. */
+  /** Returns the effect after an attempt that the receiver has judged, or may have acted on. */
   public Effect afterAttempt() {
     return is(ASKED_AGAIN) ? contested(false) : this;
   }
