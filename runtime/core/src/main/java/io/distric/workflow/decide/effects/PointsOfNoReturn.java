@@ -80,7 +80,10 @@ public final class PointsOfNoReturn {
     PointsOfNoReturn points = new PointsOfNoReturn(instance.scope(), isAutomatic(instance));
     String later = Causes.isUndoneByWait(instance) ? null : points.outside(instance);
     if (later == null && !Causes.isUndoneByWait(instance)) {
-      later = points.contested(instance);
+      UndoLimit contested = points.contested(instance);
+      if (contested != null) {
+        return record.with(contested);
+      }
     }
     if (later == null && points.automatic) {
       later = points.beside(instance, !Causes.isCancelled(instance));
@@ -94,19 +97,21 @@ public final class PointsOfNoReturn {
   }
 
   /** A contested effect also keeps the effects of the instances that its failure cancels. */
-  private @Nullable String contested(InstanceDraft instance) {
+  private @Nullable UndoLimit contested(InstanceDraft instance) {
     String why = Refusals.contestedIn(instance.record());
     if (why != null) {
-      return why;
+      return new UndoLimit(why, List.of(), true);
     }
     InstanceDraft outer = Causes.isCancelled(instance) ? outer(instance) : null;
     for (; why == null && outer != null; outer = outer(outer)) {
       why = Refusals.areHandledIn(outer) ? Refusals.contestedAround(outer) : null;
     }
+    if (why == null) {
+      return null;
+    }
     // A point of the instance itself has to outlast the doubt.
-    return why == null
-        ? null
-        : Objects.requireNonNullElse(obstacle(instance.plan(), instance.record()), why);
+    String point = obstacle(instance.plan(), Refusals.withoutLimitsForDoubt(instance.record()));
+    return new UndoLimit(Objects.requireNonNullElse(point, why), List.of(), point == null);
   }
 
   /**

@@ -175,14 +175,16 @@ public final class Refusals {
 
   /** Returns a record whose ended runs keep no effects for a doubt that has been settled. */
   static EffectRecord withoutSettledLimits(EffectRecord record) {
-    return contestedIn(record) != null
-        ? record
-        : record.mapAll(it -> isKeptByDoubt(it) ? it.withoutLimit() : it);
+    return contestedIn(record) != null ? record : withoutLimitsForDoubt(record);
+  }
+
+  static EffectRecord withoutLimitsForDoubt(EffectRecord record) {
+    return record.mapAll(it -> isKeptByDoubt(it) ? it.withoutLimit() : it);
   }
 
   private static boolean isKeptByDoubt(EffectRecord run) {
     UndoLimit limit = run.limit();
-    return limit != null && limit.point().endsWith(KEPT);
+    return limit != null && limit.isForDoubt();
   }
 
   private static @Nullable String contestedIn(

@@ -52,6 +52,9 @@ final class EffectCodec {
   /** Flag of a record that has marks of stranded effects after its limit. */
   private static final int STRANDED = 64;
 
+  /** Flag for {@link UndoLimit#isForDoubt}. */
+  private static final int DOUBT = 128;
+
   /** Flag for {@link CountedEffects#changed}. */
   private static final int CHANGED = 1;
 
@@ -131,14 +134,15 @@ final class EffectCodec {
     boolean hasSignals = !record.signals().isEmpty();
     boolean uncounted = record.isUncounted() || record.moreUncounted() > 0;
     boolean stranded = record.isStranded() || record.moreStranded() > 0;
-    out.u8(
+    out.varint(
         (record.isReopened() ? REOPENED : 0)
-            + (hasElements ? ELEMENTS : 0)
-            + (hasSignals ? SIGNALS : 0)
-            + (uncounted ? UNCOUNTED : 0)
-            + (record.commits().isEmpty() ? 0 : COMMITS)
-            + (limit == null ? 0 : LIMIT)
-            + (stranded ? STRANDED : 0));
+            + (limit != null && limit.isForDoubt() ? DOUBT : 0)
+                + (hasElements ? ELEMENTS : 0)
+                + (hasSignals ? SIGNALS : 0)
+                + (uncounted ? UNCOUNTED : 0)
+                + (record.commits().isEmpty() ? 0 : COMMITS)
+                + (limit == null ? 0 : LIMIT)
+                + (stranded ? STRANDED : 0));
     if (hasSignals) {
       record.signals().writeTo(out);
     }
@@ -257,7 +261,8 @@ final class EffectCodec {
             .with(constant(in, Undoing.values()))
             .handled(in.flag());
     int flags =
-        in.varintIn(0, REOPENED + ELEMENTS + SIGNALS + UNCOUNTED + COMMITS + LIMIT + STRANDED);
+        in.varintIn(
+            0, REOPENED + ELEMENTS + SIGNALS + UNCOUNTED + COMMITS + LIMIT + STRANDED + DOUBT);
     record = record.reopened((flags & REOPENED) != 0);
     if ((flags & SIGNALS) != 0) {
       record = record.with(SignalTraces.readFrom(in));
@@ -269,7 +274,7 @@ final class EffectCodec {
       record = record.withCommit(in.text());
     }
     if ((flags & LIMIT) != 0) {
-      record = record.with(new UndoLimit(in.text(), in.list(1, in::text)));
+      record = record.with(new UndoLimit(in.text(), in.list(1, in::text), (flags & DOUBT) != 0));
     }
     if ((flags & STRANDED) != 0) {
       record = record.stranded(in.flag()).plusStranded(in.varint());

@@ -8,9 +8,15 @@ import java.util.List;
  *
  * @param point why the other effects stay, as a part of a sentence
  * @param steps ids of the tasks, loops, blocks and children that are undone
+ * @param isForDoubt whether the limit ends when the doubt about a contested effect is settled
  */
-public record UndoLimit(String point, List<String> steps) {
+public record UndoLimit(String point, List<String> steps, boolean isForDoubt) {
   public UndoLimit {
     steps = List.copyOf(steps);
+  }
+
+  /** Creates a limit that no answer of a receiver ends. */
+  public UndoLimit(String point, List<String> steps) {
+    this(point, steps, false);
   }
 }
