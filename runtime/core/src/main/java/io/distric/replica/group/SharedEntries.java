@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
 final class SharedEntries {
 
   /**
-   * Waiting parts leave at this total size, because a larger entry would save little. It is
-   * below the lowest {@code replica.entryBytesMax}, so joining makes no entry too large.
+   * Waiting parts leave at this total size, because a larger entry would save little. It is below
+   * the lowest {@code replica.entryBytesMax}, so joining makes no entry too large.
    */
   static final int WAITING_BYTES_MAX = 60 << 10;
 

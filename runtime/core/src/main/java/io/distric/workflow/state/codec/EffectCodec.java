@@ -137,12 +137,12 @@ final class EffectCodec {
     out.varint(
         (record.isReopened() ? REOPENED : 0)
             + (limit != null && limit.isForDoubt() ? DOUBT : 0)
-                + (hasElements ? ELEMENTS : 0)
-                + (hasSignals ? SIGNALS : 0)
-                + (uncounted ? UNCOUNTED : 0)
-                + (record.commits().isEmpty() ? 0 : COMMITS)
-                + (limit == null ? 0 : LIMIT)
-                + (stranded ? STRANDED : 0));
+            + (hasElements ? ELEMENTS : 0)
+            + (hasSignals ? SIGNALS : 0)
+            + (uncounted ? UNCOUNTED : 0)
+            + (record.commits().isEmpty() ? 0 : COMMITS)
+            + (limit == null ? 0 : LIMIT)
+            + (stranded ? STRANDED : 0));
     if (hasSignals) {
       record.signals().writeTo(out);
     }
