@@ -7,7 +7,7 @@
   <parent>
     <groupId>io.distric</groupId>
     <artifactId>distric-qa</artifactId>
-    <version>2.2.0-SNAPSHOT</version>
+    <version>2.2.0</version>
     <relativePath>../pom.xml</relativePath>
   </parent>
 
