@@ -205,6 +205,44 @@ final class DoubtedRefusalTest {
     assertEquals("compensated no", refused.world.status());
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"http_407", "http_3xx", "unexpected_status", "sql_42601"})
+  void shouldKeepTheDoubtAfterAFinalErrorThatIsNotTheReceivers(String code) {
+    // given
+    String steps = "A undo { U } " + TWICE + " undo { V } on refusal { B continue }";
+    MoveRig rig = answering(steps, "timeout", "declined", code);
+
+    // when
+    rig.world.retry(null);
+    rig.world.advance(MoveRig.HOUR);
+
+    // then
+    assertEquals("failed " + code, rig.world.status());
+    assertEquals("APPP", String.join("", rig.world.requests));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"%s", LOOP})
+  void shouldUndoAChildThatAWaitStopsWhileTheRetryIsOpen(String around) {
+    // given: a retry that waits for a worker
+    String steps =
+        "parallel { "
+            + around.formatted(TWICE + " undo { V } on refusal { continue }")
+            + " wait s: signal('go') with { timeout: 5h } while { workflow c: c {} } }"
+            + " } } workflow c { steps { E undo { X } wait w: 10h } on failure { compensate";
+    MoveRig rig = answering(steps, "timeout", "declined");
+    retryWithoutWorker(rig);
+
+    // when
+    rig.signal("go");
+    rig.world.rig.reservations = List.of(EngineRig.WORKER);
+    rig.world.advance(MoveRig.HOUR);
+
+    // then
+    assertEquals("completed", rig.world.status());
+    assertEquals(List.of("P", "X"), rig.world.requests.stream().sorted().toList());
+  }
+
   @Test
   void shouldKeepThePointOfACancelledChildAfterTheReceiverHasAnswered() {
     // given: F has no undo

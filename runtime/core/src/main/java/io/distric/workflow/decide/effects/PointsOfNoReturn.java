@@ -103,8 +103,10 @@ public final class PointsOfNoReturn {
       return new UndoLimit(why, List.of(), true);
     }
     InstanceDraft outer = Causes.isCancelled(instance) ? outer(instance) : null;
-    for (; why == null && outer != null; outer = outer(outer)) {
+    while (why == null && outer != null) {
       why = Refusals.areHandledIn(outer) ? Refusals.contestedAround(outer) : null;
+      // If a stop has cancelled the instance, no failure further out is the cause.
+      outer = Causes.isStopping(outer) ? null : outer(outer);
     }
     if (why == null) {
       return null;

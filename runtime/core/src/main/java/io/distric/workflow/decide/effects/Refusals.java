@@ -78,7 +78,10 @@ public final class Refusals {
             : verdict.kind() == Kind.NOT_PROCESSED
                 && (exactCode.equals(FailIf.REFUSED) || isRefusedMail(node, verdict, exactCode));
     if (!saysNo) {
-      return verdict;
+      // A final error that is not the receiver's, such as a proxy's 407, settles no doubt.
+      return verdict.kind() == Kind.REFUSED && isContested(last(instance, node))
+          ? new FailureVerdict(Kind.NOT_PROCESSED, verdict.isReported())
+          : verdict;
     }
     Effect last = last(instance, node);
     boolean inDoubt =
@@ -159,18 +162,18 @@ public final class Refusals {
 
   /** Says why a contested effect in a record, at any depth, stops all undos; null without one. */
   static @Nullable String contestedIn(EffectRecord record) {
-    return contestedIn(record, _ -> true, _ -> true);
+    return contestedIn(record, _ -> true);
   }
 
   /**
-   * Does the same for an instance around a running one. Its copies of the runs that a retry
-   * continues lack the new answers. They count only if it is going to undo the rest itself, see
-   * {@link #withoutSettledLimits}.
+   * Does the same for an instance around a running one. An effect about which a retry asks again
+   * counts only if that instance is going to undo the rest itself, see {@link
+   * #withoutSettledLimits}. Otherwise nothing would run the undos after the answer.
    */
   static @Nullable String contestedAround(InstanceDraft outer) {
     boolean undoesLater =
         outer.phase() == Phase.SETTLING && Causes.compensates(outer) && !Causes.isStopping(outer);
-    return contestedIn(outer.record(), _ -> true, it -> undoesLater || it.keepsDoubt());
+    return contestedIn(outer.record(), it -> undoesLater || it.keepsDoubt());
   }
 
   /** Returns a record whose ended runs keep no effects for a doubt that has been settled. */
@@ -187,15 +190,14 @@ public final class Refusals {
     return limit != null && limit.isForDoubt();
   }
 
-  private static @Nullable String contestedIn(
-      EffectRecord record, Predicate<Effect> ofOwn, Predicate<Effect> ofRuns) {
+  private static @Nullable String contestedIn(EffectRecord record, Predicate<Effect> counts) {
     for (Effect effect : record.own()) {
-      if (isContested(effect) && ofOwn.test(effect)) {
+      if (isContested(effect) && counts.test(effect)) {
         return "'" + effect.step() + KEPT;
       }
     }
     for (EndedRun run : record.ended().list()) {
-      String why = run.place().onFailure() ? null : contestedIn(run.record(), ofRuns, ofRuns);
+      String why = run.place().onFailure() ? null : contestedIn(run.record(), counts);
       if (why != null) {
         return why;
       }
