@@ -64,6 +64,9 @@ public final class TestWorld {
   /** Answers to requests whose keys the server ignores. */
   public final Map<String, String> reads = new HashMap<>();
 
+  /** A step whose running attempts get no answer until this field changes. */
+  public String unanswered = "";
+
   private final Map<String, String> answers = new HashMap<>();
   private final ArrayDeque<Assignment> running = new ArrayDeque<>();
   private final Map<UUID, InstanceRecord> ended = new HashMap<>();
@@ -183,10 +186,15 @@ public final class TestWorld {
   /** Applies a command, and runs tasks until none is left. */
   public Applied run(Command command) {
     Applied applied = apply(command);
-    while (!running.isEmpty()) {
-      apply(answer(running.remove()));
+    for (Assignment task = next(); task != null; task = next()) {
+      running.remove(task);
+      apply(answer(task));
     }
     return applied;
+  }
+
+  private @Nullable Assignment next() {
+    return running.stream().filter(it -> !it.step().equals(unanswered)).findFirst().orElse(null);
   }
 
   private Command answer(Assignment task) {

@@ -453,6 +453,24 @@ final class DoubtedRefusalTest {
   }
 
   @Test
+  void shouldLetNoFinishHideTheDoubtOfAnElementThatIsStillEnding() {
+    // given: the failed element waits for D
+    String element = "wait w: 1s parallel { D undo { W } " + TWICE + " on refusal { continue } }";
+    String steps = "parallel { " + LOOP.formatted(element) + " steps { wait v: 2s finish f: {} } }";
+    MoveRig rig = answering(steps, "timeout", "declined");
+    rig.world.unanswered = "D";
+    rig.world.advance(1000);
+
+    // when
+    rig.world.advance(1000);
+    rig.world.unanswered = "";
+    rig.world.advance(1000);
+
+    // then
+    assertEquals("failed declined", rig.world.status());
+  }
+
+  @Test
   void shouldGoOnInsideAnOptionalLoopIfAnOperatorSuppliesTheResult() {
     // given
     String steps = OPTIONAL_LOOP.formatted(TWICE + " on refusal { B continue } D");

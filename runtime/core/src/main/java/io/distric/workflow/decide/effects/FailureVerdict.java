@@ -78,7 +78,12 @@ public record FailureVerdict(Kind kind, boolean isReported) {
         || (TaskError.mayHideEffect(exactCode) && Requests.isStrict(instance, node))) {
       return Kind.IN_DOUBT;
     }
-    return retryable || NO_VERDICT.contains(exactCode) ? Kind.NOT_PROCESSED : Kind.REFUSED;
+    // An error of a proxy or of the node itself says nothing about earlier attempts.
+    boolean isOfOthers =
+        instance.has(EngineFeature.REPORTED_DELIVERY) && !Refusals.isOfReceiver(exactCode);
+    return retryable || isOfOthers || NO_VERDICT.contains(exactCode)
+        ? Kind.NOT_PROCESSED
+        : Kind.REFUSED;
   }
 
   /** Returns whether this attempt may have had the effect, so that a compensation undoes it. */

@@ -74,14 +74,10 @@ public final class Refusals {
       InstanceDraft instance, PlanNode node, FailureVerdict verdict, String exactCode) {
     boolean saysNo =
         verdict.kind() == Kind.REFUSED
-            ? isOfReceiver(exactCode)
-            : verdict.kind() == Kind.NOT_PROCESSED
-                && (exactCode.equals(FailIf.REFUSED) || isRefusedMail(node, verdict, exactCode));
+            || (verdict.kind() == Kind.NOT_PROCESSED
+                && (exactCode.equals(FailIf.REFUSED) || isRefusedMail(node, verdict, exactCode)));
     if (!saysNo) {
-      // A final error that is not the receiver's, such as a proxy's 407, settles no doubt.
-      return verdict.kind() == Kind.REFUSED && isContested(last(instance, node))
-          ? new FailureVerdict(Kind.NOT_PROCESSED, verdict.isReported())
-          : verdict;
+      return verdict;
     }
     Effect last = last(instance, node);
     boolean inDoubt =
@@ -118,7 +114,8 @@ public final class Refusals {
     if (verdict.kind() == Kind.HANDLED_REFUSAL && !hasEffect(instance.record(), node)) {
       instance.step(node).markRefused();
     } else if (verdict.kind() == Kind.REFUSED_BEHIND_DOUBT && instance.phase() == Phase.MAIN) {
-      // An answer between the doubt and the refusal, such as 407, can have denied the effect.
+      // An answer between the doubt and the refusal, such as a repeated 402, can have denied the
+      // effect.
       Effect last = last(instance, node);
       Request possible = last.request().ended(Request.End.UNKNOWN);
       instance.keep(instance.record().with(last.with(possible, last.order()).contested(true)));

@@ -124,8 +124,9 @@ final class KeepGoing {
         var _ = fail(instance, node);
         first = first == null ? node : first;
       }
-      int number = first != null ? -1 : failedRun(runs);
-      if (number >= 0 && (!node.optional() || Refusals.hasContestedRun(instance, node))) {
+      boolean isContested = Refusals.hasContestedRun(instance, node);
+      int number = first != null ? -1 : failedRun(runs, isContested);
+      if (number >= 0 && (!node.optional() || isContested)) {
         Event.Failure inner = Objects.requireNonNull(runs.stopped().get(number)).cause();
         String place = RunPlace.of(instance.plan(), node, "", number).description();
         Event.Failure failure = new Event.Failure(inner.code(), place + ": " + inner.message());
@@ -168,10 +169,15 @@ final class KeepGoing {
     return false;
   }
 
-  /** Returns the number of a nested instance that has failed with failed elements, or -1. */
-  private static int failedRun(NestedRuns runs) {
+  /**
+   * Returns the number of a nested instance that has failed with failed elements, or -1.
+   *
+   * @param anyFailure true if an instance counts also without failed elements
+   */
+  private static int failedRun(NestedRuns runs, boolean anyFailure) {
     for (int number = 0; number < runs.stopped().byNumber().size(); number++) {
-      if (hasFailedWithElements(runs.stopped().get(number))) {
+      StoppedRun run = runs.stopped().get(number);
+      if (anyFailure ? run != null && !isStop(run.cause()) : hasFailedWithElements(run)) {
         return number;
       }
     }
@@ -187,6 +193,6 @@ final class KeepGoing {
 
   private static boolean hasFailedElements(@Nullable TaskState task) {
     NestedRuns runs = NestedRuns.of(task);
-    return runs != null && (runs.failedElements().size() > 0 || failedRun(runs) >= 0);
+    return runs != null && (runs.failedElements().size() > 0 || failedRun(runs, false) >= 0);
   }
 }

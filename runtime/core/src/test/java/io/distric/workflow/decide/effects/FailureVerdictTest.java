@@ -52,6 +52,10 @@ final class FailureVerdictTest {
           12 | priority: 5 | retry: 1 | UNKNOWN timeout, NOT_RESENT auth_failed     | pay pay back
           12 | priority: 5 | retry: 1 | UNKNOWN timeout, BLOCKED too_large          | pay pay back
           12 | priority: 5 | retry: 1 | UNKNOWN timeout, ANSWERED http_4xx http_402 | pay pay
+          12 | priority: 5 | retry: 1 | UNKNOWN timeout, ANSWERED http_4xx http_407 | pay pay back
+          12 | priority: 5 | retry: 1 | UNKNOWN timeout, ANSWERED http_3xx          | pay pay back
+          11 | priority: 5 | retry: 1 | UNKNOWN timeout, ANSWERED http_4xx http_407 | pay pay
+          12 | priority: 5 | retry: 1 | ANSWERED http_4xx http_407                  | pay
           """)
   void shouldRepeatAndUndoByTheDelivery(
       int level, String defaults, String options, String reports, String expected) {
