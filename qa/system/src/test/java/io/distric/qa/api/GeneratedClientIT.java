@@ -54,7 +54,7 @@ final class GeneratedClientIT {
           InstancePage page =
               new WorkApi(client)
                   .listInstances(
-                      "completed", "greet", 1, null, null, null, null, null, null, null, null,
+                      "completed", "greet", 1, null, null, null, null, null, null, null, null, null,
                       null, null, null, null, null, null, null, null, null, null, null, null);
           System.out.println(page.getInstances().get(0).getTasks().get(0).getResult());
           try {
