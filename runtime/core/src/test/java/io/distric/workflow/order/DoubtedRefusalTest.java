@@ -32,8 +32,7 @@ final class DoubtedRefusalTest {
       "foreach all: m in [1] with { optional: true } { " + GOING + " } C";
 
   /** The first attempt of {@code P} is in doubt, and the second one is refused. */
-  private static final String TWICE =
-      "P with { retry: { attempts: 2, backoff: 0s, on: ['timeout'] } }";
+  static final String TWICE = "P with { retry: { attempts: 2, backoff: 0s, on: ['timeout'] } }";
 
   @ParameterizedTest
   @ValueSource(
@@ -450,24 +449,6 @@ final class DoubtedRefusalTest {
     // then
     assertEquals("completed", doubted.world.status());
     assertEquals("PB", String.join("", doubted.world.requests).replace("C", ""));
-  }
-
-  @Test
-  void shouldLetNoFinishHideTheDoubtOfAnElementThatIsStillEnding() {
-    // given: the failed element waits for D
-    String element = "wait w: 1s parallel { D undo { W } " + TWICE + " on refusal { continue } }";
-    String steps = "parallel { " + LOOP.formatted(element) + " steps { wait v: 2s finish f: {} } }";
-    MoveRig rig = answering(steps, "timeout", "declined");
-    rig.world.unanswered = "D";
-    rig.world.advance(1000);
-
-    // when
-    rig.world.advance(1000);
-    rig.world.unanswered = "";
-    rig.world.advance(1000);
-
-    // then
-    assertEquals("failed declined", rig.world.status());
   }
 
   @Test

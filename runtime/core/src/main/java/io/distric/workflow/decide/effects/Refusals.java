@@ -20,6 +20,7 @@ import io.distric.workflow.state.effects.Request;
 import io.distric.workflow.state.effects.UndoLimit;
 import io.distric.workflow.state.instance.Lineage;
 import io.distric.workflow.state.instance.Phase;
+import io.distric.workflow.state.steps.NestedRuns;
 import io.distric.workflow.state.steps.TaskState.Stage;
 import java.util.Arrays;
 import java.util.List;
@@ -137,6 +138,29 @@ public final class Refusals {
         && instance.record().ended().list().stream()
             .filter(run -> run.place().step().equals(node.id()) && !run.place().onFailure())
             .anyMatch(run -> contestedIn(run.record()) != null);
+  }
+
+  /** Returns whether an open run, at any depth, is going to fail with a contested effect. */
+  public static boolean hasContestedOpenRun(InstanceDraft instance) {
+    if (!instance.has(EngineFeature.REFUSAL_BLOCKS)) {
+      return false;
+    }
+    Decision decision = instance.decision();
+    return Arrays.stream(instance.plan().nodes)
+        .map(node -> NestedRuns.of(instance.find(node.ordinal())))
+        .filter(Objects::nonNull)
+        .flatMap(runs -> runs.open().stream())
+        .map(decision.instances::get)
+        .filter(Objects::nonNull)
+        .map(decision::view)
+        .anyMatch(run -> failsContested(run) || hasContestedOpenRun(run));
+  }
+
+  private static boolean failsContested(InstanceDraft run) {
+    return run.phase() == Phase.SETTLING
+        && !Causes.isStopping(run)
+        && run.effects() != null
+        && contestedIn(run.record()) != null;
   }
 
   private static Effect last(InstanceDraft instance, PlanNode node) {

@@ -88,8 +88,11 @@ public final class Attempts {
     if (handles && !fault.retry().orElse(false)) {
       verdict = Refusals.judge(instance, node, verdict, exactCode);
     }
+    boolean isUnjudged =
+        verdict.kind() == FailureVerdict.Kind.NOT_PROCESSED
+            && instance.has(EngineFeature.REPORTED_DELIVERY);
     boolean earlier =
-        (retryable || verdict.isUnsent() || handles)
+        (retryable || verdict.isUnsent() || isUnjudged || handles)
             && instance.has(EngineFeature.UNDO_OF_EARLIER_ATTEMPTS)
             && instance.task(ordinal).mayHaveTakenEffect();
     instance.step(ordinal).mayHaveTakenEffect(earlier || verdict.leavesEffect());

@@ -139,7 +139,7 @@ final class KeepGoing {
 
   /** Returns whether a stop would fail an open instance, see {@link #failInsteadOfStop}. */
   static boolean wouldFailAtStop(InstanceDraft instance) {
-    return wouldFailAtStop(instance, false);
+    return wouldFailAtStop(instance, false) || Refusals.hasContestedOpenRun(instance);
   }
 
   /** In an optional step, only a refusal behind a doubt counts. */

@@ -85,6 +85,32 @@ final class FailureVerdictTest {
   }
 
   @ParameterizedTest
+  @CsvSource({"12, http_407, 1", "12, http_409, 1", "12, http_402, 0", "11, http_407, 0"})
+  void shouldKeepTheDoubtOfAnInstanceWithoutARecordOfEffects(int level, String code, int undos) {
+    // given
+    String flow =
+        """
+        workflow main {
+          steps {
+            task pay: http.post { url: "https://bank.test" }
+              with { retry: { attempts: 2, backoff: 0s } } undo { task back: bank.back }
+          }
+          on failure { compensate }
+        }
+        """;
+    EngineRig rig = new TestWorld(flow, 7).rig;
+    Assignment first = EngineRig.only(rig.start("main", "{}"));
+    rig.apply(new Command.RaiseLevel(level));
+    Assignment second = EngineRig.only(rig.apply(failure(first, "UNKNOWN timeout")));
+
+    // when
+    Applied refused = rig.apply(failure(second, "ANSWERED http_4xx " + code));
+
+    // then
+    assertEquals(undos, refused.assignments().size());
+  }
+
+  @ParameterizedTest
   @CsvSource({"11, false", "12, true"})
   void shouldAdviseFailIfForBrokenJson(int level, boolean advises) {
     // given
