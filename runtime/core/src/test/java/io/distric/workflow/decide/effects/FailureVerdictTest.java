@@ -73,10 +73,7 @@ final class FailureVerdictTest {
       }
       Assignment task = EngineRig.only(applied);
       steps.add(task.step());
-      applied =
-          waiting.isEmpty()
-              ? rig.complete(task, "{}")
-              : rig.apply(failure(task, waiting.removeFirst()));
+      applied = answer(rig, task, waiting);
     }
 
     // then
@@ -155,6 +152,12 @@ final class FailureVerdictTest {
     }
     """
         .formatted(defaults, options);
+  }
+
+  private static Applied answer(EngineRig rig, Assignment task, List<String> reports) {
+    return reports.isEmpty()
+        ? rig.complete(task, "{}")
+        : rig.apply(failure(task, reports.removeFirst()));
   }
 
   private static Command failure(Assignment task, String report) {
