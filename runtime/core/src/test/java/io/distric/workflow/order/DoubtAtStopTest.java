@@ -74,4 +74,51 @@ final class DoubtAtStopTest {
     // then
     assertEquals("completed", rig.world.status());
   }
+
+  static List<String> nestings() {
+    return List.of("%s", LOOP, ROUND, OPTIONAL, OPTIONAL.formatted(LOOP));
+  }
+
+  @ParameterizedTest
+  @MethodSource("nestings")
+  void shouldUndoAStoppedChildIfALateAnswerSettlesItsDoubt(String around) {
+    for (String answer : List.of("ok", "declined")) {
+      // when
+      MoveRig rig = stoppedWhileAskingAgain(around, answer);
+
+      // then
+      assertEquals("completed", rig.world.status(), answer);
+      assertEquals("APPXPUC", String.join("", rig.world.requests), answer);
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("nestings")
+  void shouldFailAStoppedChildIfALateAnswerLeavesItsDoubt(String around) {
+    // when
+    MoveRig rig = stoppedWhileAskingAgain(around, "http_503");
+
+    // then
+    assertEquals("failed broken", rig.world.status());
+    assertEquals("APPXP", String.join("", rig.world.requests));
+  }
+
+  /** A retry asks {@code P} again. Before the answer, {@code X} fails and the wait ends. */
+  private static MoveRig stoppedWhileAskingAgain(String around, String answer) {
+    String steps = "parallel { " + TWICE + " on refusal { B continue } steps { wait w: 1s X } }";
+    String child = "A undo { U } " + around.formatted(steps) + " } on failure { compensate";
+    String main = "wait s: signal('go') while { workflow c: c {} } C";
+    MoveRig rig = answering(main + " } } workflow c { steps { " + child, "timeout", "declined");
+    rig.world.failing.put("X", "broken");
+    if (!answer.equals("ok")) {
+      rig.world.failing.put("P", answer);
+    }
+    rig.world.unanswered = "P";
+    rig.world.retry(null);
+    rig.world.advance(1000);
+    var _ = rig.signal("go");
+    rig.world.unanswered = "";
+    rig.world.advance(1000);
+    return rig;
+  }
 }

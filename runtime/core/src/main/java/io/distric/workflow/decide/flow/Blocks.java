@@ -15,6 +15,7 @@ import io.distric.workflow.state.steps.StoppedRun;
 import io.distric.workflow.state.steps.TaskState;
 import io.distric.workflow.state.steps.TaskState.Stage;
 import java.util.ArrayDeque;
+import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -178,9 +179,26 @@ public final class Blocks {
    * cancellation would hide its failed elements.
    */
   private static boolean undoesAtStop(InstanceDraft instance) {
-    return instance.plan().body == null
-        && instance.plan().compensates
-        && !KeepGoing.wouldFailAtStop(instance);
+    return isCompensatingChild(instance) && !KeepGoing.wouldFailAtStop(instance);
+  }
+
+  private static boolean isCompensatingChild(InstanceDraft instance) {
+    return instance.plan().body == null && instance.plan().compensates;
+  }
+
+  /**
+   * Cancels a stopped child that has not failed as {@link #undoesAtStop} expected: an answer can
+   * settle a doubt while the child waits for its steps.
+   */
+  static void cancelAfterAll(InstanceDraft instance) {
+    if (instance.has(EngineFeature.REFUSAL_BLOCKS)
+        && isCompensatingChild(instance)
+        && Causes.isStopping(instance)
+        && !Causes.isFinishing(instance)) {
+      SignalWork.losesAll(instance);
+      String reason = Objects.requireNonNull(instance.error()).message();
+      instance.fail(new Event.Failure(Causes.CANCELLED, reason), -1);
+    }
   }
 
   /**

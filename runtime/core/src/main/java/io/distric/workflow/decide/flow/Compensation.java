@@ -80,6 +80,7 @@ public final class Compensation {
       Refusals.noteFailure(instance, failed);
       instance.fail(cause, failed.ordinal());
     }
+    Blocks.cancelAfterAll(instance);
     PointsOfNoReturn.noteCommits(instance);
     EffectCounts counts = instance.record().counts();
     if (!Causes.compensates(instance)
