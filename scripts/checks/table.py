@@ -240,8 +240,9 @@ SHARDS = [
     java("server-full", "system", "verticles", f"{FULL} {COVERED}", OF_SERVER, "linux cc make"),
     java("nodes-full", "system", f"qa/system {without(CLUSTERS)} {without(APPLICATIONS)} !{DAMAGE}",
          f"{TAGGED} {COVERED}", OF_SYSTEM, "linux npm openssl python cc make mailpit"),
-    java("clusters", "system", CLUSTERS, f"{TAGGED} {COVERED}", f"{OF_SYSTEM} {NO_CONSOLE}",
-         "linux openssl python"),
+    # Beside another shard, nodes pause for seconds, and elect leaders that no test has planned.
+    replace(java("clusters", "system", CLUSTERS, f"{TAGGED} {COVERED}", f"{OF_SYSTEM} {NO_CONSOLE}",
+                 "linux openssl python"), exclusive=True),
     java("applications", "system", APPLICATIONS, FULL, f"{OF_SYSTEM} {NO_CONSOLE}",
          "npm python chromium cc make"),
     java("pages-full", "system", PAGE_TESTS, f"{FULL} {COVERED}", f"{OF_LANGUAGE} {OF_SERVER}",
