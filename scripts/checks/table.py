@@ -238,9 +238,12 @@ SHARDS = [
     java("engine-full", "system", f"{WORKFLOWS} !{LEDGER}", f"{SIMULATED} {COVERED}", OF_ENGINE),
     java("ledger", "system", LEDGER, SIMULATED, OF_ENGINE),
     java("server-full", "system", "verticles", f"{FULL} {COVERED}", OF_SERVER, "linux cc make"),
-    java("nodes-full", "system", f"qa/system {without(CLUSTERS)} {without(APPLICATIONS)} !{DAMAGE}",
-         f"{TAGGED} {COVERED}", OF_SYSTEM, "linux npm openssl python cc make mailpit"),
-    # Beside another shard, nodes pause for seconds, and elect leaders that no test has planned.
+    # Both start clusters. Beside another shard, nodes pause for seconds, miss their time limits,
+    # and elect leaders that no test has planned.
+    replace(java("nodes-full", "system",
+                 f"qa/system {without(CLUSTERS)} {without(APPLICATIONS)} !{DAMAGE}",
+                 f"{TAGGED} {COVERED}", OF_SYSTEM, "linux npm openssl python cc make mailpit"),
+            exclusive=True),
     replace(java("clusters", "system", CLUSTERS, f"{TAGGED} {COVERED}", f"{OF_SYSTEM} {NO_CONSOLE}",
                  "linux openssl python"), exclusive=True),
     java("applications", "system", APPLICATIONS, FULL, f"{OF_SYSTEM} {NO_CONSOLE}",
