@@ -238,8 +238,8 @@ SHARDS = [
     java("engine-full", "system", f"{WORKFLOWS} !{LEDGER}", f"{SIMULATED} {COVERED}", OF_ENGINE),
     java("ledger", "system", LEDGER, SIMULATED, OF_ENGINE),
     java("server-full", "system", "verticles", f"{FULL} {COVERED}", OF_SERVER, "linux cc make"),
-    # Both start clusters. Beside another shard, nodes pause for seconds, miss their time limits,
-    # and elect leaders that no test has planned.
+    # The exclusive Java shards start clusters. Beside another shard, nodes pause for seconds, miss
+    # their time limits, and elect leaders that no test has planned.
     replace(java("nodes-full", "system",
                  f"qa/system {without(CLUSTERS)} {without(APPLICATIONS)} !{DAMAGE}",
                  f"{TAGGED} {COVERED}", OF_SYSTEM, "linux npm openssl python cc make mailpit"),
@@ -252,8 +252,9 @@ SHARDS = [
          "linux cc make"),
     java("guides-full", "system", GUIDE_TESTS, f"{TAGGED} {COVERED}", OF_SYSTEM,
          "linux npm openssl python chromium"),
-    java("nodes-random", "system", "qa/system", "-Dtest.all=true",
-         f"{JAR} qa/fixtures {NO_CONSOLE} verticles qa/released", marker="Cases.of("),
+    replace(java("nodes-random", "system", "qa/system", "-Dtest.all=true",
+                 f"{JAR} qa/fixtures {NO_CONSOLE} verticles qa/released", marker="Cases.of("),
+            exclusive=True),
     java("several-loops", "system", MESSAGES, f"{FULL} -Ddistric.severalLoops=true",
          f"{OF_SYSTEM} {NO_CONSOLE}", "npm"),
     coverage("system", "nodes language-full core-full engine-full server-full nodes-full clusters"
@@ -266,7 +267,7 @@ SHARDS = [
                                 f" {EVENT_BUS} {LIFE}"),
          FULL, NODE, "linux"),
     java("namespace-faults", "faults", NAMESPACES, FULL, NODE, "linux"),
-    java("damage", "faults", DAMAGE, FULL, f"{NODE} verticles/cli"),
+    replace(java("damage", "faults", DAMAGE, FULL, f"{NODE} verticles/cli"), exclusive=True),
     java("growth", "faults", GROWTH, FULL, NODE, "linux"),
     java("members", "faults", MEMBERS, FULL, NODE, "linux"),
     java("lost-site", "faults", LOST_SITE, FULL, NODE, "linux"),
