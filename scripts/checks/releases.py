@@ -25,10 +25,13 @@ FILES = {
     ENGINE_TESTS + "/pinned/Level{level}Test.java": 8,
     ENGINE_TESTS + "/ledger/LedgerLevel{level}Test.java": 8,
 }
-# The sample of 2.1.0 has one namespace, and no scheduled backups.
+# The sample of 2.1.0 has one namespace. Neither it nor that of 2.2.0 has scheduled backups.
 NOT_IN_SAMPLE = {
-    f"{RELEASED}/e453b130a/{name}"
-    for name in ("rules-of-namespaces/rules.distric", "target.zip", "backup.key")
+    f"{RELEASED}/e453b130a/rules-of-namespaces/rules.distric",
+    f"{RELEASED}/e453b130a/target.zip",
+    f"{RELEASED}/e453b130a/backup.key",
+    f"{RELEASED}/a21035ce0/target.zip",
+    f"{RELEASED}/a21035ce0/backup.key",
 }
 LISTS = {
     "jar": 2,

@@ -32,6 +32,7 @@ record Place(String request, String pointer) {
           "/(detail|hint|advice|summary|markdown|what|reason|waiting_for)$",
           "/(diagnostics|errors|warnings|findings|lint|condition_faults)/\\d+/message$",
           "/(reason|error)/message$",
+          "/error/(cause|note)$",
           "/(warnings|notes)/\\d+$");
 
   private static final Pattern MEASURED =
@@ -59,7 +60,8 @@ record Place(String request, String pointer) {
   private static final Pattern PROGRESS =
       Pattern.compile(
           "/answer/(status|reason|tasks|output|error|completed_at|standing_effects|awaited_signals"
-              + "|waiting_for|past_attempts|condition_faults|state|uncounted_effects)");
+              + "|waiting_for|past_attempts|condition_faults|state|uncounted_effects"
+              + "|stranded_effects|nested_waits)");
 
   Place below(Object name) {
     return new Place(request, pointer + "/" + name);

@@ -5,6 +5,7 @@ import io.distric.command.AgeLimits;
 import io.distric.command.Command;
 import io.distric.command.EngineLimits;
 import io.distric.command.Entry.AttemptProgress;
+import io.distric.command.Entry.Delivery;
 import io.distric.command.Erasure;
 import io.distric.command.ErasureTarget;
 import io.distric.command.MoveOptions;
@@ -14,6 +15,7 @@ import io.distric.command.Requester;
 import io.distric.command.Retry;
 import io.distric.command.Retry.Repair;
 import io.distric.command.TaskLimit;
+import io.distric.workflow.state.messages.UsedKey;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Random;
@@ -29,6 +31,17 @@ final class ShopOperator {
           AttemptProgress.BEGUN,
           AttemptProgress.COMMAND_STOPPED,
           AttemptProgress.UNKNOWN);
+  private static final List<String> ERRORS =
+      List.of("declined", "declined", "declined", "timeout", "connect_failed", "http_503");
+  private static final List<Delivery> DELIVERIES =
+      List.of(
+          Delivery.ANSWERED,
+          Delivery.ANSWERED,
+          Delivery.UNREPORTED,
+          Delivery.NOT_SENT,
+          Delivery.BLOCKED,
+          Delivery.NOT_RESENT,
+          Delivery.UNKNOWN);
 
   private final Random random;
   private final ShopMessages messages;
@@ -130,6 +143,32 @@ final class ShopOperator {
     return command instanceof Command.RetryInstance retry && random.nextInt(4) == 0
         ? new Command.RetryInstance(retry.instance(), retry.requester(), new Retry.UndoOnly(false))
         : command;
+  }
+
+  Command withOptionsOfLevel12(Command command) {
+    return switch (command) {
+      case Command.FailTask failed -> failure(failed.task(), failed.attempt());
+      case Command.CompleteTask done when random.nextInt(8) == 0 ->
+          failure(done.task(), done.attempt());
+      case Command.AcceptMessage message when !message.runs().isEmpty() -> lookedUp(message);
+      default -> command;
+    };
+  }
+
+  /** Some deliveries contradict their codes, so the hash shows which of the two has counted. */
+  private Command failure(UUID task, int attempt) {
+    String code = messages.any(ERRORS);
+    return new Command.FailTask(task, attempt, code, "no", !code.equals("declined"))
+        .withDelivery(messages.any(DELIVERIES));
+  }
+
+  /** Marks some starts as a leader does that has asked the other partitions for their keys. */
+  private Command lookedUp(Command.AcceptMessage message) {
+    return switch (random.nextInt(12)) {
+      case 0 -> new UsedKey("", "", 0, new UUID(2, 2), 0).mark(message, 0);
+      case 1 -> UsedKey.markUnknown(message);
+      default -> message;
+    };
   }
 
   private Command move(InstanceRecord instance, boolean retry) {

@@ -10,6 +10,7 @@ import io.distric.command.LogLines;
 import io.distric.dsl.ast.Locality;
 import io.distric.protocol.Assignment;
 import io.distric.protocol.AttemptId;
+import io.distric.protocol.PartnerValues;
 import io.distric.task.api.TaskLog.Level;
 import io.distric.workflow.EngineRig;
 import io.distric.workflow.Fingerprint;
@@ -42,6 +43,9 @@ final class ShopStory {
   /** The steps whose tasks the engine has given to a worker. */
   final Set<String> assigned = new TreeSet<>();
 
+  /** The error codes of the instances that have ended. */
+  final Set<String> errors = new TreeSet<>();
+
   private final PartitionEngine engine;
   private final Random random;
   private final ShopMessages messages;
@@ -68,6 +72,9 @@ final class ShopStory {
     apply(new Command.RaiseLevel(level));
     hasLevel9 = level >= 9;
     hasLevel11 = level >= 11;
+    if (level >= 12) {
+      PartnerValues.changes(Map.of("http.post", 10L), 1, "", Map.of()).forEach(this::apply);
+    }
     for (int i = 1; i <= entries; i++) {
       now += random.nextInt(700);
       Command command = hasLevel9 ? nextAtLevel9() : next();
@@ -76,6 +83,9 @@ final class ShopStory {
       }
       if (hasLevel11) {
         command = operator.withOptionsOfLevel11(command);
+      }
+      if (level >= 12) {
+        command = operator.withOptionsOfLevel12(command);
       }
       preview(command);
       apply(command);
@@ -186,6 +196,9 @@ final class ShopStory {
     running.addAll(applied.assignments());
     applied.assignments().forEach(it -> assigned.add(it.step()));
     for (InstanceRecord ended : applied.finished()) {
+      if (ended.error() != null) {
+        errors.add(ended.error().code());
+      }
       if (ended.parent() == null && ended.status() != Status.COMPLETED) {
         (ended.status() == Status.FAILED ? failed : undone).add(ended);
       }

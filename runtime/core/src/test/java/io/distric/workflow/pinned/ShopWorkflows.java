@@ -110,7 +110,7 @@ final class ShopWorkflows implements WorkflowLanguage {
   /** Creates the workflows that a catalog accepts at an engine level. */
   ShopWorkflows(int level) {
     String plain =
-        (level < 11 ? TEXT : ShopSteps.TEXT)
+        textOf(level)
             .replaceAll(OF_LEVEL_9, level < 9 ? "" : "$1")
             .replaceAll(OF_LEVEL_10, level < 10 ? "" : "$1");
     String text = level < 8 ? plain.replaceAll(OF_LEVEL_8, "") : plain;
@@ -120,6 +120,13 @@ final class ShopWorkflows implements WorkflowLanguage {
             version(text, "1", "", "\"finance\"", ""),
             version(text, "1", "task check: risk.score {}" + after, "\"finance\"", UNDOES),
             version(text, "2", "wait pause: 2s" + after, "\"finance\", \"client\"", UNDOES));
+  }
+
+  private static String textOf(int level) {
+    if (level >= 12) {
+      return ShopRefusals.TEXT;
+    }
+    return level == 11 ? ShopSteps.TEXT : TEXT;
   }
 
   private static List<Workflow> version(

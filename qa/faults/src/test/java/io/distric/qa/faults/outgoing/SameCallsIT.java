@@ -27,6 +27,8 @@ final class SameCallsIT {
       http.get { url: "@url/", headers: { A: " b ", "Proxy-Authorization": "Bearer x" } }
       http.get { url: "@url/long?n=9000", headers: { "Accept-Encoding": "gzip" } }
       http.post { url: "@url/", body: { name: "Zoë" } } with { idempotency_key: "!key 1" }
+      http.post { url: "@url/", body: "" } with { idempotency_key: "!Zoë" }
+      http.post { url: "@url/" } with { idempotency_key: "!€" }
       http.put { url: "@url/", form: { a: "x y" } }
       http.patch { url: "@url/?status=204", body: "<a/>", headers: { "content-type": "text/xml" } }
       http.delete { url: "@url/?status=404", ok: [404] }
