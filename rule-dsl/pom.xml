@@ -7,7 +7,7 @@
   <parent>
     <groupId>io.distric</groupId>
     <artifactId>distric-parent</artifactId>
-    <version>2.2.0</version>
+    <version>2.2.1-SNAPSHOT</version>
     <relativePath>../pom.xml</relativePath>
   </parent>
 
