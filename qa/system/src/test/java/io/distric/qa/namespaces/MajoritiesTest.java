@@ -71,9 +71,6 @@ final class MajoritiesTest {
     Path obstacle =
         Files.createFile(Files.createDirectories(cluster.data(0)).resolve("namespaces"));
     cluster.start(0);
-    LocalCluster.await(
-        "the leaders of default report n0 as a member again",
-        () -> cluster.node(0).json("/api/v1/cluster/status").getInteger("survives_failures") == 1);
 
     // when
     HttpResponse<String> early = command("n1/drain");

@@ -29,11 +29,9 @@ public record Departure(
       return placeFirst(
           "'%s' is the only coordinator of the namespaces %s".formatted(node, only), only);
     }
-    // The logs have two members for a moment while a coordinator with a new disk joins again.
-    List<String> larger = names(namespace -> namespace.coordinators().size() > 2);
     List<String> pairs =
         endangered().stream()
-            .filter(it -> it.members().size() <= 2 && !larger.contains(it.name()))
+            .filter(it -> it.members().size() <= 2 && !hasThird(it.name()))
             .map(Survival::name)
             .toList();
     return pairs.isEmpty()
@@ -49,6 +47,16 @@ public record Departure(
                         ? "cluster add"
                         : "namespace place " + pairs.getFirst(),
                     confirmation(pairs)));
+  }
+
+  /**
+   * Whether a namespace has more than two coordinators. Its logs can still be reported with two
+   * members, while a coordinator with a new disk joins again.
+   */
+  private boolean hasThird(String name) {
+    return name.equals(majorities.namespace())
+        ? majorities.members().size() > 2
+        : names(namespace -> namespace.coordinators().size() > 2).contains(name);
   }
 
   /** Returns why a stop of the coordinator would cost a majority at the moment; or nothing. */

@@ -37,15 +37,35 @@ final class DepartureTest {
         departure::whyNotYet);
   }
 
+  @Test
+  void shouldRefuseIfTheClusterHasTwoMembers() {
+    assertNotNull(withMembers(TWO).refusalToDrain());
+  }
+
+  @Test
+  void shouldWaitIfTheLeaderHasNotReportedTheThirdMemberOfTheCluster() {
+    Departure departure = withMembers(THREE);
+
+    assertNull(departure.refusalToDrain());
+    assertTrue(
+        departure.whyNotYet().startsWith("namespace 'default' would have no majority"),
+        departure::whyNotYet);
+  }
+
+  private static Departure withMembers(List<String> members) {
+    List<PeerStatus> reports = members.stream().map(node -> report(node, TWO)).toList();
+    return new Departure("n1", new Majorities("default", members, reports), List.of(), Set.of());
+  }
+
   private static Departure placedOn(List<String> coordinators) {
     NamespaceInfo fraud =
         new NamespaceInfo(
             "fraud", "id", coordinators, List.of(), NamespaceInfo.State.READY, 10, 0, 0);
-    List<PeerStatus> reports = THREE.stream().map(DepartureTest::report).toList();
+    List<PeerStatus> reports = THREE.stream().map(node -> report(node, THREE)).toList();
     return new Departure("n1", new Majorities("default", THREE, reports), List.of(fraud), Set.of());
   }
 
-  private static PeerStatus report(String node) {
+  private static PeerStatus report(String node, List<String> membersOfDefault) {
     boolean leads = node.equals("n1");
     LogSeat seat = new LogSeat("catalog", TWO, TWO.contains(node), leads);
     Hosting hosting =
@@ -54,7 +74,7 @@ final class DepartureTest {
             0,
             Map.of("id", new Hosting.State(true, 0, 8, List.of(seat))),
             false,
-            List.of(new LogSeat("catalog", THREE, true, leads)));
+            List.of(new LogSeat("catalog", membersOfDefault, true, leads)));
     return new PeerStatus(
         node,
         "c",
