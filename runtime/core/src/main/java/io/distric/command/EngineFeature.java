@@ -762,8 +762,11 @@ public enum EngineFeature {
   /** The level of a new partition, before its first leader raises it. */
   public static final int LEVEL_MIN = 1;
 
+  /** The lowest level at which work is taken. Only stored entries have a lower one. */
+  public static final int LEVEL_WORKING = 12;
+
   /** The highest level that this release supports. */
-  public static final int LEVEL_MAX = 12;
+  public static final int LEVEL_MAX = 13;
 
   private final int level;
 
