@@ -43,7 +43,6 @@ import org.jspecify.annotations.Nullable;
 record JavaText(
     String path,
     long lines,
-    long javadocLines,
     int constants,
     List<Part> types,
     List<Part> undocumented,
@@ -82,7 +81,6 @@ record JavaText(
     return new JavaText(
         path,
         lines.size(),
-        lines.stream().filter(it -> it.startsWith("/**") || it.startsWith("*")).count(),
         collector.constants,
         collector.types,
         collector.undocumented,

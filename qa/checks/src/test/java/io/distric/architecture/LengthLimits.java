@@ -11,26 +11,12 @@ final class LengthLimits {
   private static final int TABLE_CONSTANTS_MIN = 30;
   private static final long TABLE_METHOD_LINES_MAX = 100;
 
-  /**
-   * Programs name their nested records and call their older constructors, so they cannot be split.
-   * Their Javadoc does not count.
-   */
-  private static final List<String> RELEASED_RECORDS =
-      List.of("io/distric/dsl/ast/Step.java", "io/distric/dsl/ast/Test.java");
-
   private LengthLimits() {}
 
   static List<Finding> check(JavaText file) {
     List<Finding> findings = new ArrayList<>();
     if (!isTable(file)) {
-      boolean isReleased = RELEASED_RECORDS.stream().anyMatch(file.path().toString()::endsWith);
-      check(
-          file,
-          1,
-          "file",
-          isReleased ? file.lines() - file.javadocLines() : file.lines(),
-          FILE_LINES_MAX,
-          findings);
+      check(file, 1, "file", file.lines(), FILE_LINES_MAX, findings);
     }
     for (JavaText.Method method : file.methods()) {
       String what = "method " + method.name();

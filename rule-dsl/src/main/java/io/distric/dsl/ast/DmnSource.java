@@ -11,12 +11,15 @@ import java.util.Optional;
  * The clauses of a {@link Decision} that comes from a DMN file.
  *
  * @param use the name of the decision in the file; not needed if there is only one
+ * @param engine the engine whose results the decision gives, such as {@code standard} or {@code
+ *     camunda7}; empty: the file names the engine
  * @param inputs the values of the inputs that are not the fields with their names
  * @param content the text of the file; empty until it has been read
  * @param translation empty until the file has been read, and if it is refused
  */
 public record DmnSource(
     Optional<String> use,
+    Optional<String> engine,
     List<Expr.Entry> inputs,
     Optional<String> content,
     Optional<Translation> translation) {
@@ -31,36 +34,22 @@ public record DmnSource(
   public static final String FAULTS = "faults";
 
   public DmnSource {
-    inputs = LaterClauses.DMN.stored(inputs);
-  }
-
-  @Override
-  public List<Expr.Entry> inputs() {
-    return LaterClauses.DMN.hiding(inputs);
-  }
-
-  /**
-   * The engine whose results the decision gives, such as {@code standard} or {@code camunda7}. If
-   * it is empty, the file names the engine.
-   */
-  public Optional<String> engine() {
-    return LaterClauses.DMN.find(inputs, LaterClauses.ENGINE);
+    inputs = List.copyOf(inputs);
   }
 
   /** Returns a copy with another {@link #engine}. The translation is not changed. */
   public DmnSource withEngine(Optional<String> word) {
-    return new DmnSource(
-        use, LaterClauses.DMN.with(inputs, LaterClauses.ENGINE, word), content, translation);
+    return new DmnSource(use, word, inputs, content, translation);
   }
 
   /** Returns a copy with other {@link #inputs}, and the same engine and translation. */
   public DmnSource withInputs(List<Expr.Entry> others) {
-    return new DmnSource(use, others, content, translation).withEngine(engine());
+    return new DmnSource(use, engine, others, content, translation);
   }
 
   /** Returns a copy with the text of the file, and its translation. */
   public DmnSource translated(String text, Translation compiled) {
-    return new DmnSource(use, inputs, Optional.of(text), Optional.of(compiled));
+    return new DmnSource(use, engine, inputs, Optional.of(text), Optional.of(compiled));
   }
 
   /** Whether a file name has the extension of DMN. */
@@ -80,7 +69,7 @@ public record DmnSource(
 
   /** Returns the same source, whose result also says why the decision fails. */
   public DmnSource showingFaults() {
-    return new DmnSource(use, inputs, content, translation.map(Translation::showingFaults));
+    return new DmnSource(use, engine, inputs, content, translation.map(Translation::showingFaults));
   }
 
   /** Returns the declaration with these clauses. It has no columns and rows of its own. */

@@ -105,17 +105,6 @@ public sealed interface Effect {
       payload = List.copyOf(payload);
       labels = List.copyOf(labels);
     }
-
-    /** A signal without labels. */
-    public Signal(
-        String workflow,
-        String name,
-        List<Expr.Entry> payload,
-        Optional<Expr> key,
-        Optional<Duration> keep,
-        Span span) {
-      this(workflow, name, payload, key, List.of(), keep, Optional.empty(), span);
-    }
   }
 
   /**

@@ -43,19 +43,6 @@ public record Endpoint(
     roles = List.copyOf(roles);
   }
 
-  /** An endpoint without roles, whose ids are remembered like those of other clients. */
-  public Endpoint(
-      String name,
-      Signature signature,
-      List<String> secrets,
-      Duration tolerance,
-      List<Place> id,
-      boolean requiresId,
-      List<Place> key,
-      List<String> headers) {
-    this(name, signature, secrets, tolerance, id, requiresId, key, headers, List.of(), 0);
-  }
-
   /** A way to sign requests with HMAC-SHA256, or to send the secret itself. */
   public enum Scheme {
     STRIPE,

@@ -66,30 +66,18 @@ public sealed interface Expr {
    *
    * @param target a list, map or table
    * @param key a position or name
+   * @param counting when a negative position counts from the end. Printed text does not show it
    */
-  record At(Expr target, Expr key, Span span) implements Expr {
+  record At(Expr target, Expr key, Counting counting, Span span) implements Expr {
 
-    /**
-     * Begins the name of a call that wraps the key, and stores a {@link Counting}. Authors cannot
-     * write it. A further component would break the record patterns of other programs.
-     */
-    private static final String MARK = "'";
-
-    /** The position or name. */
-    @Override
-    public Expr key() {
-      return key instanceof Call(var name, var wrapped, _) && name.startsWith(MARK)
-          ? wrapped.getFirst()
-          : key;
+    /** Creates an element with the {@link #written} counting. */
+    public At(Expr target, Expr key, Span span) {
+      this(target, key, countingOf(key), span);
     }
 
     /** The first operand of the key: {@code a} in {@code xs[a - 1]}. */
     public Expr firstOperand() {
-      Expr first = key();
-      while (first instanceof Binary binary) {
-        first = binary.left();
-      }
-      return first;
+      return firstOperandOf(key);
     }
 
     /** Whether a negative position counts from the end. */
@@ -97,27 +85,30 @@ public sealed interface Expr {
       return counting().isFromEnd(Meaning.CURRENT);
     }
 
-    /** The counting that {@link #with} has set, or else that of the written key. */
-    public Counting counting() {
-      return key instanceof Call(var name, _, _) && name.startsWith(MARK)
-          ? Counting.valueOf(name.substring(MARK.length()))
-          : written();
-    }
-
     /** The counting by the text alone, in which constants look like other names. */
     public Counting written() {
-      Expr first = firstOperand();
+      return countingOf(key);
+    }
+
+    /** Returns the same expression with another counting. */
+    public At with(Counting other) {
+      return new At(target, key, other, span);
+    }
+
+    private static Counting countingOf(Expr key) {
+      Expr first = firstOperandOf(key);
       boolean signed =
           (first instanceof Unary unary && unary.operator() == UnaryOperator.NEGATE)
               || (first instanceof Literal(Value.Num(var number), _) && number.signum() < 0);
       return signed ? Counting.SIGNED : Counting.UNSIGNED;
     }
 
-    /** Returns the same expression with another counting. It is printed as before. */
-    public At with(Counting counting) {
-      Expr marked =
-          counting == written() ? key() : new Call(MARK + counting, List.of(key()), key.span());
-      return new At(target, marked, span);
+    private static Expr firstOperandOf(Expr key) {
+      Expr first = key;
+      while (first instanceof Binary binary) {
+        first = binary.left();
+      }
+      return first;
     }
   }
 

@@ -57,6 +57,9 @@ public record Model(
           List.of(),
           List.of(),
           List.of(),
+          List.of(),
+          List.of(),
+          List.of(),
           List.of());
 
   public Model {
@@ -74,56 +77,6 @@ public record Model(
     decisions = List.copyOf(decisions);
     models = List.copyOf(models);
     configured = configured.stream().sorted(Comparator.comparing(Configured::kind)).toList();
-  }
-
-  /** A model without trained models. */
-  public Model(
-      Header header,
-      List<Schema> schemas,
-      List<Expr.Entry> constants,
-      List<Expr.Entry> lists,
-      List<Table> tables,
-      List<Macro> macros,
-      List<Rule> rules,
-      List<Chain> chains,
-      List<Workflow> workflows,
-      List<Schedule> schedules,
-      List<Test> tests,
-      List<Configured> configured,
-      List<Decision> decisions) {
-    this(
-        header,
-        schemas,
-        constants,
-        lists,
-        tables,
-        macros,
-        rules,
-        chains,
-        workflows,
-        schedules,
-        tests,
-        configured,
-        decisions,
-        List.of());
-  }
-
-  /** A model without endpoints, connections, windows and decisions. */
-  public Model(
-      Header header,
-      List<Schema> schemas,
-      List<Expr.Entry> constants,
-      List<Expr.Entry> lists,
-      List<Table> tables,
-      List<Macro> macros,
-      List<Rule> rules,
-      List<Chain> chains,
-      List<Workflow> workflows,
-      List<Schedule> schedules,
-      List<Test> tests) {
-    this(
-        header, schemas, constants, lists, tables, macros, rules, chains, workflows, schedules,
-        tests, List.of(), List.of());
   }
 
   /** Returns all declarations, in the order of {@link DeclarationKind}. */

@@ -1,6 +1,6 @@
 package io.distric.dsl.ast;
 
-import io.distric.dsl.ast.Workflow.Approval;
+import io.distric.dsl.ast.Step.Approval;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.LinkedHashSet;

@@ -8,17 +8,19 @@ import java.util.Optional;
  * Declares the fields of a type of message.
  *
  * @param name unique in a catalog
- * @param fields the declared fields. The list also passes {@link #subject} and {@link #isMessage}
- *     on to a copy
+ * @param isMessage whether this is a declaration {@code message}, whose fields are always enforced
  * @param match condition that selects the schema for messages that declare no type
  * @param key path of the field with the partition key. It has no effect in this release: nodes use
  *     the key that the sender gives
+ * @param subject path of the field that identifies the person whom a message is about
  */
 public record Schema(
     String name,
+    boolean isMessage,
     List<Field> fields,
     Optional<Expr> match,
     Optional<Expr.Path> key,
+    Optional<Expr.Path> subject,
     Comments comments,
     Span span)
     implements Commented<Schema> {
@@ -30,51 +32,17 @@ public record Schema(
   public static final String MESSAGE = "message";
 
   public Schema {
-    fields = LaterClauses.SCHEMA.stored(fields);
-  }
-
-  /** A schema without comments. */
-  public Schema(
-      String name, List<Field> fields, Optional<Expr> match, Optional<Expr.Path> key, Span span) {
-    this(name, fields, match, key, Comments.NONE, span);
-  }
-
-  @Override
-  public List<Field> fields() {
-    return LaterClauses.SCHEMA.hiding(fields);
-  }
-
-  /** The path of the field that identifies the person whom a message is about. */
-  public Optional<Expr.Path> subject() {
-    return LaterClauses.SCHEMA.find(fields, LaterClauses.SUBJECT);
-  }
-
-  /** Returns a copy with another {@link #subject}. */
-  public Schema withSubject(Optional<Expr.Path> path) {
-    List<Field> all = LaterClauses.SCHEMA.with(fields, LaterClauses.SUBJECT, path);
-    return new Schema(name, all, match, key, comments, span);
-  }
-
-  /** Returns whether this is a declaration {@code message}, whose fields are always enforced. */
-  public boolean isMessage() {
-    return LaterClauses.SCHEMA.find(fields, LaterClauses.MESSAGE).isPresent();
-  }
-
-  /** Returns a copy that is declared with {@code message}, or else with {@code schema}. */
-  public Schema asMessage(boolean isMessage) {
-    Optional<String> keyword = isMessage ? Optional.of(MESSAGE) : Optional.empty();
-    List<Field> all = LaterClauses.SCHEMA.with(fields, LaterClauses.MESSAGE, keyword);
-    return new Schema(name, all, match, key, comments, span);
+    fields = List.copyOf(fields);
   }
 
   /** Returns a copy with another {@link #match}. */
   public Schema withMatch(Optional<Expr> condition) {
-    return new Schema(name, fields, condition, key, comments, span);
+    return new Schema(name, isMessage, fields, condition, key, subject, comments, span);
   }
 
   @Override
   public Schema withComments(Comments others) {
-    return new Schema(name, fields, match, key, others, span);
+    return new Schema(name, isMessage, fields, match, key, subject, others, span);
   }
 
   /**

@@ -1,6 +1,5 @@
 package io.distric.dsl.ast;
 
-import io.distric.dsl.ast.Workflow.Approval;
 import io.distric.dsl.source.Span;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -110,12 +109,6 @@ public sealed interface Step
       after = List.copyOf(after);
     }
 
-    /** Creates a step without a condition. */
-    public Switch(
-        String id, Expr on, List<Case> cases, List<Step> otherwise, List<String> after, Span span) {
-      this(id, on, cases, otherwise, after, Optional.empty(), span);
-    }
-
     @Override
     public List<List<Step>> inside() {
       return Stream.concat(cases.stream().map(Case::steps), Stream.of(otherwise)).toList();
@@ -135,6 +128,7 @@ public sealed interface Step
    *
    * @param as name of the current element
    * @param parallel maximum number of elements to process at the same time
+   * @param keepGoing the number of failed elements after which no further one starts
    * @param optional whether the workflow goes on if an element fails
    */
   record Foreach(
@@ -142,6 +136,7 @@ public sealed interface Step
       String as,
       Expr in,
       Optional<Integer> parallel,
+      Optional<Integer> keepGoing,
       List<Step> steps,
       List<String> after,
       boolean optional,
@@ -150,54 +145,13 @@ public sealed interface Step
       implements Step {
     public Foreach {
       steps = List.copyOf(steps);
-      after = LaterClauses.FOREACH.stored(after);
-    }
-
-    @Override
-    public List<String> after() {
-      return LaterClauses.FOREACH.hiding(after);
-    }
-
-    /** Returns the number of failed elements after which no further one starts. */
-    public Optional<Integer> keepGoing() {
-      return LaterClauses.FOREACH.find(after, LaterClauses.KEEP_GOING);
-    }
-
-    /** Returns the loop with another {@link #keepGoing}. */
-    public Foreach withKeepGoing(Optional<Integer> failures) {
-      var all = LaterClauses.FOREACH.with(after, LaterClauses.KEEP_GOING, failures);
-      return new Foreach(id, as, in, parallel, steps, all, optional, condition, span);
+      after = List.copyOf(after);
     }
 
     /** Returns the loop with other steps and predecessors. */
     public Foreach withSteps(List<Step> others, List<String> before) {
-      var all = LaterClauses.FOREACH.withElements(after, before);
-      return new Foreach(id, as, in, parallel, others, all, optional, condition, span);
-    }
-
-    /** Creates a step without a condition. */
-    public Foreach(
-        String id,
-        String as,
-        Expr in,
-        Optional<Integer> parallel,
-        List<Step> steps,
-        List<String> after,
-        boolean optional,
-        Span span) {
-      this(id, as, in, parallel, steps, after, optional, Optional.empty(), span);
-    }
-
-    /** Creates a step whose failure ends the workflow. */
-    public Foreach(
-        String id,
-        String as,
-        Expr in,
-        Optional<Integer> parallel,
-        List<Step> steps,
-        List<String> after,
-        Span span) {
-      this(id, as, in, parallel, steps, after, false, span);
+      return new Foreach(
+          id, as, in, parallel, keepGoing, others, before, optional, condition, span);
     }
 
     @Override
@@ -209,113 +163,53 @@ public sealed interface Step
   /**
    * Repeats steps until a condition is true.
    *
-   * @param every pause between two repetitions; zero if it is computed
+   * @param every pause between two repetitions, if it is a literal
    * @param computedEvery computes the pause after each repetition, unless it is a literal
    * @param max maximum number of repetitions
-   * @param carries the {@link #values}, with a hidden entry for the {@link #reply}
+   * @param values the values that each round passes to the next one
+   * @param reply the reply to the senders of the signals that a round has taken
    * @param optional whether the workflow goes on if a round fails or the condition stays false
    */
   record Repeat(
       String id,
       Expr until,
-      Duration every,
+      Optional<Duration> every,
       Optional<Expr> computedEvery,
       int max,
-      List<Carry> carries,
+      List<Carry> values,
+      Optional<Expr.MapOf> reply,
       List<Step> steps,
       List<String> after,
       boolean optional,
       Optional<Expr> condition,
       Span span)
       implements Step {
-    /** The {@code every} of a loop with {@code every: 0s}. Zero means that it has no literal. */
-    public static final Duration NO_PAUSE = Duration.ofNanos(-1);
-
     public Repeat {
-      carries = List.copyOf(carries);
+      values = List.copyOf(values);
       steps = List.copyOf(steps);
       after = List.copyOf(after);
-    }
-
-    /** Returns the values that each round passes to the next one. */
-    public List<Carry> values() {
-      return LaterClauses.REPEAT.withoutClauses(carries);
-    }
-
-    /** Returns the reply to the senders of the signals that a round has taken. */
-    public Optional<Expr.MapOf> reply() {
-      return LaterClauses.REPEAT.find(carries, LaterClauses.REPLY);
-    }
-
-    /** Returns the {@link #carries} of a loop with these clauses. */
-    public static List<Carry> clauses(List<Carry> values, Optional<Expr.MapOf> reply) {
-      return LaterClauses.REPEAT.with(values, LaterClauses.REPLY, reply);
     }
 
     /** Returns a copy with other {@link #steps} and another {@link #after}. */
     public Repeat withSteps(List<Step> body, List<String> before) {
       return new Repeat(
-          id, until, every, computedEvery, max, carries, body, before, optional, condition, span);
+          id,
+          until,
+          every,
+          computedEvery,
+          max,
+          values,
+          reply,
+          body,
+          before,
+          optional,
+          condition,
+          span);
     }
 
     /** Returns the literal pause between two rounds, or zero. */
     public Duration pause() {
-      return every.equals(NO_PAUSE) ? Duration.ZERO : every;
-    }
-
-    /** Creates a step that carries no values. */
-    public Repeat(
-        String id,
-        Expr until,
-        Duration every,
-        Optional<Expr> computedEvery,
-        int max,
-        List<Step> steps,
-        List<String> after,
-        boolean optional,
-        Optional<Expr> condition,
-        Span span) {
-      this(
-          id, until, every, computedEvery, max, List.of(), steps, after, optional, condition, span);
-    }
-
-    /** Creates a step whose pause is a literal. */
-    public Repeat(
-        String id,
-        Expr until,
-        Duration every,
-        int max,
-        List<Step> steps,
-        List<String> after,
-        boolean optional,
-        Optional<Expr> condition,
-        Span span) {
-      this(id, until, every, Optional.empty(), max, steps, after, optional, condition, span);
-    }
-
-    /** Creates a step without a condition. */
-    public Repeat(
-        String id,
-        Expr until,
-        Duration every,
-        int max,
-        List<Step> steps,
-        List<String> after,
-        boolean optional,
-        Span span) {
-      this(id, until, every, max, steps, after, optional, Optional.empty(), span);
-    }
-
-    /** Creates a step whose failure ends the workflow. */
-    public Repeat(
-        String id,
-        Expr until,
-        Duration every,
-        int max,
-        List<Step> steps,
-        List<String> after,
-        Span span) {
-      this(id, until, every, max, steps, after, false, span);
+      return every.orElse(Duration.ZERO);
     }
 
     @Override
@@ -359,44 +253,6 @@ public sealed interface Step
       implements Step {
     public Wait {
       after = List.copyOf(after);
-    }
-
-    /** Creates a step without computed limits and without steps of its own. */
-    public Wait(
-        String id,
-        Optional<String> signal,
-        Optional<Expr> length,
-        Optional<Duration> timeout,
-        List<String> after,
-        boolean optional,
-        Optional<Expr> condition,
-        Answer answer,
-        Span span) {
-      Optional<Block> none = Optional.empty();
-      this(id, signal, length, timeout, after, optional, condition, answer, Limit.NONE, none, span);
-    }
-
-    /** Creates a step without a condition, which takes any signal with its name. */
-    public Wait(
-        String id,
-        Optional<String> signal,
-        Optional<Expr> length,
-        Optional<Duration> timeout,
-        List<String> after,
-        boolean optional,
-        Span span) {
-      this(id, signal, length, timeout, after, optional, Optional.empty(), Answer.ANY, span);
-    }
-
-    /** Creates a step whose failure ends the workflow. */
-    public Wait(
-        String id,
-        Optional<String> signal,
-        Optional<Expr> length,
-        Optional<Duration> timeout,
-        List<String> after,
-        Span span) {
-      this(id, signal, length, timeout, after, false, span);
     }
 
     /** Returns the names of all signals that can complete the step. */
@@ -458,43 +314,24 @@ public sealed interface Step
    * @param payload declared fields of the payload; empty: any payload
    * @param separate whether the sender must differ from the starter of the instance, and from the
    *     senders who answered other such waits
+   * @param approval the options of the form {@code approval(…)}; empty for {@code signal(…)}
    */
   record Answer(
       List<String> others,
       Optional<Expr> where,
       List<String> roles,
       List<Schema.Field> payload,
-      boolean separate) {
+      boolean separate,
+      Optional<Approval> approval) {
     /** Any signal with the name of the step. */
-    public static final Answer ANY = new Answer(List.of(), Optional.empty(), List.of(), List.of());
+    public static final Answer ANY =
+        new Answer(List.of(), Optional.empty(), List.of(), List.of(), false, Optional.empty());
 
     public Answer {
       others = List.copyOf(others);
       roles = List.copyOf(roles);
-      payload = LaterClauses.ANSWER.stored(payload);
-    }
-
-    /** Creates the options of a wait without {@code separate}. */
-    public Answer(
-        List<String> others, Optional<Expr> where, List<String> roles, List<Schema.Field> payload) {
-      this(others, where, roles, payload, false);
-    }
-
-    @Override
-    public List<Schema.Field> payload() {
-      return LaterClauses.ANSWER.hiding(payload);
-    }
-
-    /** Returns the options of the form {@code approval(…)}; empty for {@code signal(…)}. */
-    public Optional<Approval> approval() {
-      return LaterClauses.ANSWER.find(payload, LaterClauses.APPROVAL);
-    }
-
-    /** Returns a copy with another {@link #approval}. */
-    public Answer withApproval(Optional<Approval> approval) {
-      var fields = LaterClauses.ANSWER.with(payload, LaterClauses.APPROVAL, approval);
-      boolean inRound = approval.filter(Approval::separateInRound).isPresent();
-      return new Answer(others, where, roles, fields, separate || inRound);
+      payload = List.copyOf(payload);
+      separate = separate || approval.filter(Approval::separateInRound).isPresent();
     }
 
     /** Returns the entries of the option {@code show}. */
@@ -510,6 +347,23 @@ public sealed interface Step
     /** Returns whether the wait restricts who may answer, or has the form {@code approval(…)}. */
     public boolean isApproval() {
       return separate || !roles.isEmpty() || approval().isPresent();
+    }
+  }
+
+  /**
+   * The options of a wait in the form {@code approval(…)}, which takes no early or ambiguous
+   * answer.
+   *
+   * @param show the values that the person decides on
+   * @param separateInRound whether {@code separate} counts within one round
+   */
+  public record Approval(List<Expr.Entry> show, boolean separateInRound) {
+
+    /** The value of the option {@code separate} for {@link #separateInRound}. */
+    public static final String ROUND = "round";
+
+    public Approval {
+      show = List.copyOf(show);
     }
   }
 
@@ -572,18 +426,6 @@ public sealed interface Step
       params = List.copyOf(params);
       after = List.copyOf(after);
     }
-
-    /** Creates a step that starts its workflow in any case. */
-    public Detached(
-        String id,
-        String workflow,
-        List<Expr.Entry> params,
-        List<String> after,
-        Optional<Expr> condition,
-        boolean optional,
-        Span span) {
-      this(id, workflow, params, after, condition, optional, Optional.empty(), span);
-    }
   }
 
   /** The behaviour of a {@link Detached} step if an instance already has the business key. */
@@ -617,17 +459,6 @@ public sealed interface Step
     public Child {
       params = List.copyOf(params);
       after = List.copyOf(after);
-    }
-
-    /** Creates a step whose failure ends the workflow. */
-    public Child(
-        String id,
-        String workflow,
-        List<Expr.Entry> params,
-        List<String> after,
-        Optional<Expr> condition,
-        Span span) {
-      this(id, workflow, params, after, condition, false, span);
     }
   }
 }

@@ -32,34 +32,6 @@ public record Table(
     rows = rows instanceof CompactRows ? rows : List.copyOf(rows);
   }
 
-  /** A table whose keys must be equal to the value. */
-  public Table(
-      String name,
-      Optional<String> from,
-      List<String> keys,
-      boolean live,
-      List<Expr.MapOf> rows,
-      Comments comments,
-      Span span) {
-    this(name, from, keys, KeyMatch.EXACT, live, rows, comments, span);
-  }
-
-  /** A table of the catalog whose key is one column. */
-  public Table(
-      String name,
-      Optional<String> from,
-      String key,
-      List<Expr.MapOf> rows,
-      Comments comments,
-      Span span) {
-    this(name, from, List.of(key), false, rows, comments, span);
-  }
-
-  /** A table without comments. */
-  public Table(String name, Optional<String> from, String key, List<Expr.MapOf> rows, Span span) {
-    this(name, from, key, rows, Comments.NONE, span);
-  }
-
   /** The first column of the key. */
   public String key() {
     return keys.getFirst();

@@ -1,7 +1,6 @@
 package io.distric.dsl.ast;
 
 import io.distric.dsl.source.Span;
-import io.distric.dsl.value.Value;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
@@ -43,18 +42,6 @@ public record Test(
     expectations = List.copyOf(expectations);
   }
 
-  /** A test without rows. */
-  public Test(
-      String name,
-      Optional<Instant> at,
-      List<Given> givens,
-      List<Mock> mocks,
-      List<Expectation> expectations,
-      Comments comments,
-      Span span) {
-    this(name, at, List.of(), givens, mocks, expectations, comments, span);
-  }
-
   /** A test without rows and comments. */
   public Test(
       String name,
@@ -63,7 +50,7 @@ public record Test(
       List<Mock> mocks,
       List<Expectation> expectations,
       Span span) {
-    this(name, at, givens, mocks, expectations, Comments.NONE, span);
+    this(name, at, List.of(), givens, mocks, expectations, Comments.NONE, span);
   }
 
   /** Returns the rows that all clauses give to a live table. */
@@ -99,6 +86,9 @@ public record Test(
    * @param sender the client name of its sender; empty: {@code test}
    * @param direct empty for a message
    * @param refused whether a start or a signal must be refused
+   * @param step the wait that a direct signal names
+   * @param id the id by which a node recognizes a repetition of the message
+   * @param together whether it arrives before any task of the previous one has ended
    */
   public record Given(
       Optional<String> schema,
@@ -110,75 +100,34 @@ public record Test(
       Optional<String> sender,
       Optional<Direct> direct,
       boolean refused,
+      Optional<String> step,
+      Optional<String> id,
+      boolean together,
       Span span) {
 
     public Given {
-      roles = LaterClauses.GIVEN.stored(roles);
+      roles = List.copyOf(roles);
     }
 
-    /** A message whose sender has no name of its own. */
-    public Given(
-        Optional<String> schema,
-        Optional<String> endpoint,
-        Expr.MapOf message,
-        Duration after,
-        int times,
-        List<String> roles,
-        Span span) {
-      Optional<String> sender = Optional.empty();
-      this(schema, endpoint, message, after, times, roles, sender, Optional.empty(), false, span);
-    }
-
-    /** A single message without a pause, which is not from an endpoint. */
-    public Given(Optional<String> schema, Expr.MapOf message, Span span) {
-      this(schema, Optional.empty(), message, Duration.ZERO, 1, List.of(), span);
-    }
-
-    @Override
-    public List<String> roles() {
-      return LaterClauses.GIVEN.hiding(roles);
-    }
-
-    /** Returns the wait that a direct signal names. */
-    public Optional<String> step() {
-      return LaterClauses.GIVEN.find(roles, LaterClauses.STEP);
-    }
-
-    /** Returns a copy that names another wait, or none. */
-    public Given withStep(Optional<String> step) {
-      return with(LaterClauses.STEP, step);
-    }
-
-    /** Returns the id by which a node recognizes a repetition of the message. */
-    public Optional<String> id() {
-      return LaterClauses.GIVEN.find(roles, LaterClauses.MESSAGE_ID);
-    }
-
-    /** Returns a copy with another id, or none. */
-    public Given withId(Optional<String> id) {
-      return with(LaterClauses.MESSAGE_ID, id);
-    }
-
-    /** Returns whether it arrives before any task of the previous one has ended. */
-    public boolean together() {
-      return LaterClauses.GIVEN.find(roles, LaterClauses.TOGETHER).isPresent();
+    /** Returns a copy with another {@link #id}. */
+    public Given withId(Optional<String> other) {
+      return new Given(
+          schema, endpoint, message, after, times, roles, sender, direct, refused, step, other,
+          together, span);
     }
 
     /** Returns a copy with another value of {@link #together}. */
-    public Given withTogether(boolean together) {
-      return with(LaterClauses.TOGETHER, together ? Optional.of("") : Optional.empty());
+    public Given withTogether(boolean other) {
+      return new Given(
+          schema, endpoint, message, after, times, roles, sender, direct, refused, step, id, other,
+          span);
     }
 
     /** Returns a copy with other fields, another pause and another number. */
     public Given with(Expr.MapOf fields, Duration pause, int number) {
       return new Given(
-          schema, endpoint, fields, pause, number, roles, sender, direct, refused, span);
-    }
-
-    private Given with(LaterClauses.Slot<String> slot, Optional<String> clause) {
-      List<String> stored = LaterClauses.GIVEN.with(roles, slot, clause);
-      return new Given(
-          schema, endpoint, message, after, times, stored, sender, direct, refused, span);
+          schema, endpoint, fields, pause, number, roles, sender, direct, refused, step, id,
+          together, span);
     }
 
     /** Returns a request of an operator, without a pause. */
@@ -194,6 +143,9 @@ public record Test(
           List.of(),
           none,
           Optional.of(operation),
+          false,
+          none,
+          none,
           false,
           Span.NONE);
     }
@@ -240,60 +192,48 @@ public record Test(
    * @param secret whether the name is that of a secret
    * @param request selects requests of a connection, such as {@code POST /charges}
    * @param answer its result or error
+   * @param takes the simulated time until the answer
    */
   public record Mock(
-      String task, boolean secret, Optional<String> request, Answer answer, Span span) {
+      String task,
+      boolean secret,
+      Optional<String> request,
+      Answer answer,
+      Optional<Expr> takes,
+      Details details,
+      Span span) {
 
-    /** A mock for all tasks or signals with a name. */
-    public Mock(String task, Answer answer, Span span) {
-      this(task, false, Optional.empty(), answer, span);
+    /** Creates a mock that answers at once, for all tasks or signals with a name. */
+    public static Mock of(String task, Answer answer, Details details) {
+      return new Mock(task, false, Optional.empty(), answer, Optional.empty(), details, Span.NONE);
     }
 
-    /** Returns the option {@code takes}: the simulated time until the answer. */
-    public Optional<Expr> takes() {
-      Answer timed = details().answer();
-      return timed instanceof Answer.Delayed it ? Optional.of(it.takes()) : Optional.empty();
+    /** Returns a copy that answers after a time. */
+    public Mock taking(Expr time) {
+      return new Mock(task, secret, request, answer, Optional.of(time), details, span);
     }
+  }
 
-    /** Returns the other options, or their defaults. */
-    public Answer.Detailed details() {
-      return answer instanceof Answer.Detailed it
-          ? it
-          : new Answer.Detailed(answer, Optional.empty(), Optional.empty(), false);
-    }
+  /**
+   * The options of a {@link Mock} for single attempts and their effects.
+   *
+   * @param call the only attempt of the task that gets the answer, from 1 and in the whole test
+   * @param effect whether the attempt has its effect; empty: it follows from the answer
+   * @param lost whether the worker is lost before it reports the answer
+   */
+  public record Details(Optional<Integer> call, Optional<Boolean> effect, boolean lost) {
+    /** The details of a mock without these options. */
+    public static final Details NONE = new Details(Optional.empty(), Optional.empty(), false);
   }
 
   /** The result or error of a mocked task. */
   public sealed interface Answer {
-
-    /** Returns the {@link Value} or the {@link Fault}, without a delay. */
-    default Answer outcome() {
-      return this instanceof Delayed delayed ? delayed.answer().outcome() : this;
-    }
 
     /** The task succeeds. */
     record Value(Expr value) implements Answer {}
 
     /** The task fails. */
     record Fault(String code) implements Answer {}
-
-    /** The answer comes after a duration. */
-    record Delayed(Answer answer, Expr takes) implements Answer {}
-
-    /**
-     * An answer with at least one option beside {@code takes}.
-     *
-     * @param call the only attempt of the task that gets the answer, from 1 and in the whole test
-     * @param effect whether the attempt has its effect; empty: it follows from the answer
-     * @param lost whether the worker is lost before it reports the answer
-     */
-    record Detailed(Answer answer, Optional<Integer> call, Optional<Boolean> effect, boolean lost)
-        implements Answer {
-      @Override
-      public Answer outcome() {
-        return answer.outcome();
-      }
-    }
   }
 
   /** How a workflow ends, or that it has not ended. */
@@ -341,301 +281,5 @@ public record Test(
     public String word() {
       return name().toLowerCase(Locale.ROOT);
     }
-  }
-
-  /** An expected result. */
-  public sealed interface Expectation {
-
-    /** Position in the source. */
-    Span span();
-
-    /** Whether it is about an action of a rule, so that {@link Never} can negate it. */
-    default boolean isAction() {
-      return this instanceof Run
-          || this instanceof Emit
-          || this instanceof Signal
-          || this instanceof Cancel;
-    }
-
-    /**
-     * Each of these rules matched.
-     *
-     * @param rules at least one id
-     */
-    record Match(List<String> rules, Span span) implements Expectation {
-      public Match {
-        rules = List.copyOf(rules);
-      }
-    }
-
-    /**
-     * None of these rules matched.
-     *
-     * @param rules ids; empty: no rule at all
-     */
-    record NoMatch(List<String> rules, Span span) implements Expectation {
-      public NoMatch {
-        rules = List.copyOf(rules);
-      }
-    }
-
-    /**
-     * A workflow was started.
-     *
-     * @param params expected parameters; the workflow may have others too
-     */
-    record Run(String workflow, List<Expr.Entry> params, Span span) implements Expectation {
-      public Run {
-        params = List.copyOf(params);
-      }
-    }
-
-    /**
-     * An event was published.
-     *
-     * @param data expected data; the event may have other data too
-     */
-    record Emit(String topic, List<Expr.Entry> data, Span span) implements Expectation {
-      public Emit {
-        data = List.copyOf(data);
-      }
-    }
-
-    /**
-     * The last message got a reply.
-     *
-     * @param fields expected fields; the reply may have others too
-     */
-    record Reply(List<Expr.Entry> fields, Span span) implements Expectation {
-      public Reply {
-        fields = List.copyOf(fields);
-      }
-    }
-
-    /**
-     * A rule sent a signal.
-     *
-     * @param payload expected payload; the signal may have other fields too
-     * @param key expected business key; empty: any, but the signal must have one, or labels
-     * @param labels expected labels of the receivers; the signal may have others too
-     */
-    record Signal(
-        String workflow,
-        String name,
-        List<Expr.Entry> payload,
-        Optional<Expr> key,
-        List<Expr.Entry> labels,
-        Span span)
-        implements Expectation {
-      public Signal {
-        payload = List.copyOf(payload);
-        labels = List.copyOf(labels);
-      }
-
-      /** An expectation without labels. */
-      public Signal(
-          String workflow, String name, List<Expr.Entry> payload, Optional<Expr> key, Span span) {
-        this(workflow, name, payload, key, List.of(), span);
-      }
-    }
-
-    /**
-     * A rule cancelled the instances of a workflow. The key and the labels are as in a {@link
-     * Signal}.
-     */
-    record Cancel(String workflow, Optional<Expr> key, List<Expr.Entry> labels, Span span)
-        implements Expectation {
-      public Cancel {
-        labels = List.copyOf(labels);
-      }
-    }
-
-    /**
-     * An instance of a workflow has a status. Its tasks had the results of the mocks.
-     *
-     * @param ending expected status
-     * @param error expected error code; empty: any
-     * @param output the {@link #expectedOutput}, with a hidden entry for {@link #expectedState}.
-     *     Pass it on unchanged to copy an expectation, and read {@link #expectedOutput} instead
-     * @param ran steps that must have run
-     * @param notRun steps that must not have run
-     * @param times the exact number of such instances; empty: at least one
-     * @param at the time of its end, or at which it is open
-     */
-    record Ended(
-        String workflow,
-        Ending ending,
-        Optional<String> error,
-        List<Expr.Entry> output,
-        List<String> ran,
-        List<String> notRun,
-        Optional<Integer> times,
-        Optional<Expr> at,
-        Span span)
-        implements Expectation {
-
-      /**
-       * The key of the entry of {@code output} that holds the expected state.
-       *
-       * @deprecated use {@link #expectedState} and {@link #withExpectedState}
-       */
-      @Deprecated public static final String STATE = LaterClauses.STATE_KEY;
-
-      public Ended {
-        output = List.copyOf(output);
-        ran = List.copyOf(ran);
-        notRun = List.copyOf(notRun);
-      }
-
-      /** At least one instance, at any time. */
-      public Ended(
-          String workflow,
-          Ending ending,
-          Optional<String> error,
-          List<Expr.Entry> output,
-          List<String> ran,
-          List<String> notRun,
-          Span span) {
-        this(
-            workflow, ending, error, output, ran, notRun, Optional.empty(), Optional.empty(), span);
-      }
-
-      /** Expects an exact number of instances with a status, and nothing else of them. */
-      public static Ended count(String workflow, Ending ending, int times, Optional<Expr> at) {
-        return new Ended(
-            workflow,
-            ending,
-            Optional.empty(),
-            List.of(),
-            List.of(),
-            List.of(),
-            Optional.of(times),
-            at,
-            Span.NONE);
-      }
-
-      /** Returns the expected fields of the output; the instance may have others too. */
-      public List<Expr.Entry> expectedOutput() {
-        return LaterClauses.ENDED.withoutClauses(output);
-      }
-
-      /** Returns the expected fields of the state, at the end or at the time {@code at}. */
-      public List<Expr.Entry> expectedState() {
-        return LaterClauses.ENDED
-            .find(output, LaterClauses.STATE)
-            .map(Expr.MapOf::entries)
-            .orElse(List.of());
-      }
-
-      /**
-       * Returns a copy with another {@link #expectedState}.
-       *
-       * @param position position of the state in the source
-       */
-      public Ended withExpectedState(List<Expr.Entry> state, Span position) {
-        Optional<Expr.MapOf> map =
-            state.isEmpty() ? Optional.empty() : Optional.of(new Expr.MapOf(state, position));
-        List<Expr.Entry> all = LaterClauses.ENDED.with(output, LaterClauses.STATE, map);
-        return new Ended(workflow, ending, error, all, ran, notRun, times, at, span);
-      }
-    }
-
-    /**
-     * A step has run, in any instance of a workflow.
-     *
-     * @param params expected parameters of a task; it may have others too
-     * @param times the exact number of such runs; empty: at least one
-     * @param timing the {@link #OPTIONS} that select runs, in this order
-     */
-    record Task(
-        String workflow,
-        String step,
-        List<Expr.Entry> params,
-        Optional<Integer> times,
-        List<Expr.Entry> timing,
-        Span span)
-        implements Expectation {
-
-      /** The options whose values are times. */
-      public static final List<String> TIMING = List.of("at", "after", "before");
-
-      /** All keys of {@code timing}. */
-      public static final List<String> OPTIONS =
-          List.of("labels", "during", "at", "after", "before", "effects");
-
-      public Task {
-        params = List.copyOf(params);
-        timing = List.copyOf(timing);
-      }
-
-      /** Returns one of the {@link #OPTIONS}. */
-      public Optional<Expr> option(String key) {
-        return timing.stream().filter(it -> it.key().equals(key)).map(Expr.Entry::value).findAny();
-      }
-
-      /** Returns the exact number of effects of these runs that must stand at the end. */
-      public Optional<Integer> effects() {
-        return option("effects").orElse(null) instanceof Expr.Literal(Value.Num(var number), _)
-            ? Optional.of(number.intValue())
-            : Optional.empty();
-      }
-
-      /** Returns the labels that the task must ask of its worker; it may ask for others too. */
-      public List<Expr.Entry> labels() {
-        return option("labels").orElse(null) instanceof Expr.MapOf map ? map.entries() : List.of();
-      }
-
-      /** Returns the {@code WORKFLOW.TASK} that must run at the same time. */
-      public Optional<String> during() {
-        return option("during").orElse(null) instanceof Expr.Literal(Value.Text(var name), _)
-            ? Optional.of(name)
-            : Optional.empty();
-      }
-    }
-
-    /**
-     * No rule had an action.
-     *
-     * @param action the expectation that must not be met, such as a {@link Run} or an {@link Emit}
-     */
-    record Never(Expectation action, Span span) implements Expectation {}
-
-    /**
-     * Workflows sent a request through a connection.
-     *
-     * @param request a path, or a method and a path
-     * @param values expected parts, such as {@code body}; the request may have others too
-     * @param times the exact number of such requests; empty: at least one
-     */
-    record Request(
-        String connection,
-        String request,
-        List<Expr.Entry> values,
-        Optional<Integer> times,
-        Span span)
-        implements Expectation {
-      public Request {
-        values = List.copyOf(values);
-      }
-    }
-
-    /** A condition is true for the message with the changes of all rules. */
-    record Holds(Expr condition, Span span) implements Expectation {}
-
-    /** A condition on the effects is true at the end, also if the story is disturbed. */
-    record Always(Expr condition, Span span) implements Expectation {
-      /** The name of the list of all replies of rules. */
-      public static final String REPLIES = "replies";
-
-      /** The fields of {@code WORKFLOW.STEP}. */
-      public static final List<String> STEP_FIELDS = List.of("effect_stands", "effects", "runs");
-    }
-
-    /**
-     * The author accepts the findings of a check, in the stories of all tests.
-     *
-     * @param subject a rule, a workflow or {@code WORKFLOW.TASK}
-     */
-    record Accept(Check check, String subject, String reason, Span span) implements Expectation {}
   }
 }

@@ -13,16 +13,18 @@ import java.util.Optional;
  * @param title for people, may be empty
  * @param inputs declared parameters; empty: any
  * @param configuration constant values, which expressions read as {@code configuration.KEY}
- * @param defaults the {@link #taskDefaults}, with hidden options for {@link #state}, {@link
- *     #keyOptions}, {@link #otherInput} and {@link #readers}. Pass it on unchanged to copy a
- *     workflow, and read {@link #taskDefaults} instead
+ * @param taskDefaults the defaults for tasks without their own options
  * @param steps the steps in the order of the source; {@link Step#after} contains the edges. One
  *     {@link Control.Sequence} if the workflow {@link #isOrdered}
  * @param onFailure what happens when a task has failed for good
  * @param output output of the workflow; it can use the input, the message and the results of steps
+ * @param state the values that an instance shows of itself
  * @param key business key of its instances; empty: the key that the start gives
+ * @param keyOptions what a second start with the same business key does
+ * @param otherInput the option {@code other_input} of the key, see {@link OptionWord#OTHER_INPUT}
  * @param labels values by which lists and rules find its instances, see {@link Label}
  * @param allow who may start and signal it
+ * @param readers the roles of {@code allow.read}, which may read the state of each instance
  * @param constants the constants and lists of the catalog that it reads, each after those that it
  *     needs. Empty in files; nodes and tests add them before they run the workflow
  */
@@ -31,13 +33,17 @@ public record Workflow(
     String title,
     List<Schema.Field> inputs,
     List<Expr.Entry> configuration,
-    Options defaults,
+    Options taskDefaults,
     List<Step> steps,
     Optional<OnFailure> onFailure,
     List<Expr.Entry> output,
+    List<Expr.Entry> state,
     Optional<Expr> key,
+    KeyOptions keyOptions,
+    Optional<String> otherInput,
     List<Expr.Entry> labels,
     Allow allow,
+    Optional<List<String>> readers,
     List<Expr.Entry> constants,
     Comments comments,
     Span span)
@@ -48,149 +54,33 @@ public record Workflow(
     configuration = List.copyOf(configuration);
     steps = List.copyOf(steps);
     output = List.copyOf(output);
+    state = List.copyOf(state);
     labels = List.copyOf(labels);
+    readers = readers.map(List::copyOf);
     constants = List.copyOf(constants);
   }
 
-  /** A workflow without labels. */
-  public Workflow(
-      String id,
-      String title,
-      List<Schema.Field> inputs,
-      List<Expr.Entry> configuration,
-      Options defaults,
-      List<Step> steps,
-      Optional<OnFailure> onFailure,
-      List<Expr.Entry> output,
-      Optional<Expr> key,
-      Allow allow,
-      List<Expr.Entry> constants,
-      Comments comments,
-      Span span) {
-    this(
+  /** Creates a workflow that has only an id. */
+  public static Workflow empty(String id) {
+    return new Workflow(
         id,
-        title,
-        inputs,
-        configuration,
-        defaults,
-        steps,
-        onFailure,
-        output,
-        key,
+        "",
         List.of(),
-        allow,
-        constants,
-        comments,
-        span);
-  }
-
-  /** A workflow that does not restrict its senders. */
-  public Workflow(
-      String id,
-      String title,
-      List<Schema.Field> inputs,
-      List<Expr.Entry> configuration,
-      Options defaults,
-      List<Step> steps,
-      Optional<OnFailure> onFailure,
-      List<Expr.Entry> output,
-      Optional<Expr> key,
-      List<Expr.Entry> constants,
-      Comments comments,
-      Span span) {
-    this(
-        id,
-        title,
-        inputs,
-        configuration,
-        defaults,
-        steps,
-        onFailure,
-        output,
-        key,
-        Allow.ANYONE,
-        constants,
-        comments,
-        span);
-  }
-
-  /** A workflow without a key and constants. */
-  public Workflow(
-      String id,
-      String title,
-      List<Schema.Field> inputs,
-      List<Expr.Entry> configuration,
-      Options defaults,
-      List<Step> steps,
-      Optional<OnFailure> onFailure,
-      List<Expr.Entry> output,
-      Comments comments,
-      Span span) {
-    this(
-        id,
-        title,
-        inputs,
-        configuration,
-        defaults,
-        steps,
-        onFailure,
-        output,
+        List.of(),
+        Options.NONE,
+        List.of(),
         Optional.empty(),
         List.of(),
-        comments,
-        span);
-  }
-
-  /** A workflow without configuration. */
-  public Workflow(
-      String id,
-      String title,
-      List<Schema.Field> inputs,
-      Options defaults,
-      List<Step> steps,
-      Optional<OnFailure> onFailure,
-      List<Expr.Entry> output,
-      Comments comments,
-      Span span) {
-    this(id, title, inputs, List.of(), defaults, steps, onFailure, output, comments, span);
-  }
-
-  /** A workflow without configuration and comments. */
-  public Workflow(
-      String id,
-      String title,
-      List<Schema.Field> inputs,
-      Options defaults,
-      List<Step> steps,
-      Optional<OnFailure> onFailure,
-      List<Expr.Entry> output,
-      Span span) {
-    this(id, title, inputs, defaults, steps, onFailure, output, Comments.NONE, span);
-  }
-
-  /** Returns the defaults for tasks without their own options. */
-  public Options taskDefaults() {
-    return defaults.withMore(LaterClauses.WORKFLOW.withoutClauses(defaults.more()));
-  }
-
-  /** Returns the values that an instance shows of itself; empty without a clause {@code state}. */
-  public List<Expr.Entry> state() {
-    return LaterClauses.WORKFLOW
-        .find(defaults.more(), LaterClauses.STATE)
-        .map(Expr.MapOf::entries)
-        .orElse(List.of());
-  }
-
-  /** Returns the roles of {@code allow.read}, which may read the state of each instance. */
-  public Optional<List<String>> readers() {
-    return LaterClauses.WORKFLOW.find(defaults.more(), LaterClauses.READERS);
-  }
-
-  /** Returns the workflow with another {@link #state} and other {@link #readers}. */
-  public Workflow withState(List<Expr.Entry> state, Optional<List<String>> readers) {
-    Optional<Expr.MapOf> map =
-        state.isEmpty() ? Optional.empty() : Optional.of(new Expr.MapOf(state, Span.NONE));
-    return with(LaterClauses.STATE, map).with(LaterClauses.READERS, readers);
+        List.of(),
+        Optional.empty(),
+        KeyOptions.NONE,
+        Optional.empty(),
+        List.of(),
+        Allow.ANYONE,
+        Optional.empty(),
+        List.of(),
+        Comments.NONE,
+        Span.NONE);
   }
 
   /** Returns whether the workflow has the block {@code steps}. Otherwise it has the graph form. */
@@ -208,63 +98,6 @@ public record Workflow(
     return isOrdered() ? "steps" : "tasks";
   }
 
-  /** Returns the options of the clause {@code key}. */
-  public KeyOptions keyOptions() {
-    return new KeyOptions(
-        LaterClauses.WORKFLOW.find(defaults.more(), LaterClauses.ONCE),
-        LaterClauses.WORKFLOW.find(defaults.more(), LaterClauses.ON_RUNNING));
-  }
-
-  /** Returns the workflow with other {@link #keyOptions}. */
-  public Workflow withKeyOptions(KeyOptions options) {
-    return with(LaterClauses.ONCE, options.once())
-        .with(LaterClauses.ON_RUNNING, options.onRunning());
-  }
-
-  /** Returns the option {@code other_input} of the key, see {@link OptionWord#OTHER_INPUT}. */
-  public Optional<String> otherInput() {
-    return LaterClauses.WORKFLOW.find(defaults.more(), LaterClauses.OTHER_INPUT);
-  }
-
-  /** Returns the workflow with another {@link #otherInput}. */
-  public Workflow withOtherInput(Optional<String> word) {
-    return with(LaterClauses.OTHER_INPUT, word);
-  }
-
-  /** Returns the workflow with other {@link #taskDefaults}. */
-  public Workflow withTaskDefaults(Options options) {
-    var more = LaterClauses.WORKFLOW.withElements(defaults.more(), options.more());
-    return copy(options.withMore(more), steps, onFailure);
-  }
-
-  /** Returns the workflow with other {@link #steps} and another {@link #onFailure}. */
-  public Workflow withSteps(List<Step> others, Optional<OnFailure> failure) {
-    return copy(defaults, others, failure);
-  }
-
-  private <T> Workflow with(LaterClauses.Slot<T> slot, Optional<T> clause) {
-    var more = LaterClauses.WORKFLOW.with(defaults.more(), slot, clause);
-    return copy(defaults.withMore(more), steps, onFailure);
-  }
-
-  private Workflow copy(Options options, List<Step> others, Optional<OnFailure> failure) {
-    return new Workflow(
-        id,
-        title,
-        inputs,
-        configuration,
-        options,
-        others,
-        failure,
-        output,
-        key,
-        labels,
-        allow,
-        constants,
-        comments,
-        span);
-  }
-
   /** Returns all steps, including those inside others and those that run after a failure. */
   public List<Step> allSteps() {
     List<Step> all = new ArrayList<>(Step.all(steps));
@@ -272,40 +105,49 @@ public record Workflow(
     return all;
   }
 
-  @Override
-  public Workflow withComments(Comments others) {
-    return new Workflow(
-        id,
-        title,
-        inputs,
-        configuration,
-        defaults,
-        steps,
-        onFailure,
-        output,
-        key,
-        labels,
-        allow,
-        constants,
-        others,
-        span);
+  /** Returns the workflow with other {@link #taskDefaults}. */
+  public Workflow withTaskDefaults(Options options) {
+    return copy(options, steps, onFailure, constants, comments);
+  }
+
+  /** Returns the workflow with other {@link #steps} and another {@link #onFailure}. */
+  public Workflow withSteps(List<Step> others, Optional<OnFailure> failure) {
+    return copy(taskDefaults, others, failure, constants, comments);
   }
 
   /** Returns the workflow with the constants that it reads. */
   public Workflow withConstants(List<Expr.Entry> read) {
+    return copy(taskDefaults, steps, onFailure, read, comments);
+  }
+
+  @Override
+  public Workflow withComments(Comments others) {
+    return copy(taskDefaults, steps, onFailure, constants, others);
+  }
+
+  private Workflow copy(
+      Options taskDefaults,
+      List<Step> steps,
+      Optional<OnFailure> onFailure,
+      List<Expr.Entry> constants,
+      Comments comments) {
     return new Workflow(
         id,
         title,
         inputs,
         configuration,
-        defaults,
+        taskDefaults,
         steps,
         onFailure,
         output,
+        state,
         key,
+        keyOptions,
+        otherInput,
         labels,
         allow,
-        read,
+        readers,
+        constants,
         comments,
         span);
   }
@@ -326,23 +168,6 @@ public record Workflow(
   public boolean replies() {
     return allSteps().stream()
         .anyMatch(step -> step instanceof Step.Repeat loop && loop.reply().isPresent());
-  }
-
-  /**
-   * The options of a wait in the form {@code approval(…)}, which takes no early or ambiguous
-   * answer.
-   *
-   * @param show the values that the person decides on
-   * @param separateInRound whether {@code separate} counts within one round
-   */
-  public record Approval(List<Expr.Entry> show, boolean separateInRound) {
-
-    /** The value of the option {@code separate} for {@link #separateInRound}. */
-    public static final String ROUND = "round";
-
-    public Approval {
-      show = List.copyOf(show);
-    }
   }
 
   /**

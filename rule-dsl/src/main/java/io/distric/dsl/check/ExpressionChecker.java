@@ -172,12 +172,12 @@ final class ExpressionChecker {
 
   private Kind member(Expr.Member member) {
     kind(member.target());
-    if (member.target() instanceof Expr.At(Expr.Path window, _, _)
+    if (member.target() instanceof Expr.At(Expr.Path window, _, _, _)
         && window.segments().size() == 1
         && scope.windowValue(window.head(), member.name()) == Kind.NUMBER) {
       return Kind.NUMBER;
     }
-    if (member.target() instanceof Expr.At(Expr table, _, _)) {
+    if (member.target() instanceof Expr.At(Expr table, _, _, _)) {
       Optional<List<String>> columns = scope.columns(table);
       // If the file of a table is missing, only the name of the key column is known.
       if (columns.isPresent()

@@ -1,6 +1,7 @@
 package io.distric.dsl.check;
 
 import io.distric.dsl.ast.Effect;
+import io.distric.dsl.ast.Expectation;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.KeyMatch;
 import io.distric.dsl.ast.Model;
@@ -145,8 +146,8 @@ final class FactChecker {
 
   private void checkConditions(Test test) {
     List<Expr.Entry> conditions = new ArrayList<>();
-    for (Test.Expectation expectation : test.expectations()) {
-      if (expectation instanceof Test.Expectation.Holds(var condition, _)) {
+    for (Expectation expectation : test.expectations()) {
+      if (expectation instanceof Expectation.Holds(var condition, _)) {
         conditions.add(new Expr.Entry("", condition));
       }
     }

@@ -166,7 +166,7 @@ record LoopChecker(
         || Step.all(loop.steps()).stream().anyMatch(Step.Wait.class::isInstance)) {
       return;
     }
-    if (loop.every().isZero()) {
+    if (loop.every().isEmpty()) {
       diagnostics.error(
           DiagnosticCode.MISSING_KEY,
           loop.span(),

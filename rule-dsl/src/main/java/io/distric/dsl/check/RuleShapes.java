@@ -107,7 +107,7 @@ final class RuleShapes implements ShapeNames {
 
   @Override
   public Optional<ValueShape> whole(Expr read) {
-    if (read instanceof Expr.Member(Expr.At(Expr.Path window, _, _), var label, _)
+    if (read instanceof Expr.Member(Expr.At(Expr.Path window, _, _, _), var label, _)
         && window.segments().size() == 1) {
       return windowValue(window.head(), label);
     }

@@ -1,6 +1,7 @@
 package io.distric.dsl.check;
 
 import io.distric.dsl.ast.Effect;
+import io.distric.dsl.ast.Expectation;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Locality;
 import io.distric.dsl.ast.Model;
@@ -9,7 +10,6 @@ import io.distric.dsl.ast.Schedule;
 import io.distric.dsl.ast.Schema;
 import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.Test;
-import io.distric.dsl.ast.Test.Expectation;
 import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.source.DiagnosticCode;
 import io.distric.dsl.source.Span;
@@ -171,7 +171,7 @@ record StoryChecker(
   }
 
   void check(Test.Mock mock) {
-    if (mock.answer() instanceof Test.Answer.Detailed) {
+    if (!mock.details().equals(Test.Details.NONE)) {
       checkDetails(mock);
     }
     Expr takes = mock.takes().orElse(null);

@@ -1,5 +1,6 @@
 package io.distric.dsl.check;
 
+import io.distric.dsl.ast.Expectation;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.Sender;
@@ -39,8 +40,8 @@ record TestChecker(
     }
     test.mocks().forEach(mock -> checkAnswer(mock, expressions));
     checkMocks(test);
-    for (Test.Expectation expectation : test.expectations()) {
-      if (expectation instanceof Test.Expectation.Holds holds) {
+    for (Expectation expectation : test.expectations()) {
+      if (expectation instanceof Expectation.Holds holds) {
         new AbsenceChecker(model, declared, diagnostics).check(holds.condition(), test);
       }
     }
@@ -48,7 +49,7 @@ record TestChecker(
   }
 
   private void checkAnswer(Test.Mock mock, ExpressionChecker expressions) {
-    Test.Answer outcome = mock.answer().outcome();
+    Test.Answer outcome = mock.answer();
     if (outcome instanceof Test.Answer.Value(Expr value)) {
       expressions.kind(value);
     }
@@ -70,56 +71,56 @@ record TestChecker(
   }
 
   private void checkExpectations(
-      List<Test.Expectation> all, RuleScope scope, ExpressionChecker expressions) {
-    for (Test.Expectation expectation : all) {
+      List<Expectation> all, RuleScope scope, ExpressionChecker expressions) {
+    for (Expectation expectation : all) {
       switch (expectation) {
-        case Test.Expectation.Match(List<String> ids, Span span) ->
+        case Expectation.Match(List<String> ids, Span span) ->
             ids.forEach(id -> checkRule(id, span));
-        case Test.Expectation.NoMatch(List<String> ids, Span span) ->
+        case Expectation.NoMatch(List<String> ids, Span span) ->
             ids.forEach(id -> checkRule(id, span));
-        case Test.Expectation.Run run -> {
+        case Expectation.Run run -> {
           checkWorkflow(run.workflow(), run.span());
           expressions.entries(run.params());
         }
-        case Test.Expectation.Emit emit -> expressions.entries(emit.data());
-        case Test.Expectation.Reply reply -> expressions.entries(reply.fields());
-        case Test.Expectation.Signal signal -> {
+        case Expectation.Emit emit -> expressions.entries(emit.data());
+        case Expectation.Reply reply -> expressions.entries(reply.fields());
+        case Expectation.Signal signal -> {
           new SignalChecker(declared, expressions, diagnostics)
               .checkReceiver(signal.workflow(), signal.name(), signal.span());
           expressions.entries(signal.payload());
           signal.key().ifPresent(expressions::kind);
           expressions.entries(signal.labels());
         }
-        case Test.Expectation.Cancel cancel -> {
+        case Expectation.Cancel cancel -> {
           var _ =
               new SignalChecker(declared, expressions, diagnostics)
                   .workflow(cancel.workflow(), cancel.span());
           cancel.key().ifPresent(expressions::kind);
           expressions.entries(cancel.labels());
         }
-        case Test.Expectation.Request request -> {
+        case Expectation.Request request -> {
           checkRequest(request.connection(), request.request(), request.span());
           expressions.entries(request.values());
           checkParts(request);
           // Earlier releases accept such tests.
           new StoryChecker(model, declared, expressions, diagnostics.asWarnings()).check(request);
         }
-        case Test.Expectation.Ended ended -> {
+        case Expectation.Ended ended -> {
           stories(expressions).check(ended);
           expressions.entries(ended.expectedOutput());
           expressions.entries(ended.expectedState());
           checkSteps(ended);
         }
-        case Test.Expectation.Always always -> checkAlways(always, expressions);
-        case Test.Expectation.Accept accept -> checkAccept(accept, stories(expressions));
-        case Test.Expectation.Task task -> stories(expressions).check(task);
-        case Test.Expectation.Never never -> {
+        case Expectation.Always always -> checkAlways(always, expressions);
+        case Expectation.Accept accept -> checkAccept(accept, stories(expressions));
+        case Expectation.Task task -> stories(expressions).check(task);
+        case Expectation.Never never -> {
           if (stories(expressions).check(never)) {
             checkExpectations(List.of(never.action()), scope, expressions);
           }
         }
         // A test may compare a field with a whole list on purpose, so there are no warnings.
-        case Test.Expectation.Holds holds ->
+        case Expectation.Holds holds ->
             new ExpressionChecker(scope, diagnostics.errorsOnly())
                 .checkCondition(holds.condition());
       }
@@ -127,12 +128,12 @@ record TestChecker(
   }
 
   /** An unknown name would be a missing value, with which a condition can pass by mistake. */
-  private void checkAlways(Test.Expectation.Always always, ExpressionChecker expressions) {
-    Set<String> known = new LinkedHashSet<>(List.of(Test.Expectation.Always.REPLIES));
+  private void checkAlways(Expectation.Always always, ExpressionChecker expressions) {
+    Set<String> known = new LinkedHashSet<>(List.of(Expectation.Always.REPLIES));
     for (String id : declared.workflowIds()) {
       Test.Ending.words().forEach(word -> known.add(id + "." + word));
       for (String step : declared.workflow(id).map(StepNames::ids).orElse(Set.of())) {
-        Test.Expectation.Always.STEP_FIELDS.forEach(it -> known.add(id + "." + step + "." + it));
+        Expectation.Always.STEP_FIELDS.forEach(it -> known.add(id + "." + step + "." + it));
       }
     }
     StoryPaths paths = new StoryPaths(declared.workflowIds());
@@ -150,7 +151,7 @@ record TestChecker(
         .checkCondition(paths.asFields(always.condition()));
   }
 
-  private void checkAccept(Test.Expectation.Accept accept, StoryChecker stories) {
+  private void checkAccept(Expectation.Accept accept, StoryChecker stories) {
     Set<String> known = new LinkedHashSet<>(rules);
     known.addAll(declared.workflowIds());
     known.addAll(stories.tasks());
@@ -203,7 +204,7 @@ record TestChecker(
     }
   }
 
-  private void checkParts(Test.Expectation.Request request) {
+  private void checkParts(Expectation.Request request) {
     for (Expr.Entry entry : request.values()) {
       if (!RequestPattern.PARTS.contains(entry.key())) {
         diagnostics.error(
@@ -245,7 +246,7 @@ record TestChecker(
     }
   }
 
-  private void checkSteps(Test.Expectation.Ended ended) {
+  private void checkSteps(Expectation.Ended ended) {
     Optional<Workflow> workflow = declared.workflow(ended.workflow());
     if (workflow.isEmpty()) {
       return;

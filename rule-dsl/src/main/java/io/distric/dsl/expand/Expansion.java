@@ -253,7 +253,9 @@ public final class Expansion {
 
   /** For a table with several key columns, {@code t[[a, b]]} is {@code t[row_key(a, b)]}. */
   private Expr withRowKey(Expr expr, Set<String> hidden) {
-    return expr instanceof Expr.At(Expr.Path table, Expr.ListOf(var parts, var keySpan), var span)
+    return expr
+                instanceof
+                Expr.At(Expr.Path table, Expr.ListOf(var parts, var keySpan), _, var span)
             && table.segments().size() == 1
             && tablesWithSeveralKeys.contains(table.head())
             && !hidden.contains(table.head())

@@ -115,7 +115,7 @@ public final class FactReads {
       if (expr instanceof Expr.Path path) {
         return let(path, visible) < 0 ? path(path) : path;
       }
-      if (expr instanceof Expr.At(Expr.Path table, var key, var span)
+      if (expr instanceof Expr.At(Expr.Path table, var key, _, var span)
           && table.segments().size() == 1
           && liveTables.contains(table.head())
           && let(table, visible) < 0) {
@@ -169,7 +169,7 @@ public final class FactReads {
         rest.addFirst(new Segment.Name(name));
         return keyed(target, rest, span, visible);
       }
-      if (!(expr instanceof Expr.At(Expr.Path target, var key, _))) {
+      if (!(expr instanceof Expr.At(Expr.Path target, var key, _, _))) {
         return null;
       }
       WindowDefinition window = windows.get(target.head());

@@ -65,7 +65,7 @@ public final class SubExpressions {
     return switch (expr) {
       case Expr.Literal _, Expr.Path _, Expr.Element _ -> List.of();
       case Expr.Lambda(_, var body, _) -> List.of(body);
-      case Expr.At(var target, var key, _) -> List.of(target, key);
+      case Expr.At(var target, var key, _, _) -> List.of(target, key);
       case Expr.Member(var target, _, _) -> List.of(target);
       case Expr.Unary(_, var operand, _) -> List.of(operand);
       case Expr.Binary(_, var left, var right, _) -> List.of(left, right);

@@ -125,7 +125,7 @@ public final class TimeRewriter {
 
   private static TimeType result(Expr expr, List<TimeType> parts) {
     return switch (expr) {
-      case Expr.At(_, Expr.Literal(Value.Text(var name), _), _) -> parts.getFirst().field(name);
+      case Expr.At(_, Expr.Literal(Value.Text(var name), _), _, _) -> parts.getFirst().field(name);
       case Expr.At _ -> parts.getFirst().anyPart();
       case Expr.Member member -> parts.getFirst().field(member.name());
       case Expr.Conditional _ -> parts.get(1).or(parts.get(2));

@@ -51,7 +51,7 @@ final class FactValues {
     boolean isRead =
         expr instanceof Expr.Path path
             ? FactNames.isFact(path.head())
-            : expr instanceof Expr.At(Expr.Path table, _, _) && FactNames.isTable(table.head());
+            : expr instanceof Expr.At(Expr.Path table, _, _, _) && FactNames.isTable(table.head());
     if (isRead) {
       values.put(ExpressionPrinter.print(expr), evaluator.value(expr));
     } else if (!(expr instanceof Expr.Lambda)) {

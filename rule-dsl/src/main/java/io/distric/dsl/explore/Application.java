@@ -2,6 +2,7 @@ package io.distric.dsl.explore;
 
 import io.distric.dsl.ast.Effect;
 import io.distric.dsl.ast.Endpoint;
+import io.distric.dsl.ast.Expectation.Accept;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.Options;
@@ -11,7 +12,6 @@ import io.distric.dsl.ast.Sender;
 import io.distric.dsl.ast.StartOptions;
 import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.Test;
-import io.distric.dsl.ast.Test.Expectation.Accept;
 import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.check.WorkflowCalls;
 import io.distric.dsl.expand.EndpointSettings;

@@ -1,10 +1,10 @@
 package io.distric.dsl.explore;
 
+import io.distric.dsl.ast.Expectation;
 import io.distric.dsl.ast.Options;
 import io.distric.dsl.ast.TaskError;
 import io.distric.dsl.ast.Test;
 import io.distric.dsl.ast.Test.Check;
-import io.distric.dsl.ast.Test.Expectation;
 import io.distric.dsl.check.Sources;
 import io.distric.dsl.explore.Experiment.Change;
 import io.distric.dsl.print.ExpressionPrinter;

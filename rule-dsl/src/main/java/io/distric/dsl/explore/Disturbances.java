@@ -1,16 +1,15 @@
 package io.distric.dsl.explore;
 
 import io.distric.dsl.ast.Effect;
+import io.distric.dsl.ast.Expectation;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Sender;
 import io.distric.dsl.ast.TaskError;
 import io.distric.dsl.ast.Test;
-import io.distric.dsl.ast.Test.Expectation;
 import io.distric.dsl.explore.Experiment.Change;
 import io.distric.dsl.explore.Experiment.Trouble;
 import io.distric.dsl.explore.Story.Beat;
 import io.distric.dsl.match.Matches;
-import io.distric.dsl.source.Span;
 import io.distric.dsl.testing.LiteralValues;
 import io.distric.dsl.testing.Playback;
 import io.distric.dsl.testing.WorkflowTrials.Call;
@@ -276,8 +275,10 @@ final class Disturbances {
             wait ->
                 add(
                     story.plus(
-                        new Test.Mock(
-                            wait, new Test.Answer.Fault(TaskError.TIMEOUT.code()), Span.NONE)),
+                        Test.Mock.of(
+                            wait,
+                            new Test.Answer.Fault(TaskError.TIMEOUT.code()),
+                            Test.Details.NONE)),
                     new Change.Other(
                         Trouble.SILENCE,
                         "let the workflow end, or undo its effects, when this wait times out"),

@@ -1,8 +1,8 @@
 package io.distric.dsl.explore;
 
+import io.distric.dsl.ast.Expectation;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.Test;
-import io.distric.dsl.ast.Test.Expectation;
 import io.distric.dsl.explore.Experiment.Change;
 import io.distric.dsl.testing.TestOutcome;
 import io.distric.dsl.testing.TestRunner;

@@ -1,10 +1,10 @@
 package io.distric.dsl.explore;
 
 import io.distric.dsl.ast.Comments;
+import io.distric.dsl.ast.Expectation;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Test;
 import io.distric.dsl.ast.Test.Check;
-import io.distric.dsl.ast.Test.Expectation;
 import io.distric.dsl.explore.Exploration.Finding;
 import io.distric.dsl.source.Span;
 import io.distric.dsl.testing.TestRunner;

@@ -1,9 +1,9 @@
 package io.distric.dsl.explore;
 
+import io.distric.dsl.ast.Expectation;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Rule;
 import io.distric.dsl.ast.Test.Check;
-import io.distric.dsl.ast.Test.Expectation;
 import io.distric.dsl.source.Span;
 import io.distric.dsl.task.TaskTraits;
 import io.distric.dsl.testing.TaskFacts;

@@ -1,12 +1,12 @@
 package io.distric.dsl.explore;
 
+import io.distric.dsl.ast.Expectation;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Rule;
 import io.distric.dsl.ast.Schema;
 import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.Test;
 import io.distric.dsl.ast.Test.Check;
-import io.distric.dsl.ast.Test.Expectation;
 import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.expand.ReadPaths;
 import io.distric.dsl.expand.SubExpressions;

@@ -1,8 +1,8 @@
 package io.distric.dsl.explore;
 
+import io.distric.dsl.ast.Expectation;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.Test;
-import io.distric.dsl.ast.Test.Expectation;
 import io.distric.dsl.explore.Experiment.Trouble;
 import io.distric.dsl.explore.OutcomeTable.Gap;
 import io.distric.dsl.print.LanguagePrinter;

@@ -1,9 +1,9 @@
 package io.distric.dsl.explore;
 
 import io.distric.dsl.ast.Comments;
+import io.distric.dsl.ast.Expectation;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Test;
-import io.distric.dsl.ast.Test.Expectation;
 import io.distric.dsl.explore.Experiment.Change;
 import io.distric.dsl.explore.Outcome.Ending;
 import io.distric.dsl.explore.Outcome.Label;

@@ -1,13 +1,13 @@
 package io.distric.dsl.explore;
 
 import io.distric.dsl.ast.Effect;
+import io.distric.dsl.ast.Expectation;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Rule;
 import io.distric.dsl.ast.SettingWord;
 import io.distric.dsl.ast.StartOptions;
 import io.distric.dsl.ast.Test;
 import io.distric.dsl.ast.Test.Check;
-import io.distric.dsl.ast.Test.Expectation;
 import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.expand.EndpointSettings;
 import io.distric.dsl.expand.ReadPaths;

@@ -1,6 +1,7 @@
 package io.distric.dsl.explore;
 
 import io.distric.dsl.ast.Comments;
+import io.distric.dsl.ast.Expectation;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Test;
 import io.distric.dsl.expand.SubExpressions;
@@ -141,11 +142,11 @@ final class Stage {
   }
 
   /** Runs a story as an ordinary test, which also computes the states of instances. */
-  boolean meets(Story story, List<Test.Expectation> expectations) {
+  boolean meets(Story story, List<Expectation> expectations) {
     return runner.passes(asTest(story, expectations), begin);
   }
 
-  private Test asTest(Story story, List<Test.Expectation> expectations) {
+  private Test asTest(Story story, List<Expectation> expectations) {
     return new Test(
         test.name(),
         test.at(),

@@ -1,7 +1,6 @@
 package io.distric.dsl.explore;
 
 import io.distric.dsl.ast.Test;
-import io.distric.dsl.source.Span;
 import io.distric.dsl.testing.LiteralValues;
 import io.distric.dsl.testing.Playback;
 import io.distric.dsl.value.Value;
@@ -121,6 +120,7 @@ record Story(List<Beat> beats, List<Test.Mock> mocks) {
 
   /** Returns the mock of one task with a constant result. */
   static Test.Mock mock(String task, Value result) {
-    return new Test.Mock(task, new Test.Answer.Value(LiteralValues.expression(result)), Span.NONE);
+    return Test.Mock.of(
+        task, new Test.Answer.Value(LiteralValues.expression(result)), Test.Details.NONE);
   }
 }

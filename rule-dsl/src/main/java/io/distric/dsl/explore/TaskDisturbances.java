@@ -7,9 +7,9 @@ import io.distric.dsl.ast.Options;
 import io.distric.dsl.ast.TaskError;
 import io.distric.dsl.ast.Test;
 import io.distric.dsl.ast.Test.Answer;
+import io.distric.dsl.ast.Test.Details;
 import io.distric.dsl.explore.Experiment.Change;
 import io.distric.dsl.explore.Experiment.Trouble;
-import io.distric.dsl.source.Span;
 import io.distric.dsl.task.FailIf;
 import io.distric.dsl.task.TaskDescriptions;
 import io.distric.dsl.testing.LiteralValues;
@@ -51,31 +51,26 @@ record TaskDisturbances(Application application, Reach reach, Played played, Rec
       Optional<Boolean> effect = calls.get(index).acted() ? Optional.empty() : Optional.of(false);
       if (connects(application.task(task))) {
         receiver.add(
-            with(task, new Answer.Detailed(new Answer.Fault(code), call, Optional.empty(), false)),
+            with(task, new Answer.Fault(code), new Details(call, Optional.empty(), false)),
             new Change.Unavailable(task, index + 1),
             "Task '%s' fails once with %s.".formatted(task, code));
       }
       receiver.add(
-          with(task, new Answer.Detailed(result, call, effect, true)),
+          with(task, result, new Details(call, effect, true)),
           new Change.Other("let the workflow handle the error worker_lost of '" + task + "'"),
           "The worker of task '%s' is lost before it reports.".formatted(task));
       Duration slow = Duration.ofMillis(timeLimit(application.task(task)).toMillis() * 9 / 10);
       receiver.add(
-          with(
-              task,
-              new Answer.Detailed(
-                  new Answer.Delayed(result, LiteralValues.expression(new Value.Length(slow))),
-                  call,
-                  effect,
-                  false)),
+          played
+              .story()
+              .plus(
+                  Test.Mock.of(task, result, new Details(call, effect, false))
+                      .taking(LiteralValues.expression(new Value.Length(slow)))),
           new Change.Other("let the steps that depend on '" + task + "' wait for it"),
           "Task '%s' takes %s.".formatted(task, Times.spell(slow)));
       if (index > 0) {
         receiver.add(
-            with(
-                task,
-                new Answer.Detailed(
-                    new Answer.Fault(refusal(task)), call, Optional.empty(), false)),
+            with(task, new Answer.Fault(refusal(task)), new Details(call, Optional.empty(), false)),
             failure(task),
             "Call %d of task '%s' is refused.".formatted(index + 1, task));
       }
@@ -145,8 +140,8 @@ record TaskDisturbances(Application application, Reach reach, Played played, Rec
     receiver.add(
         with(
             task,
-            new Answer.Detailed(
-                new Answer.Fault(refusal(task)), Optional.of(1), Optional.empty(), false)),
+            new Answer.Fault(refusal(task)),
+            new Details(Optional.of(1), Optional.empty(), false)),
         failure(task),
         "Task '%s' is refused.".formatted(task));
     failAfterEffect(task);
@@ -170,8 +165,8 @@ record TaskDisturbances(Application application, Reach reach, Played played, Rec
       receiver.add(
           with(
               task,
-              new Answer.Detailed(
-                  new Answer.Fault(code), Optional.empty(), Optional.of(true), false)),
+              new Answer.Fault(code),
+              new Details(Optional.empty(), Optional.of(true), false)),
           new Change.Other(Trouble.DOUBT, cureOfDoubt(facts)),
           code.equals(TaskError.PLUGIN_ERROR.code())
               ? "Task '%s' has its effect, but then reports an error.".formatted(task)
@@ -197,7 +192,7 @@ record TaskDisturbances(Application application, Reach reach, Played played, Rec
       return;
     }
     receiver.add(
-        with(task, new Answer.Fault(facts.isHttp() ? refusal(task) : OWN_REFUSAL)),
+        with(task, new Answer.Fault(facts.isHttp() ? refusal(task) : OWN_REFUSAL), Details.NONE),
         failure(task),
         (played.calls(task).size() > 1
                 ? "Each call of task '%s' is refused."
@@ -205,7 +200,7 @@ record TaskDisturbances(Application application, Reach reach, Played played, Rec
             .formatted(task));
     if (connects(facts)) {
       receiver.add(
-          with(task, new Answer.Fault(temporaryError(facts))),
+          with(task, new Answer.Fault(temporaryError(facts)), Details.NONE),
           new Change.Other(Trouble.OUTAGE, "let the workflow wait for the end of the outage"),
           "The service of task '%s' is down until the retries end.".formatted(task));
     }
@@ -217,17 +212,15 @@ record TaskDisturbances(Application application, Reach reach, Played played, Rec
   /** The lost call has no effect, because a sound partner does not refuse a booked key. */
   private void refuseBehindDoubt(String task) {
     Answer result = Story.mock(task, played.calls(task).getLast().result()).answer();
-    Answer lost = new Answer.Detailed(result, Optional.of(1), Optional.of(false), true);
-    Answer refused =
-        new Answer.Detailed(
-            new Answer.Fault(refusal(task)), Optional.of(2), Optional.empty(), false);
+    Details lost = new Details(Optional.of(1), Optional.of(false), true);
+    Details second = new Details(Optional.of(2), Optional.empty(), false);
     receiver.add(
-        with(task, lost).plus(new Test.Mock(task, refused, Span.NONE)),
+        with(task, result, lost).plus(Test.Mock.of(task, new Answer.Fault(refusal(task)), second)),
         new Change.Other("let an operator ask the receiver of '" + task + "'"),
         "The worker of task '%s' is lost, and the next attempt is refused.".formatted(task));
   }
 
-  private Story with(String task, Answer answer) {
-    return played.story().plus(new Test.Mock(task, answer, Span.NONE));
+  private Story with(String task, Answer answer, Details details) {
+    return played.story().plus(Test.Mock.of(task, answer, details));
   }
 }

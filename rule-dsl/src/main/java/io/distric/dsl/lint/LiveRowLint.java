@@ -125,7 +125,7 @@ final class LiveRowLint {
   private Origin origin(Expr expr, Map<String, Origin> names) {
     Origin origin = new Origin();
     SubExpressions.of(expr).forEach(it -> origin.add(origin(it, names)));
-    if (expr instanceof Expr.At(Expr.Path table, _, _) && live.contains(table.head())) {
+    if (expr instanceof Expr.At(Expr.Path table, _, _, _) && live.contains(table.head())) {
       Set<String> key = new HashSet<>(origin.terms);
       key.remove(table.head());
       origin.rows.add(new Row(table.head(), key));

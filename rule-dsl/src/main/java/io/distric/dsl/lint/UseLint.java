@@ -4,6 +4,7 @@ import io.distric.dsl.ast.Decision;
 import io.distric.dsl.ast.DeclarationKind;
 import io.distric.dsl.ast.Declared;
 import io.distric.dsl.ast.Effect;
+import io.distric.dsl.ast.Expectation;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Expr.BinaryOperator;
 import io.distric.dsl.ast.Model;
@@ -11,7 +12,6 @@ import io.distric.dsl.ast.Rule;
 import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.Table;
 import io.distric.dsl.ast.Test;
-import io.distric.dsl.ast.Test.Expectation;
 import io.distric.dsl.check.Sources.Part;
 import io.distric.dsl.expand.Calls;
 import io.distric.dsl.expand.DecisionCall;
@@ -96,7 +96,7 @@ final class UseLint {
     }
     for (Test.Mock mock : test.mocks()) {
       mock.takes().ifPresent(all);
-      if (mock.answer().outcome() instanceof Test.Answer.Value(Expr value)) {
+      if (mock.answer() instanceof Test.Answer.Value(Expr value)) {
         all.add(value);
       }
     }

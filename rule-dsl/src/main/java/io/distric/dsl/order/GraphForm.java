@@ -120,7 +120,8 @@ public final class GraphForm {
         position + 1 < choice.branches().size()
             ? List.of(choice(choice, position + 1, List.of()))
             : chain(choice.otherwise());
-    return new Step.Switch(id, branch.condition(), cases, otherwise, after, branch.span());
+    return new Step.Switch(
+        id, branch.condition(), cases, otherwise, after, Optional.empty(), branch.span());
   }
 
   /** Returns the switch that runs some steps if a wait or task has failed. */
@@ -134,6 +135,7 @@ public final class GraphForm {
         kind.cases(chain(Continues.removed(steps))),
         List.of(),
         List.of(owner),
+        Optional.empty(),
         span);
   }
 
@@ -142,7 +144,8 @@ public final class GraphForm {
     commits++;
     String id = unique("commit (" + commits + ")");
     Expr always = new Expr.Literal(Value.Bool.TRUE, span);
-    return new Step.Switch(id, always, Unnamed.COMMIT.cases(List.of()), List.of(), after, span);
+    return new Step.Switch(
+        id, always, Unnamed.COMMIT.cases(List.of()), List.of(), after, Optional.empty(), span);
   }
 
   private static String text(Expr condition) {

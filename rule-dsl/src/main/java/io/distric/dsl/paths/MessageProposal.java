@@ -1,5 +1,6 @@
 package io.distric.dsl.paths;
 
+import io.distric.dsl.ast.Comments;
 import io.distric.dsl.ast.Effect;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Expr.BinaryOperator;
@@ -62,12 +63,14 @@ final class MessageProposal {
     List<List<Segment>> paths = fields.stream().map(Expr.Path::field).toList();
     Schema message =
         new Schema(
-                name,
-                fieldsAt(paths, 0),
-                kind.or(() -> fallbackMatch(tests)),
-                Optional.empty(),
-                Span.NONE)
-            .asMessage(true);
+            name,
+            true,
+            fieldsAt(paths, 0),
+            kind.or(() -> fallbackMatch(tests)),
+            Optional.empty(),
+            Optional.empty(),
+            Comments.NONE,
+            Span.NONE);
     String text = LanguagePrinter.print(Model.EMPTY.withSchemas(List.of(message)));
     return "write 'on %s' in the rule, and declare: %s"
         .formatted(name, text.strip().lines().map(String::strip).collect(Collectors.joining(" ")));

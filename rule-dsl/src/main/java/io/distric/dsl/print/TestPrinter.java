@@ -1,5 +1,6 @@
 package io.distric.dsl.print;
 
+import io.distric.dsl.ast.Expectation;
 import io.distric.dsl.ast.Test;
 import io.distric.dsl.value.Times;
 import io.distric.dsl.value.Value;
@@ -72,48 +73,46 @@ final class TestPrinter {
         new MapBuilder()
             .put(mock.secret() ? "secret" : target, mock.task())
             .putIfPresent("request", mock.request().map(Value.Text::new));
-    return answer(mock.answer(), builder).done();
+    return answer(mock.answer(), builder)
+        .putIfPresent("takes", mock.takes().map(Parameters::value))
+        .putIfPresent("call", mock.details().call().map(Value.Num::of))
+        .putIfPresent("effect", mock.details().effect().map(Value.Bool::of))
+        .putIfPresent("lost", flag(mock.details().lost()))
+        .done();
   }
 
   private static MapBuilder answer(Test.Answer answer, MapBuilder mock) {
     return switch (answer) {
       case Test.Answer.Value result -> mock.put("result", Parameters.value(result.value()));
       case Test.Answer.Fault fault -> mock.put("error", fault.code());
-      case Test.Answer.Detailed it ->
-          answer(it.answer(), mock)
-              .putIfPresent("call", it.call().map(Value.Num::of))
-              .putIfPresent("effect", it.effect().map(Value.Bool::of))
-              .putIfPresent("lost", flag(it.lost()));
-      case Test.Answer.Delayed delayed ->
-          answer(delayed.answer(), mock).put("takes", Parameters.value(delayed.takes()));
     };
   }
 
-  private static Value expectation(Test.Expectation expectation) {
+  private static Value expectation(Expectation expectation) {
     return switch (expectation) {
-      case Test.Expectation.Match match ->
+      case Expectation.Match match ->
           MapBuilder.single("match", new Value.Items(MapBuilder.texts(match.rules())));
-      case Test.Expectation.NoMatch none ->
+      case Expectation.NoMatch none ->
           MapBuilder.single("no_match", new Value.Items(MapBuilder.texts(none.rules())));
-      case Test.Expectation.Run run ->
+      case Expectation.Run run ->
           new MapBuilder()
               .put("run", run.workflow())
               .putUnlessEmpty("params", Parameters.entries(run.params()))
               .done();
-      case Test.Expectation.Emit emit ->
+      case Expectation.Emit emit ->
           new MapBuilder()
               .put("emit", emit.topic())
               .putUnlessEmpty("data", Parameters.entries(emit.data()))
               .done();
-      case Test.Expectation.Reply reply ->
+      case Expectation.Reply reply ->
           MapBuilder.single("reply", Parameters.entries(reply.fields()));
-      case Test.Expectation.Cancel cancel ->
+      case Expectation.Cancel cancel ->
           new MapBuilder()
               .put("cancel", cancel.workflow())
               .putIfPresent("key", cancel.key().map(Parameters::value))
               .putUnlessEmpty("labels", Parameters.entries(cancel.labels()))
               .done();
-      case Test.Expectation.Signal signal ->
+      case Expectation.Signal signal ->
           new MapBuilder()
               .put("signal", signal.name())
               .put("to", signal.workflow())
@@ -121,29 +120,29 @@ final class TestPrinter {
               .putIfPresent("key", signal.key().map(Parameters::value))
               .putUnlessEmpty("labels", Parameters.entries(signal.labels()))
               .done();
-      case Test.Expectation.Request request ->
+      case Expectation.Request request ->
           new MapBuilder()
               .put("connection", request.connection())
               .put("request", request.request())
               .putUnlessEmpty("values", Parameters.entries(request.values()))
               .putIfPresent("times", request.times().map(Value.Num::of))
               .done();
-      case Test.Expectation.Ended ended -> ended(ended);
-      case Test.Expectation.Task task -> task(task);
-      case Test.Expectation.Never never -> MapBuilder.single("never", expectation(never.action()));
-      case Test.Expectation.Always it ->
+      case Expectation.Ended ended -> ended(ended);
+      case Expectation.Task task -> task(task);
+      case Expectation.Never never -> MapBuilder.single("never", expectation(never.action()));
+      case Expectation.Always it ->
           MapBuilder.single("always", Parameters.expression(it.condition()));
-      case Test.Expectation.Accept it ->
+      case Expectation.Accept it ->
           new MapBuilder()
               .put("accept", it.check().word())
               .put("of", it.subject())
               .put("reason", it.reason())
               .done();
-      case Test.Expectation.Holds holds -> Parameters.expression(holds.condition());
+      case Expectation.Holds holds -> Parameters.expression(holds.condition());
     };
   }
 
-  private static Value ended(Test.Expectation.Ended ended) {
+  private static Value ended(Expectation.Ended ended) {
     return new MapBuilder()
         .put("workflow", ended.workflow())
         .put("status", ended.ending().word())
@@ -157,7 +156,7 @@ final class TestPrinter {
         .done();
   }
 
-  private static Value task(Test.Expectation.Task task) {
+  private static Value task(Expectation.Task task) {
     MapBuilder map =
         new MapBuilder()
             .put("task", task.step())

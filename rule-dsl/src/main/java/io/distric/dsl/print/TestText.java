@@ -1,5 +1,6 @@
 package io.distric.dsl.print;
 
+import io.distric.dsl.ast.Expectation;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Test;
 import io.distric.dsl.value.Times;
@@ -98,40 +99,38 @@ final class TestText {
     return switch (answer) {
       case Test.Answer.Value value -> ExpressionPrinter.print(value.value());
       case Test.Answer.Fault fault -> "error " + TextLiterals.literal(fault.code());
-      case Test.Answer.Delayed _, Test.Answer.Detailed _ -> answer(answer.outcome());
     };
   }
 
-  private static void expectation(String head, Test.Expectation expectation, LanguageLines lines) {
+  private static void expectation(String head, Expectation expectation, LanguageLines lines) {
     switch (expectation) {
-      case Test.Expectation.Match match -> lines.line("expect match " + ids(match.rules()));
-      case Test.Expectation.NoMatch none ->
+      case Expectation.Match match -> lines.line("expect match " + ids(match.rules()));
+      case Expectation.NoMatch none ->
           lines.line(("expect no match " + ids(none.rules())).stripTrailing());
-      case Test.Expectation.Run run ->
+      case Expectation.Run run ->
           lines.clause(
               head + " run " + PrintedNames.qualified(run.workflow()),
               MapText.entries(run.params()));
-      case Test.Expectation.Emit emit ->
+      case Expectation.Emit emit ->
           lines.clause(
               head + " emit " + TextLiterals.literal(emit.topic()), MapText.entries(emit.data()));
-      case Test.Expectation.Reply reply ->
+      case Expectation.Reply reply ->
           lines.clause("expect reply", List.of(MapText.map("", MapText.pairs(reply.fields()))));
-      case Test.Expectation.Signal signal ->
+      case Expectation.Signal signal ->
           lines.clause(
               head + " signal " + part(signal.workflow(), signal.name()),
               MapText.entries(signal.payload()),
               MapText.with(RuleText.selection(signal.key(), signal.labels())));
-      case Test.Expectation.Cancel cancel ->
+      case Expectation.Cancel cancel ->
           lines.clause(
               head + " cancel " + PrintedNames.qualified(cancel.workflow()),
               MapText.with(RuleText.selection(cancel.key(), cancel.labels())));
-      case Test.Expectation.Request request -> request(request, lines);
-      case Test.Expectation.Ended ended -> ended(ended, lines);
-      case Test.Expectation.Task task -> task(task, lines);
-      case Test.Expectation.Never never -> expectation("expect no", never.action(), lines);
-      case Test.Expectation.Always it ->
-          lines.line("always " + ExpressionPrinter.print(it.condition()));
-      case Test.Expectation.Accept it ->
+      case Expectation.Request request -> request(request, lines);
+      case Expectation.Ended ended -> ended(ended, lines);
+      case Expectation.Task task -> task(task, lines);
+      case Expectation.Never never -> expectation("expect no", never.action(), lines);
+      case Expectation.Always it -> lines.line("always " + ExpressionPrinter.print(it.condition()));
+      case Expectation.Accept it ->
           lines.line(
               String.join(
                   " ",
@@ -139,12 +138,12 @@ final class TestText {
                   it.check().word(),
                   PrintedNames.qualified(it.subject()),
                   TextLiterals.literal(it.reason())));
-      case Test.Expectation.Holds holds ->
+      case Expectation.Holds holds ->
           lines.line("expect " + ExpressionPrinter.print(holds.condition()));
     }
   }
 
-  private static void ended(Test.Expectation.Ended ended, LanguageLines lines) {
+  private static void ended(Expectation.Ended ended, LanguageLines lines) {
     boolean isAny = ended.ending() == Test.Ending.STARTED && ended.times().equals(Optional.of(0));
     List<String> pairs = pairs(ended);
     pairs.addAll(times(ended.times()));
@@ -157,7 +156,7 @@ final class TestText {
         MapText.with(pairs));
   }
 
-  private static void task(Test.Expectation.Task task, LanguageLines lines) {
+  private static void task(Expectation.Task task, LanguageLines lines) {
     List<String> pairs = new ArrayList<>(times(task.times()));
     pairs.addAll(MapText.pairs(task.timing()));
     lines.clause(
@@ -174,7 +173,7 @@ final class TestText {
     return times.filter(it -> it > 0).map(it -> "times: " + it).stream().toList();
   }
 
-  private static void request(Test.Expectation.Request request, LanguageLines lines) {
+  private static void request(Expectation.Request request, LanguageLines lines) {
     lines.clause(
         head(request.times())
             + " request "
@@ -185,7 +184,7 @@ final class TestText {
         MapText.with(times(request.times())));
   }
 
-  private static List<String> pairs(Test.Expectation.Ended ended) {
+  private static List<String> pairs(Expectation.Ended ended) {
     List<String> pairs = new ArrayList<>();
     addMap("output", ended.expectedOutput(), pairs);
     addMap("state", ended.expectedState(), pairs);

@@ -6,8 +6,8 @@ import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Options;
 import io.distric.dsl.ast.StartOptions;
 import io.distric.dsl.ast.Step;
+import io.distric.dsl.ast.Step.Approval;
 import io.distric.dsl.ast.Workflow;
-import io.distric.dsl.ast.Workflow.Approval;
 import io.distric.dsl.value.Value;
 import java.util.List;
 import java.util.Optional;
@@ -159,7 +159,7 @@ record WorkflowPrinter(OptionsPrinter options, Workflow workflow) {
   }
 
   private static Optional<Value> every(Step.Repeat loop) {
-    return loop.every().isZero()
+    return loop.every().isEmpty()
         ? loop.computedEvery().map(Parameters::computed)
         : Optional.of(OptionsPrinter.duration(loop.pause()));
   }

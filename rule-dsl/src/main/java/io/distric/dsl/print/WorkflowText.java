@@ -224,7 +224,7 @@ record WorkflowText(LanguageLines lines, Workflow workflow) {
   }
 
   private static Optional<String> every(Step.Repeat loop) {
-    return loop.every().isZero()
+    return loop.every().isEmpty()
         ? loop.computedEvery().map(it -> "every: " + ExpressionPrinter.print(it))
         : Optional.of("every: " + Times.spell(loop.pause()));
   }

@@ -215,13 +215,6 @@ public enum DiagnosticCode {
   STEP_NEVER_RUNS("R531", "a step never runs"),
   UNDO_NOT_AT_SIGNAL("R532", "no signal undoes the steps of a wait"),
 
-  // Only the first release reports these. Programs that were written for it can name them.
-  FOREACH_NOT_RUN("R601", "an outdated node cannot run foreach"),
-  REPEAT_NOT_RUN("R602", "an outdated node cannot run repeat"),
-  WAIT_NOT_RUN("R603", "an outdated node cannot run wait"),
-  CHILD_NOT_RUN("R604", "an outdated node cannot run child workflows"),
-  SCHEDULE_NOT_RUN("R605", "an outdated node cannot run schedules"),
-
   NEVER_HOLDS("R701", "the condition is never true"),
   ALWAYS_HOLDS("R702", "the condition is always true"),
   SAID_ALREADY("R703", "another condition makes this one unnecessary"),

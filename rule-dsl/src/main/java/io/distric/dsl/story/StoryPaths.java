@@ -1,7 +1,7 @@
 package io.distric.dsl.story;
 
+import io.distric.dsl.ast.Expectation;
 import io.distric.dsl.ast.Expr;
-import io.distric.dsl.ast.Test;
 import io.distric.dsl.expand.ExpressionRewriter;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -22,7 +22,7 @@ public record StoryPaths(Collection<String> workflows) {
   /** Returns whether a path reads the results of a story. */
   public boolean contains(Expr.Path path) {
     String name = name(path);
-    return path.head().equals(Test.Expectation.Always.REPLIES)
+    return path.head().equals(Expectation.Always.REPLIES)
         || workflows.stream().anyMatch(id -> name.startsWith(id + "."));
   }
 

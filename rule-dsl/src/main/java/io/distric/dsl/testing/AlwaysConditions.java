@@ -1,8 +1,8 @@
 package io.distric.dsl.testing;
 
+import io.distric.dsl.ast.Expectation;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Test;
-import io.distric.dsl.ast.Test.Expectation;
 import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.expand.ReadPaths;
 import io.distric.dsl.match.MalformedMessage;

@@ -1,7 +1,7 @@
 package io.distric.dsl.testing;
 
+import io.distric.dsl.ast.Expectation;
 import io.distric.dsl.ast.Expr;
-import io.distric.dsl.ast.Test;
 import io.distric.dsl.match.MalformedMessage;
 import io.distric.dsl.match.Matches;
 import io.distric.dsl.print.ExpressionPrinter;
@@ -38,8 +38,8 @@ final class ExpectationChecker {
     this.story = story;
   }
 
-  List<Failure> failures(List<Test.Expectation> expectations) throws MalformedMessage {
-    for (Test.Expectation expectation : expectations) {
+  List<Failure> failures(List<Expectation> expectations) throws MalformedMessage {
+    for (Expectation expectation : expectations) {
       try {
         check(expectation);
       } catch (PlayedStory.InvalidTimeException e) {
@@ -49,37 +49,37 @@ final class ExpectationChecker {
     return failures;
   }
 
-  private void check(Test.Expectation expectation)
+  private void check(Expectation expectation)
       throws MalformedMessage, PlayedStory.InvalidTimeException {
     switch (expectation) {
-      case Test.Expectation.Match(List<String> rules, Span span) ->
+      case Expectation.Match(List<String> rules, Span span) ->
           rules.forEach(rule -> checkMatch(rule, span));
-      case Test.Expectation.NoMatch(List<String> rules, Span span) -> checkNoMatch(rules, span);
-      case Test.Expectation.Run run ->
+      case Expectation.NoMatch(List<String> rules, Span span) -> checkNoMatch(rules, span);
+      case Expectation.Run run ->
           checkSent(run, "workflow '%s' to run", run.workflow(), run.params(), Observation::runs);
-      case Test.Expectation.Emit emit ->
+      case Expectation.Emit emit ->
           checkSent(
               emit, "event '%s' to be published", emit.topic(), emit.data(), Observation::emits);
-      case Test.Expectation.Reply reply -> checkReply(reply);
-      case Test.Expectation.Signal signal -> checkSignal(signal);
-      case Test.Expectation.Cancel cancel -> checkCancel(cancel);
-      case Test.Expectation.Request request ->
+      case Expectation.Reply reply -> checkReply(reply);
+      case Expectation.Signal signal -> checkSignal(signal);
+      case Expectation.Cancel cancel -> checkCancel(cancel);
+      case Expectation.Request request ->
           new RequestExpectations(story).check(request).ifPresent(failures::add);
-      case Test.Expectation.Ended ended ->
+      case Expectation.Ended ended ->
           new WorkflowExpectations(story).check(ended).ifPresent(failures::add);
-      case Test.Expectation.Task task ->
+      case Expectation.Task task ->
           new TaskExpectations(story).check(task).ifPresent(failures::add);
-      case Test.Expectation.Never never -> checkNever(never);
-      case Test.Expectation.Always always -> {
+      case Expectation.Never never -> checkNever(never);
+      case Expectation.Always always -> {
         AlwaysConditions conditions = new AlwaysConditions(story, story.effects());
         conditions.incomplete(always).or(() -> conditions.check(always)).ifPresent(failures::add);
       }
-      case Test.Expectation.Accept _ -> {}
-      case Test.Expectation.Holds holds -> checkCondition(holds);
+      case Expectation.Accept _ -> {}
+      case Expectation.Holds holds -> checkCondition(holds);
     }
   }
 
-  private void checkNever(Test.Expectation.Never never) throws MalformedMessage {
+  private void checkNever(Expectation.Never never) throws MalformedMessage {
     if (new ExpectationChecker(story, reasons).failures(List.of(never.action())).isEmpty()) {
       fail(never.span(), "expected this never to happen, but it did; " + matched(), List.of());
     } else {
@@ -132,7 +132,7 @@ final class ExpectationChecker {
   }
 
   private void checkSent(
-      Test.Expectation expectation,
+      Expectation expectation,
       String expected,
       String name,
       List<Expr.Entry> data,
@@ -157,7 +157,7 @@ final class ExpectationChecker {
     failSent(expectation.span(), "expected " + expected.formatted(name), nearest, others);
   }
 
-  private void checkReply(Test.Expectation.Reply expected) throws MalformedMessage {
+  private void checkReply(Expectation.Reply expected) throws MalformedMessage {
     if (story.script().roundReply() != Value.Missing.MISSING) {
       checkRoundReply(expected);
       return;
@@ -192,7 +192,7 @@ final class ExpectationChecker {
   }
 
   /** The fields of a round's reply join those with which rules have replied to the same message. */
-  private void checkRoundReply(Test.Expectation.Reply expected) throws MalformedMessage {
+  private void checkRoundReply(Expectation.Reply expected) throws MalformedMessage {
     Observation last = seen.get(Collections.max(story.script().givens().keySet()));
     SequencedMap<String, Value> fields = new LinkedHashMap<>();
     last.reply().ifPresent(ofRules -> fields.putAll(ofRules.fields()));
@@ -209,7 +209,7 @@ final class ExpectationChecker {
     }
   }
 
-  private void checkSignal(Test.Expectation.Signal expected) throws MalformedMessage {
+  private void checkSignal(Expectation.Signal expected) throws MalformedMessage {
     List<String> nearest = null;
     List<String> others = new ArrayList<>();
     for (Observation one : seen) {
@@ -230,8 +230,7 @@ final class ExpectationChecker {
   }
 
   private List<String> signalDifferences(
-      Test.Expectation.Signal expected, Matches.Signal sent, Observation one)
-      throws MalformedMessage {
+      Expectation.Signal expected, Matches.Signal sent, Observation one) throws MalformedMessage {
     Value.Fields payload = (Value.Fields) Json.trusted(sent.payload());
     List<String> differences =
         differences(expected.payload(), expressions.expected(expected, one), payload);
@@ -241,7 +240,7 @@ final class ExpectationChecker {
     return differences;
   }
 
-  private void checkCancel(Test.Expectation.Cancel expected) throws MalformedMessage {
+  private void checkCancel(Expectation.Cancel expected) throws MalformedMessage {
     List<String> nearest = null;
     List<String> others = new ArrayList<>();
     for (Observation one : seen) {
@@ -309,7 +308,7 @@ final class ExpectationChecker {
     return fields.fields().getOrDefault(key, Value.Missing.MISSING);
   }
 
-  private void checkCondition(Test.Expectation.Holds holds) throws MalformedMessage {
+  private void checkCondition(Expectation.Holds holds) throws MalformedMessage {
     String condition = ExpressionPrinter.print(holds.condition());
     if (story.script().last().isEmpty()) {
       fail(

@@ -1,8 +1,8 @@
 package io.distric.dsl.testing;
 
 import io.distric.dsl.ast.Dialects;
+import io.distric.dsl.ast.Expectation;
 import io.distric.dsl.ast.Model;
-import io.distric.dsl.ast.Test;
 import io.distric.dsl.explain.Explainer;
 import io.distric.dsl.explain.Explanation;
 import io.distric.dsl.match.MalformedMessage;
@@ -36,8 +36,7 @@ final class FailureReasons {
    * Explains why a condition of a test is not true. {@link TestExpressions} compiles conditions as
    * rules.
    */
-  List<String> ofCondition(
-      TestExpressions expressions, Test.Expectation.Holds holds, Observation one) {
+  List<String> ofCondition(TestExpressions expressions, Expectation.Holds holds, Observation one) {
     Explainer explainer = new Explainer(expressions.model(one), expressions.matcher(one), dialects);
     explainer.excuse(Observation.ALL_FIELDS);
     return explained(explainer, expressions.id(holds), one.after(), one);

@@ -74,8 +74,8 @@ final class MockAnswers implements WorkflowTrials.Answers {
   private static Answer answer(Test.Mock mock, TestExpressions expressions, Observation one)
       throws MalformedMessage, InvalidDurationException {
     long millis = millis(mock, expressions, one);
-    Test.Answer.Detailed details = mock.details();
-    if (mock.answer().outcome() instanceof Test.Answer.Fault(String code)) {
+    Test.Details details = mock.details();
+    if (mock.answer() instanceof Test.Answer.Fault(String code)) {
       return new Answer(new byte[0], Optional.of(code), millis, details.effect(), details.lost());
     }
     Value value = expressions.answer(mock, one);

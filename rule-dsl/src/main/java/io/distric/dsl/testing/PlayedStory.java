@@ -1,5 +1,6 @@
 package io.distric.dsl.testing;
 
+import io.distric.dsl.ast.Expectation;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Test;
 import io.distric.dsl.ast.Workflow;
@@ -52,12 +53,12 @@ record PlayedStory(TestScript script, TestExpressions expressions, WorkflowTrial
   }
 
   /** Evaluates the values of an expectation for the message that has started an instance. */
-  Value.Fields expected(Test.Expectation expectation, Run run) throws MalformedMessage {
+  Value.Fields expected(Expectation expectation, Run run) throws MalformedMessage {
     return expressions.expected(expectation, script.seen().get(run.message()));
   }
 
   /** Evaluates the expected labels of a task for the message that has started an instance. */
-  Map<String, Value> labels(Test.Expectation.Task task, Run run) throws MalformedMessage {
+  Map<String, Value> labels(Expectation.Task task, Run run) throws MalformedMessage {
     Map<String, Value> labels = new LinkedHashMap<>();
     for (Expr.Entry label : task.labels()) {
       labels.put(label.key(), expressions.value(label.value(), script.seen().get(run.message())));
@@ -65,7 +66,7 @@ record PlayedStory(TestScript script, TestExpressions expressions, WorkflowTrial
     return labels;
   }
 
-  Value expectedState(Test.Expectation.Ended ended, Run run) throws MalformedMessage {
+  Value expectedState(Expectation.Ended ended, Run run) throws MalformedMessage {
     return expressions.expectedState(ended, script.seen().get(run.message()));
   }
 

@@ -1,7 +1,7 @@
 package io.distric.dsl.testing;
 
+import io.distric.dsl.ast.Expectation;
 import io.distric.dsl.ast.Expr;
-import io.distric.dsl.ast.Test;
 import io.distric.dsl.match.MalformedMessage;
 import io.distric.dsl.task.RequestPattern;
 import io.distric.dsl.testing.WorkflowTrials.Request;
@@ -20,7 +20,7 @@ import java.util.TreeMap;
 record RequestExpectations(PlayedStory story) {
 
   /** Returns the failure of an expectation; empty if it is met. */
-  Optional<Failure> check(Test.Expectation.Request expected) throws MalformedMessage {
+  Optional<Failure> check(Expectation.Request expected) throws MalformedMessage {
     RequestPattern pattern = RequestPattern.parse(expected.request()).orElseThrow();
     List<String> details = new ArrayList<>();
     int found = 0;

@@ -1,6 +1,6 @@
 package io.distric.dsl.testing;
 
-import io.distric.dsl.ast.Test.Expectation;
+import io.distric.dsl.ast.Expectation;
 import io.distric.dsl.testing.WorkflowTrials.Attempt;
 import io.distric.dsl.testing.WorkflowTrials.StepRun;
 import io.distric.dsl.value.Value;

@@ -1,6 +1,7 @@
 package io.distric.dsl.testing;
 
 import io.distric.dsl.ast.Effect;
+import io.distric.dsl.ast.Expectation;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.Rule;
@@ -39,7 +40,7 @@ final class TestExpressions {
 
   private final List<Rule> rules = new ArrayList<>();
   private final IdentityHashMap<Object, String> ids = new IdentityHashMap<>();
-  private final IdentityHashMap<Test.Expectation.Ended, Expr> states = new IdentityHashMap<>();
+  private final IdentityHashMap<Expectation.Ended, Expr> states = new IdentityHashMap<>();
   private final Map<Map<String, Value>, Matcher> matchersByScores = new HashMap<>();
   private final Map<List<Rule>, Matcher> matchersByRules = new HashMap<>();
   private final Map<Expr, Matcher> conditions = new HashMap<>();
@@ -115,7 +116,7 @@ final class TestExpressions {
   }
 
   /** The id of the rule with a condition. */
-  String id(Test.Expectation.Holds holds) {
+  String id(Expectation.Holds holds) {
     return ids.getOrDefault(holds, "");
   }
 
@@ -138,12 +139,12 @@ final class TestExpressions {
   }
 
   /** Evaluates the expected input of a workflow, output of a workflow, or data of an event. */
-  Value.Fields expected(Test.Expectation expectation, Observation one) throws MalformedMessage {
+  Value.Fields expected(Expectation expectation, Observation one) throws MalformedMessage {
     return data(expectation, result(one));
   }
 
   /** Evaluates the expected state of an instance; missing if the test expects none. */
-  Value expectedState(Test.Expectation.Ended ended, Observation one) throws MalformedMessage {
+  Value expectedState(Expectation.Ended ended, Observation one) throws MalformedMessage {
     Expr state = states.get(ended);
     return state == null
         ? Value.Missing.MISSING
@@ -152,8 +153,7 @@ final class TestExpressions {
 
   /** Evaluates the result of a mocked task. It can use the message that started the workflow. */
   Value answer(Test.Mock mock, Observation one) throws MalformedMessage {
-    if (!ids.containsKey(mock)
-        && mock.answer().outcome() instanceof Test.Answer.Value(Expr value)) {
+    if (!ids.containsKey(mock) && mock.answer() instanceof Test.Answer.Value(Expr value)) {
       return LiteralValues.value(value);
     }
     return data(mock, result(one)).fields().getOrDefault(ANSWER, Value.Missing.MISSING);
@@ -168,7 +168,7 @@ final class TestExpressions {
   }
 
   /** Whether a condition is true for the results of a story. */
-  boolean holds(Test.Expectation.Always always, Value story, long now) throws MalformedMessage {
+  boolean holds(Expectation.Always always, Value story, long now) throws MalformedMessage {
     Matcher own = conditions.computeIfAbsent(always.condition(), this::compileCondition);
     return !Observation.of(
             own, Json.write(story), Optional.empty(), Sender.UNKNOWN, now, Facts.NONE)
@@ -185,7 +185,7 @@ final class TestExpressions {
   }
 
   /** Whether a condition is true. */
-  boolean holds(Test.Expectation.Holds holds, Observation one) throws MalformedMessage {
+  boolean holds(Expectation.Holds holds, Observation one) throws MalformedMessage {
     return result(one).matched().contains(id(holds));
   }
 
@@ -221,43 +221,42 @@ final class TestExpressions {
 
   private void add(Test.Mock mock) {
     mock.takes().ifPresent(this::addValue);
-    if (mock.answer().outcome() instanceof Test.Answer.Value(Expr value)) {
+    if (mock.answer() instanceof Test.Answer.Value(Expr value)) {
       add(mock, List.of(new Expr.Entry(ANSWER, value)));
     }
   }
 
-  private void add(Test.Expectation expectation, Optional<String> type) {
+  private void add(Expectation expectation, Optional<String> type) {
     switch (expectation) {
-      case Test.Expectation.Match _,
-          Test.Expectation.NoMatch _,
-          Test.Expectation.Accept _,
-          Test.Expectation.Always _ -> {}
-      case Test.Expectation.Run run -> add(run, run.params());
-      case Test.Expectation.Emit emit -> add(emit, emit.data());
-      case Test.Expectation.Reply reply -> add(reply, reply.fields());
-      case Test.Expectation.Signal signal -> {
+      case Expectation.Match _,
+          Expectation.NoMatch _,
+          Expectation.Accept _,
+          Expectation.Always _ -> {}
+      case Expectation.Run run -> add(run, run.params());
+      case Expectation.Emit emit -> add(emit, emit.data());
+      case Expectation.Reply reply -> add(reply, reply.fields());
+      case Expectation.Signal signal -> {
         add(signal, signal.payload());
         addSelection(signal.key(), signal.labels());
       }
-      case Test.Expectation.Cancel cancel -> addSelection(cancel.key(), cancel.labels());
-      case Test.Expectation.Request request -> add(request, request.values());
-      case Test.Expectation.Ended ended -> {
+      case Expectation.Cancel cancel -> addSelection(cancel.key(), cancel.labels());
+      case Expectation.Request request -> add(request, request.values());
+      case Expectation.Ended ended -> {
         add(ended, ended.expectedOutput());
         addState(ended);
         ended.at().ifPresent(this::addValue);
       }
-      case Test.Expectation.Task task -> {
+      case Expectation.Task task -> {
         add(task, task.params());
-        Test.Expectation.Task.TIMING.forEach(key -> task.option(key).ifPresent(this::addValue));
+        Expectation.Task.TIMING.forEach(key -> task.option(key).ifPresent(this::addValue));
         addSelection(Optional.empty(), task.labels());
       }
-      case Test.Expectation.Never never -> add(never.action(), type);
-      case Test.Expectation.Holds holds ->
-          add(holds, type, Optional.of(holds.condition()), List.of());
+      case Expectation.Never never -> add(never.action(), type);
+      case Expectation.Holds holds -> add(holds, type, Optional.of(holds.condition()), List.of());
     }
   }
 
-  private void addState(Test.Expectation.Ended ended) {
+  private void addState(Expectation.Ended ended) {
     if (!ended.expectedState().isEmpty()) {
       Expr state = new Expr.MapOf(ended.expectedState(), ended.span());
       states.put(ended, state);

@@ -1,5 +1,6 @@
 package io.distric.dsl.testing;
 
+import io.distric.dsl.ast.Expectation;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.Options;
@@ -369,8 +370,8 @@ final class TestScript implements WorkflowTrials.Script {
     return test.expectations().stream()
         .anyMatch(
             it ->
-                it instanceof Test.Expectation.Always
-                    || (it instanceof Test.Expectation.Task task && task.effects().isPresent()));
+                it instanceof Expectation.Always
+                    || (it instanceof Expectation.Task task && task.effects().isPresent()));
   }
 
   Set<Test.Mock> usedMocks() {
@@ -384,7 +385,7 @@ final class TestScript implements WorkflowTrials.Script {
   boolean expectsOpen() {
     return test.expectations().stream()
         .anyMatch(
-            it -> it instanceof Test.Expectation.Ended ended && ended.ending() == Test.Ending.OPEN);
+            it -> it instanceof Expectation.Ended ended && ended.ending() == Test.Ending.OPEN);
   }
 
   /** Returns whether the test says that a workflow does not start. */
@@ -404,13 +405,12 @@ final class TestScript implements WorkflowTrials.Script {
         .anyMatch(
             expectation ->
                 switch (expectation) {
-                  case Test.Expectation.Ended ended ->
+                  case Expectation.Ended ended ->
                       ended.ending() == Test.Ending.STARTED
                           && ended.times().equals(Optional.of(0))
                           && workflow.equals(ended.workflow());
-                  case Test.Expectation.Never(Test.Expectation.Run run, _) ->
-                      workflow.equals(run.workflow());
-                  case Test.Expectation.NoMatch(List<String> rules, _) -> rules.isEmpty();
+                  case Expectation.Never(Expectation.Run run, _) -> workflow.equals(run.workflow());
+                  case Expectation.NoMatch(List<String> rules, _) -> rules.isEmpty();
                   default -> false;
                 });
   }

@@ -1,11 +1,11 @@
 package io.distric.dsl.testing;
 
 import io.distric.dsl.ast.Effect;
+import io.distric.dsl.ast.Expectation;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.Options;
 import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.Test;
-import io.distric.dsl.ast.Test.Expectation;
 import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.check.WorkflowCalls;
 import io.distric.dsl.expand.ReadPaths;

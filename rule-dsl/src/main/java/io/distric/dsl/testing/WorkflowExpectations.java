@@ -1,7 +1,7 @@
 package io.distric.dsl.testing;
 
+import io.distric.dsl.ast.Expectation;
 import io.distric.dsl.ast.Test;
-import io.distric.dsl.ast.Test.Expectation;
 import io.distric.dsl.match.MalformedMessage;
 import io.distric.dsl.testing.PlayedStory.InvalidTimeException;
 import io.distric.dsl.testing.WorkflowTrials.Run;

@@ -3,14 +3,12 @@ package io.distric.dsl.tree;
 import io.distric.dsl.ast.DmnSource;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Table;
-import java.lang.reflect.Field;
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,20 +17,17 @@ import org.jspecify.annotations.Nullable;
  */
 public final class DeclarationTree {
 
-  /** Some accessors hide a part of their component, so this class reads the fields. */
-  private static final ClassValue<List<Field>> FIELDS =
+  private static final ClassValue<List<RecordComponent>> COMPONENTS =
       new ClassValue<>() {
         @Override
-        protected List<Field> computeValue(Class<?> type) {
+        protected List<RecordComponent> computeValue(Class<?> type) {
           // The cells of a table are values, and nobody has written a translation.
           boolean hasExpressions =
               type.isRecord()
                   && type.getPackage().equals(Expr.class.getPackage())
                   && type != Table.class
                   && type != DmnSource.Translation.class;
-          return hasExpressions
-              ? Stream.of(type.getRecordComponents()).map(DeclarationTree::field).toList()
-              : List.of();
+          return hasExpressions ? List.of(type.getRecordComponents()) : List.of();
         }
       };
 
@@ -73,30 +68,20 @@ public final class DeclarationTree {
   }
 
   private static Object record(Object record, UnaryOperator<Expr> change) {
-    List<Field> fields = FIELDS.get(record.getClass());
+    List<RecordComponent> components = COMPONENTS.get(record.getClass());
     try {
-      Object[] values = new Object[fields.size()];
+      Object[] values = new Object[components.size()];
       for (int i = 0; i < values.length; i++) {
-        values[i] = fields.get(i).get(record);
+        values[i] = components.get(i).getAccessor().invoke(record);
       }
       Object[] parts = parts(values, change);
       if (parts == null) {
         return record;
       }
-      Class<?>[] types = fields.stream().map(Field::getType).toArray(Class<?>[]::new);
+      Class<?>[] types = components.stream().map(RecordComponent::getType).toArray(Class<?>[]::new);
       return record.getClass().getConstructor(types).newInstance(parts);
     } catch (ReflectiveOperationException e) {
       throw new LinkageError("internal error: a record of the syntax tree cannot be copied", e);
-    }
-  }
-
-  private static Field field(RecordComponent component) {
-    try {
-      Field field = component.getDeclaringRecord().getDeclaredField(component.getName());
-      field.setAccessible(true);
-      return field;
-    } catch (NoSuchFieldException e) {
-      throw new LinkageError("internal error: each component of a record has a field", e);
     }
   }
 

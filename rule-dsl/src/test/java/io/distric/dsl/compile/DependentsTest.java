@@ -9,8 +9,10 @@ import static io.distric.dsl.compile.Exprs.text;
 import static io.distric.dsl.compile.Rules.rule;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.distric.dsl.ast.Comments;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Expr.BinaryOperator;
+import io.distric.dsl.ast.KeyMatch;
 import io.distric.dsl.ast.Macro;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.Rule;
@@ -137,7 +139,15 @@ final class DependentsTest {
     Expr.MapOf row =
         new Expr.MapOf(
             List.of(new Expr.Entry("k", text("x")), new Expr.Entry("n", number(value))), Span.NONE);
-    return new Table("t", Optional.empty(), "k", List.of(row), Span.NONE);
+    return new Table(
+        "t",
+        Optional.empty(),
+        List.of("k"),
+        KeyMatch.EXACT,
+        false,
+        List.of(row),
+        Comments.NONE,
+        Span.NONE);
   }
 
   private static Expr row(String key) {
@@ -147,9 +157,12 @@ final class DependentsTest {
   private static Schema schema(Schema.Type type) {
     return new Schema(
         "payment",
+        false,
         List.of(new Schema.Field("b", type, true, Optional.empty())),
         Optional.empty(),
         Optional.empty(),
+        Optional.empty(),
+        Comments.NONE,
         Span.NONE);
   }
 

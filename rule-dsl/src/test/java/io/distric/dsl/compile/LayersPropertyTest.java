@@ -3,6 +3,7 @@ package io.distric.dsl.compile;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.distric.dsl.ast.Comments;
 import io.distric.dsl.ast.Dialects;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Model;
@@ -225,9 +226,12 @@ final class LayersPropertyTest {
         schemas.add(
             new Schema(
                 "s" + i,
+                false,
                 List.of(new Schema.Field("b", type, true, Optional.empty())),
                 random.nextBoolean() ? Optional.of(match) : Optional.empty(),
                 Optional.empty(),
+                Optional.empty(),
+                Comments.NONE,
                 Span.NONE));
       }
     }

@@ -5,6 +5,7 @@ import static io.distric.dsl.compile.Exprs.*;
 import static io.distric.dsl.compile.Rules.rule;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.distric.dsl.ast.Comments;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.Rule;
@@ -151,11 +152,14 @@ final class MatcherTest {
     Schema payment =
         new Schema(
             "Payment",
+            false,
             List.of(
                 new Schema.Field("from", Schema.Type.Scalar.TIMESTAMP, false, Optional.empty()),
                 new Schema.Field("to", Schema.Type.Scalar.TIMESTAMP, false, Optional.empty())),
             Optional.of(is(path("iban"), Expr.Presence.PRESENT)),
             Optional.empty(),
+            Optional.empty(),
+            Comments.NONE,
             Span.NONE);
     Rule onPayment =
         rule("p")

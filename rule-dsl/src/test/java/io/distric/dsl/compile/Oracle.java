@@ -94,7 +94,7 @@ final class Oracle {
               : Missing.MISSING;
       case Expr.Call(var function, var arguments, _) when around.macros.containsKey(function) ->
           inMacro(around.macros.get(function), arguments).value(around.macros.get(function).body());
-      case Expr.At(var target, var key, _) -> {
+      case Expr.At(var target, var key, _, _) -> {
         Value at = value(key);
         yield switch (at) {
           case Text(var name) -> get(value(target), name);

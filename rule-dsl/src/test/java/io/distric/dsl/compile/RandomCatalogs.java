@@ -6,8 +6,10 @@ import static io.distric.dsl.compile.Exprs.path;
 import static io.distric.dsl.compile.Exprs.text;
 
 import io.distric.dsl.ast.Chain;
+import io.distric.dsl.ast.Comments;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Expr.BinaryOperator;
+import io.distric.dsl.ast.KeyMatch;
 import io.distric.dsl.ast.Macro;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.Rule;
@@ -104,7 +106,8 @@ final class RandomCatalogs {
                   new Expr.Entry("n", number(Integer.toString(rows.size())))),
               Span.NONE));
     }
-    return new Table("t", Optional.empty(), "k", rows, Span.NONE);
+    return new Table(
+        "t", Optional.empty(), List.of("k"), KeyMatch.EXACT, false, rows, Comments.NONE, Span.NONE);
   }
 
   private static Expr lookup(Expr key) {

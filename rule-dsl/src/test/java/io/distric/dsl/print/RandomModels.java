@@ -3,6 +3,7 @@ package io.distric.dsl.print;
 import io.distric.dsl.ast.Chain;
 import io.distric.dsl.ast.Comments;
 import io.distric.dsl.ast.Effect;
+import io.distric.dsl.ast.Expectation;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Expr.BinaryOperator;
 import io.distric.dsl.ast.Header;
@@ -52,14 +53,22 @@ final class RandomModels {
         exprs.list(this::chain),
         exprs.list(() -> new RandomWorkflows(random, exprs, this, random.nextBoolean()).workflow()),
         exprs.list(this::schedule),
-        exprs.list(this::test));
+        exprs.list(this::test),
+        List.of(),
+        List.of(),
+        List.of());
   }
 
   private Schema schema() {
     return new Schema(
-            exprs.name(), fields(2), maybe(() -> exprs.expr(3)), maybe(exprs::field), Span.NONE)
-        .withSubject(maybe(exprs::field))
-        .asMessage(random.nextBoolean());
+        exprs.name(),
+        random.nextBoolean(),
+        fields(2),
+        maybe(() -> exprs.expr(3)),
+        maybe(exprs::field),
+        maybe(exprs::field),
+        Comments.NONE,
+        Span.NONE);
   }
 
   private Table table() {
@@ -107,7 +116,7 @@ final class RandomModels {
         exprs.text(),
         maybe(() -> Instant.ofEpochSecond(random.nextLong(4_000_000_000L))),
         exprs.list(this::given),
-        exprs.list(() -> new Test.Mock("ml.score", answer(), Span.NONE)),
+        exprs.list(this::mock),
         exprs.list(this::expectation),
         Span.NONE);
   }
@@ -132,11 +141,15 @@ final class RandomModels {
         maybe(exprs::name).filter(_ -> hasSender),
         Optional.ofNullable(direct),
         hasSender && random.nextBoolean(),
+        Optional.empty(),
+        Optional.empty(),
+        false,
         Span.NONE);
   }
 
-  private Test.Answer answer() {
-    return random.nextInt(3) == 0 ? new Test.Answer.Delayed(outcome(), exprs.expr(1)) : outcome();
+  private Test.Mock mock() {
+    Test.Mock mock = Test.Mock.of("ml.score", outcome(), Test.Details.NONE);
+    return random.nextInt(3) == 0 ? mock.taking(exprs.expr(1)) : mock;
   }
 
   private Test.Answer outcome() {
@@ -145,17 +158,17 @@ final class RandomModels {
         : new Test.Answer.Fault(exprs.text());
   }
 
-  private Test.Expectation expectation() {
-    Test.Expectation positive = positive();
+  private Expectation expectation() {
+    Expectation positive = positive();
     return positive.isAction() && random.nextBoolean()
-        ? new Test.Expectation.Never(positive, Span.NONE)
+        ? new Expectation.Never(positive, Span.NONE)
         : positive;
   }
 
-  private Test.Expectation positive() {
+  private Expectation positive() {
     return switch (random.nextInt(10)) {
       case 9 ->
-          new Test.Expectation.Task(
+          new Expectation.Task(
               exprs.name(),
               exprs.name(),
               exprs.entries(2),
@@ -163,38 +176,40 @@ final class RandomModels {
               maybe(() -> new Expr.Entry("after", exprs.expr(1))).stream().toList(),
               Span.NONE);
       case 8 ->
-          new Test.Expectation.Request(
+          new Expectation.Request(
               exprs.name(),
               exprs.name(),
               exprs.entries(2),
               maybe(() -> random.nextInt(3)),
               Span.NONE);
-      case 7 -> new Test.Expectation.Reply(exprs.entries(2), Span.NONE);
+      case 7 -> new Expectation.Reply(exprs.entries(2), Span.NONE);
       case 6 ->
-          new Test.Expectation.Signal(
+          new Expectation.Signal(
               exprs.name(),
               exprs.name(),
               exprs.entries(2),
               exprs.entries(2).stream().findFirst().map(Expr.Entry::value),
+              List.of(),
               Span.NONE);
       case 0 ->
-          new Test.Expectation.Match(
+          new Expectation.Match(
               Stream.concat(Stream.of("r"), exprs.list(exprs::name).stream()).toList(), Span.NONE);
-      case 1 -> new Test.Expectation.NoMatch(exprs.list(exprs::name), Span.NONE);
-      case 2 -> new Test.Expectation.Run(exprs.name(), exprs.entries(2), Span.NONE);
-      case 3 -> new Test.Expectation.Emit(exprs.text(), exprs.entries(2), Span.NONE);
+      case 1 -> new Expectation.NoMatch(exprs.list(exprs::name), Span.NONE);
+      case 2 -> new Expectation.Run(exprs.name(), exprs.entries(2), Span.NONE);
+      case 3 -> new Expectation.Emit(exprs.text(), exprs.entries(2), Span.NONE);
       case 4 ->
-          new Test.Expectation.Ended(
+          new Expectation.Ended(
               exprs.name(),
               exprs.pick(Test.Ending.values()),
               maybe(exprs::text),
               exprs.entries(2),
+              exprs.entries(1),
               exprs.list(exprs::name),
               exprs.list(exprs::name),
               maybe(() -> random.nextInt(3)),
               maybe(() -> exprs.expr(1)),
               Span.NONE);
-      default -> new Test.Expectation.Holds(exprs.expr(3), Span.NONE);
+      default -> new Expectation.Holds(exprs.expr(3), Span.NONE);
     };
   }
 

@@ -1,12 +1,13 @@
 package io.distric.dsl.print;
 
+import io.distric.dsl.ast.Allow;
 import io.distric.dsl.ast.Comments;
 import io.distric.dsl.ast.Control;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Schema;
 import io.distric.dsl.ast.Step;
+import io.distric.dsl.ast.Step.Approval;
 import io.distric.dsl.ast.Workflow;
-import io.distric.dsl.ast.Workflow.Approval;
 import io.distric.dsl.source.Span;
 import io.distric.dsl.value.Value;
 import java.time.Duration;
@@ -20,16 +21,7 @@ record RandomWorkflows(
     RandomGenerator random, RandomExprs exprs, RandomModels models, boolean isOrdered) {
 
   Workflow workflow() {
-    Workflow workflow = withoutKeyOptions();
-    return workflow.key().isEmpty()
-        ? workflow
-        : workflow
-            .withKeyOptions(
-                new Workflow.KeyOptions(models.maybe(models::length), models.maybe(() -> "skip")))
-            .withOtherInput(models.maybe(() -> "fail"));
-  }
-
-  private Workflow withoutKeyOptions() {
+    Optional<Expr> key = models.maybe(() -> exprs.expr(2));
     return new Workflow(
         "w" + random.nextInt(1_000),
         exprs.text(),
@@ -39,7 +31,15 @@ record RandomWorkflows(
         isOrdered ? List.of(new Control.Sequence(steps(3), Span.NONE)) : steps(2),
         models.maybe(() -> new Workflow.OnFailure(random.nextBoolean(), steps(1), Span.NONE)),
         exprs.entries(2),
-        models.maybe(() -> exprs.expr(2)),
+        exprs.entries(1),
+        key,
+        key.isEmpty()
+            ? Workflow.KeyOptions.NONE
+            : new Workflow.KeyOptions(models.maybe(models::length), models.maybe(() -> "skip")),
+        key.flatMap(_ -> models.maybe(() -> "fail")),
+        List.of(),
+        Allow.ANYONE,
+        Optional.empty(),
         List.of(),
         Comments.NONE,
         Span.NONE);
@@ -73,16 +73,16 @@ record RandomWorkflows(
 
   private Step foreach(String id, List<String> after, int depth) {
     return new Step.Foreach(
-            id,
-            exprs.name(),
-            exprs.expr(1),
-            models.maybe(() -> 1 + random.nextInt(9)),
-            steps(depth - 1),
-            after,
-            random.nextBoolean(),
-            condition(),
-            Span.NONE)
-        .withKeepGoing(models.maybe(() -> 1 + random.nextInt(9)));
+        id,
+        exprs.name(),
+        exprs.expr(1),
+        models.maybe(() -> 1 + random.nextInt(9)),
+        models.maybe(() -> 1 + random.nextInt(9)),
+        steps(depth - 1),
+        after,
+        random.nextBoolean(),
+        condition(),
+        Span.NONE);
   }
 
   private Step step(int depth) {
@@ -110,11 +110,11 @@ record RandomWorkflows(
           new Step.Repeat(
               id,
               exprs.expr(3),
-              random.nextBoolean() ? models.length() : Duration.ZERO,
+              models.maybe(models::length),
               Optional.empty(),
               1 + random.nextInt(9),
-              Step.Repeat.clauses(
-                  carries(), models.maybe(() -> new Expr.MapOf(exprs.entries(2), Span.NONE))),
+              carries(),
+              models.maybe(() -> new Expr.MapOf(exprs.entries(2), Span.NONE)),
               steps(depth - 1),
               after,
               random.nextBoolean(),
@@ -189,15 +189,15 @@ record RandomWorkflows(
   }
 
   private Step.Answer waitAnswer() {
-    Step.Answer answer =
-        new Step.Answer(
-            exprs.list(exprs::name),
-            models.maybe(() -> exprs.expr(2)),
-            exprs.list(exprs::name),
-            payload());
     List<Expr.Entry> show =
         models.maybe(() -> new Expr.Entry(exprs.name(), exprs.expr(2))).stream().toList();
-    return answer.withApproval(models.maybe(() -> new Approval(show, random.nextBoolean())));
+    return new Step.Answer(
+        exprs.list(exprs::name),
+        models.maybe(() -> exprs.expr(2)),
+        exprs.list(exprs::name),
+        payload(),
+        false,
+        models.maybe(() -> new Approval(show, random.nextBoolean())));
   }
 
   private Expr computed() {

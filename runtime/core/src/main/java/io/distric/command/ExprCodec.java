@@ -42,7 +42,7 @@ final class ExprCodec {
         out.varint(segments.size());
         segments.forEach(segment -> writeSegment(out, segment));
       }
-      case Expr.At(Expr target, Expr key, Span _) -> {
+      case Expr.At(Expr target, Expr key, _, Span _) -> {
         out.u8(AT);
         write(out, target);
         write(out, key);

@@ -107,7 +107,7 @@ public final class HttpNeeds {
         case Expr.Path path -> visit(path);
         case Expr.Element element -> elements.getOrDefault(element.name(), Set.of());
         case Expr.Member member -> field(visit(member.target(), elements), member.name());
-        case Expr.At(Expr target, Expr.Literal(Value.Text(String name), _), _) ->
+        case Expr.At(Expr target, Expr.Literal(Value.Text(String name), _), _, _) ->
             field(visit(target, elements), name);
         default -> visitParts(expr, elements);
       };

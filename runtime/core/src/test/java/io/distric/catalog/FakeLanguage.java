@@ -4,6 +4,8 @@ import io.distric.catalog.item.CatalogItem;
 import io.distric.catalog.item.CatalogLanguage;
 import io.distric.catalog.item.ItemKey;
 import io.distric.catalog.item.ItemKind;
+import io.distric.dsl.ast.Allow;
+import io.distric.dsl.ast.Comments;
 import io.distric.dsl.ast.Effect;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.Options;
@@ -72,10 +74,20 @@ public final class FakeLanguage implements CatalogLanguage {
                     words[1],
                     words[2].strip(),
                     List.of(),
+                    List.of(),
                     Options.NONE,
                     List.of(),
                     Optional.empty(),
                     List.of(),
+                    List.of(),
+                    Optional.empty(),
+                    Workflow.KeyOptions.NONE,
+                    Optional.empty(),
+                    List.of(),
+                    Allow.ANYONE,
+                    Optional.empty(),
+                    List.of(),
+                    Comments.NONE,
                     span));
         case "" -> {}
         default ->

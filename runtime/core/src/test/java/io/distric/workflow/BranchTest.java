@@ -25,6 +25,7 @@ import io.distric.workflow.outcome.Applied;
 import io.distric.workflow.outcome.Outcome;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** Tests conditions, switches and the order of tasks. */
@@ -131,6 +132,7 @@ final class BranchTest {
             List.of(branch(number(1), task("deep"))),
             List.of(),
             List.of(),
+            Optional.empty(),
             Span.NONE);
     EngineRig rig =
         new EngineRig(
@@ -243,6 +245,11 @@ final class BranchTest {
                         java.util.Optional.empty(),
                         java.util.Optional.of(Duration.ofSeconds(1)),
                         List.of(),
+                        false,
+                        Optional.empty(),
+                        Step.Answer.ANY,
+                        Step.Limit.NONE,
+                        Optional.empty(),
                         Span.NONE)));
     rig.engine = new PartitionEngine(0, rig.language());
     rig.apply(new Command.RaiseLevel(2));

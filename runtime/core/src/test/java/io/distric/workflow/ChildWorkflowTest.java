@@ -172,6 +172,7 @@ final class ChildWorkflowTest {
         List.of(new Expr.Entry("city", path("input.city"))),
         List.of(after),
         Optional.empty(),
+        false,
         Span.NONE);
   }
 }

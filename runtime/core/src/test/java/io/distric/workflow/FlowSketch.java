@@ -1,5 +1,7 @@
 package io.distric.workflow;
 
+import io.distric.dsl.ast.Allow;
+import io.distric.dsl.ast.Comments;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Options;
 import io.distric.dsl.ast.Schema;
@@ -48,7 +50,9 @@ public final class FlowSketch {
 
   public FlowSketch choice(
       String choiceId, Expr on, List<Step.Case> cases, List<Step> otherwise, String... after) {
-    return step(new Step.Switch(choiceId, on, cases, otherwise, List.of(after), Span.NONE));
+    return step(
+        new Step.Switch(
+            choiceId, on, cases, otherwise, List.of(after), Optional.empty(), Span.NONE));
   }
 
   FlowSketch input(String name, Expr fallback) {
@@ -84,6 +88,24 @@ public final class FlowSketch {
   }
 
   public Workflow build() {
-    return new Workflow(id, "", inputs, defaults, steps, onFailure, output, Span.NONE);
+    return new Workflow(
+        id,
+        "",
+        inputs,
+        List.of(),
+        defaults,
+        steps,
+        onFailure,
+        output,
+        List.of(),
+        Optional.empty(),
+        Workflow.KeyOptions.NONE,
+        Optional.empty(),
+        List.of(),
+        Allow.ANYONE,
+        Optional.empty(),
+        List.of(),
+        Comments.NONE,
+        Span.NONE);
   }
 }

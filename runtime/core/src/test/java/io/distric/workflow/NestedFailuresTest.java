@@ -59,8 +59,11 @@ final class NestedFailuresTest {
             "item",
             path("input.list"),
             Optional.of(1000),
+            Optional.empty(),
             List.of(task("t").undo("u").build()),
             List.of(),
+            false,
+            Optional.empty(),
             Span.NONE);
     EngineRig rig = new EngineRig(flow("f").step(loop).onFailure(true));
     String list = String.join(",", Collections.nCopies(1000, "0"));
@@ -172,6 +175,15 @@ final class NestedFailuresTest {
 
   private static Step.Foreach each(String id, Expr list, TaskSketch body, String... after) {
     return new Step.Foreach(
-        id, "item", list, Optional.of(3), List.of(body.build()), List.of(after), Span.NONE);
+        id,
+        "item",
+        list,
+        Optional.of(3),
+        Optional.empty(),
+        List.of(body.build()),
+        List.of(after),
+        false,
+        Optional.empty(),
+        Span.NONE);
   }
 }

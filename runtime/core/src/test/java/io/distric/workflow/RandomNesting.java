@@ -107,7 +107,8 @@ public final class RandomNesting {
             after,
             random.nextInt(6) > 0,
             Optional.empty(),
-            new Step.Answer(List.of(SIGNAL), Optional.empty(), List.of(), List.of()),
+            new Step.Answer(
+                List.of(SIGNAL), Optional.empty(), List.of(), List.of(), false, Optional.empty()),
             Step.Limit.NONE,
             Optional.of(block),
             Span.NONE);
@@ -139,16 +140,29 @@ public final class RandomNesting {
               "e" + id,
               list(),
               Optional.of(1 + random.nextInt(4)),
+              Optional.empty(),
               steps(depth, 1 + random.nextInt(3)),
               after,
               optional,
+              Optional.empty(),
               Span.NONE);
       case 1 -> {
         List<Step> body = steps(depth, 1 + random.nextInt(3));
         Expr until = equal(path(body.getFirst().id() + ".result.n"), number(1));
         Duration every = Duration.ofMillis(random.nextInt(500));
         yield new Step.Repeat(
-            id, until, every, 1 + random.nextInt(4), body, after, optional, Span.NONE);
+            id,
+            until,
+            Optional.of(every),
+            Optional.empty(),
+            1 + random.nextInt(4),
+            List.of(),
+            Optional.empty(),
+            body,
+            after,
+            optional,
+            Optional.empty(),
+            Span.NONE);
       }
       case 2 -> pause(id, after, optional);
       case 3 ->
@@ -158,6 +172,7 @@ public final class RandomNesting {
               List.of(new Step.Case(List.of(number(1)), steps(depth, 1))),
               steps(depth, random.nextInt(2)),
               after,
+              Optional.empty(),
               Span.NONE);
       default -> {
         String child = children.get(random.nextInt(children.size()));
@@ -191,6 +206,10 @@ public final class RandomNesting {
         signal ? Optional.of(time) : Optional.empty(),
         after,
         optional,
+        Optional.empty(),
+        Step.Answer.ANY,
+        Step.Limit.NONE,
+        Optional.empty(),
         Span.NONE);
   }
 }

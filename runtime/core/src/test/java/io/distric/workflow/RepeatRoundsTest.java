@@ -18,6 +18,7 @@ import io.distric.workflow.outcome.Applied;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** Tests that each round of a {@code repeat} can read its number and the last results. */
@@ -78,6 +79,17 @@ final class RepeatRoundsTest {
   private static Step.Repeat pages(int rounds, Step body) {
     Expr until = equal(path("pages.round"), number(rounds));
     return new Step.Repeat(
-        "pages", until, Duration.ofSeconds(1), 10, List.of(body), List.of(), Span.NONE);
+        "pages",
+        until,
+        Optional.of(Duration.ofSeconds(1)),
+        Optional.empty(),
+        10,
+        List.of(),
+        Optional.empty(),
+        List.of(body),
+        List.of(),
+        false,
+        Optional.empty(),
+        Span.NONE);
   }
 }

@@ -232,7 +232,7 @@ final class ExploredStoriesTest {
     for (Mock mock : mocks) {
       if (mock.task().equals(task)
           && mock.details().call().orElse(call) == call
-          && mock.answer().outcome() instanceof Answer.Fault(String code)) {
+          && mock.answer() instanceof Answer.Fault(String code)) {
         status = Integer.parseInt(code.substring("http_".length()));
         acts = mock.details().effect().orElse(false);
       }

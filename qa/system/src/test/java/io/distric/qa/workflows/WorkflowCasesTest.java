@@ -2,8 +2,8 @@ package io.distric.qa.workflows;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.distric.dsl.ast.Expectation.Ended;
 import io.distric.dsl.ast.Expr;
-import io.distric.dsl.ast.Test.Expectation.Ended;
 import io.distric.dsl.read.SourceReader;
 import io.distric.dsl.source.SourceText;
 import io.distric.dsl.value.Json;
@@ -54,7 +54,7 @@ final class WorkflowCasesTest {
   /** Describes the result that the file expects in one line. */
   private static String expected(Ended wanted) {
     JsonObject output = new JsonObject();
-    for (Expr.Entry entry : wanted.output()) {
+    for (Expr.Entry entry : wanted.expectedOutput()) {
       if (entry.value() instanceof Expr.Literal(var value, _)) {
         output.put(entry.key(), new String(Json.write(value), StandardCharsets.UTF_8));
       }
@@ -86,7 +86,7 @@ final class WorkflowCasesTest {
                         task -> wanted.ran().indexOf(task.getString("task_definition_id"))))
             .toList();
     JsonObject output = new JsonObject();
-    for (Expr.Entry entry : wanted.output()) {
+    for (Expr.Entry entry : wanted.expectedOutput()) {
       output.put(
           entry.key(), String.valueOf(instance.getJsonObject("output").getValue(entry.key())));
     }

@@ -2,6 +2,7 @@ package io.distric.dsl.editor.assist;
 
 import io.distric.dsl.ast.Clause;
 import io.distric.dsl.ast.Effect;
+import io.distric.dsl.ast.Expectation;
 import io.distric.dsl.ast.Locality;
 import io.distric.dsl.ast.TaskConnection;
 import io.distric.dsl.ast.TaskError;
@@ -86,8 +87,7 @@ final class StoryProposals {
         declarations
             .workflows()
             .flatMap(it -> qualified(it, step -> step.is("task")))
-            .flatMap(
-                step -> Test.Expectation.Always.STEP_FIELDS.stream().map(it -> step + "." + it));
+            .flatMap(step -> Expectation.Always.STEP_FIELDS.stream().map(it -> step + "." + it));
     ofSteps.forEach(it -> proposals.dotted(name, it, Kind.VALUE, "", ""));
     return false;
   }

@@ -1,9 +1,9 @@
 package io.distric.dsl.editor.names;
 
+import io.distric.dsl.ast.Expectation.Always;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Options;
 import io.distric.dsl.ast.Schema;
-import io.distric.dsl.ast.Test.Expectation.Always;
 import io.distric.dsl.editor.names.Name.Kind;
 import io.distric.dsl.expand.SubExpressions;
 import io.distric.dsl.task.FailIf;

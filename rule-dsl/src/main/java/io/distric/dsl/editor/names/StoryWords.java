@@ -1,8 +1,8 @@
 package io.distric.dsl.editor.names;
 
+import io.distric.dsl.ast.Expectation;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Test;
-import io.distric.dsl.ast.Test.Expectation;
 import io.distric.dsl.editor.names.Name.Kind;
 import java.util.LinkedHashSet;
 import java.util.Optional;
@@ -74,7 +74,7 @@ record StoryWords(FileWords words, NameGraph graph, PossibleSchemas schemas) {
     if (!mock.secret()) {
       mocked(mock.task()).forEach(step -> results.addAll(graph.values(step.outcome())));
     }
-    if (mock.answer().outcome() instanceof Test.Answer.Value(Expr value)) {
+    if (mock.answer() instanceof Test.Answer.Value(Expr value)) {
       scope.assign(value, results);
     }
     mock.takes().ifPresent(scope::read);

@@ -255,6 +255,7 @@ public final class DmnFile {
     List<Decision> tables = translator.tables().subList(tablesBefore, translator.tables().size());
     return new DmnSource(
         Optional.of(decision.label()),
+        Optional.empty(),
         List.of(),
         Optional.of(content),
         Optional.of(new DmnSource.Translation(value, value, tables, List.of(), Optional.empty())));

@@ -73,14 +73,14 @@ record DeclarationBuilder(ClauseParts parts, ClauseComments comments) {
   private Schema schema(DistricParser.SchemaContext tree) {
     tree.fieldDeclaration().forEach(f -> comments.clause("fields/" + parts.fieldKey(f), f));
     return new Schema(
-            parts.name(tree.id()),
-            parts.expressions().fields(tree.fieldDeclaration()),
-            Optional.ofNullable(tree.expr()).map(parts::expr),
-            Optional.ofNullable(tree.path()).map(parts.expressions()::path),
-            comments.byClause(),
-            parts.span(tree))
-        .withSubject(Optional.ofNullable(tree.schemaSubject()).map(this::subject))
-        .asMessage(tree.MESSAGE() != null);
+        parts.name(tree.id()),
+        tree.MESSAGE() != null,
+        parts.expressions().fields(tree.fieldDeclaration()),
+        Optional.ofNullable(tree.expr()).map(parts::expr),
+        Optional.ofNullable(tree.path()).map(parts.expressions()::path),
+        Optional.ofNullable(tree.schemaSubject()).map(this::subject),
+        comments.byClause(),
+        parts.span(tree));
   }
 
   private Expr.Path subject(DistricParser.SchemaSubjectContext tree) {

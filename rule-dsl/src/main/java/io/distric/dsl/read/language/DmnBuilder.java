@@ -56,12 +56,11 @@ record DmnBuilder(ClauseParts parts, ClauseComments comments) {
     }
     DmnSource source =
         new DmnSource(
-                Optional.ofNullable(texts.get("use")),
-                inputs,
-                Optional.ofNullable(texts.get("content")),
-                Optional.empty())
-            .withEngine(
-                Optional.ofNullable(texts.get("engine")).filter(DmnEngine.words()::contains));
+            Optional.ofNullable(texts.get("use")),
+            Optional.ofNullable(texts.get("engine")).filter(DmnEngine.words()::contains),
+            inputs,
+            Optional.ofNullable(texts.get("content")),
+            Optional.empty());
     String title = parts.title(tree.plainText().size() > 1 ? tree.plainText(0) : null);
     return source
         .declared(

@@ -237,16 +237,16 @@ record StepBuilder(ClauseParts parts, ClauseComments comments, boolean isOrdered
     CheckedMap with = parts.with(more.with(), "foreach", FOREACH);
     Optional<Integer> parallel = with.count("parallel");
     return new Step.Foreach(
-            id(tree.id(0)),
-            parts.name(tree.id(1)),
-            parts.expr(tree.expr()),
-            parallel,
-            block(tree, body(place)),
-            more.after(),
-            with.isTrue(Options.OPTIONAL),
-            more.condition(),
-            span(tree))
-        .withKeepGoing(with.count("keep_going"));
+        id(tree.id(0)),
+        parts.name(tree.id(1)),
+        parts.expr(tree.expr()),
+        parallel,
+        with.count("keep_going"),
+        block(tree, body(place)),
+        more.after(),
+        with.isTrue(Options.OPTIONAL),
+        more.condition(),
+        span(tree));
   }
 
   private Step repeat(StepTree tree, String place) {
@@ -263,11 +263,11 @@ record StepBuilder(ClauseParts parts, ClauseComments comments, boolean isOrdered
     return new Step.Repeat(
         id(tree.id(0)),
         parts.expr(tree.expr()),
-        with.pause("every").orElse(Duration.ZERO),
+        with.pause("every"),
         with.computed("every"),
         with.count("max").orElse(1),
-        Step.Repeat.clauses(
-            carries(block.carries(), place + "/carry/"), reply(block.replies(), place + "/reply")),
+        carries(block.carries(), place + "/carry/"),
+        reply(block.replies(), place + "/reply"),
         steps(block.steps(), body(place)),
         more.after(),
         with.isTrue(Options.OPTIONAL),

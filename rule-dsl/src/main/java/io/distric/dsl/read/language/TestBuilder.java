@@ -1,8 +1,8 @@
 package io.distric.dsl.read.language;
 
+import io.distric.dsl.ast.Expectation;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Test;
-import io.distric.dsl.ast.Test.Expectation;
 import io.distric.dsl.read.expression.ExpressionBuilder;
 import io.distric.dsl.read.mapping.CheckedMap;
 import io.distric.dsl.read.mapping.EndingReader;
@@ -87,21 +87,20 @@ record TestBuilder(ClauseParts parts, ClauseComments comments) {
     CheckedMap with = parts.with(tree.with(), "given", options(direct));
     DistricParser.MapContext map =
         direct == null ? tree.map() : direct.getRuleContext(DistricParser.MapContext.class, 0);
-    Test.Given given =
-        new Test.Given(
-            Optional.ofNullable(tree.id()).map(parts::name),
-            Optional.ofNullable(tree.sender()).map(sender -> parts.name(sender.id())),
-            map == null
-                ? new Expr.MapOf(List.of(), parts.span(tree))
-                : parts.expressions().map(map),
-            tree.expr() == null ? Duration.ZERO : pause(tree.expr()),
-            tree.NUMBER() == null ? 1 : times(tree.NUMBER().getSymbol()),
-            with.names("roles"),
-            with.get("sender").map(node -> parts.context().name(node, "sender")),
-            Optional.ofNullable(direct).map(it -> direct(it, with)),
-            with.isTrue("refused"),
-            parts.span(tree));
-    return endings().withOptions(given, with);
+    return new Test.Given(
+        Optional.ofNullable(tree.id()).map(parts::name),
+        Optional.ofNullable(tree.sender()).map(sender -> parts.name(sender.id())),
+        map == null ? new Expr.MapOf(List.of(), parts.span(tree)) : parts.expressions().map(map),
+        tree.expr() == null ? Duration.ZERO : pause(tree.expr()),
+        tree.NUMBER() == null ? 1 : times(tree.NUMBER().getSymbol()),
+        with.names("roles"),
+        with.get("sender").map(node -> parts.context().name(node, "sender")),
+        Optional.ofNullable(direct).map(it -> direct(it, with)),
+        with.isTrue("refused"),
+        with.get("step").map(node -> parts.context().name(node, "step")),
+        with.get("id").map(node -> parts.context().name(node, "id")),
+        with.isTrue("together"),
+        parts.span(tree));
   }
 
   private static Set<String> options(DistricParser.@Nullable DirectContext direct) {
@@ -178,19 +177,21 @@ record TestBuilder(ClauseParts parts, ClauseComments comments) {
   }
 
   private Test.Mock mock(DistricParser.TestMockContext tree) {
-    Test.Answer outcome =
+    Test.Answer answer =
         tree.plainText() == null
             ? new Test.Answer.Value(parts.expr(tree.expr()))
             : new Test.Answer.Fault(parts.name(tree.plainText()));
-    Test.Answer answer =
-        endings().delayed(outcome, parts.with(tree.with(), "mock", Keys.MOCK_OPTIONS));
+    CheckedMap with = parts.with(tree.with(), "mock", Keys.MOCK_OPTIONS);
+    Optional<Expr> takes = endings().takes(with);
+    Test.Details details = endings().details(with);
     String name = parts.name(tree.qualified());
     if (tree.mocked() == null) {
-      return new Test.Mock(name, answer, parts.span(tree));
+      return new Test.Mock(name, false, Optional.empty(), answer, takes, details, parts.span(tree));
     }
     String text = parts.name(tree.mocked().plainText());
     if (tree.mocked().LEFT_PARENTHESIS() == null) {
-      return new Test.Mock(name, false, Optional.of(text), answer, parts.span(tree));
+      return new Test.Mock(
+          name, false, Optional.of(text), answer, takes, details, parts.span(tree));
     }
     if (!name.equals("secret")) {
       parts.report(
@@ -199,7 +200,7 @@ record TestBuilder(ClauseParts parts, ClauseComments comments) {
           "only the mock of a secret has parentheses",
           "write mock secret(\"name\") => \"value\", or remove them");
     }
-    return new Test.Mock(text, true, Optional.empty(), answer, parts.span(tree));
+    return new Test.Mock(text, true, Optional.empty(), answer, takes, details, parts.span(tree));
   }
 
   /** Wraps the expectation of an action after {@code no}. The others have their own negation. */

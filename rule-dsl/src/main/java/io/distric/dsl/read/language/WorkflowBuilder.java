@@ -17,7 +17,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.UnaryOperator;
 import org.antlr.v4.runtime.ParserRuleContext;
 
 /** Converts the syntax tree of a workflow to the model. */
@@ -25,72 +24,62 @@ record WorkflowBuilder(ClauseParts parts, ClauseComments comments) {
 
   /** Reports one error for each clause, and one for the rest. */
   Workflow workflow(DistricParser.WorkflowContext tree) {
-    StepBuilder steps = new StepBuilder(parts, comments, tree.sequence() != null);
-    Set<String> seen = new HashSet<>();
-    List<Schema.Field> inputs = List.of();
-    List<Expr.Entry> configuration = List.of();
-    Options defaults = Options.NONE;
-    List<Step> all = new ArrayList<>();
-    Optional<Workflow.OnFailure> onFailure = Optional.empty();
-    List<Expr.Entry> output = List.of();
-    Optional<Expr> key = Optional.empty();
-    UnaryOperator<Workflow> keyOptions = UnaryOperator.identity();
-    List<Expr.Entry> labels = List.of();
-    List<Expr.Entry> state = List.of();
-    Allowed allowed = Allowed.NONE;
+    Draft draft = new Draft(new StepBuilder(parts, comments, tree.sequence() != null));
     for (ParserRuleContext clause : clauses(tree)) {
       parts.errors().beginPart();
-      switch (clause) {
-        case DistricParser.WorkflowInputContext it -> inputs = inputs(once("input", it, seen));
-        case DistricParser.WorkflowDefaultsContext it when it.CONFIGURATION() != null ->
-            configuration = parts.entries(once("configuration", it, seen).map());
-        case DistricParser.WorkflowDefaultsContext it ->
-            defaults = parts.defaults(once("defaults", it, seen).map());
-        case DistricParser.GraphFailureContext _, DistricParser.OrderedFailureContext _ ->
-            onFailure = Optional.of(failure(once("on_failure", clause, seen), steps));
-        case DistricParser.WorkflowOutputContext it ->
-            output = parts.entries(once("output", it, seen).map());
-        case DistricParser.WorkflowStateContext it ->
-            state = parts.entries(once("state", it, seen).map());
-        case DistricParser.WorkflowKeyContext it -> {
-          key = Optional.of(parts.expr(once("key", it, seen).expr()));
-          keyOptions = keyOptions(it);
-        }
-        case DistricParser.WorkflowLabelsContext it ->
-            labels = parts.entries(once("labels", it, seen).map());
-        case DistricParser.WorkflowAllowContext it ->
-            allowed = parts.allow(once("allow", it, seen).map());
-        case DistricParser.SequenceContext it -> all.add(sequence(once("steps", it, seen), steps));
-        case DistricParser.WorkflowStepContext it -> addGraphStep(it, all, steps);
-        default -> throw ExpressionBuilder.unknown("clause", clause);
-      }
+      read(clause, draft);
     }
     parts.errors().beginPart();
-    Workflow workflow =
-        new Workflow(
-            parts.id(tree.id(), "a workflow"),
-            parts.title(tree.plainText()),
-            inputs,
-            configuration,
-            defaults,
-            all,
-            onFailure,
-            output,
-            key,
-            labels,
-            allowed.allow(),
-            List.of(),
-            comments.byClause(),
-            parts.span(tree));
-    return keyOptions.apply(workflow.withState(state, allowed.readers()));
+    return new Workflow(
+        parts.id(tree.id(), "a workflow"),
+        parts.title(tree.plainText()),
+        draft.inputs,
+        draft.configuration,
+        draft.defaults,
+        draft.steps,
+        draft.onFailure,
+        draft.output,
+        draft.state,
+        draft.key,
+        draft.keyOptions,
+        draft.otherInput,
+        draft.labels,
+        draft.allowed.allow(),
+        draft.allowed.readers(),
+        List.of(),
+        comments.byClause(),
+        parts.span(tree));
   }
 
-  /** Reads the options of a key, and returns the function that adds them to its workflow. */
-  private UnaryOperator<Workflow> keyOptions(DistricParser.WorkflowKeyContext tree) {
-    CheckedMap with = parts.with(tree.with(), "a key", Keys.KEY_OPTIONS);
-    Workflow.KeyOptions options = parts.optionsReader().key(with);
-    Optional<String> otherInput = parts.optionsReader().otherInput(with);
-    return it -> it.withKeyOptions(options).withOtherInput(otherInput);
+  private void read(ParserRuleContext clause, Draft draft) {
+    Set<String> seen = draft.seen;
+    switch (clause) {
+      case DistricParser.WorkflowInputContext it -> draft.inputs = inputs(once("input", it, seen));
+      case DistricParser.WorkflowDefaultsContext it when it.CONFIGURATION() != null ->
+          draft.configuration = parts.entries(once("configuration", it, seen).map());
+      case DistricParser.WorkflowDefaultsContext it ->
+          draft.defaults = parts.defaults(once("defaults", it, seen).map());
+      case DistricParser.GraphFailureContext _, DistricParser.OrderedFailureContext _ ->
+          draft.onFailure = Optional.of(failure(once("on_failure", clause, seen), draft.builder));
+      case DistricParser.WorkflowOutputContext it ->
+          draft.output = parts.entries(once("output", it, seen).map());
+      case DistricParser.WorkflowStateContext it ->
+          draft.state = parts.entries(once("state", it, seen).map());
+      case DistricParser.WorkflowKeyContext it -> {
+        draft.key = Optional.of(parts.expr(once("key", it, seen).expr()));
+        CheckedMap with = parts.with(it.with(), "a key", Keys.KEY_OPTIONS);
+        draft.keyOptions = parts.optionsReader().key(with);
+        draft.otherInput = parts.optionsReader().otherInput(with);
+      }
+      case DistricParser.WorkflowLabelsContext it ->
+          draft.labels = parts.entries(once("labels", it, seen).map());
+      case DistricParser.WorkflowAllowContext it ->
+          draft.allowed = parts.allow(once("allow", it, seen).map());
+      case DistricParser.SequenceContext it ->
+          draft.steps.add(sequence(once("steps", it, seen), draft.builder));
+      case DistricParser.WorkflowStepContext it -> addGraphStep(it, draft.steps, draft.builder);
+      default -> throw ExpressionBuilder.unknown("clause", clause);
+    }
   }
 
   private static List<ParserRuleContext> clauses(DistricParser.WorkflowContext tree) {
@@ -138,5 +127,27 @@ record WorkflowBuilder(ClauseParts parts, ClauseComments comments) {
       parts.reportTwice(tree, "the workflow already has '" + clause.replace('_', ' ') + "'");
     }
     return tree;
+  }
+
+  /** The clauses that have been read. */
+  private static final class Draft {
+    final StepBuilder builder;
+    final Set<String> seen = new HashSet<>();
+    final List<Step> steps = new ArrayList<>();
+    List<Schema.Field> inputs = List.of();
+    List<Expr.Entry> configuration = List.of();
+    Options defaults = Options.NONE;
+    Optional<Workflow.OnFailure> onFailure = Optional.empty();
+    List<Expr.Entry> output = List.of();
+    List<Expr.Entry> state = List.of();
+    Optional<Expr> key = Optional.empty();
+    Workflow.KeyOptions keyOptions = Workflow.KeyOptions.NONE;
+    Optional<String> otherInput = Optional.empty();
+    List<Expr.Entry> labels = List.of();
+    Allowed allowed = Allowed.NONE;
+
+    Draft(StepBuilder builder) {
+      this.builder = builder;
+    }
   }
 }

@@ -2,7 +2,7 @@ package io.distric.dsl.read.mapping;
 
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Step;
-import io.distric.dsl.ast.Workflow.Approval;
+import io.distric.dsl.ast.Step.Approval;
 import io.distric.dsl.source.DiagnosticCode;
 import io.distric.dsl.value.Value;
 import java.util.List;
@@ -22,31 +22,33 @@ public record AnswerReader(ReadContext context) {
     Optional<Expr> where =
         options.get("where").map(new ConditionReader(context, parameters)::condition);
     Optional<Node> round = options.get("separate").filter(AnswerReader::isRound);
-    Step.Answer answer =
-        new Step.Answer(
-            signals.stream().skip(1).toList(),
-            where,
-            options.get("roles").map(this::roles).orElse(List.of()),
-            options
-                .get("payload")
-                .map(node -> new FieldReader(context, parameters).fields(node, "payload"))
-                .orElse(List.of()),
-            round.isEmpty() && options.get("separate").filter(this::isSeparate).isPresent());
+    return new Step.Answer(
+        signals.stream().skip(1).toList(),
+        where,
+        options.get("roles").map(this::roles).orElse(List.of()),
+        options
+            .get("payload")
+            .map(node -> new FieldReader(context, parameters).fields(node, "payload"))
+            .orElse(List.of()),
+        round.isEmpty() && options.get("separate").filter(this::isSeparate).isPresent(),
+        approval(options, round, isApproval));
+  }
+
+  private Optional<Approval> approval(
+      CheckedMap options, Optional<Node> round, boolean isApproval) {
     if (isApproval) {
-      List<Expr.Entry> show =
-          options
-              .get("show")
-              .map(
-                  it ->
-                      it instanceof Node.Written(Expr.MapOf map, _)
-                          ? map.entries()
-                          : parameters.entries(it, "show"))
-              .orElse(List.of());
-      return answer.withApproval(Optional.of(new Approval(show, round.isPresent())));
+      List<Expr.Entry> show = options.get("show").map(this::shown).orElse(List.of());
+      return Optional.of(new Approval(show, round.isPresent()));
     }
     round.ifPresent(node -> needsApproval(node, "separate: \"round\""));
     options.get("show").ifPresent(node -> needsApproval(node, "'show'"));
-    return answer;
+    return Optional.empty();
+  }
+
+  private List<Expr.Entry> shown(Node node) {
+    return node instanceof Node.Written(Expr.MapOf map, _)
+        ? map.entries()
+        : new ParameterReader(context).entries(node, "show");
   }
 
   private static boolean isRound(Node node) {

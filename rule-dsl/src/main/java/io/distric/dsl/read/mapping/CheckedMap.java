@@ -1,7 +1,6 @@
 package io.distric.dsl.read.mapping;
 
 import io.distric.dsl.ast.Expr;
-import io.distric.dsl.ast.Step;
 import io.distric.dsl.read.yaml.InvisibleCharacters;
 import io.distric.dsl.source.DiagnosticCode;
 import io.distric.dsl.source.Suggestion;
@@ -138,11 +137,11 @@ public final class CheckedMap {
     return get(key).filter(n -> !isComputed(n)).map(n -> context.duration(n, key));
   }
 
-  /** Reads a literal duration that can be zero, which gives {@link Step.Repeat#NO_PAUSE}. */
+  /** Reads a literal duration that can be zero. */
   public Optional<Duration> pause(String key) {
     return get(key)
         .filter(CheckedMap::isZero)
-        .map(_ -> Step.Repeat.NO_PAUSE)
+        .map(_ -> Duration.ZERO)
         .or(() -> literalDuration(key));
   }
 

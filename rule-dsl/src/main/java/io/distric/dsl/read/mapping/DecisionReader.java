@@ -58,10 +58,10 @@ record DecisionReader(ReadContext context, ParameterReader parameters) {
     refuse(section, List.of("sheet", "when", "then", "hit", "rows"), "does not fit a DMN file");
     return new DmnSource(
             section.get("use").map(node -> context.text(node, "use")),
+            section.get("engine").flatMap(this::engine),
             parameters.entries(section, "inputs"),
             section.get("content").map(node -> context.text(node, "content")),
             Optional.empty())
-        .withEngine(section.get("engine").flatMap(this::engine))
         .declared(
             section.requiredName("name", WHAT), section.text("title"), from, section.node().span());
   }

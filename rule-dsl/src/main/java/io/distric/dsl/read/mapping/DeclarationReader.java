@@ -36,13 +36,14 @@ record DeclarationReader(
 
   Schema schema(CheckedMap section) {
     return new Schema(
-            section.requiredName("name", "the schema"),
-            section.get("fields").map(n -> fields.fields(n, "fields")).orElse(List.of()),
-            section.get("match").map(conditions::condition),
-            section.get("key").map(n -> context.path(n, "key")),
-            section.node().span())
-        .withSubject(section.get(Schema.SUBJECT).map(n -> context.path(n, Schema.SUBJECT)))
-        .asMessage(section.isTrue(Schema.MESSAGE));
+        section.requiredName("name", "the schema"),
+        section.isTrue(Schema.MESSAGE),
+        section.get("fields").map(n -> fields.fields(n, "fields")).orElse(List.of()),
+        section.get("match").map(conditions::condition),
+        section.get("key").map(n -> context.path(n, "key")),
+        section.get(Schema.SUBJECT).map(n -> context.path(n, Schema.SUBJECT)),
+        Comments.NONE,
+        section.node().span());
   }
 
   Table table(CheckedMap section) {

@@ -1,5 +1,6 @@
 package io.distric.dsl.read.mapping;
 
+import io.distric.dsl.ast.Expectation;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Test;
 import io.distric.dsl.source.DiagnosticCode;
@@ -24,60 +25,49 @@ public record EndingReader(ReadContext context, ParameterReader parameters) {
 
   /** Options of an expected run of a step. */
   public static final Set<String> TASK_KEYS =
-      Keys.joined(Keys.of("times"), Test.Expectation.Task.OPTIONS);
+      Keys.joined(Keys.of("times"), Expectation.Task.OPTIONS);
 
   /**
    * Reads the expected instances.
    *
    * @param none whether there must be no such instance
    */
-  public Test.Expectation ended(
+  public Expectation ended(
       String workflow, Test.Ending ending, boolean none, CheckedMap keys, Span span) {
     Optional<String> error = keys.get("error").map(n -> context.name(n, "error"));
     List<Expr.Entry> output = entries(keys, "output");
     List<Expr.Entry> state = entries(keys, "state");
-    Test.Expectation.Ended ended =
-        new Test.Expectation.Ended(
-            workflow,
-            ending,
-            error,
-            output,
-            keys.names("ran"),
-            keys.names("not_run"),
-            times(keys, none),
-            parameters.find(keys, "at"),
-            span);
-    return state.isEmpty()
-        ? ended
-        : ended.withExpectedState(state, keys.get("state").orElseThrow().span());
+    return new Expectation.Ended(
+        workflow,
+        ending,
+        error,
+        output,
+        state,
+        keys.names("ran"),
+        keys.names("not_run"),
+        times(keys, none),
+        parameters.find(keys, "at"),
+        span);
   }
 
   /** Reads the options that select the runs of a step. */
   public List<Expr.Entry> timing(CheckedMap keys) {
-    return Test.Expectation.Task.OPTIONS.stream()
+    return Expectation.Task.OPTIONS.stream()
         .flatMap(key -> option(keys, key).map(it -> new Expr.Entry(key, it)).stream())
         .toList();
   }
 
-  /** Adds the option {@code takes} of a mock to its answer. */
-  public Test.Answer delayed(Test.Answer answer, CheckedMap keys) {
-    Optional<Expr> takes = parameters.find(keys, "takes");
-    Test.Answer timed = takes.isEmpty() ? answer : new Test.Answer.Delayed(answer, takes.get());
-    Optional<Integer> call =
-        keys.get("call").map(node -> context.integer(node, "call", 1, Integer.MAX_VALUE));
-    Optional<Boolean> effect = keys.get("effect").map(_ -> keys.isTrue("effect"));
-    boolean lost = keys.isTrue("lost");
-    return call.isPresent() || effect.isPresent() || lost
-        ? new Test.Answer.Detailed(timed, call, effect, lost)
-        : timed;
+  /** Reads the option {@code takes} of a mock. */
+  public Optional<Expr> takes(CheckedMap keys) {
+    return parameters.find(keys, "takes");
   }
 
-  /** Adds the options of a {@code given} for which its record has no component. */
-  public Test.Given withOptions(Test.Given given, CheckedMap keys) {
-    return given
-        .withStep(keys.get("step").map(node -> context.name(node, "step")))
-        .withId(keys.get("id").map(node -> context.name(node, "id")))
-        .withTogether(keys.isTrue("together"));
+  /** Reads the other options of a mock. */
+  public Test.Details details(CheckedMap keys) {
+    return new Test.Details(
+        keys.get("call").map(node -> context.integer(node, "call", 1, Integer.MAX_VALUE)),
+        keys.get("effect").map(_ -> keys.isTrue("effect")),
+        keys.isTrue("lost"));
   }
 
   /** Returns the check with a word, or reports a message and a hint. */

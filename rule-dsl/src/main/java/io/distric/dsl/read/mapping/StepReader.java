@@ -9,7 +9,6 @@ import io.distric.dsl.ast.Step;
 import io.distric.dsl.source.DiagnosticCode;
 import io.distric.dsl.source.Span;
 import io.distric.dsl.value.Value;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -293,18 +292,18 @@ record StepReader(
   private Step foreach(CheckedMap section) {
     Optional<CheckedMap> head = section.map("foreach", FOREACH_HEAD);
     return new Step.Foreach(
-            id(section),
-            head.map(s -> s.requiredName("as", "foreach")).orElse(""),
-            head.flatMap(s -> s.require("in", "foreach"))
-                .map(parameters::value)
-                .orElse(new Expr.ListOf(List.of(), section.node().span())),
-            head.flatMap(s -> s.count("parallel")),
-            tasks(section, "foreach"),
-            section.names("after"),
-            section.isTrue(Options.OPTIONAL),
-            condition(section),
-            section.node().span())
-        .withKeepGoing(head.flatMap(s -> s.count("keep_going")));
+        id(section),
+        head.map(s -> s.requiredName("as", "foreach")).orElse(""),
+        head.flatMap(s -> s.require("in", "foreach"))
+            .map(parameters::value)
+            .orElse(new Expr.ListOf(List.of(), section.node().span())),
+        head.flatMap(s -> s.count("parallel")),
+        head.flatMap(s -> s.count("keep_going")),
+        tasks(section, "foreach"),
+        section.names("after"),
+        section.isTrue(Options.OPTIONAL),
+        condition(section),
+        section.node().span());
   }
 
   private Step repeat(CheckedMap section) {
@@ -314,16 +313,13 @@ record StepReader(
         head.flatMap(s -> s.require("until", "repeat"))
             .map(conditions::condition)
             .orElse(new Expr.ListOf(List.of(), section.node().span())),
-        head.flatMap(s -> s.pause("every")).orElse(Duration.ZERO),
+        head.flatMap(s -> s.pause("every")),
         head.flatMap(s -> s.computed("every")),
         head.flatMap(s -> s.require("max", "repeat"))
             .map(n -> context.integer(n, "max", 1, Integer.MAX_VALUE))
             .orElse(1),
-        Step.Repeat.clauses(
-            section.get("carry").map(this::carries).orElse(List.of()),
-            section
-                .get("reply")
-                .map(it -> new Expr.MapOf(parameters.entries(it, "reply"), it.span()))),
+        section.get("carry").map(this::carries).orElse(List.of()),
+        section.get("reply").map(it -> new Expr.MapOf(parameters.entries(it, "reply"), it.span())),
         tasks(section, "repeat"),
         section.names("after"),
         section.isTrue(Options.OPTIONAL),

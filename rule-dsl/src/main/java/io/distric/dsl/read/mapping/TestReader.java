@@ -2,9 +2,9 @@ package io.distric.dsl.read.mapping;
 
 import io.distric.dsl.ast.Clause;
 import io.distric.dsl.ast.Comments;
+import io.distric.dsl.ast.Expectation;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Test;
-import io.distric.dsl.ast.Test.Expectation;
 import io.distric.dsl.read.expression.Literals;
 import io.distric.dsl.source.DiagnosticCode;
 import io.distric.dsl.source.Span;
@@ -136,21 +136,22 @@ record TestReader(ReadContext context, ParameterReader parameters, ConditionRead
     Duration after = section.get("after").map(this::pause).orElse(Duration.ZERO);
     int times =
         section.get("repeat").map(n -> context.integer(n, "repeat", 1, Test.REPEATS_MAX)).orElse(1);
-    return message
-        .map(
-            m ->
-                new Test.Given(
-                    schema,
-                    endpoint,
-                    m,
-                    after,
-                    times,
-                    section.names("roles"),
-                    section.get("sender").map(n -> context.name(n, "sender")),
-                    direct,
-                    section.isTrue("refused"),
-                    section.node().span()))
-        .map(given -> new EndingReader(context, parameters).withOptions(given, section));
+    return message.map(
+        m ->
+            new Test.Given(
+                schema,
+                endpoint,
+                m,
+                after,
+                times,
+                section.names("roles"),
+                section.get("sender").map(n -> context.name(n, "sender")),
+                direct,
+                section.isTrue("refused"),
+                section.get("step").map(n -> context.name(n, "step")),
+                section.get("id").map(n -> context.name(n, "id")),
+                section.isTrue("together"),
+                section.node().span()));
   }
 
   private Duration pause(Node node) {
@@ -198,13 +199,20 @@ record TestReader(ReadContext context, ParameterReader parameters, ConditionRead
       return Optional.empty();
     }
     Node value = section.get(kind.get()).orElseThrow();
-    Test.Answer outcome =
+    Test.Answer answer =
         kind.get().equals("result")
             ? new Test.Answer.Value(parameters.value(value))
             : new Test.Answer.Fault(context.name(value, "error"));
-    Test.Answer answer = new EndingReader(context, parameters).delayed(outcome, section);
+    EndingReader options = new EndingReader(context, parameters);
     return Optional.of(
-        new Test.Mock(task, target.equals("secret"), request, answer, section.node().span()));
+        new Test.Mock(
+            task,
+            target.equals("secret"),
+            request,
+            answer,
+            options.takes(section),
+            options.details(section),
+            section.node().span()));
   }
 
   /** Reads an expectation. A map without any key of {@code KINDS} is a condition. */

@@ -35,25 +35,26 @@ record WorkflowReader(
     Allowed allowed =
         section.get("allow").map(new AllowReader(context)::allow).orElse(Allowed.NONE);
     return new Workflow(
-            Ids.id(section, "workflow_id", "the workflow", context),
-            section.text("title"),
-            input.flatMap(section::get).map(n -> fields.fields(n, "input")).orElse(List.of()),
-            parameters.entries(section, "configuration"),
-            section.map("defaults", Keys.OPTIONS).map(options::options).orElse(Options.NONE),
-            body(section, reader),
-            section
-                .map("on_failure", Keys.of("compensate", reader.listKey()))
-                .map(it -> onFailure(it, reader)),
-            parameters.entries(section, "output"),
-            section.get("key").map(parameters::value),
-            parameters.entries(section, "labels"),
-            allowed.allow(),
-            List.of(),
-            Comments.NONE,
-            section.node().span())
-        .withState(parameters.entries(section, "state"), allowed.readers())
-        .withKeyOptions(keyOptions(section))
-        .withOtherInput(options.otherInput(section));
+        Ids.id(section, "workflow_id", "the workflow", context),
+        section.text("title"),
+        input.flatMap(section::get).map(n -> fields.fields(n, "input")).orElse(List.of()),
+        parameters.entries(section, "configuration"),
+        section.map("defaults", Keys.OPTIONS).map(options::options).orElse(Options.NONE),
+        body(section, reader),
+        section
+            .map("on_failure", Keys.of("compensate", reader.listKey()))
+            .map(it -> onFailure(it, reader)),
+        parameters.entries(section, "output"),
+        parameters.entries(section, "state"),
+        section.get("key").map(parameters::value),
+        keyOptions(section),
+        options.otherInput(section),
+        parameters.entries(section, "labels"),
+        allowed.allow(),
+        allowed.readers(),
+        List.of(),
+        Comments.NONE,
+        section.node().span());
   }
 
   private static List<Step> body(CheckedMap section, StepReader reader) {

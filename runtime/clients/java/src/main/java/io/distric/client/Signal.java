@@ -13,16 +13,20 @@ import org.jspecify.annotations.Nullable;
  * @param payload the result of this step
  * @param id idempotency key, or null. Only a signal with a key is repeated if a node may have
  *     accepted it. Clusters below engine level 6 ignore the key, and can then deliver it twice
+ * @param step the only wait that the signal can complete, or null; see {@link #step(String)}
  */
-public record Signal(String name, @Nullable Object payload, @Nullable String id) {
+public record Signal(
+    String name, @Nullable Object payload, @Nullable String id, @Nullable String step) {
 
   /** Creates a signal without an idempotency key. */
   public Signal(String name, @Nullable Object payload) {
     this(name, payload, null);
   }
 
-  /** The record cannot get a further component, because programs use it in record patterns. */
-  private record ForStep(@Nullable Object payload, String step) {}
+  /** Creates a signal that can complete any wait. */
+  public Signal(String name, @Nullable Object payload, @Nullable String id) {
+    this(name, payload, id, null);
+  }
 
   /**
    * Returns a signal that completes only one wait. If that is not open, the node refuses the signal
@@ -32,32 +36,22 @@ public record Signal(String name, @Nullable Object payload, @Nullable String id)
    *     io.distric.client.model.AwaitedSignal#waitId}; null: any wait
    */
   public Signal step(@Nullable String step) {
-    return new Signal(name, step == null ? payload() : new ForStep(payload(), step), id);
-  }
-
-  /** Returns the wait that the signal names, or null. */
-  public @Nullable String step() {
-    return payload instanceof ForStep named ? named.step() : null;
-  }
-
-  @Override
-  public @Nullable Object payload() {
-    return payload instanceof ForStep named ? named.payload() : payload;
+    return new Signal(name, payload, id, step);
   }
 
   Request addTo(Request request) {
     Map<String, @Nullable Object> body = new LinkedHashMap<>();
     body.put("name", name);
-    body.put("payload", payload());
-    if (step() != null) {
-      body.put("step", step());
+    body.put("payload", payload);
+    if (step != null) {
+      body.put("step", step);
     }
     return request.json(body).id(id);
   }
 
   /** Returns a request that waits for the state. It has a key, so that it can be repeated. */
   Request addTo(Request request, Duration timeout) {
-    return new Signal(name, payload, id == null ? UUID.randomUUID().toString() : id)
+    return new Signal(name, payload, id == null ? UUID.randomUUID().toString() : id, step)
         .addTo(request.awaiting(Request.ResultWait.forState(timeout)));
   }
 }

@@ -227,13 +227,14 @@ public record Construct(
               "a repeat without 'every'",
               step ->
                   step instanceof Step.Repeat loop
-                      && loop.every().isZero()
+                      && loop.every().isEmpty()
                       && loop.computedEvery().isEmpty()),
           step(
               EngineFeature.COLLECTION_FUNCTIONS,
               "'every: 0s'",
               step ->
-                  step instanceof Step.Repeat loop && loop.every().equals(Step.Repeat.NO_PAUSE)),
+                  step instanceof Step.Repeat loop
+                      && loop.every().filter(java.time.Duration::isZero).isPresent()),
           step(
               EngineFeature.CONDITIONS_AND_FAIL,
               "'if' on a wait, a loop or a switch",

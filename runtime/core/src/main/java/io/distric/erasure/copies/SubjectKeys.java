@@ -43,7 +43,7 @@ record SubjectKeys(Model model, SubjectFields subjects) {
   }
 
   private boolean reads(Expr expr, String table, Optional<String> schema) {
-    return (expr instanceof Expr.At(Expr.Path target, Expr key, _)
+    return (expr instanceof Expr.At(Expr.Path target, Expr key, _, _)
             && target.head().equals(table)
             && isSubject(key, schema))
         || SubExpressions.of(expr).stream().anyMatch(it -> reads(it, table, schema));

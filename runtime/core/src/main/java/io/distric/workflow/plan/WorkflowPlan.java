@@ -11,7 +11,6 @@ import io.distric.dsl.compile.CompiledExpression;
 import io.distric.dsl.expand.WorkflowConstants;
 import io.distric.dsl.order.Unnamed;
 import io.distric.dsl.order.UnnamedSteps;
-import io.distric.dsl.source.Span;
 import io.distric.dsl.task.SchedulingOptions;
 import io.distric.dsl.task.TaskDescriptions;
 import io.distric.dsl.value.Functions;
@@ -191,16 +190,7 @@ public final class WorkflowPlan {
 
   /** Creates a plan without steps for a workflow that cannot run. */
   public static WorkflowPlan unusable(String workflow, long version, String fault) {
-    Workflow nothing =
-        new Workflow(
-            workflow,
-            "",
-            List.of(),
-            Options.NONE,
-            List.of(),
-            Optional.empty(),
-            List.of(),
-            Span.NONE);
+    Workflow nothing = Workflow.empty(workflow);
     return new WorkflowPlan(
         nothing,
         nothing,

@@ -50,7 +50,7 @@ final class ReadColumns {
   }
 
   private void add(Expr row, String column) {
-    if (row instanceof Expr.At(Expr.Path table, _, _) && table.segments().size() == 1) {
+    if (row instanceof Expr.At(Expr.Path table, _, _, _) && table.segments().size() == 1) {
       Set<String> columns = byTable.get(table.head());
       if (columns != null) {
         columns.add(column);

@@ -198,25 +198,36 @@ final class NestedStepsTest {
             "row",
             path("input.rows"),
             Optional.empty(),
+            Optional.empty(),
             List.of(each(1, task("t").build())),
             List.of(),
+            false,
+            Optional.empty(),
             Span.NONE);
     Step.Repeat rounds =
         new Step.Repeat(
             "rounds",
             equal(number(1), number(1)),
-            Duration.ZERO,
+            Optional.empty(),
+            Optional.empty(),
             1,
+            List.of(),
+            Optional.empty(),
             List.of(
                 new Step.Foreach(
                     "cells",
                     "cell",
                     path("input.list"),
                     Optional.empty(),
+                    Optional.empty(),
                     List.of(task("c").build()),
                     List.of(),
+                    false,
+                    Optional.empty(),
                     Span.NONE)),
             List.of("outer"),
+            false,
+            Optional.empty(),
             Span.NONE);
     EngineRig rig =
         new EngineRig(
@@ -353,8 +364,11 @@ final class NestedStepsTest {
         "item",
         path("input.list"),
         Optional.of(parallel),
+        Optional.empty(),
         List.of(body),
         List.of(),
+        false,
+        Optional.empty(),
         Span.NONE);
   }
 
@@ -363,10 +377,15 @@ final class NestedStepsTest {
     return new Step.Repeat(
         "settle",
         until,
-        Duration.ofSeconds(1),
+        Optional.of(Duration.ofSeconds(1)),
+        Optional.empty(),
         max,
+        List.of(),
+        Optional.empty(),
         List.of(task("poll").build()),
         List.of(),
+        false,
+        Optional.empty(),
         Span.NONE);
   }
 }

@@ -63,10 +63,25 @@ final class WaitsTest {
             Optional.empty(),
             Optional.empty(),
             List.of("one"),
+            false,
+            Optional.empty(),
+            Step.Answer.ANY,
+            Step.Limit.NONE,
+            Optional.empty(),
             Span.NONE);
     Step.Wait afterTask =
         new Step.Wait(
-            first.id(), first.signal(), first.length(), first.timeout(), List.of("t"), Span.NONE);
+            first.id(),
+            first.signal(),
+            first.length(),
+            first.timeout(),
+            List.of("t"),
+            false,
+            Optional.empty(),
+            Step.Answer.ANY,
+            Step.Limit.NONE,
+            Optional.empty(),
+            Span.NONE);
     EngineRig rig =
         new EngineRig(
             flow("f", task("t"))
@@ -117,6 +132,11 @@ final class WaitsTest {
             Optional.of(tenMinutes),
             Optional.empty(),
             List.of(),
+            false,
+            Optional.empty(),
+            Step.Answer.ANY,
+            Step.Limit.NONE,
+            Optional.empty(),
             Span.NONE);
     EngineRig rig = new EngineRig(flow("f").step(pause).step(task("t").after("pause").build()));
     rig.start("f", "{}");
@@ -136,7 +156,17 @@ final class WaitsTest {
     Expr length = new Expr.Literal(new Value.Length(Duration.ofSeconds(Long.MAX_VALUE)), Span.NONE);
     Step.Wait pause =
         new Step.Wait(
-            "pause", Optional.empty(), Optional.of(length), Optional.empty(), List.of(), Span.NONE);
+            "pause",
+            Optional.empty(),
+            Optional.of(length),
+            Optional.empty(),
+            List.of(),
+            false,
+            Optional.empty(),
+            Step.Answer.ANY,
+            Step.Limit.NONE,
+            Optional.empty(),
+            Span.NONE);
     EngineRig rig = new EngineRig(flow("f").step(pause));
 
     // when
@@ -156,8 +186,11 @@ final class WaitsTest {
             "item",
             path("input.list"),
             Optional.of(2),
+            Optional.empty(),
             List.of(signal("answer", "vote", Optional.empty())),
             List.of(),
+            false,
+            Optional.empty(),
             Span.NONE);
     EngineRig rig = new EngineRig(flow("f").step(loop).output("all", path("each.result")));
     UUID instance = EngineRig.instance(rig.start("f", "{\"list\":[1,2,3]}"));
@@ -236,10 +269,32 @@ final class WaitsTest {
   /** Returns a loop that ends when a value is 2. */
   private static Step.Repeat repeat(String id, Expr value, Step inside) {
     return new Step.Repeat(
-        id, equal(value, number(2)), Duration.ZERO, 9, List.of(inside), List.of(), Span.NONE);
+        id,
+        equal(value, number(2)),
+        Optional.empty(),
+        Optional.empty(),
+        9,
+        List.of(),
+        Optional.empty(),
+        List.of(inside),
+        List.of(),
+        false,
+        Optional.empty(),
+        Span.NONE);
   }
 
   private static Step.Wait signal(String id, String name, Optional<Duration> timeout) {
-    return new Step.Wait(id, Optional.of(name), Optional.empty(), timeout, List.of(), Span.NONE);
+    return new Step.Wait(
+        id,
+        Optional.of(name),
+        Optional.empty(),
+        timeout,
+        List.of(),
+        false,
+        Optional.empty(),
+        Step.Answer.ANY,
+        Step.Limit.NONE,
+        Optional.empty(),
+        Span.NONE);
   }
 }

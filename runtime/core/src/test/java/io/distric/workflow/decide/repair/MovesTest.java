@@ -88,8 +88,11 @@ final class MovesTest {
             "item",
             path("input.list"),
             Optional.empty(),
+            Optional.empty(),
             List.of(task("book").undo("cancel").build()),
             List.of(),
+            false,
+            Optional.empty(),
             Span.NONE);
     EngineRig rig =
         new EngineRig(flow("f").step(loop).step(task("pay").after("each").build()).onFailure(true));

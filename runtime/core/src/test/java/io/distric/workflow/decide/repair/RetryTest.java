@@ -119,8 +119,11 @@ final class RetryTest {
             "item",
             path("list.result"),
             Optional.of(1),
+            Optional.empty(),
             List.of(task("t").param("item", path("item")).build()),
             List.of(),
+            false,
+            Optional.empty(),
             Span.NONE);
     EngineRig rig =
         new EngineRig(flow("f", task("list")).step(loop).output("all", path("each.result")));
@@ -153,8 +156,11 @@ final class RetryTest {
             "item",
             path("input.list"),
             Optional.of(2),
+            Optional.empty(),
             List.of(task("warn").build()),
             List.of(),
+            false,
+            Optional.empty(),
             Span.NONE);
     EngineRig rig = new EngineRig(flow("f", task("a")).onFailure(false, List.of(loop)));
     Applied started = rig.start("f", "{\"list\":[1,2]}");

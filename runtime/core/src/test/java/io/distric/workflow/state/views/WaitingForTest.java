@@ -32,6 +32,11 @@ final class WaitingForTest {
             Optional.empty(),
             Optional.empty(),
             List.of(),
+            false,
+            Optional.empty(),
+            Step.Answer.ANY,
+            Step.Limit.NONE,
+            Optional.empty(),
             Span.NONE);
     EngineRig rig =
         new EngineRig(flow("f", task("a").retry(3, 90_000, 0), task("b").after("a")).step(answer));
