@@ -1,11 +1,9 @@
 package io.distric.api;
 
 import io.distric.api.Cursor.Position;
-import io.distric.command.EngineFeature;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.UUID;
-import java.util.function.IntSupplier;
 
 /**
  * Writes the cursors that a cluster gives to clients, which are also the ids of its events. They
@@ -15,25 +13,16 @@ import java.util.function.IntSupplier;
 public final class ClusterCursors {
 
   private final long cluster;
-  private final IntSupplier engineLevel;
 
-  /**
-   * Creates the cursors of a cluster.
-   *
-   * @param engineLevel returns the engine level of its data. Cursors do not name the cluster while
-   *     a client can meet a coordinator that would refuse them
-   */
-  public ClusterCursors(String clusterId, IntSupplier engineLevel) {
+  public ClusterCursors(String clusterId) {
     UUID hash = UUID.nameUUIDFromBytes(clusterId.getBytes(StandardCharsets.UTF_8));
     // Never 0, because this half has the version of the UUID.
     this.cluster = hash.getMostSignificantBits();
-    this.engineLevel = engineLevel;
   }
 
   /** Returns the text of a cursor for several partitions. */
   public String text(List<Position> positions) {
-    boolean named = EngineFeature.CLUSTER_IN_CURSORS.isIn(engineLevel.getAsInt());
-    return new Cursor(named ? cluster : 0, positions).text();
+    return new Cursor(cluster, positions).text();
   }
 
   /** Returns the text of the cursor that follows an event. It contains only its partition. */

@@ -2,7 +2,6 @@ package io.distric.facts;
 
 import io.distric.codec.WireReader;
 import io.distric.codec.WireWriter;
-import io.distric.command.EngineFeature;
 import io.distric.command.FieldChanges;
 import io.distric.dsl.value.Value;
 import io.distric.dsl.window.ValueBytes;
@@ -90,9 +89,9 @@ public record KeptMessage(
     return access.keyHigh() >>> (Long.SIZE - Byte.SIZE * DecisionCursor.KEY_BYTES);
   }
 
-  /** Returns the keys that a message stores at an engine level. */
-  public static long[] keysOf(List<WindowAccess> accesses, int level) {
-    long[] keys = new long[EngineFeature.STORED_DECISIONS.isIn(level) ? accesses.size() : 0];
+  /** Returns the keys that a message stores. */
+  public static long[] keysOf(List<WindowAccess> accesses) {
+    long[] keys = new long[accesses.size()];
     Arrays.setAll(keys, i -> key(accesses.get(i)));
     return keys;
   }

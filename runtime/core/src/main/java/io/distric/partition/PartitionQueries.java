@@ -7,7 +7,6 @@ import io.distric.api.SignalReceipt;
 import io.distric.api.Status;
 import io.distric.api.TaskDemand;
 import io.distric.command.Command;
-import io.distric.command.EngineFeature;
 import io.distric.command.TaskLimit;
 import io.distric.storage.HistoryStore;
 import io.distric.storage.HistoryStore.Page;
@@ -274,11 +273,6 @@ public final class PartitionQueries implements InstanceQueries {
   @Override
   public boolean replays() {
     return machines.stream().anyMatch(PartitionMachine::replays);
-  }
-
-  @Override
-  public boolean supports(EngineFeature feature) {
-    return machines.stream().allMatch(machine -> feature.isIn(machine.gauges().level()));
   }
 
   @Override

@@ -29,7 +29,6 @@ public final class WorkerIndex {
   private final Map<String, Map<Variant, Integer>> variants = new HashMap<>();
 
   private final Set<String> disputed = new HashSet<>();
-  private boolean routesByParameters;
   private long version;
 
   /** The part of a signature that decides which tasks it accepts. */
@@ -52,14 +51,9 @@ public final class WorkerIndex {
     return coordinators.stream().anyMatch(session -> session.offers(type));
   }
 
-  public void setRoutesByParameters(boolean routes) {
-    version += routes == routesByParameters ? 0 : 1;
-    routesByParameters = routes;
-  }
-
   /** Returns the types whose tasks get slots by their parameters. */
   public Set<String> disputed() {
-    return routesByParameters ? disputed : Set.of();
+    return disputed;
   }
 
   List<String> undisputed(List<String> types) {

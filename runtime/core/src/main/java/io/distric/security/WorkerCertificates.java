@@ -39,18 +39,14 @@ public final class WorkerCertificates {
   /** The newest certificate of each name that has connected since the start, in any namespace. */
   private final Map<String, WorkerCertificate> seen = new ConcurrentHashMap<>();
 
-  private volatile Source source = new Source(() -> Revocations.NONE, () -> false, () -> false);
+  private volatile Source source = new Source(() -> Revocations.NONE, () -> false);
 
   /**
    * The replicated state of the cluster. No function blocks.
    *
    * @param hasCaughtUp whether this node has the revocations from before its start
-   * @param allowsAgents whether all coordinators obey the certificates of agents
    */
-  public record Source(
-      Supplier<Revocations> revocations,
-      BooleanSupplier hasCaughtUp,
-      BooleanSupplier allowsAgents) {}
+  public record Source(Supplier<Revocations> revocations, BooleanSupplier hasCaughtUp) {}
 
   WorkerCertificates(TlsConfig config, InstantSource clock) {
     this.config = config;
@@ -90,11 +86,7 @@ public final class WorkerCertificates {
       return Optional.of(
           "the coordinator is starting, and does not know the revoked certificates yet; try again");
     }
-    return certificate.isAgent() && !source.allowsAgents.getAsBoolean()
-        ? Optional.of(
-            "coordinators of the previous release do not know agents; first upgrade all"
-                + " coordinators and run 'distric cluster finish-upgrade'")
-        : Optional.empty();
+    return Optional.empty();
   }
 
   /**

@@ -42,11 +42,6 @@ public interface SourceNode {
   CompletableFuture<Void> raiseMark(String part, String name, long value);
 
   /**
-   * Returns whether all coordinators mark the leader epochs of the Kafka records that they take.
-   */
-  boolean storesEpochs();
-
-  /**
    * Processes records. Records that were accepted before have no effect.
    *
    * @return one reply for each record, when the accepted ones are stored safely

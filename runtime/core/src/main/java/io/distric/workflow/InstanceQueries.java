@@ -6,7 +6,6 @@ import io.distric.api.ShownState;
 import io.distric.api.SignalReceipt;
 import io.distric.api.TaskDemand;
 import io.distric.command.Command;
-import io.distric.command.EngineFeature;
 import io.distric.command.TaskLimit;
 import io.distric.workflow.outcome.MovePreview;
 import io.distric.workflow.state.NestedWaits;
@@ -168,11 +167,6 @@ public interface InstanceQueries {
   /** Returns a dead letter with the fields that a new start needs; empty if there is none. */
   default Optional<InstanceRecord> forNewStart(UUID deadLetter) {
     return Optional.empty();
-  }
-
-  /** Returns whether the engine levels of all partitions have a feature. */
-  default boolean supports(EngineFeature feature) {
-    return false;
   }
 
   /** Returns the partition of a dead letter; empty if no dead letter has this id. */

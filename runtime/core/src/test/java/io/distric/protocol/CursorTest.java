@@ -33,9 +33,9 @@ final class CursorTest {
   @Test
   void shouldNameTheClusterOnceAllCoordinatorsCanReadThat() {
     // given
-    ClusterCursors upgrading = new ClusterCursors("a", () -> 5);
-    ClusterCursors upgraded = new ClusterCursors("a", () -> 6);
-    ClusterCursors other = new ClusterCursors("b", () -> 6);
+    ClusterCursors upgrading = new ClusterCursors("a");
+    ClusterCursors upgraded = new ClusterCursors("a");
+    ClusterCursors other = new ClusterCursors("b");
 
     // when
     Cursor named = Cursor.parse(upgraded.after(0, 8, 0)).orElseThrow();

@@ -11,7 +11,6 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -44,23 +43,19 @@ final class AgentIdentityTest {
   }
 
   @Test
-  void shouldAdmitAgentsAfterTheStartAndTheUpgrade() {
+  void shouldAdmitAgentsAfterTheStart() {
     // given
     WorkerCertificates certificates =
         new WorkerCertificates(
             new TlsConfig("", "", "", "", "", "", false), InstantSource.system());
     WorkerCertificate agent = new WorkerCertificate(WorkerCertificate.Kind.AGENT, "web1", 1);
-    AtomicBoolean upgraded = new AtomicBoolean();
     assertTrue(certificates.delay(agent).orElseThrow().contains("is starting"));
 
     // when
-    certificates.follow(
-        new WorkerCertificates.Source(() -> Revocations.NONE, () -> true, upgraded::get));
+    certificates.follow(new WorkerCertificates.Source(() -> Revocations.NONE, () -> true));
 
     // then
     assertEquals(Optional.empty(), certificates.delay(WorkerCertificate.NONE));
-    assertTrue(certificates.delay(agent).orElseThrow().contains("finish-upgrade"));
-    upgraded.set(true);
     assertEquals(Optional.empty(), certificates.delay(agent));
   }
 }

@@ -103,11 +103,6 @@ final class DeliveryTest {
     }
 
     @Override
-    public boolean storesEpochs() {
-      return false;
-    }
-
-    @Override
     public CompletableFuture<List<Reply>> take(List<SourceRecord> records) {
       records.forEach(record -> taken.add(record.place().part()));
       return CompletableFuture.completedFuture(replies.next());

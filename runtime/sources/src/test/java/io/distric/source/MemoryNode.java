@@ -128,11 +128,6 @@ public final class MemoryNode implements SourceNode {
   }
 
   @Override
-  public boolean storesEpochs() {
-    return true;
-  }
-
-  @Override
   public CompletableFuture<List<Reply>> take(List<SourceRecord> records) {
     Reply next = reply;
     records.forEach(record -> bytesMax = Math.max(bytesMax, record.content().length));

@@ -96,7 +96,7 @@ final class WebhooksTest {
         config.webhook(),
         values,
         List.of(journal),
-        new ClusterCursors("c1", () -> 5),
+        new ClusterCursors("c1"),
         tasks,
         InstantSource.system(),
         meters,
@@ -236,8 +236,7 @@ final class WebhooksTest {
     append(1, "node.joined");
     Cursor first = Cursor.parse(cursor(1)).orElseThrow();
     WebhookEvents events =
-        new WebhookEvents(
-            "hook", List.of(journal), new ClusterCursors("c1", () -> 5), NODES, first);
+        new WebhookEvents("hook", List.of(journal), new ClusterCursors("c1"), NODES, first);
     WebhookEvents.Receiver receiver =
         new WebhookEvents.Receiver() {
           @Override

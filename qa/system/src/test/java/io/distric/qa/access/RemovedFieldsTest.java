@@ -46,25 +46,6 @@ final class RemovedFieldsTest {
   }
 
   @Test
-  void shouldRecognizeARepetitionAfterTheUpgrade() throws Exception {
-    // given
-    List<String> answers;
-    try (LocalNode old = LocalNode.start(7, dir, REMOVES)) {
-      answers = sendBoth(old, "m");
-      assertEquals("409", send(old, message("m-pay", "pay").replace("123", "124")));
-    }
-
-    try (LocalNode node = LocalNode.start(dir, REMOVES)) {
-      // when
-      LocalCluster.await("both logs have the new level", () -> omitsRemovedValues(node));
-
-      // then
-      assertEquals(answers, sendBoth(node, "m"));
-      assertEquals("409", send(node, message("m-pay", "pay").replace("100", "101")));
-    }
-  }
-
-  @Test
   @Tag("all")
   void shouldRecognizeARepetitionAfterTheRulesHaveChanged() throws Exception {
     try (LocalNode node = LocalNode.start(dir, KEEPS)) {
@@ -89,16 +70,6 @@ final class RemovedFieldsTest {
     LocalCluster.await(
         "the rules have changed",
         () -> node.json("/api/v1/catalog/versions").getJsonArray("versions").size() > before);
-  }
-
-  private static boolean omitsRemovedValues(LocalNode node) throws Exception {
-    for (String kind : List.of("pay", "decide")) {
-      String message = message(Long.toString(System.nanoTime(), 36), kind);
-      if (!send(node, message).equals(send(node, message.replace("\"123\"", "\"124\"")))) {
-        return false;
-      }
-    }
-    return true;
   }
 
   private static List<String> sendBoth(LocalNode node, String id) throws Exception {

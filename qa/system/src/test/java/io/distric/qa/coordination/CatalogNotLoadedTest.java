@@ -63,7 +63,6 @@ final class CatalogNotLoadedTest {
                 () -> false,
                 partition -> false,
                 partition -> false,
-                partition -> false,
                 (_, _) -> true,
                 "default"),
             new RuleCounts(new SimpleMeterRegistry(), true, () -> 0),

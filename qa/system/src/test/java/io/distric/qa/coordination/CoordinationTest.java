@@ -85,7 +85,7 @@ final class CoordinationTest {
     SimpleMeterRegistry meters = new SimpleMeterRegistry();
     BooleanSupplier no = () -> false;
     IntSupplier level = () -> PartitionEngine.LEVEL_MAX;
-    ClusterCursors cursors = new ClusterCursors("c1", level);
+    ClusterCursors cursors = new ClusterCursors("c1");
     verticle =
         new CoordinateVerticle(
             CONFIG,

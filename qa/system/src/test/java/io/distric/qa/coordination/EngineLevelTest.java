@@ -84,7 +84,7 @@ final class EngineLevelTest {
             () -> false,
             () -> false,
             () -> levelMax,
-            new ClusterCursors("c1", () -> 0),
+            new ClusterCursors("c1"),
             PartitionChoice.withoutFields(),
             OtherPartitions.NONE,
             StandardStrategies.LEAST_LOADED,

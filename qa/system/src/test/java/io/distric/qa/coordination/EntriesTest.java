@@ -79,7 +79,7 @@ final class EntriesTest {
             () -> false,
             () -> false,
             () -> PartitionEngine.LEVEL_MAX,
-            new ClusterCursors("c1", () -> 0),
+            new ClusterCursors("c1"),
             PartitionChoice.withoutFields(),
             OtherPartitions.NONE,
             StandardStrategies.LEAST_LOADED,

@@ -3,7 +3,6 @@ package io.distric.qa.coordination;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.api.ClusterCursors;
@@ -46,7 +45,7 @@ import org.junit.jupiter.api.Test;
 /** The leader of one partition, beside a replica of another one that the test brings up to date. */
 final class KeyLookupsTest {
 
-  private static final int LEVEL = EngineFeature.KEYS_OF_OTHER_PARTITIONS.level();
+  private static final int LEVEL = EngineFeature.LEVEL_MAX;
   private static final List<Entry.Definition> ORDER =
       List.of(
           new Entry.Definition(
@@ -74,7 +73,7 @@ final class KeyLookupsTest {
   @Test
   void shouldSkipAKeyThatTheReplicaGetsDuringTheConfirmation() throws Exception {
     // given
-    lead(LEVEL);
+    lead();
     send(start("m", "a"));
     CompletableFuture<Boolean> round = next(rounds);
     UUID first = startInOther("a");
@@ -90,7 +89,7 @@ final class KeyLookupsTest {
   @Test
   void shouldStartNothingIfTheOtherPartitionDoesNotAnswer() throws Exception {
     // given
-    lead(LEVEL);
+    lead();
     send(start("m", "a"));
 
     // when
@@ -108,7 +107,7 @@ final class KeyLookupsTest {
   @Test
   void shouldLetNoMessageWaitWhileTheOtherPartitionStaysSilent() throws Exception {
     // given
-    lead(LEVEL);
+    lead();
     send(start("1", "a"));
     next(rounds).complete(false);
     assertInstanceOf(Problem.class, next(replies));
@@ -128,7 +127,7 @@ final class KeyLookupsTest {
   @Test
   void shouldRepeatTheFirstAnswerIfTheOtherPartitionDoesNotAnswer() throws Exception {
     // given
-    lead(LEVEL);
+    lead();
     send(start("m", "a"));
     next(rounds).complete(true);
     Receipt first = receipt();
@@ -146,7 +145,7 @@ final class KeyLookupsTest {
   @Test
   void shouldKeepTheOrderAndLetLaterBatchesShareTheNextRound() throws Exception {
     // given
-    lead(LEVEL);
+    lead();
     send(start("1", "a"));
     CompletableFuture<Boolean> round = next(rounds);
     send(TestBatches.of("2", 1, input("none"), List.of()));
@@ -170,7 +169,7 @@ final class KeyLookupsTest {
   @Test
   void shouldNotWaitForTheConfirmationAfterLosingTheLeadership() throws Exception {
     // given
-    lead(LEVEL);
+    lead();
     send(start("m", "a"));
     var _ = next(rounds);
 
@@ -181,26 +180,12 @@ final class KeyLookupsTest {
     assertEquals(503, assertInstanceOf(Problem.class, next(replies)).status());
   }
 
-  @Test
-  void shouldMarkNothingWhileOlderNodesCanReadTheLog() throws Exception {
-    // given
-    lead(LEVEL - 1);
-    UUID first = startInOther("a");
-
-    // when
-    send(start("m", "a"));
-
-    // then
-    assertNotEquals(List.of(first), receipt().instances());
-    assertTrue(rounds.isEmpty());
-  }
-
   private static PartitionMachine machine(int partition) {
     PartitionEngine engine = new PartitionEngine(partition, DefinitionReader::read);
     return new PartitionMachine(partition, engine, new NoJournal());
   }
 
-  private void lead(int level) {
+  private void lead() {
     LocalCodec.register(vertx.eventBus());
     vertx.eventBus().<ReplyBatch>localConsumer("ingest", it -> replies.addAll(it.body().replies()));
     MeterRegistry registry = new SimpleMeterRegistry();
@@ -213,8 +198,8 @@ final class KeyLookupsTest {
             EntriesTest.catalog(),
             () -> false,
             () -> false,
-            () -> level,
-            new ClusterCursors("c1", () -> 0),
+            () -> LEVEL,
+            new ClusterCursors("c1"),
             PartitionChoice.withoutFields(),
             new OtherPartitions(0, List.of(own, other), _ -> beginRound()),
             StandardStrategies.LEAST_LOADED,
@@ -222,7 +207,7 @@ final class KeyLookupsTest {
             Tracing.OFF);
     vertx.deployVerticle(verticle).await();
     group.lead(true);
-    EntriesTest.await(() -> own.gauges().level() == level && verticle.isReady());
+    EntriesTest.await(() -> own.gauges().level() == LEVEL && verticle.isReady());
   }
 
   private CompletableFuture<Boolean> beginRound() {
@@ -237,9 +222,9 @@ final class KeyLookupsTest {
     round.complete(true);
   }
 
-  /** Stores a key as the previous release does. */
+  /** Stores a key without a mark, as the entries of an older log do. */
   private UUID startInOther(String key) {
-    List<Command> raise = List.of(new Command.RaiseLevel(LEVEL - 1));
+    List<Command> raise = List.of(new Command.RaiseLevel(EngineFeature.LEVEL_WORKING - 1));
     other.engine().apply(1, new Entry(1, 1, List.of(), List.of(), raise));
     List<Command> start = List.copyOf(start("first", key).messages());
     Outcome outcome =

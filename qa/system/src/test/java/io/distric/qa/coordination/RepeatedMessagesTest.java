@@ -102,7 +102,7 @@ final class RepeatedMessagesTest {
               () -> false,
               () -> false,
               () -> PartitionEngine.LEVEL_MAX,
-              new ClusterCursors("c1", () -> 0),
+              new ClusterCursors("c1"),
               PartitionChoice.withoutFields(),
               OtherPartitions.NONE,
               StandardStrategies.LEAST_LOADED,

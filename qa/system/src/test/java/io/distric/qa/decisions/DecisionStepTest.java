@@ -2,7 +2,6 @@ package io.distric.qa.decisions;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.distric.command.EngineFeature;
 import io.distric.qa.fixtures.LocalNode;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
@@ -26,7 +25,6 @@ final class DecisionStepTest {
       """
       rules:
         - {id: quote, when: amount is present, actions: [{workflow: quote}]}
-        - {id: echo, when: echo is present, actions: [{workflow: echo}]}
       workflows:
         - id: quote
           tasks:
@@ -34,7 +32,6 @@ final class DecisionStepTest {
               task: decision.evaluate
               params: {decision: fee, inputs: {amount: {ref: message.amount}}}
           output: {price: {ref: fee.result.value.price}}
-        - {id: echo, tasks: [{id: a, task: message.send, params: {message: {}}}]}
       """;
 
   @TempDir private Path dir;
@@ -45,24 +42,6 @@ final class DecisionStepTest {
       JsonObject result = node.result("{\"amount\": 100}");
 
       assertEquals(JsonObject.of("price", 12.5), result.getJsonObject("output"), result::encode);
-    }
-  }
-
-  @Test
-  void shouldLeaveTheNameToAWorkflowFromAnOlderRelease() throws Exception {
-    int before = EngineFeature.DECISION_TASKS.level() - 1;
-    try (LocalNode node = LocalNode.start(before, dir, WORKFLOWS)) {
-      assertEquals("completed", node.result("{\"echo\": 1}").getString("status"));
-    }
-
-    try (LocalNode node = LocalNode.start(dir, WORKFLOWS)) {
-      String own =
-          LocalNode.object(node.send("{\"amount\": 1}")).getJsonArray("instances").getString(0);
-
-      // The built-in tasks of the older release still run.
-      assertEquals("completed", node.result("{\"echo\": 2}").getString("status"));
-      JsonObject task = node.instance(own).getJsonArray("tasks").getJsonObject(0);
-      assertEquals("pending", task.getString("status"), task::encode);
     }
   }
 }

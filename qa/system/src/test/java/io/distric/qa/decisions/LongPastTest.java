@@ -3,7 +3,6 @@ package io.distric.qa.decisions;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -182,33 +181,6 @@ final class LongPastTest {
     run(node, 0, "window fill later --since 1h");
 
     assertTrue(run(node, 0, "window show later c7").startsWith("count: 150"));
-  }
-
-  @Test
-  void shouldShowOnlyTheOriginalResultOfADenialWithoutValues(@TempDir Path own) throws Exception {
-    try (LocalNode old = LocalNode.start(9, own, "", "facts.keptBytesMax", "400Ki")) {
-      // given
-      apply(old, RULES.replace("> 140", "> 0"));
-      send(old, 0, 300);
-      List<String> exported = ids(run(old, 0, "message export"));
-
-      // when
-      JsonObject explained = old.json("/api/v1/messages/m3/explain?all=true");
-
-      // then
-      assertTrue(explained.getBoolean("values_missing"));
-      assertNotNull(explained.getString("complete_since"));
-      assertEquals(
-          List.of("seen", "deny"),
-          explained.getJsonObject("explain").getJsonArray("rules").stream()
-              .map(it -> ((JsonObject) it).getString("rule_id"))
-              .toList());
-      String gone = old.get("/api/v1/messages/m1/explain").body();
-      assertTrue(gone.contains("were deleted up to") && gone.contains("facts.keptBytesMax"), gone);
-      assertEquals(ids(run(old, 0, "message list")), exported);
-      String byKey = old.get("/api/v1/decisions?window=w&key=c7").body();
-      assertTrue(byKey.contains("finish-upgrade"), byKey);
-    }
   }
 
   /** Returns the report of the node, with which that of the command must agree. */

@@ -41,26 +41,6 @@ final class RowConditionsTest {
   }
 
   @Test
-  void shouldCheckConditionsBeforeTheUpgradeIsFinished(@TempDir Path old) throws Exception {
-    try (LocalNode level6 =
-        LocalNode.start(6, old, "tables: [{name: blocked, key: card, live: true}]")) {
-      // given
-      HttpRequest create =
-          HttpRequest.newBuilder(URI.create(level6.node().url() + ROWS + "a"))
-              .header("If-None-Match", "*")
-              .PUT(HttpRequest.BodyPublishers.ofString("{}"))
-              .build();
-
-      // when
-      int first = client.send(create, HttpResponse.BodyHandlers.discarding()).statusCode();
-      int second = client.send(create, HttpResponse.BodyHandlers.discarding()).statusCode();
-
-      // then
-      assertEquals(List.of(200, 412), List.of(first, second));
-    }
-  }
-
-  @Test
   void shouldRefuseAChangeOfARowThatHasOtherCellsOrAnotherExpiry() throws Exception {
     // given
     assertEquals(200, status("PUT", "a", 1, "If-None-Match", "*"));

@@ -113,18 +113,6 @@ final class SearchedTablesNodeTest {
     assertFalse(run("apply -f " + file).contains("R284"));
   }
 
-  @Test
-  void shouldRefuseTheDeclarationBeforeTheUpgradeIsFinished(@TempDir Path old) throws Exception {
-    try (LocalNode level6 = LocalNode.start(6, old, "tables: [{name: t, key: k, live: true}]")) {
-      Path file = Files.writeString(old.resolve("p.distric"), "table p key k by prefix live");
-      Console console = new Console();
-
-      console.run("apply -f " + file + " --url " + level6.node().url());
-
-      assertTrue((console.out() + console.err()).contains("uses 'by'"), console::err);
-    }
-  }
-
   private static int found(String message) throws Exception {
     JsonObject receipt = LocalNode.object(node.send(message));
     return receipt.getJsonObject("reply").getInteger("n");

@@ -177,7 +177,7 @@ final class WindowFillsTest {
 
   @Test
   void shouldRefuseAPeriodWhoseMessagesAreNotKept() throws Exception {
-    try (LocalNode node = LocalNode.start(9, dir, "", "facts.keptBytesMax", "1Ki")) {
+    try (LocalNode node = LocalNode.start(dir, "", "journal.retention", "1s")) {
       // given
       apply(node, RULES);
       for (int i = 0; i < 20; i++) {
@@ -192,15 +192,6 @@ final class WindowFillsTest {
 
       // then
       assertTrue(output.contains("do not reach back"), output);
-    }
-  }
-
-  @Test
-  void shouldNeedAFinishedUpgrade() throws Exception {
-    try (LocalNode node = LocalNode.start(6, dir, "")) {
-      apply(node, RULES);
-      assertTrue(run(node, 5, "window reset per_card a").contains("finish-upgrade"));
-      assertTrue(run(node, 0, "window list").contains("unknown"));
     }
   }
 

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.distric.qa.fixtures.LocalNode;
 import io.distric.verticle.cli.Console;
-import io.distric.workflow.PartitionEngine;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,10 +26,6 @@ record BackupSite(Path dir, Path target) {
   }
 
   LocalNode start(String name) throws IOException, InterruptedException {
-    return start(name, PartitionEngine.LEVEL_MAX);
-  }
-
-  LocalNode start(String name, int level) throws IOException, InterruptedException {
     String[] keys = {
       "backup.target",
       target.toString(),
@@ -41,7 +36,7 @@ record BackupSite(Path dir, Path target) {
       "coordinate.partitions",
       "2"
     };
-    return LocalNode.start(level, dir.resolve(name), "rules: []", keys);
+    return LocalNode.start(dir.resolve(name), "rules: []", keys);
   }
 
   /** Waits for a backup that has begun after this call, and returns a time after its end. */

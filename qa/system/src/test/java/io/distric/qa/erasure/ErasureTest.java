@@ -16,7 +16,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -168,25 +167,6 @@ final class ErasureTest {
     assertEquals(400, response.statusCode());
     assertTrue(response.body().contains(expected), response.body());
     assertFalse(response.body().contains("SECRET"));
-  }
-
-  @Test
-  @Tag("all")
-  void shouldNeedAFinishedUpgrade(@TempDir Path folder) throws Exception {
-    try (LocalNode old = LocalNode.start(7, folder, "rules: []")) {
-      // given
-      byte[] erasure = "{\"message\": \"m\"}".getBytes(StandardCharsets.UTF_8);
-      byte[] key =
-          "{\"client\": \"c\", \"roles\": [\"data:erase\"]}".getBytes(StandardCharsets.UTF_8);
-
-      // when
-      String started = old.request("POST", "/api/v1/erasures", erasure).body();
-      String created = old.request("POST", "/api/v1/tokens", key).body();
-
-      // then
-      assertTrue(started.contains("finish-upgrade"), started);
-      assertTrue(created.contains("finish-upgrade"), created);
-    }
   }
 
   private static String start(String workflow, String input) throws Exception {

@@ -17,7 +17,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -113,29 +112,17 @@ final class FreeTextsTest {
   }
 
   @Test
-  void shouldNameOlderRecordsAndPausesThatLast() throws Exception {
-    // given
-    String before;
-    try (LocalNode old = LocalNode.start(8, dir.resolve("first"), "", "catalog.dir", "")) {
-      apply(old);
-      act(old, "c-7", "older");
-      act(old, "c-71", "stays");
-      before = run(old, "audit export");
-      assertFalse(before.contains("sealed"), before);
-    }
+  void shouldNamePausesThatLast() throws Exception {
     try (LocalNode node = start("first")) {
+      // given
+      apply(node);
+      act(node, "c-7", "older");
       post(node, "workflows/claim/pause?reason=until+c-7+pays", "");
 
       // when
       String printed = erase(node);
 
       // then
-      String numbers =
-          linesWith("older", before).stream()
-              .filter(it -> !it.contains("details"))
-              .map(it -> new JsonObject(it).getLong("number").toString())
-              .collect(Collectors.joining(", "));
-      assertTrue(printed.contains("in the log of the cluster: " + numbers + "\n"), printed);
       assertTrue(printed.contains("the reason of the pause of workflow 'claim'; resume"), printed);
       assertEquals(List.of(), FileSearch.filesWith("older-street", dir.resolve("first/data")));
       assertEquals(0, verify(run(node, "audit export")));

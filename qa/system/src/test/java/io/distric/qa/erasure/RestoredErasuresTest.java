@@ -193,21 +193,21 @@ final class RestoredErasuresTest {
 
   @Test
   @Tag("all")
-  void shouldWriteNoIdsBelowLevel9AndSaySo() throws Exception {
+  void shouldSayThatTheTargetLacksTheIds() throws Exception {
     // given
     String old;
-    String result;
-    try (LocalNode node = site.start("first", 8)) {
+    try (LocalNode node = site.start("first")) {
       old = linkAfterBackup(node);
-      result = erase(node, "--label customer:c-7");
+      var _ = erase(node, "--label customer:c-7");
+    }
+    for (Path ids : site.files("erased-ids")) {
+      Files.delete(ids);
     }
 
     // when
     String output = run(0, site.restore("second") + " --before " + old);
 
     // then
-    assertFalse(Files.exists(site.target().resolve("erased-ids")));
-    assertTrue(result.contains("before 'distric cluster finish-upgrade'"), result);
     assertTrue(output.contains("the target lacks the ids"), output);
     assertEquals(List.of("IBAN-ANN"), markers("second"));
     assertFalse(output.contains("gap"), output);

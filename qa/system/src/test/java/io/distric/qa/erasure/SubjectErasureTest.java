@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.qa.fixtures.FileSearch;
-import io.distric.qa.fixtures.LocalCluster;
 import io.distric.qa.fixtures.LocalNode;
 import io.distric.verticle.cli.Console;
 import io.vertx.core.json.JsonObject;
@@ -48,7 +47,7 @@ final class SubjectErasureTest {
 
   @Test
   void shouldEraseMessagesInstancesKeysAndRowsOfASubject() throws Exception {
-    try (LocalNode node = start(8, WITHOUT_SUBJECT)) {
+    try (LocalNode node = start(WITHOUT_SUBJECT)) {
       // given: the first message is older than the subject
       post(node, "messages", payment("m1", "\"c-7\"", "MARK-1", true));
       apply(node, CATALOG);
@@ -93,7 +92,7 @@ final class SubjectErasureTest {
   @Test
   @Tag("all")
   void shouldEraseANumberOnlyWhereItIsASubject() throws Exception {
-    try (LocalNode node = start(8, CATALOG)) {
+    try (LocalNode node = start(CATALOG)) {
       // given: the shop has the same number
       run(node, "table put profiles 42 --row {}");
       run(node, "table put limits 42 --row {}");
@@ -117,23 +116,15 @@ final class SubjectErasureTest {
   }
 
   @Test
-  void shouldEraseAuditDetailsAndNameOlderRecords() throws Exception {
+  void shouldEraseAuditDetails() throws Exception {
     // given
-    try (LocalNode old = start(7, WITHOUT_SUBJECT)) {
-      act(old, "c-7", "older");
-    }
     Path before = dir.resolve("before.jsonl");
-    try (LocalNode node = start(8, WITHOUT_SUBJECT)) {
-      LocalCluster.await(
-          "the upgrade is finished",
-          () ->
-              request(node, "erasures", "{\"message\": \"m\", \"dry_run\": true}").statusCode()
-                  < 300);
+    try (LocalNode node = start(WITHOUT_SUBJECT)) {
       act(node, "c-7", "MARK");
       act(node, "c-71", "stays");
       Files.writeString(before, run(node, "audit export"));
     }
-    try (LocalNode node = start(8, WITHOUT_SUBJECT)) {
+    try (LocalNode node = start(WITHOUT_SUBJECT)) {
       assertTrue(run(node, "audit list").contains("MARK-answer"));
 
       // when
@@ -141,15 +132,12 @@ final class SubjectErasureTest {
 
       // then
       assertTrue(printed.contains("audit details: 2\n  bulk actions: 2\n"), printed);
-      assertTrue(
-          printed.matches("(?s).*audit records from before the upgrade.*: \\d+, \\d+\n.*"),
-          printed);
       assertEquals(List.of(), filesWithMark());
     }
-    try (LocalNode node = start(8, WITHOUT_SUBJECT)) {
+    try (LocalNode node = start(WITHOUT_SUBJECT)) {
       String after = run(node, "audit export");
       assertFalse((after + answers(node)).contains("MARK"));
-      assertTrue(after.contains("stays-answer") && after.contains("older-answer"), after);
+      assertTrue(after.contains("stays-answer"), after);
       assertTrue(run(node, "audit verify").contains("intact"));
       assertTrue(run(node, "audit verify --file " + before).contains("intact"));
       assertTrue(
@@ -177,9 +165,8 @@ final class SubjectErasureTest {
     assertTrue(run(node, "audit export").contains(mark + "-answer"));
   }
 
-  private LocalNode start(int level, String catalog) throws Exception {
-    LocalNode node =
-        LocalNode.start(level, dir, "", "catalog.dir", "", "ingest.unmatchedBytesMax", "1Mi");
+  private LocalNode start(String catalog) throws Exception {
+    LocalNode node = LocalNode.start(dir, "", "catalog.dir", "", "ingest.unmatchedBytesMax", "1Mi");
     apply(node, catalog);
     return node;
   }

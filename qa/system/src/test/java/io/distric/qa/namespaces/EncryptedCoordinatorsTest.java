@@ -6,7 +6,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.distric.command.EngineFeature;
 import io.distric.qa.fixtures.LocalCluster;
 import io.distric.qa.fixtures.LocalNode;
 import io.distric.qa.fixtures.SocketAnswers;
@@ -76,7 +75,7 @@ final class EncryptedCoordinatorsTest {
   @Test
   void shouldSendNoPlainTextWithTls() throws Exception {
     // given
-    LocalCluster cluster = start(tls(), EngineFeature.LEVEL_MAX);
+    LocalCluster cluster = start(tls());
 
     // when
     work(cluster);
@@ -89,7 +88,7 @@ final class EncryptedCoordinatorsTest {
   @Test
   void shouldShowAllTheseTextsWithoutTls() throws Exception {
     // given
-    LocalCluster cluster = start(List.of(), EngineFeature.LEVEL_MAX);
+    LocalCluster cluster = start(List.of());
 
     // when
     work(cluster);
@@ -99,23 +98,9 @@ final class EncryptedCoordinatorsTest {
   }
 
   @Test
-  void shouldSendPlainHttpOnlyToACoordinatorOfAnOlderRelease() throws Exception {
-    // given
-    LocalCluster cluster = start(tls(), EngineFeature.TLS_ON_HTTP_PORT.level() - 1);
-
-    // when
-    assertStatus(202, send(cluster.node(2), "pay", "to-the-old-one"));
-    assertStatus(202, send(cluster.node(2), "ship", "to-the-new-one"));
-
-    // then
-    assertTrue(recorded().anyMatch(it -> it.contains("to-the-old-one")));
-    assertTrue(recorded().noneMatch(it -> it.contains("to-the-new-one")));
-  }
-
-  @Test
   void shouldNotTakeAForwardedWebhookForARequestOfABrowserWithACertificate() throws Exception {
     // given
-    LocalCluster cluster = start(tls(), EngineFeature.LEVEL_MAX);
+    LocalCluster cluster = start(tls());
     byte[] body = "{}".getBytes(UTF_8);
 
     for (LocalNode node : List.of(cluster.node(0), cluster.node(2))) {
@@ -137,7 +122,7 @@ final class EncryptedCoordinatorsTest {
   }
 
   /** Starts coordinators that know each other only by the address of the relays. */
-  private LocalCluster start(List<String> more, int levelOfFirst) throws Exception {
+  private LocalCluster start(List<String> more) throws Exception {
     assertEquals(0, new Console().run("backup key " + dir.resolve("key")));
     List<String> settings = new ArrayList<>(more);
     settings.addAll(List.of("http.insecure", "false", "http.key", KEY, "backup.every", "2s"));
@@ -146,7 +131,6 @@ final class EncryptedCoordinatorsTest {
     settings.addAll(List.of("replica.advertise", RecordingRelay.HOST));
     LocalCluster cluster = new LocalCluster(dir, RULES, settings.toArray(String[]::new));
     running = cluster;
-    cluster.engineLevels[0] = levelOfFirst;
     String coordinators = cluster.coordinators(3).replace("127.0.0.1", RecordingRelay.HOST);
     for (int n = 0; n < 3; n++) {
       relays.add(new RecordingRelay(URI.create("//" + coordinators.split(",", -1)[n]).getPort()));

@@ -64,16 +64,14 @@ final class OwnPartitionsTest {
   }
 
   @Test
-  void shouldRefuseANumberBeyondTheLimitOrBeforeTheUpgradeIsFinished() throws Exception {
-    try (LocalNode node = LocalNode.start(11, dir, NO_RULES)) {
+  void shouldRefuseANumberBeyondTheLimit() throws Exception {
+    try (LocalNode node = LocalNode.start(dir, NO_RULES)) {
       // when
       String none = run(node, -1, "namespace create shop --partitions 0");
       String many = run(node, -1, "namespace create shop --partitions 17");
-      String early = run(node, -1, "namespace create shop --partitions 16");
 
       // then
       assertTrue(none.contains("from 1 to 16") && many.contains("from 1 to 16"), none + many);
-      assertTrue(early.contains("finish-upgrade"), early);
       assertFalse(run(node, 0, "namespace list").contains("shop"));
       run(node, 0, "namespace create shop --partitions 1");
     }

@@ -6,7 +6,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.distric.command.EngineFeature;
 import io.distric.qa.fixtures.FrameClient;
 import io.distric.qa.fixtures.LocalCluster;
 import io.distric.qa.fixtures.LocalNode;
@@ -16,7 +15,6 @@ import java.io.ByteArrayOutputStream;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -294,13 +292,11 @@ final class FullPartitionTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"9, true", "8, false"})
+  @ValueSource(booleans = {true, false})
   @Tag("all")
-  void shouldKeepTheOrderAtACoordinatorThatDoesNotLead(int level, boolean windows)
-      throws Exception {
+  void shouldKeepTheOrderAtACoordinatorThatDoesNotLead(boolean windows) throws Exception {
     try (LocalCluster cluster = new LocalCluster(dir, "rules: []", LIMIT, "3")) {
       // given
-      Arrays.fill(cluster.engineLevels, level);
       cluster.start(0, 1, 2);
       cluster.awaitMembers(0, 3);
       LocalNode leader = cluster.leader();
@@ -317,20 +313,6 @@ final class FullPartitionTest {
     }
   }
 
-  @Test
-  void shouldRefuseSignalsWhileOlderEvaluatorsWithWindowsCanRefuseStarts() throws Exception {
-    try (LocalNode node = start(8, SHOP + WINDOW)) {
-      // given
-      assertEquals(List.of(202, 202, 202), batch(node, "placed 1", "placed 2", "placed 3"));
-
-      // when
-      List<Integer> statuses = batch(node, "placed 4", "shipped 4");
-
-      // then
-      assertEquals(List.of(429, 429), statuses);
-    }
-  }
-
   private LocalNode full(String rules, String... settings) throws Exception {
     LocalNode node = start(rules, settings);
     assertEquals(List.of(202, 202, 202), batch(node, "placed 1", "placed 2", "placed 3"));
@@ -338,14 +320,10 @@ final class FullPartitionTest {
   }
 
   private LocalNode start(String rules, String... settings) throws Exception {
-    return start(EngineFeature.LEVEL_MAX, rules, settings);
-  }
-
-  private LocalNode start(int level, String rules, String... settings) throws Exception {
     Files.writeString(
         Files.createDirectories(dir.resolve("catalog")).resolve("shop.distric"), rules);
     String[] all = Stream.concat(Stream.of(LIMIT, "3"), Stream.of(settings)).toArray(String[]::new);
-    return LocalNode.start(level, dir, "rules: []", all);
+    return LocalNode.start(dir, "rules: []", all);
   }
 
   /** Sends messages such as {@code placed 1} in one request, and returns their statuses. */

@@ -41,7 +41,7 @@ final class JournalRetentionTest {
   @Test
   void shouldKeepTheStoredRetentionUntilTheOperatorSetsAnother() throws Exception {
     // given
-    List<Path> files = restore(8);
+    List<Path> files = restore();
     files.forEach(file -> age(file, 45));
 
     // when
@@ -55,27 +55,12 @@ final class JournalRetentionTest {
     runUntilDeleted(files.get(1), AGE, "7d");
   }
 
-  @Test
-  void shouldKeepTheTimeSpanOfABackupWithoutAStoredRetention() throws Exception {
-    // given: the files span 35 days
-    List<Path> files = restore(7);
-    files.forEach(file -> age(file, 30));
-    age(files.getLast(), 5);
-    age(files.getFirst(), 40);
-
-    // when
-    runUntilDeleted(files.getFirst());
-
-    // then
-    assertTrue(Files.exists(files.get(1)));
-  }
-
   /** Returns the files of the restored journal, oldest first. */
-  private List<Path> restore(int level) throws Exception {
+  private List<Path> restore() throws Exception {
     String[] keys = {AGE, "90d", Limit.JOURNAL_FILES.setting, "64Ki"};
     // No file is older than its records, so the times of the files decide.
     Duration ago = Duration.ofDays(45);
-    try (LocalNode node = LocalNode.inThePast(level, ago, dir.resolve("old"), RULES, keys)) {
+    try (LocalNode node = LocalNode.inThePast(ago, dir.resolve("old"), RULES, keys)) {
       send(node);
       run("backup create " + dir.resolve("backup") + " --url " + node.node().url());
     }

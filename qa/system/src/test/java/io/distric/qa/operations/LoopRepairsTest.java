@@ -185,27 +185,6 @@ final class LoopRepairsTest {
     run(2, "bulk retry --all --carry r.a=1");
   }
 
-  @Test
-  void shouldRefuseValuesBeforeTheUpgradeIsFinished() throws Exception {
-    // given
-    try (LocalNode old = LocalNode.start(8, dir.resolve("old"), "rules: []")) {
-      Client other = Client.builder().url(old.node().url()).build();
-      Path file = Files.writeString(dir.resolve("old.distric"), "workflow limits { wait w: 1h }");
-      assertEquals(0, new Console().run("apply -f " + file + " --url " + old.node().url()));
-      String id = other.run("limits", Map.of()).id();
-
-      // when
-      List<String> answers =
-          List.of(
-              post(old, "/api/v1/instances/" + id + "/move?carry=r.a%3Dnull", ""),
-              post(old, "/api/v1/workflows/limits/move?carry=r.a%3Dnull", ""),
-              post(old, "/api/v1/bulk-actions", bulk("{\"r.a\":\"null\"}")));
-
-      // then
-      answers.forEach(answer -> assertHas(answer, "a move with carry needs a finished upgrade"));
-    }
-  }
-
   private static String bulk(String carry) {
     return "{\"action\":\"move\",\"filter\":{\"workflow\":\"limits\"},\"carry\":" + carry + "}";
   }

@@ -25,32 +25,17 @@ final class LowerLimitsTest {
   /** The lower limits have this part of the size of the data. A namespace has it as its share. */
   private static final double LOWER = 0.4;
 
-  private static final int RELEASED_LEVEL = 7;
-
   private final Console console = new Console();
 
   @TempDir private Path dir;
 
   @Test
-  void shouldKeepAllDataAfterAnUpgrade() throws Exception {
+  void shouldKeepAllDataAfterARestartWithLowerDefaults() throws Exception {
     // given
-    LimitedData data = storeAndStop(RELEASED_LEVEL);
+    LimitedData data = storeAndStop();
 
     // when
     try (LocalNode node = LocalNode.start(dir, NO_RULES, data.defaults(LOWER))) {
-      // then
-      data.assertWhole(node);
-    }
-  }
-
-  @Test
-  @Tag("all")
-  void shouldKeepAllDataBeforeAnUpgradeIsFinished() throws Exception {
-    // given
-    LimitedData data = storeAndStop(RELEASED_LEVEL);
-
-    // when
-    try (LocalNode node = LocalNode.start(RELEASED_LEVEL, dir, NO_RULES, data.defaults(LOWER))) {
       // then
       data.assertWhole(node);
     }
@@ -160,7 +145,7 @@ final class LowerLimitsTest {
   @Tag("all")
   void shouldKeepAllDataOfDefaultWhenANamespaceArrives() throws Exception {
     // given
-    LimitedData data = storeAndStop(RELEASED_LEVEL);
+    LimitedData data = storeAndStop();
     try (LocalNode node = LocalNode.start(dir, NO_RULES, data.defaults(LOWER / 0.2))) {
       // when
       run(node, "namespace create team --memory 80");
@@ -174,7 +159,7 @@ final class LowerLimitsTest {
   @Tag("all")
   void shouldDisplaceTheOldestDataAtTheSizeThatWasFound() throws Exception {
     // given
-    LimitedData data = storeAndStop(RELEASED_LEVEL);
+    LimitedData data = storeAndStop();
     Map<String, Long> tiny = Map.of(Limit.WINDOWS.setting, 1L, Limit.ACCEPTED_IDS.setting, 1L);
     try (LocalNode node = LocalNode.start(dir, NO_RULES, OtherDefaults.keys(tiny))) {
       long windowBytes = data.stored(Limit.WINDOWS);
@@ -221,7 +206,7 @@ final class LowerLimitsTest {
   @Tag("all")
   void shouldForgetIdsWithALowerWindowThatIsSet() throws Exception {
     // given
-    LimitedData data = storeAndStop(RELEASED_LEVEL);
+    LimitedData data = storeAndStop();
 
     // when
     try (LocalNode node = LocalNode.start(dir, NO_RULES, Limit.ID_AGE.setting, "1ms")) {
@@ -233,8 +218,8 @@ final class LowerLimitsTest {
     }
   }
 
-  private LimitedData storeAndStop(int level) throws Exception {
-    try (LocalNode node = LocalNode.start(level, dir, NO_RULES)) {
+  private LimitedData storeAndStop() throws Exception {
+    try (LocalNode node = LocalNode.start(dir, NO_RULES)) {
       return new LimitedData(node, "default");
     }
   }

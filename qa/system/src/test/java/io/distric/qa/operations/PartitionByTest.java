@@ -284,20 +284,18 @@ final class PartitionByTest {
 
   @Test
   @Tag("all")
-  void shouldKeepTheChoiceOfOlderDataAndWarn() throws Exception {
+  void shouldKeepTheChoiceOfExistingDataAndWarn() throws Exception {
     // given
-    try (LocalNode old = LocalNode.start(9, dir, "rules: []", COUNT, "4")) {
+    try (LocalNode old = LocalNode.start(dir, "rules: []", COUNT, "4")) {
       assertHas(apply(old, RULES, ""), "R343");
-      byte[] body = "{\"name\":\"shop\",\"partition_by\":[\"id\"]}".getBytes(UTF_8);
-      assertHas(old.post("/api/v1/namespaces", "application/json", body).body(), "finish-upgrade");
     }
-    try (LocalNode upgraded = LocalNode.start(dir, "rules: []", COUNT, "4", BY, "id")) {
+    try (LocalNode node = LocalNode.start(dir, "rules: []", COUNT, "4", BY, "id")) {
       // when
-      place(upgraded, "a", "Message-Key", "a");
-      post(upgraded, "workflows/order/run", "{'id':'b'}");
-      String afterStart = output(upgraded, "doctor");
-      post(upgraded, "messages", "{'type':'shipped','id':'a'}");
-      String afterSignal = output(upgraded, "doctor");
+      place(node, "a", "Message-Key", "a");
+      post(node, "workflows/order/run", "{'id':'b'}");
+      String afterStart = output(node, "doctor");
+      post(node, "messages", "{'type':'shipped','id':'a'}");
+      String afterSignal = output(node, "doctor");
 
       // then
       assertHas(afterStart, "created with no fields");

@@ -13,7 +13,6 @@ import io.distric.verticle.cli.Console;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.http.HttpResponse;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -100,36 +99,6 @@ final class UpperLimitTest {
         assertNoMarker(node, paths);
         assertTrue(node.instance(open).encode().contains("neighbour"));
       }
-    }
-  }
-
-  @Test
-  @Tag("all")
-  void shouldGiveUpgradedDataAnUpperLimitOnlyWhenTheOperatorSetsIt() throws Exception {
-    // given
-    String instance;
-    try (LocalNode old = LocalNode.start(7, dir, "rules: []")) {
-      applyRules(old, "default");
-      instance = start(old, "default", "done", MARKER);
-      await("the instance ends", () -> old.count("completed") == 1);
-    }
-
-    // when
-    try (LocalNode node = LocalNode.start(dir, "rules: []", "coordinate.purgeWithin", "1s")) {
-      // then
-      Path swept = dir.resolve("data/raft/swept");
-      await("the log is swept", () -> Files.readString(swept).matches("(?s).*tasks-0 \\d.*"));
-      assertTrue(node.instance(instance).encode().contains(MARKER));
-      assertTrue(findings(node).contains(NO_UPPER_LIMIT));
-    }
-    try (LocalNode node = LocalNode.start(dir, "rules: []", SHORT_TIMES)) {
-      awaitNoMarker(dir.resolve("data"));
-      assertFalse(findings(node).contains(NO_UPPER_LIMIT));
-    }
-    try (LocalNode node = LocalNode.start(dir.resolve("new"), "rules: []")) {
-      applyRules(node, "default");
-      start(node, "default", "done", MARKER);
-      assertFalse(findings(node).contains(NO_UPPER_LIMIT));
     }
   }
 

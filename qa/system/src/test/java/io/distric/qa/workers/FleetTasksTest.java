@@ -141,27 +141,6 @@ final class FleetTasksTest {
     }
   }
 
-  @Test
-  void shouldLeaveTheNameToAWorkflowFromAnOlderRelease() throws Exception {
-    // given
-    try (LocalNode node = LocalNode.start(8, dir, LIST)) {
-      assertEquals("completed", node.result("{\"echo\": 1}").getString("status"));
-    }
-
-    try (LocalNode node = LocalNode.start(dir, LIST);
-        ScriptedWorker own = new ScriptedWorker("own", "workers.list", 1)) {
-      // when
-      String id = start(node, WEB);
-      assertEquals("completed", node.result("{\"echo\": 2}").getString("status"));
-      own.connect(List.of(node));
-      own.awaitAttempts(1);
-      own.complete("{\"workers\": [{\"name\": \"mine\"}]}");
-
-      // then
-      assertEquals(JsonArray.of("mine"), output(node, id).getJsonArray("workers"));
-    }
-  }
-
   private static ScriptedWorker worker(String host, String role) {
     return new ScriptedWorker(
         host, List.of("host.cleanup", "host.patch"), 4, Map.of("host", host, "role", role));

@@ -2,7 +2,6 @@ package io.distric.qa.workers;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.distric.command.EngineFeature;
 import io.distric.qa.fixtures.LocalCluster;
 import io.distric.qa.fixtures.LocalNode;
 import io.distric.qa.fixtures.ScriptedWorker;
@@ -54,46 +53,6 @@ final class OwnTaskTypesTest {
     try (LocalNode node =
         LocalNode.start(dir, CATALOG, "coordinate.builtInTasks", "message.send")) {
       LocalCluster.await("the task", () -> status(node, waiting).equals("completed"));
-    }
-  }
-
-  @Test
-  void shouldWaitForTheWorkerOfAWorkflowFromAnOlderRelease() throws Exception {
-    // given
-    String open;
-    try (LocalNode node = LocalNode.start(EngineFeature.TASK_OWNERS.level() - 1, dir, CATALOG)) {
-      open = start(node, "send");
-      assertWaits(node, open);
-    }
-
-    // when
-    try (LocalNode node = LocalNode.start(dir, CATALOG);
-        ScriptedWorker worker = new ScriptedWorker("own", "message.send", 1)) {
-      String neverRun = start(node, "put");
-
-      // then
-      assertWaits(node, open);
-      assertWaits(node, neverRun);
-      worker.connect(List.of(node));
-      worker.awaitAttempts(1);
-    }
-  }
-
-  @Test
-  void shouldLeaveTheNameOfTheMailTaskToAWorkflowOfAnOlderRelease() throws Exception {
-    // given
-    String catalog = CATALOG.replace("http.put", "smtp.send");
-    LocalNode.start(EngineFeature.MAIL_TASK.level() - 1, dir, catalog).close();
-
-    // when
-    try (LocalNode node = LocalNode.start(dir, catalog);
-        ScriptedWorker worker = new ScriptedWorker("own", "smtp.send", 1)) {
-      String instance = start(node, "put");
-
-      // then
-      assertWaits(node, instance);
-      worker.connect(List.of(node));
-      worker.awaitAttempts(1);
     }
   }
 

@@ -297,25 +297,6 @@ final class BulkActionsTest {
   }
 
   @Test
-  void shouldRefuseActionsAndPausesBeforeTheUpgradeIsFinished(@TempDir Path data) throws Exception {
-    try (LocalNode old = LocalNode.start(6, data, "rules: []")) {
-      Client operator = Client.builder().url(old.node().url()).build();
-      var _ = operator.catalog().apply(Definition.language("workflow w { wait w: 1h }"));
-      var _ = operator.instances().start("w", Map.of(), RunOptions.NONE);
-      var id =
-          operator.instances().list(InstanceFilter.ALL).stream().findFirst().orElseThrow().id();
-      byte[] body = "{\"action\": \"cancel\", \"all\": true}".getBytes(StandardCharsets.UTF_8);
-
-      for (String path :
-          List.of("bulk-actions", "workflows/w/pause", "instances/" + id + "/pause")) {
-        HttpResponse<String> answer = old.post("/api/v1/" + path, "application/json", body);
-        assertTrue(answer.statusCode() >= 400, path);
-        assertTrue(answer.body().contains("finish-upgrade"), answer.body());
-      }
-    }
-  }
-
-  @Test
   void shouldStopOnRequest() {
     // given
     InstanceFilter all = given(WAITS, "slow", "x".repeat(120).split(""));

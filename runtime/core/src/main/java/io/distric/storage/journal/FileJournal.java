@@ -307,11 +307,6 @@ public final class FileJournal implements EventJournal {
     new JournalRewrite(this, segments, folder, filter()).run();
   }
 
-  /** Does the same, but removes only whole entries, so that older releases can open the files. */
-  public void removeOldEntries() throws IOException {
-    new JournalRewrite(this, segments, folder, filter().ofWholeEntries()).run();
-  }
-
   /** Begins a new segment, unless another one has become the active one. */
   synchronized void closeActive(Segment segment) throws IOException {
     if (!failure.isEmpty()) {

@@ -36,11 +36,6 @@ record JournalFilter(
   /** The id of the placeholder for an instance. */
   static final UUID REMOVED = new UUID(0, 0);
 
-  /** Returns a filter that hides only the log entries of which nothing exists. */
-  JournalFilter ofWholeEntries() {
-    return new JournalFilter(ErasedIds.NONE, 0, instancesFrom, instancesFrom, HiddenDecisions.NONE);
-  }
-
   /** Returns the events of a frame, with placeholders. */
   List<Event> events(long index, RecordReader payload) {
     if (index < eventsFrom) {

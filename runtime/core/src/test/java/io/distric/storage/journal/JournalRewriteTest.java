@@ -310,24 +310,6 @@ final class JournalRewriteTest {
     }
   }
 
-  @Test
-  void shouldKeepTheFormatOfOlderReleasesIfItRemovesOnlyOldEntries() throws IOException {
-    try (FileJournal journal = model.openHeld(dir())) {
-      // given
-      model.fill(2, journal);
-      journal.hold(2);
-      model.advance(2 * AGE.toMillis());
-
-      // when
-      journal.removeOldEntries();
-      journal.removeOldEntries();
-
-      // then
-      assertTrue(files(dir()).contains("0000000000000000002.journal"));
-      assertEquals(9, marks(dir()).size());
-    }
-  }
-
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void shouldFillAGapWithoutWhatEitherSideHasErased(boolean senderKnows) throws IOException {

@@ -266,7 +266,6 @@ workflow pay {
   private Applied apply(List<Command> commands, boolean changesLeader) {
     EngineGauges state = rig.engine.gauges();
     WorkerIndex index = loads.index();
-    index.setRoutesByParameters(true);
     // Without a worker of the new version, its tasks would rightly fail at the old ones.
     boolean hasNew = workers.stream().anyMatch(it -> it.isNew && it.awayUntil <= rig.now);
     List<Entry.SlotReservation> reserved =

@@ -90,8 +90,8 @@ final class KafkaPart {
   /** Stores the epoch of the last record before a position, if it is a new one. */
   CompletableFuture<Void> storeEpoch(OffsetAndMetadata next) {
     int epoch = next.leaderEpoch().orElse(-1);
-    // The mark must cover all records that were taken. Older releases do not raise it.
-    return epoch > node.mark(name, EPOCH) && next.offset() >= takenEnd && node.storesEpochs()
+    // The mark must cover all records that were taken.
+    return epoch > node.mark(name, EPOCH) && next.offset() >= takenEnd
         ? node.raiseMark(name, EPOCH, epoch)
         : CompletableFuture.completedFuture(null);
   }

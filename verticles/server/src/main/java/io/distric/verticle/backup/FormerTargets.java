@@ -1,7 +1,6 @@
 package io.distric.verticle.backup;
 
 import io.distric.command.Command.SetValue;
-import io.distric.command.EngineFeature;
 import io.distric.verticle.running.RunningNamespace;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -31,7 +30,7 @@ final class FormerTargets {
   /** Returns the commands that store the first state of a target, and remember the last place. */
   static List<SetValue> replaceWith(RunningNamespace home, BackupState first) {
     List<String> places = places(home);
-    if (places.isEmpty() || !home.table.has(EngineFeature.ERASED_IDS)) {
+    if (places.isEmpty()) {
       return List.of(first.toCommand());
     }
     byte[] value = String.join("\n", places).getBytes(StandardCharsets.UTF_8);

@@ -192,7 +192,7 @@ public final class NamespaceBackups {
 
   private HttpURLConnection request(
       Holder holder, String namespace, BackupRoutes.Order order, String query) throws IOException {
-    boolean tls = holder.usesTls(fronts.config());
+    boolean tls = fronts.config().http().tls() || fronts.config().tls().enabled();
     URI uri =
         URI.create(
             "%s://%s/api/v1/backup?history=%b%s"

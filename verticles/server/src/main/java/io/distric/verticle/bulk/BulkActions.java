@@ -5,14 +5,10 @@ import io.distric.access.NamePatterns;
 import io.distric.access.Sha256;
 import io.distric.api.ProblemCode;
 import io.distric.command.Command;
-import io.distric.command.EngineFeature;
 import io.distric.verticle.gateway.Changed;
 import io.distric.verticle.gateway.ClusterTable;
 import io.distric.verticle.gateway.PartitionGateway;
-import io.distric.verticle.instances.Signals;
 import io.distric.verticle.refusal.RefusedException;
-import io.distric.verticle.repair.GivenValues;
-import io.distric.verticle.repair.UnrecordedEffects;
 import io.distric.workflow.state.instance.InstanceIds;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -115,39 +111,6 @@ final class BulkActions {
       NamePatterns allowed)
       throws IOException {
     RefusedException.ifPresent(gateway.catchUp().join());
-    if (!table.has(EngineFeature.BULK_ACTIONS)) {
-      throw new RefusedException(
-          ProblemCode.UPGRADE_UNFINISHED.problem(
-              "bulk actions need a finished upgrade; run 'distric cluster finish-upgrade'"));
-    }
-    if (!request.filter().end().isEmpty() && !table.has(EngineFeature.COUNTS_OVER_TIME)) {
-      throw new RefusedException(
-          ProblemCode.UPGRADE_UNFINISHED.problem(
-              "the filters error_kind, failed_step, ended_from and ended_before need a finished"
-                  + " upgrade; run 'distric cluster finish-upgrade'"));
-    }
-    if ((request.filter().stranded() || request.exclusions().stranded())
-        && !table.has(EngineFeature.STRANDED_EFFECTS)) {
-      throw new RefusedException(
-          ProblemCode.UPGRADE_UNFINISHED.problem(
-              "the filter stranded_effects needs a finished upgrade; run 'distric cluster"
-                  + " finish-upgrade'"));
-    }
-    if (!request.exclusions().isEmpty() && !table.has(EngineFeature.EXCLUDING_FILTERS)) {
-      throw new RefusedException(
-          ProblemCode.UPGRADE_UNFINISHED.problem(
-              "a condition that is false needs a finished upgrade; run 'distric cluster"
-                  + " finish-upgrade'"));
-    }
-    if (request.operation() instanceof BulkOperation.Move move) {
-      GivenValues.requireLevel(move.options(), commands.queries());
-    }
-    if (request.operation() instanceof BulkOperation.Signal signal) {
-      Signals.requireSupport(commands.queries(), signal.step());
-    }
-    // A leader with an older release could not read the stored body, also if the value is false.
-    UnrecordedEffects.requireLevel(
-        BulkBody.has(body, UnrecordedEffects.ACCEPT), commands.queries());
     String unique =
         sender.name() + '\n' + sender.workflows() + '\n' + (key == null ? UUID.randomUUID() : key);
     String id = Sha256.hex(unique).substring(0, ID_LENGTH);
@@ -190,12 +153,6 @@ final class BulkActions {
   }
 
   private Action dryRun(String id, BulkSender sender) {
-    if (!table.has(EngineFeature.CONFIRMED_DRY_RUNS)) {
-      throw new RefusedException(
-          ProblemCode.UPGRADE_UNFINISHED.problem(
-              "confirming a dry run needs a finished upgrade; run 'distric cluster finish-upgrade',"
-                  + " or leave out --ask or \"confirms\""));
-    }
     return BulkOrder.find(table.values(), id)
         .filter(order -> order.sender().name().equals(sender.name()))
         .filter(order -> BulkBody.parse(order.body()).dryRun())

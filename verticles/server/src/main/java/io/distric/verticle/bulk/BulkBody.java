@@ -92,11 +92,6 @@ final class BulkBody {
     return new BulkBody(new JsonBody(object(json)), true).request();
   }
 
-  /** Returns whether a body has a key, with any value. */
-  static boolean has(String json, String key) {
-    return object(json).fields().containsKey(key);
-  }
-
   private static Value.Fields object(String json) {
     return (Value.Fields) Json.trusted(json.getBytes(StandardCharsets.UTF_8));
   }

@@ -4,7 +4,6 @@ import io.distric.access.VisibleText;
 import io.distric.catalog.keys.AccessService;
 import io.distric.catalog.log.Author;
 import io.distric.command.Command;
-import io.distric.command.EngineFeature;
 import io.distric.command.Hold;
 import io.distric.job.Jobs;
 import io.distric.job.NextRound;
@@ -246,11 +245,8 @@ final class BulkRunner {
     }
   }
 
-  /** Coordinators of older releases compare a repeated request with the whole body. */
   private List<Command.SetValue> withoutPayload(BulkOrder order) {
-    return table.has(EngineFeature.ERASED_REASONS)
-        ? order.changesTo(BulkValues.ended(order.id(), order.body()))
-        : List.of();
+    return order.changesTo(BulkValues.ended(order.id(), order.body()));
   }
 
   private boolean isDryRun(BulkOrder order) {

@@ -4,7 +4,6 @@ import io.distric.api.InstanceRecord;
 import io.distric.api.Problem;
 import io.distric.api.ProblemCode;
 import io.distric.cause.Cause;
-import io.distric.command.EngineFeature;
 import io.distric.verticle.instances.RetryOrder;
 import io.distric.verticle.refusal.RefusedException;
 import io.distric.workflow.outcome.MoveEffect;
@@ -51,9 +50,7 @@ record BulkStep(
 
   Result run(BulkSelection selection) throws IOException, InterruptedException {
     if (progress.total() < 0) {
-      boolean oldestFirst =
-          request.operation().retries()
-              && commands.queries().supports(EngineFeature.QUEUED_RETRIES);
+      boolean oldestFirst = request.operation().retries();
       progress.counted(selection.count(order.before()), oldestFirst);
       var _ = store.put(progress);
       return new Result(0, false);
@@ -86,9 +83,7 @@ record BulkStep(
         progress.selected(targets, needless, reached);
         return false;
       }
-      if (commands.queries().supports(EngineFeature.ERASED_REASONS)) {
-        progress.matched(part.instances().stream().map(InstanceRecord::id).toList());
-      }
+      progress.matched(part.instances().stream().map(InstanceRecord::id).toList());
       for (InstanceRecord instance : part.instances()) {
         if (commands.hasEffect(order, request.operation(), instance, instance.completedAt())) {
           needless++;

@@ -1,7 +1,6 @@
 package io.distric.verticle.bulk;
 
 import io.distric.command.Command;
-import io.distric.command.EngineFeature;
 import io.distric.erasure.copies.CopyReport;
 import io.distric.erasure.copies.Mentions;
 import io.distric.erasure.copies.StoredInstances;
@@ -64,23 +63,19 @@ public record StoredBulkActions(SortedMap<String, byte[]> values) {
    * needs its values, so it loses them at its end.
    *
    * @param concerned the result of {@link #concernedBy}
-   * @param level the engine level
    */
   public List<Command> commandsToErase(
-      Mentions mentions, Set<String> concerned, int level, CopyReport report) {
+      Mentions mentions, Set<String> concerned, CopyReport report) {
     List<Command> all = new ArrayList<>();
     for (Change change : changes(mentions, concerned)) {
       String id = change.order.id();
       if (!change.runs()) {
-        all.addAll(change.commands(level, report));
-      } else if (change.erases() && EngineFeature.ERASED_REASONS.isIn(level)) {
+        all.addAll(change.commands(report));
+      } else if (change.erases()) {
         all.add(new Command.SetValue(BulkOrder.eraseKey(id), new byte[0], null));
         report.leave(
             "the values of bulk action %1$s until its end, which erases them; see 'distric bulk stop %1$s'"
                 .formatted(id));
-      } else if (change.erases()) {
-        report.leave(
-            "a value in bulk action %s, which still runs; erase again after its end".formatted(id));
       }
     }
     return all;
@@ -93,7 +88,7 @@ public record StoredBulkActions(SortedMap<String, byte[]> values) {
    * @param stopped gets the ids of these actions
    */
   public List<Command> commandsForRestore(
-      Mentions mentions, Set<String> concerned, int level, Consumer<String> stopped) {
+      Mentions mentions, Set<String> concerned, Consumer<String> stopped) {
     List<Command> all = new ArrayList<>();
     for (Change change : changes(mentions, concerned)) {
       BulkOrder order = change.order;
@@ -105,7 +100,7 @@ public record StoredBulkActions(SortedMap<String, byte[]> values) {
                 order.stopKey(), "restore".getBytes(StandardCharsets.UTF_8), null));
         stopped.accept(order.id());
       }
-      all.addAll(change.commands(level, new CopyReport()));
+      all.addAll(change.commands(new CopyReport()));
     }
     return all;
   }
@@ -139,12 +134,10 @@ public record StoredBulkActions(SortedMap<String, byte[]> values) {
     }
 
     /** Each ended action also loses a payload that it has kept from an older engine level. */
-    List<Command> commands(int level, CopyReport report) {
+    List<Command> commands(CopyReport report) {
       report.count("bulk_actions", erases() ? 1 : 0);
-      boolean dropsPayload = !runs() && EngineFeature.ERASED_REASONS.isIn(level);
       List<Command> all =
-          new ArrayList<>(
-              order.changesTo(dropsPayload ? BulkValues.ended(order.id(), body) : body));
+          new ArrayList<>(order.changesTo(runs() ? body : BulkValues.ended(order.id(), body)));
       if (inProgress) {
         all.add(new Command.SetValue(order.progressKey(), progress.toBytes(), null));
       }

@@ -37,7 +37,7 @@ final class FolderNews {
   private void check() throws InterruptedException {
     String all = folder.rejection();
     String reason = all.substring(0, Math.min(all.length(), REASON_CHARS_MAX));
-    if (reason.equals(lastReason) && namespace.table.isAvailable()) {
+    if (reason.equals(lastReason)) {
       publish(reason);
     }
     lastReason = reason;

@@ -4,8 +4,6 @@ import io.distric.access.NamespaceInfo;
 import io.distric.api.Problem;
 import io.distric.api.ProblemCode;
 import io.distric.catalog.keys.AccessService;
-import io.distric.command.EngineFeature;
-import io.distric.config.NodeConfig;
 import io.distric.verticle.link.Destination;
 import io.distric.verticle.link.Hosting;
 import io.distric.verticle.link.LinkVerticle;
@@ -37,20 +35,8 @@ public final class NamespaceDirectory {
    * @param http address for HTTP; empty while the coordinator is not connected
    * @param tcp address for frames over TCP; empty while the coordinator is not connected
    * @param answers whether it is connected, and serves the namespace
-   * @param engineLevel newest level that it supports; 0 while it is not connected
    */
-  public record Holder(
-      String node, String grpc, String http, String tcp, boolean answers, int engineLevel) {
-
-    /**
-     * Returns whether the HTTP requests of this node to the holder use TLS. The holder has reported
-     * its level over TLS, so nobody in the network can force plain HTTP.
-     */
-    public boolean usesTls(NodeConfig own) {
-      return own.http().tls()
-          || (own.tls().enabled() && EngineFeature.TLS_ON_HTTP_PORT.isIn(engineLevel));
-    }
-  }
+  public record Holder(String node, String grpc, String http, String tcp, boolean answers) {}
 
   /** Returns the namespaces other than {@code default}, by their names. */
   public Map<String, NamespaceInfo> all() {
@@ -74,8 +60,7 @@ public final class NamespaceDirectory {
                 grpc,
                 withPort(grpc, report.httpPort()),
                 withPort(grpc, report.tcpPort()),
-                report.serves(namespace.id()),
-                peer == null ? 0 : peer.engineLevel()));
+                report.serves(namespace.id())));
       }
     }
     holders.sort(Comparator.comparing(holder -> !holder.answers()));

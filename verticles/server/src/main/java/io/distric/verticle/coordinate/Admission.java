@@ -8,7 +8,6 @@ import io.distric.catalog.ActiveCatalog;
 import io.distric.catalog.CatalogReference;
 import io.distric.command.Command;
 import io.distric.command.Command.AcceptMessage;
-import io.distric.command.EngineFeature;
 import io.distric.command.MessageSignals;
 import io.distric.command.SourceOffset;
 import io.distric.command.TaggedFields.Field;
@@ -178,9 +177,6 @@ final class Admission {
     private final boolean refusesStarts;
     private final Map<MessageLimit, Problem> replies = new EnumMap<>(MessageLimit.class);
 
-    /** Below this level, evaluators with windows refuse starts without telling the leader. */
-    private final boolean seesAllRefusals;
-
     private int admitted;
     private int open;
     private long openBytes;
@@ -194,9 +190,6 @@ final class Admission {
       this.openBytes = leader.openBytes();
       this.full = StorageLimits.ofPartition(config, open, openBytes);
       this.refusesStarts = StorageLimits.refusesStarts(config, leader.state().deadLetterBytes());
-      this.seesAllRefusals =
-          EngineFeature.ORDERED_REFUSALS.isIn(leader.state().level())
-              || catalogs.get().matcher().windows().isEmpty();
     }
 
     /** Refuses a new start whose key could not be looked up. Its signals must not overtake it. */
@@ -289,8 +282,7 @@ final class Admission {
       admitted++;
       AcceptMessage message = batch.messages().get(position);
       // Only such records are read ahead. Another source would get stuck within its batch.
-      if (message.fields().bytes(Field.SOURCE_OFFSET) != null
-          && EngineFeature.ORDERED_REFUSALS.isIn(leader.state().level())) {
+      if (message.fields().bytes(Field.SOURCE_OFFSET) != null) {
         for (Command.Run run : starts(message)) {
           open++;
           openBytes += bytes(message, run);
@@ -327,7 +319,7 @@ final class Admission {
     }
 
     private boolean mayFreeRoom(AcceptMessage message) {
-      if (!seesAllRefusals || !starts(message).isEmpty()) {
+      if (!starts(message).isEmpty()) {
         return false;
       }
       MessageSignals sent = MessageSignals.of(message.fields());
@@ -391,7 +383,7 @@ final class Admission {
     }
 
     private boolean hasOrder(int position) {
-      return seesAllRefusals && batch.connection(position) != InboundMessage.ALONE;
+      return batch.connection(position) != InboundMessage.ALONE;
     }
 
     private RefusedMessages.Message describe(int position) {

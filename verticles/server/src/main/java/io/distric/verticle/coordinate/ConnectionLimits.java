@@ -4,7 +4,6 @@ import io.distric.catalog.ActiveCatalog;
 import io.distric.catalog.ActiveConnections;
 import io.distric.catalog.CatalogReference;
 import io.distric.command.Command;
-import io.distric.command.EngineFeature;
 import io.distric.command.TaskLimit;
 import io.distric.protocol.CatalogValues;
 import io.distric.protocol.PartnerValues;
@@ -52,13 +51,12 @@ final class ConnectionLimits {
   }
 
   /** Returns whether the slots or the catalog have changed since the last {@link #changes}. */
-  boolean isOutdated(int level) {
-    return hasNewCatalog()
-        || (EngineFeature.ROOM_FOR_PARTNERS.isIn(level) && !slots.get().equals(comparedSlots));
+  boolean isOutdated() {
+    return hasNewCatalog() || !slots.get().equals(comparedSlots);
   }
 
-  List<Command> changesIfOutdated(int level) {
-    return isOutdated(level) ? changes(level) : List.of();
+  List<Command> changesIfOutdated() {
+    return isOutdated() ? changes() : List.of();
   }
 
   private boolean hasNewCatalog() {
@@ -67,10 +65,10 @@ final class ConnectionLimits {
   }
 
   /** Returns the commands that bring the state in line with the catalog. */
-  List<Command> changes(int level) {
+  List<Command> changes() {
     // Read before the catalog, which can catch up at any time.
     boolean behind = catalogs.isBehind();
-    comparedSlots = EngineFeature.ROOM_FOR_PARTNERS.isIn(level) ? slots.get() : Map.of();
+    comparedSlots = slots.get();
     if (hasNewCatalog()) {
       ActiveCatalog active = catalogs.get();
       wanted = ActiveConnections.limits(active.model());
@@ -81,15 +79,9 @@ final class ConnectionLimits {
     if (version < 0) {
       return List.of();
     }
-    // The command that raises the level can still be on its way, and the first result can follow
-    // it at once. Only the catalog of an upgraded cluster has such values.
     List<Command> changes = changedValues(behind);
-    if (EngineFeature.CONNECTION_LIMITS.isIn(level)) {
-      changes.addAll(changedLimits());
-    }
-    if (EngineFeature.ROOM_FOR_PARTNERS.isIn(level)) {
-      changes.addAll(PartnerValues.changes(comparedSlots, partitions, hosts, values.get()));
-    }
+    changes.addAll(changedLimits());
+    changes.addAll(PartnerValues.changes(comparedSlots, partitions, hosts, values.get()));
     return changes;
   }
 

@@ -1,12 +1,8 @@
 package io.distric.verticle.coordinate;
 
 import io.distric.api.ClusterCursors;
-import io.distric.api.Problem;
-import io.distric.api.ProblemCode;
 import io.distric.catalog.ActiveCatalog;
 import io.distric.catalog.CatalogReference;
-import io.distric.command.Command;
-import io.distric.command.EngineFeature;
 import io.distric.command.Hold;
 import io.distric.command.Pause;
 import io.distric.config.NodeConfig;
@@ -18,7 +14,6 @@ import io.distric.partition.PartitionMachine;
 import io.distric.placement.SilentWorkers;
 import io.distric.placement.WorkerContacts;
 import io.distric.protocol.Addresses;
-import io.distric.protocol.CommandResult;
 import io.distric.protocol.EvaluatedBatch;
 import io.distric.protocol.LiveLogBatch;
 import io.distric.protocol.LiveLogQuestion;
@@ -63,13 +58,6 @@ public final class CoordinateVerticle extends VerticleBase {
   private static final long TIMEOUT_CHECK_MILLIS = 250;
   private static final long EARLY_LINES_MILLIS = 500;
   private static final int RELAY_FAILED = 503;
-  private static final Problem NOT_UPGRADED =
-      ProblemCode.NOT_POSSIBLE.problem(
-          "coordinators of the previous release do not support this request; first upgrade all"
-              + " coordinators and run 'distric cluster finish-upgrade'");
-  private static final Problem NEW_PARTITION =
-      ProblemCode.NOT_READY.retry(
-          "the cluster is new, and takes this request when all its coordinators have answered", 1);
 
   /** Applied entries that may wait for the event loop while another node leads. */
   private static final int WAITING_ENTRIES_MAX = 256;
@@ -302,10 +290,7 @@ public final class CoordinateVerticle extends VerticleBase {
 
   /** Starts the workflows of schedules. The first partition runs those of the whole cluster. */
   private void startScheduled() {
-    if (partition > 0
-        || isHeld()
-        || !leader.leads()
-        || !EngineFeature.SCHEDULES.isIn(leader.state().level())) {
+    if (partition > 0 || isHeld() || !leader.leads()) {
       return;
     }
     ActiveCatalog catalog = catalogs.get();
@@ -362,8 +347,6 @@ public final class CoordinateVerticle extends VerticleBase {
       case EvaluatedBatch batch when batch.relayed() == null -> route.submit(batch);
       case ScheduledRuns.Manual(EvaluatedBatch batch) -> route.submit(batch);
       case EvaluatedBatch batch -> onMessages(new Work.Messages(batch, System.nanoTime()));
-      case OperatorCommands batch when batch.engineLevel() > machine.gauges().level() ->
-          message.reply(new CommandResult.Refused(whyLevelIsLow()), Delivery.LOCAL);
       case OperatorCommands batch when !isRelayed(message) -> route.submit(batch, message);
       // Workers keep their reports, and repeat them until they are stored. The worker of this node
       // knows the leader from its own connections, also while the log here knows none.
@@ -375,38 +358,13 @@ public final class CoordinateVerticle extends VerticleBase {
               .onFailure(failure -> message.fail(status(failure), failure.getMessage()));
       case OperatorCommands batch -> leader.add(new Work.Operations(batch, message));
       case ReportBatch batch ->
-          ScopedReports.limit(withinLevel(batch), machine::sessionOf, context)
-              .map(limited -> liveLogs.addTo(limited, machine.gauges().level()))
+          ScopedReports.limit(batch, machine::sessionOf, context)
+              .map(liveLogs::addTo)
               .map(limited -> leader.resultMemory().limit(limited, leader.openBytes()))
               .onSuccess(limited -> leader.add(new Work.Reports(limited, message, batch)))
               .onFailure(failure -> message.fail(RELAY_FAILED, failure.getMessage()));
       default -> throw new IllegalArgumentException(message.body().getClass().getName());
     }
-  }
-
-  /** Replaces the reports that older coordinators could not read from the log. */
-  private ReportBatch withinLevel(ReportBatch batch) {
-    int level = machine.gauges().level();
-    return EngineFeature.HANDED_BACK.isIn(level)
-        ? batch
-        : batch.with(batch.reports().stream().map(it -> withinLevel(it, level)).toList());
-  }
-
-  private static Command withinLevel(Command report, int level) {
-    return switch (report) {
-      case Command.ConfirmEnd _ when !EngineFeature.CONFIRMED_ENDS.isIn(level) ->
-          new Command.Advance();
-      case Command.ReleaseTask it -> new Command.ReleaseTask(it.task(), it.attempt());
-      default -> report;
-    };
-  }
-
-  /** A new partition gets its level without an operator, when all coordinators have answered. */
-  private Problem whyLevelIsLow() {
-    return machine.gauges().level() == EngineFeature.LEVEL_MIN
-            && engineLevel.getAsInt() != EngineFeature.LEVEL_MIN
-        ? NEW_PARTITION
-        : NOT_UPGRADED;
   }
 
   private static boolean isRelayed(Message<?> message) {
@@ -421,7 +379,7 @@ public final class CoordinateVerticle extends VerticleBase {
   }
 
   private void onMessages(Work.Messages work) {
-    if (!leader.leads() || !lookups.delays(work.batch(), leader.state().level())) {
+    if (!leader.leads() || !lookups.delays(work.batch())) {
       admit(work, Set.of());
     } else if (admission.mayWait(work, lookups.size(), leader)) {
       long arrived = work.arrivedNanos();

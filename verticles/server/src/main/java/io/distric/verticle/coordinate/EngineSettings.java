@@ -2,7 +2,6 @@ package io.distric.verticle.coordinate;
 
 import io.distric.command.AgeLimits;
 import io.distric.command.Command;
-import io.distric.command.EngineFeature;
 import io.distric.command.EngineLimits;
 import io.distric.command.KeyLimit;
 import io.distric.config.CoordinateConfig;
@@ -89,25 +88,18 @@ final class EngineSettings {
    * Returns the command that stores the {@link PartitionFields} of a new namespace. It must precede
    * the command that raises the engine level.
    */
-  Optional<Command> partitionFields(PartitionMachine machine, int level) {
+  Optional<Command> partitionFields(PartitionMachine machine) {
     PartitionFields fields = new PartitionFields(config.coordinate().partitionFields());
     return !fields.isEmpty()
             && machine.isNew()
-            && EngineFeature.PARTITION_FIELDS.isIn(level)
             && PartitionFields.of(machine.engine().values()).isEmpty()
         ? Optional.of(new Command.SetValue(PartitionFields.KEY, fields.toBytes(), null))
         : Optional.empty();
   }
 
-  /**
-   * Returns the command that tells the engine of the other partitions, unless it knows of them.
-   *
-   * @param level engine level that the partition has, or is about to get
-   */
-  Optional<Command> partitions(Map<String, byte[]> values, int level) {
-    return config.coordinate().partitions() > 1
-            && EngineFeature.DETACHED_ON_RUNNING.isIn(level)
-            && !KeyLimit.isPerPartition(values)
+  /** Returns the command that tells the engine of the other partitions, unless it knows of them. */
+  Optional<Command> partitions(Map<String, byte[]> values) {
+    return config.coordinate().partitions() > 1 && !KeyLimit.isPerPartition(values)
         ? Optional.of(KeyLimit.perPartition())
         : Optional.empty();
   }
@@ -115,14 +107,9 @@ final class EngineSettings {
   /**
    * Returns the commands that store the limits of the journal and the history database, and the
    * {@link AgeLimits}, if the state has others.
-   *
-   * @param level engine level that the partition has, or is about to get
    */
-  List<Command> retention(PartitionMachine machine, int level) {
+  List<Command> retention(PartitionMachine machine) {
     foundNew |= machine.isNew();
-    if (!EngineFeature.STORED_RETENTION.isIn(level)) {
-      return List.of();
-    }
     Map<String, byte[]> values = machine.engine().values();
     StoredRetention chosen = machine.retention(config);
     StoredRetention limits = foundNew ? chosen.ofNewPartition() : chosen;
@@ -147,29 +134,12 @@ final class EngineSettings {
     int current = machine.gauges().level();
     KeyOrigin used = KeyOrigin.of(current, machine.engine().values());
     Optional<KeyOrigin> wanted = KeyOrigin.named(config.coordinate().defaultKeys());
-    boolean canChoose = EngineFeature.CHOSEN_KEYS.isIn(level);
     if (current >= level && used != loggedKeys) {
       loggedKeys = used;
-      logKeys(log, used, wanted.filter(it -> it != used && !canChoose));
-    }
-    if (!canChoose) {
-      return Optional.empty();
+      LOG.info("Partition {} gives new instances the default keys '{}'", log, used.word());
     }
     // The entry that raises the level can change the choice.
-    return wanted
-        .filter(it -> it != used || !EngineFeature.CHOSEN_KEYS.isIn(current))
-        .map(KeyOrigin::toCommand);
-  }
-
-  private static void logKeys(String log, KeyOrigin used, Optional<KeyOrigin> waiting) {
-    LOG.info("Partition {} gives new instances the default keys '{}'", log, used.word());
-    waiting.ifPresent(
-        it ->
-            LOG.warn(
-                "coordinate.defaultKeys: {} has no effect on partition {} until the upgrade is"
-                    + " finished. Run 'distric cluster finish-upgrade'",
-                it.word(),
-                log));
+    return wanted.filter(it -> it != used || current < level).map(KeyOrigin::toCommand);
   }
 
   /** Logs the stored retention settings that apply in place of their defaults. */

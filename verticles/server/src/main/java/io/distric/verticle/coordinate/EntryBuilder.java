@@ -3,7 +3,6 @@ package io.distric.verticle.coordinate;
 import io.distric.catalog.CatalogReference;
 import io.distric.command.ChildWorkflows;
 import io.distric.command.Command;
-import io.distric.command.EngineFeature;
 import io.distric.command.Entry;
 import io.distric.command.EntryCodec;
 import io.distric.command.EntryEncoder;
@@ -175,11 +174,8 @@ final class EntryBuilder {
         workers.reserve(readyTasks, workers.demands(state), slotsMax(memoryIsFull));
     List<Entry.Definition> added = List.copyOf(definitions.values());
     long seed = random.nextLong();
-    boolean confirms = EngineFeature.CONFIRMED_ENDS.isIn(state.level());
-    List<Entry.SlotReservation> slots = confirms ? workers.withLeases(reservations) : reservations;
-    boolean hasAgents = EngineFeature.AGENT_COMMANDS.isIn(state.level());
-    byte[] bytes =
-        encoder.finish(clock.now(), seed, hasAgents ? workers.withOffers(slots) : slots, added);
+    List<Entry.SlotReservation> slots = workers.withOffers(workers.withLeases(reservations));
+    byte[] bytes = encoder.finish(clock.now(), seed, slots, added);
     return new ProposedEntry(
         seed,
         bytes,

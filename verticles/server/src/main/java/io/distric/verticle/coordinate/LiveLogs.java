@@ -1,7 +1,6 @@
 package io.distric.verticle.coordinate;
 
 import io.distric.command.Command;
-import io.distric.command.EngineFeature;
 import io.distric.command.LogLines;
 import io.distric.protocol.Assignment;
 import io.distric.protocol.AttemptId;
@@ -75,13 +74,10 @@ final class LiveLogs {
     return known == null || known.attempt != id.attempt() ? LogLines.NONE : known.log;
   }
 
-  /** Returns reports with the earlier lines of their attempts, as far as an engine level allows. */
-  ReportBatch addTo(ReportBatch batch, int level) {
+  /** Returns reports with the earlier lines of their attempts. */
+  ReportBatch addTo(ReportBatch batch) {
     return batch.withLogs(
-        report ->
-            EngineFeature.LONG_LOGS.isIn(level)
-                ? report.log().join(find(new AttemptId(report.task(), report.attempt())))
-                : report.log().shortened());
+        report -> report.log().join(find(new AttemptId(report.task(), report.attempt()))));
   }
 
   /** Forgets the attempts that the reports in an applied entry have ended. */
@@ -131,22 +127,11 @@ final class LiveLogs {
     }
   }
 
-  /**
-   * Returns the commands that store the lines which ended attempts have not reported.
-   *
-   * @param level engine level of the partition; older coordinators cannot read these commands
-   */
-  List<Command> takeUnreported(int level) {
-    List<Command> taken =
-        !unreported.isEmpty() && EngineFeature.KEPT_LIVE_LOGS.isIn(level)
-            ? unreported.stream().map(keep -> withinLevel(keep, level)).toList()
-            : List.of();
+  /** Returns the commands that store the lines which ended attempts have not reported. */
+  List<Command> takeUnreported() {
+    List<Command> taken = List.copyOf(unreported);
     unreported.clear();
     return taken;
-  }
-
-  private static Command withinLevel(Command.KeepLog keep, int level) {
-    return EngineFeature.LONG_LOGS.isIn(level) ? keep : keep.withLog(keep.log().shortened());
   }
 
   /** Forgets all attempts. Workers send their lines again to a new leader. */

@@ -2,7 +2,6 @@ package io.distric.verticle.coordinate;
 
 import io.distric.catalog.CatalogReference;
 import io.distric.command.Command;
-import io.distric.command.EngineFeature;
 import io.distric.command.TaskOwners;
 import io.distric.dsl.ast.Step;
 import io.distric.dsl.task.TaskDescriptions;
@@ -90,10 +89,7 @@ final class OwnTaskTypes {
   }
 
   /** Returns the commands that bring the stored marks up to date. */
-  List<Command> changes(int level) {
-    if (!EngineFeature.CLUSTER_VALUES.isIn(level)) {
-      return List.of();
-    }
+  List<Command> changes() {
     released.forEach(workers::forgetReplacement);
     Map<String, byte[]> stored = values.get();
     Set<String> own = new HashSet<>(workers.replacedTypes());

@@ -167,7 +167,7 @@ final class PartitionLeader {
       batch.reports().forEach(report -> workers.ended(report, now));
     }
     // The values of a catalog version go before the commands that follow it.
-    connectionLimits.changesIfOutdated(state.level()).forEach(this::addOwn);
+    connectionLimits.changesIfOutdated().forEach(this::addOwn);
     queue.add(work);
     scheduleSubmit();
   }
@@ -185,7 +185,7 @@ final class PartitionLeader {
     }
     endSessions(replaced);
     if (connected) {
-      ownTypes.changes(state.level()).forEach(this::addOwn);
+      ownTypes.changes().forEach(this::addOwn);
       submitQueued();
       // Orders that were sent over an earlier connection may be lost.
       outbox.sendRunning(List.of(heartbeat.session()), machine, term);
@@ -253,7 +253,7 @@ final class PartitionLeader {
     }
     boolean gainedSlots = leads && ownTypes.withhold(state);
     if (leads && queue.isEmpty() && TaskOwners.isUndecided(machine.engine().values())) {
-      ownTypes.changes(state.level()).forEach(this::addOwn);
+      ownTypes.changes().forEach(this::addOwn);
     }
     if (leads && applied.events().stream().anyMatch(Event.DeadLetterRemoved.class::isInstance)) {
       // One command removes a limited number, and more instances than that can fail each second.
@@ -353,14 +353,14 @@ final class PartitionLeader {
     deadLetterWarning.check(
         state.deadLetterBytes(), settings.deadLetterBytesMax(state), settingsCheckedAt);
     int level = Math.max(state.level(), engineLevel.getAsInt());
-    settings.partitionFields(machine, level).ifPresent(this::addOwn);
+    settings.partitionFields(machine).ifPresent(this::addOwn);
     settings.changes(state, level).forEach(this::addOwn);
-    room.changes(config, machine.engine(), state, level).forEach(this::addOwn);
-    settings.retention(machine, level).forEach(this::addOwn);
+    room.changes(config, machine.engine(), state).forEach(this::addOwn);
+    settings.retention(machine).forEach(this::addOwn);
     settings.defaultKeys(log.name(), machine, level).ifPresent(this::addOwn);
-    settings.partitions(machine.engine().values(), level).ifPresent(this::addOwn);
-    connectionLimits.changes(state.level()).forEach(this::addOwn);
-    ownTypes.changes(state.level()).forEach(this::addOwn);
+    settings.partitions(machine.engine().values()).ifPresent(this::addOwn);
+    connectionLimits.changes().forEach(this::addOwn);
+    ownTypes.changes().forEach(this::addOwn);
   }
 
   /** Commands of the leader may have been in an entry that failed. */
@@ -415,7 +415,7 @@ final class PartitionLeader {
       updateSettings();
     }
     if (leads) {
-      connectionLimits.changesIfOutdated(state.level()).forEach(this::addOwn);
+      connectionLimits.changesIfOutdated().forEach(this::addOwn);
     }
     while (leads && !queue.isEmpty() && canSubmit()) {
       boolean onDisk = machine.engine().memory().instancesOnDisk() > 0;
@@ -443,7 +443,7 @@ final class PartitionLeader {
   }
 
   private void keepLiveLogs() {
-    for (Command keep : liveLogs.takeUnreported(state.level())) {
+    for (Command keep : liveLogs.takeUnreported()) {
       addOwn(resultMemory().limit(keep, openBytes()));
     }
   }

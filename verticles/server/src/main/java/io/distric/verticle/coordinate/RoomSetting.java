@@ -1,7 +1,6 @@
 package io.distric.verticle.coordinate;
 
 import io.distric.command.Command;
-import io.distric.command.EngineFeature;
 import io.distric.command.Room;
 import io.distric.config.NodeConfig;
 import io.distric.dsl.value.ValueBudget;
@@ -29,21 +28,11 @@ final class RoomSetting {
 
   private long warnsAt = System.nanoTime();
 
-  /**
-   * Returns the commands that bring the state in line with the configuration.
-   *
-   * @param level engine level that the partition has, or is about to get
-   */
-  List<Command> changes(NodeConfig config, PartitionEngine engine, EngineGauges state, int level) {
-    if (!EngineFeature.MEMORY_BUDGET.isIn(level)) {
-      return List.of();
-    }
+  /** Returns the commands that bring the state in line with the configuration. */
+  List<Command> changes(NodeConfig config, PartitionEngine engine, EngineGauges state) {
     long inputBytes =
         Math.max(config.ingest().messageBytesMax(), config.execute().resultBytesMax());
-    long recordBytes =
-        EngineFeature.LARGE_RECORDS.isIn(level)
-            ? Runtime.getRuntime().maxMemory() / RECORDS_PER_HEAP
-            : 0;
+    long recordBytes = Runtime.getRuntime().maxMemory() / RECORDS_PER_HEAP;
     Room room =
         new Room(
             StorageLimits.openBytesMax(config.coordinate()),

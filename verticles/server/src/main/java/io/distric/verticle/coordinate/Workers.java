@@ -3,7 +3,6 @@ package io.distric.verticle.coordinate;
 import io.distric.api.TaskDemand;
 import io.distric.api.WorkerFeature;
 import io.distric.command.Command;
-import io.distric.command.EngineFeature;
 import io.distric.command.Entry;
 import io.distric.placement.SilentWorkers;
 import io.distric.placement.SlotTotals;
@@ -313,7 +312,6 @@ final class Workers {
   @SuppressWarnings("ReferenceEquality") // a change replaces the object
   SequencedMap<TaskDemand, Integer> demands(EngineGauges state) {
     WorkerIndex index = loads.index();
-    index.setRoutesByParameters(EngineFeature.PARAMETER_DEMANDS.isIn(state.level()));
     if (waiting != state.demands() || indexVersion != index.version()) {
       waiting = state.demands();
       indexVersion = index.version();

@@ -1,8 +1,6 @@
 package io.distric.verticle.data;
 
-import io.distric.api.ClusterCursors;
 import io.distric.catalog.log.CatalogMachine;
-import io.distric.command.EngineFeature;
 import io.distric.command.Hold;
 import io.distric.config.CoordinateConfig;
 import io.distric.config.JournalConfig;
@@ -201,11 +199,7 @@ public final class Partitions implements AutoCloseable {
     if (known.isPresent()) {
       journal(partition).limit(known.get().journal(), known.get().upperLimit());
       try {
-        if (EngineFeature.ERASURE.isIn(machine(partition).gauges().level())) {
-          journal(partition).rewrite();
-        } else {
-          journal(partition).removeOldEntries();
-        }
+        journal(partition).rewrite();
       } finally {
         if (database != null) {
           database.purge();
@@ -354,11 +348,6 @@ public final class Partitions implements AutoCloseable {
   /** Whether each partition has applied an entry or a snapshot. */
   boolean haveState() {
     return IntStream.range(0, size()).allMatch(p -> machine(p).gauges().index() > 0);
-  }
-
-  /** Returns the cursors of the cluster. */
-  public ClusterCursors cursors(String clusterId) {
-    return new ClusterCursors(clusterId, () -> machine(0).gauges().level());
   }
 
   public Counts counts() {

@@ -1,7 +1,5 @@
 package io.distric.verticle.diagnosis;
 
-import io.distric.command.EngineFeature;
-import io.vertx.core.json.JsonObject;
 import java.util.Optional;
 
 /**
@@ -34,17 +32,10 @@ final class KeyFindings {
     String what =
         "%s%s has another coordinate.defaultKeys than the choice in force, which is '%s'"
             .formatted(place, report.name(), used);
-    int level =
-        report.cluster().getJsonObject("engine_level", new JsonObject()).getInteger("used", 0);
     return Optional.of(
-        EngineFeature.CHOSEN_KEYS.isIn(level)
-            ? new Finding(
-                true,
-                what + ", so the idempotency keys of new instances change when it becomes a leader",
-                "give all coordinators the same value; see docs/operate/default-keys.md")
-            : new Finding(
-                false,
-                what + ", because the setting waits for the end of the upgrade",
-                "run 'distric cluster finish-upgrade' when all coordinators run the new release"));
+        new Finding(
+            true,
+            what + ", so the idempotency keys of new instances change when it becomes a leader",
+            "give all coordinators the same value; see docs/operate/default-keys.md"));
   }
 }

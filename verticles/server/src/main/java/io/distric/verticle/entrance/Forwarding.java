@@ -136,7 +136,7 @@ final class Forwarding {
         new RequestOptions()
             .setHost(server.host().replaceAll("[\\[\\]]", ""))
             .setPort(server.port())
-            .setSsl(holder.usesTls(config))
+            .setSsl(config.http().tls() || config.tls().enabled())
             .setMethod(request.method())
             .setURI(request.uri());
     String ip = directory.ipOf(holder);

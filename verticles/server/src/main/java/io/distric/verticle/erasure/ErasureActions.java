@@ -6,7 +6,6 @@ import io.distric.access.Sha256;
 import io.distric.api.InstanceFilter;
 import io.distric.api.ProblemCode;
 import io.distric.command.Command;
-import io.distric.command.EngineFeature;
 import io.distric.command.Erasure;
 import io.distric.command.Labels;
 import io.distric.verticle.bulk.BulkSender;
@@ -111,11 +110,6 @@ final class ErasureActions {
   Changed<Action> start(ErasureRequest given, BulkSender sender, @Nullable String key)
       throws IOException, InterruptedException {
     RefusedException.ifPresent(gateway.catchUp().join());
-    if (!namespace.queries.supports(EngineFeature.ERASURE)) {
-      throw new RefusedException(
-          ProblemCode.UPGRADE_UNFINISHED.problem(
-              "an erasure needs a finished upgrade; run 'distric cluster finish-upgrade'"));
-    }
     ErasureRequest request = inStandardSpelling(given);
     String unique = "erase\n" + sender.name() + '\n' + (key == null ? UUID.randomUUID() : key);
     String id = Sha256.hex(unique).substring(0, ID_LENGTH);

@@ -6,7 +6,6 @@ import io.distric.api.Problem;
 import io.distric.api.ProblemCode;
 import io.distric.catalog.log.Author;
 import io.distric.command.Command;
-import io.distric.command.EngineFeature;
 import io.distric.erasure.Findings;
 import io.distric.erasure.TooMuchDataException;
 import io.distric.job.NextRound;
@@ -47,12 +46,6 @@ final class ErasureRunner {
           "backup_target",
           "the data in a restored backup, until the backup target has this erasure; see 'distric"
               + " doctor'");
-
-  private static final Note WITHOUT_IDS =
-      Note.of(
-          "backup_target",
-          "in a restored backup, the data that got its label, key or subject after this backup,"
-              + " because this erasure has run before 'distric cluster finish-upgrade'");
 
   private final RunningNamespace namespace;
   private final ClusterTable table;
@@ -196,9 +189,6 @@ final class ErasureRunner {
         postpone("waits for a signal that is on its way to many instances");
       } else if (!endsEarly() && store(progress.at(Stage.HIDING, ""))) {
         stores.erase(order.erasure(), found);
-        if (namespace.config.backup().enabled() && !table.has(EngineFeature.ERASED_IDS)) {
-          note(WITHOUT_IDS);
-        }
         awaitCopy();
         var _ = store(progress.hiddenAt(namespace.sweep.positions()));
       }

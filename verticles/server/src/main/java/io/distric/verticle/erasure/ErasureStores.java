@@ -1,7 +1,6 @@
 package io.distric.verticle.erasure;
 
 import io.distric.command.Command;
-import io.distric.command.EngineFeature;
 import io.distric.command.Erasure;
 import io.distric.command.ErasureTarget;
 import io.distric.erasure.Eraser;
@@ -167,8 +166,7 @@ record ErasureStores(RunningNamespace namespace, OtherCopies copies, OldCopies o
   private void storeIds(Erasure erasure, FoundIds found) throws IOException {
     if (ids().of(erasure).isEmpty()) {
       // An erasure that has begun to hide data without its ids must not pass for a complete one.
-      if (!namespace.table.has(EngineFeature.ERASED_IDS)
-          || !erasures().hiddenBy(erasure.id()).isEmpty()) {
+      if (!erasures().hiddenBy(erasure.id()).isEmpty()) {
         return;
       }
       if (!ids().hasRoom()) {

@@ -56,12 +56,12 @@ final class TextErasure {
 
   /** Returns the commands for the first partition of a running cluster. */
   List<Command> commands(CopyReport report) {
-    return actions.commandsToErase(mentions, concerned, first.gauges().level(), report);
+    return actions.commandsToErase(mentions, concerned, report);
   }
 
   /** See {@link StoredBulkActions#commandsForRestore}. */
   List<Command> commandsForRestore(Consumer<String> stopped) {
-    return actions.commandsForRestore(mentions, concerned, first.gauges().level(), stopped);
+    return actions.commandsForRestore(mentions, concerned, stopped);
   }
 
   /** To replace a reason could restore a pause that an operator has just ended. */

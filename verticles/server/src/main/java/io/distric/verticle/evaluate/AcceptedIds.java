@@ -1,6 +1,5 @@
 package io.distric.verticle.evaluate;
 
-import io.distric.command.EngineFeature;
 import io.distric.message.FirstCopy;
 import io.distric.partition.PartitionMachine;
 import java.util.function.IntFunction;
@@ -18,11 +17,6 @@ public interface AcceptedIds {
     return null;
   }
 
-  /** Returns whether each possible leader of a partition knows hashes that leave values out. */
-  default boolean takesPartialHashes(int partition) {
-    return true;
-  }
-
   /** Returns the ids that the replicas of this node remember. */
   static AcceptedIds of(IntFunction<PartitionMachine> machines) {
     return new AcceptedIds() {
@@ -34,12 +28,6 @@ public interface AcceptedIds {
       @Override
       public @Nullable FirstCopy find(int partition, String client, String messageId) {
         return machines.apply(partition).engine().firstCopy(client, messageId);
-      }
-
-      @Override
-      public boolean takesPartialHashes(int partition) {
-        return EngineFeature.HASHES_OF_STORED_FIELDS.isIn(
-            machines.apply(partition).gauges().level());
       }
     };
   }

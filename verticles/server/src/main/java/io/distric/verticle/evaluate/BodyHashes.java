@@ -32,18 +32,13 @@ final class BodyHashes {
     return hash.of(body.bytes(), body.offset(), body.length());
   }
 
-  /** Returns the hash for a known id of an endpoint, whose body a partition does not compare. */
-  long notCompared(int partition) {
-    return accepted.takesPartialHashes(partition) ? 0 : whole();
-  }
-
   /**
    * Returns the hash of the reader's last message, which rules have evaluated.
    *
    * @param id null for a generated id, which has no first copy; the search takes a lock
    */
   long stored(int partition, @Nullable String id, @Nullable String schema, FieldChanges changes) {
-    if (removable.isEmpty() || !accepted.takesPartialHashes(partition)) {
+    if (removable.isEmpty()) {
       return whole();
     }
     InboundMessage body = reader.body();

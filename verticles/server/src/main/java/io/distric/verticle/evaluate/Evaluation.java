@@ -253,8 +253,8 @@ final class Evaluation {
   private void askForFirstReceipt(InboundMessage message, long now) {
     String id = Objects.requireNonNull(message.idempotencyKey());
     int partition = partitions.of(message, id);
-    long hash = hashes.notCompared(partition);
-    keep(partition, EndpointIds.repetition(message, id, hash, now, catalog.version()));
+    // A partition does not compare the body for a known id of an endpoint, so the hash is 0.
+    keep(partition, EndpointIds.repetition(message, id, 0, now, catalog.version()));
   }
 
   private void match(InboundMessage sent, InboundMessage message, long now) {
@@ -386,8 +386,7 @@ final class Evaluation {
             reply,
             found,
             reader.sender(message).roles(),
-            KeptMessage.keysOf(
-                known == null ? List.of() : known.request.accesses(), sender.machine().level())));
+            KeptMessage.keysOf(known == null ? List.of() : known.request.accesses())));
   }
 
   /** A repetition must not bring an erased message back. */

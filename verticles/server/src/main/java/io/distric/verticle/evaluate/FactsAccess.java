@@ -20,8 +20,6 @@ import org.jspecify.annotations.Nullable;
  * @param isHeld whether the cluster was restored, and is not released yet
  * @param partitionIsFull whether a partition refuses messages because of its open instances
  * @param refusesStarts whether a partition refuses messages that start workflows
- * @param ordersRefusals whether a partition has {@link
- *     io.distric.command.EngineFeature#ORDERED_REFUSALS}
  * @param findsNoInstance whether no instance in a partition has the key of a signal
  */
 public record FactsAccess(
@@ -31,7 +29,6 @@ public record FactsAccess(
     BooleanSupplier isHeld,
     IntPredicate partitionIsFull,
     IntPredicate refusesStarts,
-    IntPredicate ordersRefusals,
     BiPredicate<Integer, Matches.Signal> findsNoInstance,
     String namespace) {
 

@@ -65,7 +65,7 @@ final class WindowInputs {
     this.catalog = catalog;
     this.parts = parts;
     this.settings = parts.settings();
-    this.hashes = new WindowedHashes(catalog.model(), parts.access().log().machine()::level);
+    this.hashes = new WindowedHashes(catalog.model());
     this.hasher = new WindowHasher(secret);
     Set<String> uncounted = Uncounts.windows(catalog.model());
     this.reversible =
@@ -248,16 +248,12 @@ final class WindowInputs {
       return;
     }
     Matches expected = match(facts, values);
-    boolean ordered = parts.access().ordersRefusals().test(partition);
-    boolean starts = parts.access().starts(expected, partition);
-    if (starts && ordered) {
+    if (parts.access().starts(expected, partition)) {
       facts.uncounted = true;
       facts.complete(values);
-    } else if (starts) {
-      facts.refuse(full ? StorageLimits.PARTITION_FULL : StorageLimits.DEAD_LETTERS_FULL);
     } else if (full
         && (settings.keepAll() || MatchResults.hasEffect(expected))
-        && !(ordered && MatchResults.signalsOrCancels(expected))) {
+        && !MatchResults.signalsOrCancels(expected)) {
       facts.refuse(StorageLimits.PARTITION_FULL);
     }
   }

@@ -1,6 +1,5 @@
 package io.distric.verticle.evaluate;
 
-import io.distric.command.EngineFeature;
 import io.distric.dsl.ast.Model;
 import io.distric.message.JsonHash;
 import io.distric.message.OmittedFields;
@@ -9,7 +8,6 @@ import io.distric.message.RemovableFields;
 import io.distric.protocol.InboundMessage;
 import java.security.SecureRandom;
 import java.util.SplittableRandom;
-import java.util.function.IntSupplier;
 import java.util.random.RandomGenerator;
 
 /**
@@ -22,15 +20,8 @@ final class WindowedHashes {
   private final JsonHash hash = new JsonHash();
   private final RandomGenerator random = new SplittableRandom(new SecureRandom().nextLong());
   private final OmittedFields omitted;
-  private final IntSupplier level;
 
-  /**
-   * Prepares the use of a version of the rules.
-   *
-   * @param level the engine level of the log {@code facts}
-   */
-  WindowedHashes(Model model, IntSupplier level) {
-    this.level = level;
+  WindowedHashes(Model model) {
     this.omitted = new RemovableFields(model).notStoredByWindows(model);
   }
 
@@ -51,7 +42,7 @@ final class WindowedHashes {
 
   /** Returns whether the hashes of bodies leave values out. */
   boolean omits() {
-    return !omitted.isEmpty() && EngineFeature.HASHES_OF_STORED_FIELDS.isIn(level.getAsInt());
+    return !omitted.isEmpty();
   }
 
   private long content(InboundMessage json) {

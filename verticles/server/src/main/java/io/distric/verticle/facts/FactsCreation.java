@@ -18,7 +18,6 @@ import io.distric.verticle.running.RunningNamespace;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,7 +36,6 @@ final class FactsCreation {
   private final Replicas replicas;
   private final ClusterTable table;
   private final CatalogReference catalogs;
-  private final BooleanSupplier upgraded;
   private final String node;
 
   /** Has the id of the cluster, because a restored cluster has other members. */
@@ -48,18 +46,12 @@ final class FactsCreation {
 
   private record Need(long catalogVersion, boolean needed) {}
 
-  /**
-   * Creates nothing yet.
-   *
-   * @param upgraded whether all coordinators know the log
-   */
-  FactsCreation(RunningNamespace namespace, BooleanSupplier upgraded) {
+  FactsCreation(RunningNamespace namespace) {
     this.machine = namespace.partitions.facts();
     this.spec = namespace.partitions.factsLog();
     this.replicas = namespace.replicas;
     this.table = namespace.table;
     this.catalogs = namespace.catalog.reference();
-    this.upgraded = upgraded;
     this.node = namespace.identity.nodeId();
     this.key = "facts/" + namespace.identity.clusterId();
   }
@@ -69,10 +61,7 @@ final class FactsCreation {
     if (replicas.find(FactsMachine.LOG).isPresent()) {
       return;
     }
-    if (!table.values().containsKey(key)
-        && isNeeded()
-        && table.leads()
-        && upgraded.getAsBoolean()) {
+    if (!table.values().containsKey(key) && isNeeded() && table.leads()) {
       byte[] members = Member.text(members()).getBytes(StandardCharsets.UTF_8);
       var _ = members.length > 0 && table.put(List.of(new Command.SetValue(key, members, null)));
     }

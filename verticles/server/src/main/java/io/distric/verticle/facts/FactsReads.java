@@ -2,7 +2,6 @@ package io.distric.verticle.facts;
 
 import io.distric.api.ProblemCode;
 import io.distric.catalog.ActiveCatalog;
-import io.distric.command.EngineFeature;
 import io.distric.dsl.match.Matcher;
 import io.distric.dsl.match.MessageView;
 import io.distric.dsl.match.WindowPlan;
@@ -166,14 +165,6 @@ public final class FactsReads {
    */
   public Set<Long> keys(
       ActiveCatalog catalog, String name, List<String> key, long since, long until) {
-    // A new log has its level only when it has its secret.
-    if (log.machine().secret().length > 0
-        && !EngineFeature.STORED_DECISIONS.isIn(log.machine().level())) {
-      throw new RefusedException(
-          ProblemCode.UPGRADE_UNFINISHED.problem(
-              "a search by the key of a window needs a finished upgrade; search by text, or run"
-                  + " 'distric cluster finish-upgrade'"));
-    }
     Set<Long> keys = new HashSet<>();
     long time = since - shape(catalog, name).lateMillis();
     do {

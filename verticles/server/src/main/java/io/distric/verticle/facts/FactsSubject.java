@@ -1,7 +1,6 @@
 package io.distric.verticle.facts;
 
 import io.distric.catalog.CatalogReference;
-import io.distric.command.EngineFeature;
 import io.distric.facts.FactsCommand;
 import io.distric.facts.FactsLog;
 import io.distric.facts.FactsMachine;
@@ -29,8 +28,7 @@ public final class FactsSubject implements Subject {
     this.namespace = namespace;
     CatalogReference catalogs = namespace.catalog.reference();
     IntSupplier level = () -> namespace.partitions.machine(ClusterTable.PARTITION).gauges().level();
-    FactsCreation creation =
-        new FactsCreation(namespace, () -> EngineFeature.FACTS_LOG.isIn(level.getAsInt()));
+    FactsCreation creation = new FactsCreation(namespace);
     log = creation.log(namespace.config.scope().clock());
     tables = new Tables(log, catalogs, namespace.shared.disk());
     FactsSettings settings = new FactsSettings(namespace.config);
@@ -44,8 +42,7 @@ public final class FactsSubject implements Subject {
   public List<Routes> routes() {
     CatalogReference catalogs = namespace.catalog.reference();
     WindowCorrections corrections =
-        WindowCorrections.of(
-            namespace.config, log, catalogs, namespace.table, namespace.shared.disk());
+        WindowCorrections.of(namespace.config, log, catalogs, namespace.shared.disk());
     return List.of(
         new TableRoutes(tables, namespace.reads),
         new WindowChangeRoutes(corrections, namespace.reads),

@@ -2,7 +2,6 @@ package io.distric.verticle.facts;
 
 import io.distric.catalog.ActiveCatalog;
 import io.distric.catalog.CatalogReference;
-import io.distric.command.EngineFeature;
 import io.distric.dsl.window.WindowShape;
 import io.distric.facts.FactsCommand;
 import io.distric.facts.FactsGauges;
@@ -153,13 +152,12 @@ final class FactsUpkeep {
     return responsible && !complete;
   }
 
-  private FactsCommand command(ActiveCatalog catalog, FactsLimits limits, int level, long steady) {
+  private FactsCommand command(ActiveCatalog catalog, FactsLimits limits, int level, long now) {
     byte[] secret = new byte[log.machine().secret().length == 0 ? SECRET_BYTES : 0];
     new SecureRandom().nextBytes(secret);
     List<Long> windows =
         catalog.matcher().windows().shapes().stream().map(WindowShape::id).toList();
     long wall = clock.wall() + log.clock().skippedMillis();
-    long now = EngineFeature.FACTS_SURVIVE_WRONG_CLOCKS.isIn(level) ? steady : wall;
     return new FactsCommand.Maintain(now, secret, limits, catalog.version(), windows, level, wall);
   }
 }

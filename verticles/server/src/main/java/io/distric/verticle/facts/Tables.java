@@ -3,7 +3,6 @@ package io.distric.verticle.facts;
 import io.distric.api.ProblemCode;
 import io.distric.catalog.ActiveCatalog;
 import io.distric.catalog.CatalogReference;
-import io.distric.command.EngineFeature;
 import io.distric.dsl.ast.KeyMatch;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.Table;
@@ -33,19 +32,12 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.Lock;
-import java.util.concurrent.locks.ReadWriteLock;
-import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
 
 /**
  * Reads and changes the rows of live tables. Thread-safe; the methods block, and throw a {@link
  * RefusedException} if they fail. A change is in force on this node when its method returns.
- *
- * <p>Below the level of {@link EngineFeature#CONDITIONAL_ROWS}, the log has no conditional command.
- * A node therefore has one instance of this class, which then holds back its other changes between
- * the check of a {@link RowCondition} and the change.
  */
 final class Tables {
 
@@ -61,21 +53,12 @@ final class Tables {
   private final BooleanSupplier diskIsFull;
   private volatile ReadColumns readColumns = new ReadColumns(-1, Model.EMPTY);
 
-  /** Changes without a condition share the read lock. */
-  private final ReadWriteLock changes = new ReentrantReadWriteLock();
-
   /**
    * A live table.
    *
    * @param key its key columns; none if the table has rows, but the catalog does not declare it
    */
   record Summary(String name, List<String> key, KeyMatch by, int rows, long bytes) {}
-
-  /** A change of rows, which blocks. */
-  @FunctionalInterface
-  private interface Change {
-    FactsOutcome run() throws InterruptedException;
-  }
 
   /**
    * Creates the access to the live tables of a node.
@@ -159,23 +142,15 @@ final class Tables {
     if (condition.equals(RowCondition.NONE) && !RangeKeys.isRange(change.key())) {
       return submit(change);
     }
-    if (!checksConditions()) {
-      awaitLevel();
-    }
-    if (checksConditions()) {
-      return submit(new TableCommand.ChangeIf(condition, log.clock().millis(), change));
-    }
-    Change checked =
-        () -> {
-          Optional<FactsOutcome> refusal = condition.check(find(change.table(), change.key()));
-          return refusal.isPresent() ? refusal.get() : FactsWrites.submit(log, change);
-        };
-    return rowsAfter(change, locked(changes.writeLock(), checked));
+    awaitLog();
+    return submit(new TableCommand.ChangeIf(condition, log.clock().millis(), change));
   }
 
-  /** A node that starts does not know the level of the log. A new log gets it with the secret. */
-  private void awaitLevel() throws InterruptedException {
-    new FactsReads(log).catchUp();
+  /** Waits until a new log has its secret. It gets its engine level with the same command. */
+  private void awaitLog() throws InterruptedException {
+    if (log.machine().secret().length == 0) {
+      new FactsReads(log).catchUp();
+    }
     long deadline = System.nanoTime() + LEADER_WAIT.toNanos();
     while (log.isInUse() && log.machine().secret().length == 0) {
       if (System.nanoTime() - deadline > 0) {
@@ -185,40 +160,12 @@ final class Tables {
     }
   }
 
-  /** The log reaches its level shortly after the catalog. Until then it would accept overlaps. */
-  private void requireOverlapCheck(RowFormat format) throws InterruptedException {
-    BooleanSupplier checks = () -> EngineFeature.SEARCHED_TABLES.isIn(log.machine().level());
-    if (format.by() != KeyMatch.RANGE || checks.getAsBoolean()) {
-      return;
-    }
-    awaitLevel();
-    if (!checks.getAsBoolean()) {
-      throw new RefusedException(FactsLog.unreachable("it does not check ranges yet"));
-    }
-  }
-
-  private boolean checksConditions() {
-    return EngineFeature.CONDITIONAL_ROWS.isIn(log.machine().level());
-  }
-
-  private static FactsOutcome locked(Lock lock, Change change) throws InterruptedException {
-    if (!lock.tryLock(LEADER_WAIT.toMillis(), TimeUnit.MILLISECONDS)) {
-      throw new RefusedException(FactsLog.unreachable("earlier changes of rows still wait for it"));
-    }
-    try {
-      return change.run();
-    } finally {
-      lock.unlock();
-    }
-  }
-
   /** Adds or replaces a row. */
   LiveRow put(
       String table, Value key, Value.Fields cells, Optional<Duration> ttl, RowCondition condition)
       throws InterruptedException {
     RowFormat format = format(table);
     LiveRow row = format.row(key, cells, RowFormat.expiry(ttl, log.clock().millis()));
-    requireOverlapCheck(format);
     requireDiskSpace();
     var _ = changeIf(condition, new TableCommand.Put(table, row));
     return row;
@@ -243,7 +190,9 @@ final class Tables {
     List<LiveRow> part = new ArrayList<>(rows.size());
     rows.forEach(row -> part.add(loaded(format, row, expiresAt, "row " + (part.size() + 1))));
     part.forEach(row -> refuseRounded(row.key()));
-    requireOverlapCheck(format);
+    if (format.by() == KeyMatch.RANGE) {
+      awaitLog();
+    }
     requireDiskSpace();
     return submit(new TableCommand.LoadPart(table, load, part));
   }
@@ -327,7 +276,7 @@ final class Tables {
   }
 
   private int submit(TableCommand command) throws InterruptedException {
-    return rowsAfter(command, locked(changes.readLock(), () -> FactsWrites.submit(log, command)));
+    return rowsAfter(command, FactsWrites.submit(log, command));
   }
 
   /** Returns the number of rows, or throws the refusal of a command. */

@@ -4,7 +4,6 @@ import io.distric.api.Problem;
 import io.distric.api.ProblemCode;
 import io.distric.catalog.ActiveCatalog;
 import io.distric.catalog.CatalogReference;
-import io.distric.command.EngineFeature;
 import io.distric.config.NodeConfig;
 import io.distric.dsl.match.WindowRequest;
 import io.distric.dsl.value.Paths;
@@ -14,7 +13,6 @@ import io.distric.dsl.window.WindowShape;
 import io.distric.facts.FactsLog;
 import io.distric.facts.FactsOutcome;
 import io.distric.facts.WindowCommand;
-import io.distric.verticle.gateway.ClusterTable;
 import io.distric.verticle.refusal.RefusedException;
 import io.distric.verticle.refusal.StorageLimits;
 import java.time.Duration;
@@ -26,30 +24,20 @@ import java.util.function.BooleanSupplier;
  * Fills windows and resets their keys. Thread-safe; the methods block, and throw a {@link
  * RefusedException} if they fail.
  *
- * @param upgraded whether the cluster has the engine level for these changes
  * @param diskIsFull whether this node has to refuse new data
  * @param strict whether the node refuses messages that violate their schema
  */
 record WindowCorrections(
-    FactsLog log,
-    CatalogReference catalogs,
-    BooleanSupplier upgraded,
-    BooleanSupplier diskIsFull,
-    boolean strict) {
+    FactsLog log, CatalogReference catalogs, BooleanSupplier diskIsFull, boolean strict) {
 
   private static final Duration LEADER_WAIT = Duration.ofSeconds(10);
   private static final long RETRY_MILLIS = 20;
 
   /** Returns the access of a node. */
   static WindowCorrections of(
-      NodeConfig config,
-      FactsLog log,
-      CatalogReference catalogs,
-      ClusterTable cluster,
-      BooleanSupplier diskIsFull) {
+      NodeConfig config, FactsLog log, CatalogReference catalogs, BooleanSupplier diskIsFull) {
     boolean strict = config.ingest().validation().equals("strict");
-    return new WindowCorrections(
-        log, catalogs, () -> cluster.has(EngineFeature.WINDOW_FILLS), diskIsFull, strict);
+    return new WindowCorrections(log, catalogs, diskIsFull, strict);
   }
 
   /**
@@ -108,12 +96,6 @@ record WindowCorrections(
     WindowShape window = FactsReads.shape(catalog, name);
     long deadline = System.nanoTime() + LEADER_WAIT.toNanos();
     while (log.machine().secret().length == 0 || log.machine().coverage(window.id()).isEmpty()) {
-      if (!upgraded.getAsBoolean()) {
-        throw new RefusedException(
-            ProblemCode.UPGRADE_UNFINISHED.problem(
-                "fills and resets of windows need a finished upgrade; run 'distric cluster"
-                    + " finish-upgrade'"));
-      }
       if (System.nanoTime() - deadline > 0) {
         throw new RefusedException(
             FactsLog.unreachable("its leader does not know window '" + name + "' yet"));

@@ -2,7 +2,6 @@ package io.distric.verticle.gateway;
 
 import io.distric.api.Problem;
 import io.distric.command.Command;
-import io.distric.command.EngineFeature;
 import io.distric.partition.PartitionMachine;
 import io.distric.protocol.CommandResult;
 import io.distric.replica.ReplicaGroup;
@@ -37,19 +36,9 @@ public final class ClusterTable implements Webhooks.Table {
     this.log = replicas.group(Partitions.group(PARTITION));
   }
 
-  /** Returns whether the cluster can store values: no coordinator runs an older release. */
-  public boolean isAvailable() {
-    return has(EngineFeature.CLUSTER_VALUES);
-  }
-
-  /** Returns whether the engine level of the partition has a feature. */
-  public boolean has(EngineFeature feature) {
-    return feature.isIn(machine.gauges().level());
-  }
-
   @Override
   public boolean leads() {
-    return log.status().leads() && isAvailable();
+    return log.status().leads();
   }
 
   @Override

@@ -139,9 +139,7 @@ public final class PartitionGateway {
                   + "); read the current state, and repeat the request if necessary",
               RETRY_SECONDS));
     }
-    return result instanceof CommandResult.Refused(Problem problem)
-        ? new CommandResult.Refused(UpgradeAdvice.addTo(problem))
-        : result;
+    return result;
   }
 
   /**

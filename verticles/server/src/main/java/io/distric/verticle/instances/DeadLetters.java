@@ -106,7 +106,6 @@ public final class DeadLetters {
    */
   public Changed<Map<UUID, Optional<Problem>>> retry(
       Set<UUID> ids, NamePatterns allowed, boolean confirmed, Client client) {
-    UnrecordedEffects.requireLevel(confirmed, queries);
     Map<UUID, Optional<Problem>> outcomes = new LinkedHashMap<>();
     ids.forEach(
         id ->

@@ -9,7 +9,6 @@ import io.distric.api.StandingEffects;
 import io.distric.api.Status;
 import io.distric.cause.Cause;
 import io.distric.command.Command;
-import io.distric.command.EngineFeature;
 import io.distric.command.Retry;
 import io.distric.command.TaggedFields;
 import io.distric.command.TaggedFields.Field;
@@ -90,10 +89,6 @@ final class InstanceRestarts {
   }
 
   private Changed<InstanceRecord> atOnce(InstanceRecord ended) throws IOException {
-    if (!queries.supports(EngineFeature.REPAIRS)) {
-      throw Instances.refused(
-          ended, "cannot start with a changed input before 'distric cluster finish-upgrade'");
-    }
     if (isUndoneOrCancelled(ended)) {
       return start(ended, ended);
     }
@@ -137,7 +132,6 @@ final class InstanceRestarts {
   }
 
   private List<MoveEffect> preview(InstanceRecord ended, boolean undo) throws IOException {
-    instances.requireTrials(ended);
     boolean isUndone = isUndoneOrCancelled(ended);
     InstanceRecord source = isUndone ? ended : deadLetter(ended).forNewStart;
     RestartEffects effects = confirmedEffects(source, ended);
@@ -165,9 +159,6 @@ final class InstanceRestarts {
   }
 
   private InstanceRecord beginUndo(InstanceRecord instance) {
-    if (!queries.supports(EngineFeature.RESTARTS_AFTER_UNDO)) {
-      throw Instances.refused(instance, "cannot be undone before 'distric cluster finish-upgrade'");
-    }
     if (instance.status() == Status.COMPENSATING || isUndoneOrCancelled(instance)) {
       return instance;
     }
@@ -270,7 +261,7 @@ final class InstanceRestarts {
   private RestartEffects confirmedEffects(InstanceRecord source, InstanceRecord shown) {
     RestartEffects effects = instances.effectsOfNewStart(source, shown, input, client);
     String outdated = effects.outdated().orElse(null);
-    if (outdated != null && !keepsDetached && queries.supports(EngineFeature.DETACHED_ON_RUNNING)) {
+    if (outdated != null && !keepsDetached) {
       throw Instances.refused(
           shown,
           "cannot start again without a confirmation, because these detached instances depend on the changed input, but stay as they are: %s. Add --keep-detached (\"keep_detached\": true), and correct or cancel them yourself"
@@ -280,12 +271,6 @@ final class InstanceRestarts {
   }
 
   private Receipt send(InstanceRecord ended, TaggedFields more) {
-    if (resendsSignals && !queries.supports(EngineFeature.WITHHELD_SIGNALS)) {
-      throw Instances.refused(
-          ended,
-          "cannot use --resend-signals before 'distric cluster finish-upgrade'; until then, each"
-              + " restart gets all repeated signals");
-    }
     TaggedFields fields = more.with(Field.RESEND_SIGNALS, resendsSignals ? "" : null);
     try {
       return instances.startAgain(

@@ -11,7 +11,6 @@ import io.distric.api.Receipt;
 import io.distric.api.Status;
 import io.distric.command.Batch;
 import io.distric.command.Command;
-import io.distric.command.EngineFeature;
 import io.distric.command.Entry;
 import io.distric.command.MoveOptions;
 import io.distric.command.Pause;
@@ -25,7 +24,6 @@ import io.distric.protocol.InboundMessage;
 import io.distric.verticle.gateway.Changed;
 import io.distric.verticle.gateway.PartitionGateway;
 import io.distric.verticle.refusal.RefusedException;
-import io.distric.verticle.repair.GivenValues;
 import io.distric.verticle.repair.RestartEffects;
 import io.distric.verticle.repair.UnrecordedEffects;
 import io.distric.workflow.DetachedInstances;
@@ -234,7 +232,6 @@ public final class Instances {
   }
 
   private Command.RetryInstance command(UUID id, Retry way, boolean confirmed, Client client) {
-    UnrecordedEffects.requireLevel(confirmed, queries);
     return new Command.RetryInstance(id, client.requester(), way, confirmed);
   }
 
@@ -246,7 +243,6 @@ public final class Instances {
   List<MoveEffect> previewRetry(UUID id, @Nullable String from, boolean confirmed, Client client)
       throws IOException {
     InstanceRecord failed = gateway.confirmed(() -> outermost(id, "retry"));
-    requireTrials(failed);
     if (!isUndone(failed) || from != null) {
       return previewOfDeadLetter(id, Retry.from(from), confirmed, client);
     }
@@ -325,9 +321,7 @@ public final class Instances {
                 workflows.apply(source.workflow()), DefinitionReader::read, source.input(), input);
     RestartLosses lost = losses(source);
     List<MoveEffect> losses = new ArrayList<>(lost.forgotten());
-    if (queries.supports(EngineFeature.WITHHELD_SIGNALS)) {
-      losses.addAll(lost.withheld(input));
-    }
+    losses.addAll(lost.withheld(input));
     List<MoveEffect> named = new ArrayList<>(losses(shown).unclear());
     named.addAll(client.scope().workflows().isLimited() ? lost.withoutChildren(losses) : losses);
     return new RestartEffects(
@@ -336,13 +330,6 @@ public final class Instances {
 
   private RestartLosses losses(InstanceRecord ended) {
     return new RestartLosses(ended, workflows.apply(ended.workflow()), DefinitionReader::read);
-  }
-
-  /** An engine of a lower level would take a {@link #TRIAL} for a real start. */
-  void requireTrials(InstanceRecord instance) {
-    if (!queries.supports(EngineFeature.RESTARTS_AFTER_UNDO)) {
-      throw refused(instance, "has no dry run before 'distric cluster finish-upgrade'");
-    }
   }
 
   /** Throws if the receipt of a {@link #TRIAL} names an instance that prevents the start. */
@@ -382,11 +369,9 @@ public final class Instances {
             .with(Field.MESSAGE, ended.fields().text(Field.MESSAGE))
             .with(Field.BUSINESS_KEY, ended.fields().text(Field.BUSINESS_KEY))
             .with(Field.SUBJECT, ended.fields().text(Field.SUBJECT))
-            .with(Field.KEY_LIMIT, ended.fields().text(Field.KEY_LIMIT));
-    if (queries.supports(EngineFeature.ERASURE)) {
-      fields = fields.with(Batch.ofRestart(ended.fields()));
-    }
-    if (RestartLosses.lacksTraces(ended) && queries.supports(EngineFeature.WITHHELD_SIGNALS)) {
+            .with(Field.KEY_LIMIT, ended.fields().text(Field.KEY_LIMIT))
+            .with(Batch.ofRestart(ended.fields()));
+    if (RestartLosses.lacksTraces(ended)) {
       fields = losses(ended).addTo(fields);
     }
     InboundMessage message =
@@ -457,8 +442,6 @@ public final class Instances {
 
   private Move prepare(
       InstanceRecord instance, OptionalLong to, MoveOptions options, Client client) {
-    GivenValues.requireLevel(options, queries);
-    UnrecordedEffects.requireLevel(options.acceptsUnrecorded(), queries);
     UUID id = instance.id();
     List<Entry.Definition> latest = workflows.apply(instance.workflow());
     if (latest.isEmpty()) {

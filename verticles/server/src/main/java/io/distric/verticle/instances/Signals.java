@@ -7,7 +7,6 @@ import io.distric.api.ProblemCode;
 import io.distric.api.Status;
 import io.distric.cause.Cause;
 import io.distric.command.Command;
-import io.distric.command.EngineFeature;
 import io.distric.command.TaggedFields.Field;
 import io.distric.dsl.source.Suggestion;
 import io.distric.verticle.gateway.Changed;
@@ -97,15 +96,6 @@ public final class Signals {
     return body.fields().fields().containsKey("step") ? body.text("step") : null;
   }
 
-  /** Refuses a signal with {@code step} while a coordinator could ignore that field. */
-  public static void requireSupport(InstanceQueries queries, @Nullable String step) {
-    if (step != null && !queries.supports(EngineFeature.NAMED_WAITS)) {
-      throw new RefusedException(
-          ProblemCode.UPGRADE_UNFINISHED.problem(
-              "a signal cannot have 'step' before 'distric cluster finish-upgrade'"));
-    }
-  }
-
   private UUID withKey(String workflow, String key) {
     return queries
         .withKey(workflow, key)
@@ -119,7 +109,6 @@ public final class Signals {
   }
 
   private Changed<InstanceRecord> sendOnce(Receiver receiver, Signal signal) throws IOException {
-    requireSupport(queries, signal.step());
     if (earlier(receiver, signal).isEmpty()) {
       UUID id = receiver.instance().get();
       String position = submit(id, receiver, signal, false);
@@ -157,8 +146,7 @@ public final class Signals {
   /** Returns the instance that has got a repeated signal. A restart gets the signal once more. */
   private Changed<InstanceRecord> repeat(Receiver receiver, Signal signal) throws IOException {
     // This node may not know the restart yet.
-    Optional<Problem> unconfirmed =
-        queries.supports(EngineFeature.SIGNAL_ADVICE) ? gateway.catchUp().join() : Optional.empty();
+    Optional<Problem> unconfirmed = gateway.catchUp().join();
     UUID last = lastReceiver(receiver, signal);
     Optional<UUID> restart =
         queries.find(last).isPresent()

@@ -13,10 +13,7 @@ import io.distric.command.MoveOptions;
 import io.distric.protocol.CommandResult;
 import io.distric.verticle.gateway.Changed;
 import io.distric.verticle.gateway.PartitionGateway;
-import io.distric.verticle.gateway.UpgradeAdvice;
 import io.distric.verticle.refusal.RefusedException;
-import io.distric.verticle.repair.GivenValues;
-import io.distric.verticle.repair.UnrecordedEffects;
 import io.distric.verticle.route.Parameters;
 import io.distric.workflow.InstanceQueries;
 import io.distric.workflow.outcome.MoveEffect;
@@ -160,8 +157,6 @@ public final class WorkflowMoves {
   public Changed<Page> move(Request request, Client client) throws IOException {
     // Without this, a follower would leave out instances that were just acknowledged.
     RefusedException.ifPresent(gateway.catchUp().join().orElse(null));
-    GivenValues.requireLevel(request.options(), queries);
-    UnrecordedEffects.requireLevel(request.options().acceptsUnrecorded(), queries);
     if (!request.dryRun() && queries.isAuditBehind()) {
       throw new RefusedException(
           ProblemCode.OVERLOADED.retry(
@@ -244,7 +239,7 @@ public final class WorkflowMoves {
     return Optional.of(
         reason == Outcome.Reason.NOT_FOUND
             ? ProblemCode.INSTANCE_NOT_FOUND.problem(message)
-            : UpgradeAdvice.addTo(ProblemCode.NOT_POSSIBLE.problem(message).because(cause)));
+            : ProblemCode.NOT_POSSIBLE.problem(message).because(cause));
   }
 
   /** Sends each command alone, because the reply to several commands has only one result. */

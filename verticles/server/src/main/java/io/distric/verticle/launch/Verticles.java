@@ -3,7 +3,6 @@ package io.distric.verticle.launch;
 import io.distric.access.Client;
 import io.distric.catalog.runs.RuleCounts;
 import io.distric.catalog.runs.UnmatchedMessages;
-import io.distric.command.EngineFeature;
 import io.distric.command.Erasure;
 import io.distric.command.KeyText;
 import io.distric.config.NodeConfig;
@@ -72,7 +71,6 @@ final class Verticles {
             p ->
                 StorageLimits.refusesStarts(
                     config.coordinate(), partitions.machine(p).gauges().deadLetterBytes()),
-            p -> EngineFeature.ORDERED_REFUSALS.isIn(partitions.machine(p).gauges().level()),
             (p, it) ->
                 partitions.machine(p).engine().lists().isFree(it.workflow(), KeyText.of(it.key())),
             config.scope().name());
@@ -102,16 +100,14 @@ final class Verticles {
   }
 
   private void store(RuleCounts.Minute minute) {
-    if (namespace.table.has(EngineFeature.COUNTS_OVER_TIME)) {
-      partitions
-          .counts()
-          .matched(
-              namespace.identity.nodeId(),
-              minute.rule(),
-              minute.matches(),
-              minute.first(),
-              minute.last());
-    }
+    partitions
+        .counts()
+        .matched(
+            namespace.identity.nodeId(),
+            minute.rule(),
+            minute.matches(),
+            minute.first(),
+            minute.last());
   }
 
   List<CoordinateVerticle> deployPartitions() throws IOException, InterruptedException {

@@ -4,7 +4,6 @@ import com.google.protobuf.ByteString;
 import io.distric.api.Problem;
 import io.distric.api.ProblemCode;
 import io.distric.api.Reply;
-import io.distric.command.EntryCodec;
 import io.distric.grpc.v1.JournalRange;
 import io.distric.grpc.v1.PeerQuestion;
 import io.distric.grpc.v1.PeerRequest;
@@ -185,20 +184,12 @@ final class PeerClient implements ClientStream.Listener<PeerRequest, PeerRespons
   void send(EvaluatedBatch batch) {
     long id = ++lastId;
     PeerRequest request =
-        PeerRequest.newBuilder()
-            .setId(id)
-            .setMessages(PeerMessages.encode(batch, format()))
-            .build();
+        PeerRequest.newBuilder().setId(id).setMessages(PeerMessages.encode(batch)).build();
     if (send(request)) {
       batches.put(id, new SentBatch(batch));
     } else {
       refuse(bus, batch);
     }
-  }
-
-  /** The newest format of log entries that the coordinator can read. */
-  private int format() {
-    return EntryCodec.formatFor(status == null ? 0 : status.engineLevel());
   }
 
   /** Refuses messages for a leader to which there is no connection. */
@@ -230,10 +221,7 @@ final class PeerClient implements ClientStream.Listener<PeerRequest, PeerRespons
   void sendCommands(OperatorCommands commands, Message<?> request) {
     long id = ++lastId;
     if (send(
-        PeerRequest.newBuilder()
-            .setId(id)
-            .setCommands(PeerMessages.encode(commands, format()))
-            .build())) {
+        PeerRequest.newBuilder().setId(id).setCommands(PeerMessages.encode(commands)).build())) {
       commandRequests.put(id, request);
     } else {
       refuse(request);

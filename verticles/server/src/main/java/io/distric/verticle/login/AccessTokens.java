@@ -100,9 +100,6 @@ final class AccessTokens {
     Claims claims = new Claims(config, signed.get());
     AccessToken content = new AccessToken(SigningKeys.header(token), claims);
     content.check(clock.instant());
-    if (!access.allowsLogins()) {
-      return Client.UNCHECKED_TOKEN;
-    }
     Client client = content.client(access.state().logins().names());
     if (!client.namespaces().isEmpty()) {
       access.noteName(client);

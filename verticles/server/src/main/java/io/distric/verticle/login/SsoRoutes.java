@@ -135,11 +135,6 @@ final class SsoRoutes {
               + ProviderHttp.error(
                   request.getParam(ERROR, ""), request.getParam("error_description", "")));
     }
-    if (!access.allowsLogins()) {
-      throw new SsoException(
-          "coordinators of the previous release do not know single sign-on; log in with a key, or"
-              + " run 'distric cluster finish-upgrade'");
-    }
     FailedLogins.Sender sender = sender(request);
     failures.begin(sender);
     Client person = flow.redeem(code, attempt, access.state().logins().names());

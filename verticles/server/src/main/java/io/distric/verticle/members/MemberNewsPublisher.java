@@ -9,27 +9,24 @@ import io.distric.verticle.gossip.MemberEventJson;
 import io.distric.verticle.gossip.MemberLog;
 import io.distric.verticle.vertx.Delivery;
 import io.vertx.core.eventbus.EventBus;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
  * Publishes membership events to the verticles of this node and to event streams, and writes them
  * to the log. Thread-safe.
  *
- * <p>If the cluster can store events, {@link ClusterNews} informs event streams when a node joins,
- * fails or leaves. This class then publishes only the other events there.
+ * <p>{@link ClusterNews} informs event streams when a node joins, fails or leaves. This class
+ * publishes only the other events there.
  */
 public final class MemberNewsPublisher implements Consumer<MemberNews> {
 
   private final EventBus bus;
   private final NodeNews nodes;
-  private final BooleanSupplier storesEvents;
   private final MemberLog log = new MemberLog();
 
-  MemberNewsPublisher(EventBus bus, NodeNews nodes, BooleanSupplier storesEvents) {
+  MemberNewsPublisher(EventBus bus, NodeNews nodes) {
     this.bus = bus;
     this.nodes = nodes;
-    this.storesEvents = storesEvents;
   }
 
   @Override
@@ -37,7 +34,7 @@ public final class MemberNewsPublisher implements Consumer<MemberNews> {
     log.accept(news);
     bus.publish(Addresses.MEMBERS, news, Delivery.LOCAL);
     nodes.onMemberEvent(news, System.nanoTime());
-    boolean stored = NodeNews.isOfCluster(news.event()) && storesEvents.getAsBoolean();
+    boolean stored = NodeNews.isOfCluster(news.event());
     // Departed is about this node, which is stopping. The other nodes report that it has left.
     if (!stored && !(news.event() instanceof MemberEvent.Departed)) {
       JsonText data = new JsonText(256).object();

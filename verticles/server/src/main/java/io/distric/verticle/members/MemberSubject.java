@@ -76,8 +76,7 @@ public final class MemberSubject implements Subject {
 
   /** Creates the listener that turns the findings of gossip into events. */
   public MemberNewsPublisher gossipListener() {
-    return new MemberNewsPublisher(
-        namespace.loops.vertx().eventBus(), nodeNews, namespace.table::isAvailable);
+    return new MemberNewsPublisher(namespace.loops.vertx().eventBus(), nodeNews);
   }
 
   /** Begins to publish the events of the cluster, while this node leads the first partition. */

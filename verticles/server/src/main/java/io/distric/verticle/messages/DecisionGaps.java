@@ -34,7 +34,6 @@ record DecisionGaps(RunningNamespace namespace) {
     String key = PREFIX + namespace.identity.nodeId();
     // A node that is behind could replace the gaps from before the loss of its folder.
     if (!stored(key).with(own).equals(stored(key))
-        && namespace.table.isAvailable()
         && namespace.gateway.catchUp().join().isEmpty()) {
       byte[] value = stored(key).since(expiredBefore()).with(own).toBytes();
       namespace.table.putAtLeader(new Command.SetValue(key, value, null));

@@ -1,6 +1,5 @@
 package io.distric.verticle.monitoring;
 
-import io.distric.command.EngineFeature;
 import io.distric.counts.CountExchange;
 import io.distric.protocol.Addresses;
 import io.distric.protocol.Question;
@@ -49,7 +48,7 @@ final class CountCopies {
   List<String> fetch(Duration wait) throws InterruptedException {
     List<String> others =
         namespace.members().stream().filter(it -> !it.equals(namespace.identity.nodeId())).toList();
-    if (others.isEmpty() || !namespace.table.has(EngineFeature.COUNTS_OVER_TIME)) {
+    if (others.isEmpty()) {
       return List.of();
     }
     Coordinators.Answers answers =

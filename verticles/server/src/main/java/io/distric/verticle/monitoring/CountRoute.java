@@ -2,7 +2,6 @@ package io.distric.verticle.monitoring;
 
 import io.distric.catalog.log.CatalogVersion;
 import io.distric.codec.JsonText;
-import io.distric.command.EngineFeature;
 import io.distric.counts.Bars;
 import io.distric.counts.Chart;
 import io.distric.counts.CountKey;
@@ -44,7 +43,7 @@ record CountRoute(RunningNamespace namespace, CountCopies copies) implements Rou
     JsonText out = new JsonText(4096).object();
     out.name("since").time(bars.since()).name("before").time(bars.before());
     out.name("bar_minutes").number(bars.minutes());
-    out.name("counting").bool(namespace.table.has(EngineFeature.COUNTS_OVER_TIME));
+    out.name("counting").bool(true);
     if (chart.oldestHour() > 0) {
       out.name("oldest_hour").time(chart.oldestHour());
     }

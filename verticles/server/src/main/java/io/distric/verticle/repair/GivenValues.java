@@ -1,10 +1,7 @@
 package io.distric.verticle.repair;
 
-import io.distric.api.ProblemCode;
-import io.distric.command.EngineFeature;
 import io.distric.command.MoveOptions;
 import io.distric.verticle.refusal.RefusedException;
-import io.distric.workflow.InstanceQueries;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.SortedMap;
@@ -63,15 +60,6 @@ public final class GivenValues {
 
   private static RefusedException refusal(String message) {
     return RefusedException.badParameter(message, CARRY);
-  }
-
-  /** Refuses values while a replica could ignore them, and so get another state than the others. */
-  public static void requireLevel(MoveOptions options, InstanceQueries queries) {
-    if (!options.carry().isEmpty() && !queries.supports(EngineFeature.CARRIED_VALUES)) {
-      throw new RefusedException(
-          ProblemCode.UPGRADE_UNFINISHED.problem(
-              "a move with carry needs a finished upgrade; run 'distric cluster finish-upgrade'"));
-    }
   }
 
   /** Returns the words for an audit record. It has no expressions, since these can contain data. */

@@ -138,7 +138,7 @@ final class DataMeaning {
     // A stored value is outdated if the cluster has returned to another release since.
     boolean isOutdated = seen.isPresent() && !seen.equals(StoredMeaning.OF_RULES.in(values));
     Meaning own = found;
-    if ((doubts || isOutdated) && own != null && table.isAvailable()) {
+    if ((doubts || isOutdated) && own != null) {
       table.putAtLeader(StoredMeaning.OF_RULES.set(own));
     }
     if (meaning.isEmpty()) {
@@ -188,6 +188,6 @@ final class DataMeaning {
         status.members().size() > 1
             && upgrade.levelsOfOthers().isEmpty()
             && System.nanoTime() - committedAt < REPORT_TIMEOUT.toNanos();
-    return !awaitsReport && (status.leads() || !table.isAvailable());
+    return !awaitsReport && status.leads();
   }
 }

@@ -1,7 +1,6 @@
 package io.distric.verticle.running;
 
 import io.distric.command.Command;
-import io.distric.command.EngineFeature;
 import io.distric.job.RunsOn;
 import io.distric.verticle.data.Partitions;
 import io.distric.workflow.PartitionEngine;
@@ -30,8 +29,7 @@ public record LateLogExpiry(RunningNamespace namespace) {
     for (int p = 0; p < namespace.partitions.size(); p++) {
       PartitionEngine engine = namespace.partitions.machine(p).engine();
       // A journal with a gap lacks instances that other coordinators have.
-      if (EngineFeature.AGE_LIMITS.isIn(engine.gauges().level())
-          && namespace.replicas.group(Partitions.group(p)).status().leads()
+      if (namespace.replicas.group(Partitions.group(p)).status().leads()
           && namespace.partitions.journal(p).gaps().isEmpty()) {
         expire(p, engine.instancesWithLateLogs());
       }

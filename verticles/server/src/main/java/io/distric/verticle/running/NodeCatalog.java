@@ -9,8 +9,6 @@ import io.distric.protocol.WorkerHello;
 import io.distric.replica.supervision.Replicas;
 import io.distric.task.run.TaskRegistry;
 import io.distric.verticle.cluster.ClusterUpgrade;
-import io.distric.verticle.gateway.ClusterTable;
-import io.distric.verticle.vertx.Delivery;
 import io.distric.verticle.vertx.EventLoops;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.EventBus;
@@ -18,12 +16,8 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.concurrent.TimeUnit;
 
-/**
- * Opens the catalog of a namespace, with the task types that it checks workflows against.
- *
- * @param table stores the events of the catalog
- */
-record NodeCatalog(Place place, Jobs jobs, EventLoops loops, ClusterTable table) {
+/** Opens the catalog of a namespace, with the task types that it checks workflows against. */
+record NodeCatalog(Place place, Jobs jobs, EventLoops loops) {
 
   CatalogService open(
       CatalogMachine machine, Replicas replicas, ClusterUpgrade upgrade, DataMeaning meaning) {
@@ -41,13 +35,7 @@ record NodeCatalog(Place place, Jobs jobs, EventLoops loops, ClusterTable table)
             meaning::get,
             place.config(),
             InstantSource.system(),
-            event -> {
-              jobs.changed();
-              // ClusterNews publishes it if the cluster can store events.
-              if (!table.isAvailable()) {
-                bus.publish(Addresses.LIVE, event, Delivery.LOCAL);
-              }
-            },
+            _ -> jobs.changed(),
             place.registry());
     place.resources().add("catalog", catalog);
     catalog.register(place.health());

@@ -7,7 +7,6 @@ import io.distric.catalog.CatalogService;
 import io.distric.catalog.keys.AccessService;
 import io.distric.catalog.keys.NamespaceAccess;
 import io.distric.catalog.log.CatalogMachine;
-import io.distric.command.EngineFeature;
 import io.distric.config.NodeConfig;
 import io.distric.config.Scope;
 import io.distric.dsl.ast.Model;
@@ -138,20 +137,19 @@ public final class RunningNamespace {
 
     queries = partitions.queries();
     choice = openChoice();
-    cursors = partitions.cursors(identity.clusterId());
+    cursors = new ClusterCursors(identity.clusterId());
     gateway =
         new PartitionGateway(
             loops.vertx().eventBus(), partitionLogs(), cursors, config.scope().clock());
     table = new ClusterTable(partitions, replicas, gateway);
     upgrade = cluster.upgrade(replicas, partitions);
     sweep = new Sweep(folder, replicas, partitions, config);
-    catalog =
-        new NodeCatalog(place, jobs, loops, table).open(machine, replicas, upgrade, meaning());
+    catalog = new NodeCatalog(place, jobs, loops).open(machine, replicas, upgrade, meaning());
     catalog.followPartitionFields(choice::fields);
     status = new NodeStatus(config, identity, catalog, replicas, upgrade);
 
     watchLogs();
-    this.clients = clients == null ? openAccess(upgrades) : clients;
+    this.clients = clients == null ? openAccess() : clients;
   }
 
   private PartitionChoice openChoice() {
@@ -211,23 +209,14 @@ public final class RunningNamespace {
     LeaderChange.watch(health, jobs);
   }
 
-  /** Outside an upgrade, a low level can also mean that the logs are still being replayed. */
-  private boolean isBeforeRevocations(boolean upgrades) {
-    return upgrades
-        && upgrade.ownLevel() > 0
-        && !EngineFeature.HOST_AGENTS.isIn(upgrade.ownLevel());
-  }
-
-  private NodeAccess openAccess(boolean upgrades) throws IOException {
+  private NodeAccess openAccess() throws IOException {
     NodeTls tls = cluster.tls();
     AccessService access = catalog.access();
     if (tls != null) {
       tls.workers()
           .follow(
               new WorkerCertificates.Source(
-                  () -> access.state().revocations(),
-                  () -> access.hasBeenCurrent() || isBeforeRevocations(upgrades),
-                  access::allowsAgents));
+                  () -> access.state().revocations(), access::hasBeenCurrent));
     }
     NodeAccess opened = NodeAccess.open(shared.key(), config, identity.clusterId(), access, tls);
     resources.add("single sign-on", opened.authentication());

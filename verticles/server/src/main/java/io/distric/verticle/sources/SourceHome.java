@@ -3,7 +3,6 @@ package io.distric.verticle.sources;
 import io.distric.api.Problem;
 import io.distric.api.Reply;
 import io.distric.command.Command;
-import io.distric.command.EngineFeature;
 import io.distric.command.RefusedRecord;
 import io.distric.config.CoordinateConfig;
 import io.distric.protocol.CommandResult;
@@ -35,11 +34,6 @@ record SourceHome(RunningNamespace namespace, SourceIngest ingest, int percentMa
     if (!namespace.catalog.reference().isLoaded()
         || namespace.activeCatalog().matcher().size() == 0) {
       return "waits for rules; add them with 'distric apply'";
-    }
-    for (int p = 0; p < namespace.partitions.size(); p++) {
-      if (!EngineFeature.SOURCE_POSITIONS.isIn(namespace.partitions.machine(p).gauges().level())) {
-        return "waits for the end of the upgrade; see 'distric cluster finish-upgrade'";
-      }
     }
     return "";
   }
@@ -78,16 +72,6 @@ record SourceHome(RunningNamespace namespace, SourceIngest ingest, int percentMa
   }
 
   @Override
-  public boolean storesEpochs() {
-    return allHave(EngineFeature.SOURCE_EPOCHS);
-  }
-
-  private boolean allHave(EngineFeature feature) {
-    return IntStream.range(0, namespace.partitions.size())
-        .allMatch(p -> feature.isIn(namespace.partitions.machine(p).gauges().level()));
-  }
-
-  @Override
   public CompletableFuture<List<Reply>> take(List<SourceRecord> records) {
     return ingest.take(records);
   }
@@ -103,10 +87,7 @@ record SourceHome(RunningNamespace namespace, SourceIngest ingest, int percentMa
                     StorageLimits.openPercent(
                         limits, it.gauges().openInstances(), it.memory().heapBytes()))
             .anyMatch(percent -> percent >= percentMax);
-    // The leader of an older release would let a signal overtake its start.
-    return full && allHave(EngineFeature.ORDERED_REFUSALS)
-        ? RefusedAttempts.recordsMax(StorageLimits.openBytesMax(limits))
-        : 0;
+    return full ? RefusedAttempts.recordsMax(StorageLimits.openBytesMax(limits)) : 0;
   }
 
   @Override

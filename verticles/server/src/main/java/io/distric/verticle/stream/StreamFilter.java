@@ -11,9 +11,7 @@ import io.distric.api.Event.TaskChanged;
 import io.distric.api.EventJson;
 import io.distric.api.EventTypes;
 import io.distric.api.ProblemCode;
-import io.distric.command.EngineFeature;
 import io.distric.verticle.refusal.RefusedException;
-import io.distric.workflow.InstanceQueries;
 import io.vertx.core.json.JsonObject;
 import java.util.Map;
 import java.util.UUID;
@@ -114,16 +112,6 @@ record StreamFilter(
               "/filter/children"));
     }
     return children == null ? scope.children : children;
-  }
-
-  /** Refuses a filter that the engine level does not allow. */
-  void requireSupport(InstanceQueries queries) {
-    if (withChildren() && !queries.supports(EngineFeature.CHILD_EVENTS)) {
-      throw new RefusedException(
-          ProblemCode.NOT_POSSIBLE.at(
-              "'children' needs a finished upgrade; run 'distric cluster finish-upgrade'",
-              "/filter/children"));
-    }
   }
 
   private static <T> @Nullable T both(String key, @Nullable T wanted, @Nullable T allowed) {

@@ -16,7 +16,6 @@ import io.distric.telemetry.Metrics;
 import io.distric.verticle.gateway.PartitionGateway;
 import io.distric.verticle.stream.StreamRequest.From;
 import io.distric.verticle.vertx.Connections;
-import io.distric.workflow.InstanceQueries;
 import io.micrometer.core.instrument.Counter;
 import io.netty.channel.Channel;
 import io.vertx.core.Future;
@@ -69,7 +68,6 @@ final class StreamHub {
   private final long[] published;
 
   private final CatchUp catchUp;
-  private final InstanceQueries queries;
 
   StreamHub(Vertx vertx, StreamParts parts, AtomicInteger open) {
     this.vertx = vertx;
@@ -79,7 +77,6 @@ final class StreamHub {
     journals = parts.journals();
     cursors = parts.cursors();
     gateway = parts.gateway();
-    queries = parts.queries();
     published = new long[journals.size()];
     sent = parts.registry().counter(Metrics.STREAM_EVENTS);
     cut = parts.registry().counter(Metrics.STREAMS_CUT);
@@ -92,7 +89,6 @@ final class StreamHub {
 
   /** Returns a subscription as a client may have it, or refuses it. */
   StreamRequest.Subscribe check(StreamRequest.Subscribe request, StreamFilter allowed) {
-    request.filter().requireSupport(queries);
     return request.within(allowed);
   }
 

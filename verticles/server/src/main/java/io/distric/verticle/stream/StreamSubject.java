@@ -4,7 +4,6 @@ import io.distric.verticle.login.NodeAccess;
 import io.distric.verticle.route.Routes;
 import io.distric.verticle.running.RunningNamespace;
 import io.distric.verticle.running.Subject;
-import io.distric.workflow.InstanceQueries;
 import io.vertx.core.Vertx;
 import io.vertx.grpc.server.GrpcServer;
 import java.util.List;
@@ -14,11 +13,9 @@ public final class StreamSubject implements Subject {
 
   private final NodeAccess clients;
   private final EventStreams streams;
-  private final InstanceQueries queries;
 
   public StreamSubject(RunningNamespace namespace) {
     clients = namespace.clients;
-    queries = namespace.queries;
     streams =
         new EventStreams(
             new StreamParts(
@@ -33,7 +30,7 @@ public final class StreamSubject implements Subject {
 
   @Override
   public List<Routes> routes() {
-    return List.of(streams, new TicketRoute(clients.tickets(), queries, clients.gate()::keyOf));
+    return List.of(streams, new TicketRoute(clients.tickets(), clients.gate()::keyOf));
   }
 
   /** Adds the service for events to a gRPC server, on the event loop of its port. */

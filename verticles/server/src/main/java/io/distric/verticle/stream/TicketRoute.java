@@ -13,7 +13,6 @@ import io.distric.verticle.route.Call;
 import io.distric.verticle.route.Handlers;
 import io.distric.verticle.route.JsonBody;
 import io.distric.verticle.route.Routes;
-import io.distric.workflow.InstanceQueries;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.json.JsonObject;
 import java.time.InstantSource;
@@ -34,7 +33,6 @@ final class TicketRoute implements Routes {
   private static final int INFLIGHT_MAX = 64;
 
   private final Tickets tickets;
-  private final InstanceQueries queries;
   private final Function<HttpServerRequest, Optional<String>> keys;
   private final BlockingReads threads = new BlockingReads(INFLIGHT_MAX);
   private final InstantSource clock = InstantSource.system();
@@ -44,12 +42,8 @@ final class TicketRoute implements Routes {
    *
    * @param keys returns the valid key of a request; empty if its client has a certificate instead
    */
-  TicketRoute(
-      Tickets tickets,
-      InstanceQueries queries,
-      Function<HttpServerRequest, Optional<String>> keys) {
+  TicketRoute(Tickets tickets, Function<HttpServerRequest, Optional<String>> keys) {
     this.tickets = tickets;
-    this.queries = queries;
     this.keys = keys;
   }
 
@@ -110,7 +104,7 @@ final class TicketRoute implements Routes {
     if (filter != null) {
       Object json = filter instanceof Value.Fields ? new JsonObject(Json.text(filter)) : "";
       // Throws if the filter is invalid.
-      StreamRequest.filter(json).requireSupport(queries);
+      var _ = StreamRequest.filter(json);
       ((JsonObject) json).forEach(entry -> events.put(entry.getKey(), entry.getValue().toString()));
     }
     return events;

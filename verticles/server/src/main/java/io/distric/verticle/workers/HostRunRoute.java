@@ -4,7 +4,6 @@ import io.distric.access.Client;
 import io.distric.api.ProblemCode;
 import io.distric.catalog.keys.AccessService;
 import io.distric.codec.JsonText;
-import io.distric.command.EngineFeature;
 import io.distric.command.Entry;
 import io.distric.dsl.value.Value;
 import io.distric.verticle.refusal.RefusedException;
@@ -65,11 +64,6 @@ record HostRunRoute(RunningNamespace namespace, RosterKeeper roster, ConnectedWo
   }
 
   private void requireAllowed() throws InterruptedException {
-    if (!namespace.table.has(EngineFeature.AGENT_COMMANDS)) {
-      throw new RefusedException(
-          ProblemCode.UPGRADE_UNFINISHED.problem(
-              "commands on hosts need a finished upgrade; run 'distric cluster finish-upgrade'"));
-    }
     AccessService access = namespace.catalog.access();
     if (!access.catchUp()) {
       throw new RefusedException(

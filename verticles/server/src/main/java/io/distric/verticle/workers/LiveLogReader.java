@@ -4,7 +4,6 @@ import io.distric.api.AttemptLogs;
 import io.distric.api.InstanceRecord;
 import io.distric.api.InstanceRecord.TaskRecord;
 import io.distric.api.Status;
-import io.distric.command.EngineFeature;
 import io.distric.command.LogLines;
 import io.distric.protocol.AttemptId;
 import io.distric.protocol.LiveLogQuestion;
@@ -29,11 +28,8 @@ public record LiveLogReader(RunningNamespace namespace) {
   public InstanceRecord addTo(InstanceRecord instance, Predicate<TaskRecord> wanted) {
     List<TaskRecord> running =
         instance.tasks().stream().filter(LiveLogReader::runs).filter(wanted).toList();
-    // Coordinators of older releases do not answer the question.
     OptionalInt partition =
-        running.isEmpty() || !namespace.queries.supports(EngineFeature.KEPT_LIVE_LOGS)
-            ? OptionalInt.empty()
-            : namespace.queries.partition(instance.id());
+        running.isEmpty() ? OptionalInt.empty() : namespace.queries.partition(instance.id());
     if (partition.isEmpty()) {
       return instance;
     }

@@ -2,7 +2,6 @@ package io.distric.verticle.workers;
 
 import io.distric.access.Revocations;
 import io.distric.command.Command.SetValue;
-import io.distric.command.EngineFeature;
 import io.distric.verticle.data.Partitions;
 import io.distric.verticle.gateway.ClusterTable;
 import io.distric.verticle.running.RunningNamespace;
@@ -51,7 +50,7 @@ final class RosterKeeper {
     awake = new Awake(last == null || hasPaused(last, nanos) ? nanos : last.since, nanos);
 
     ClusterTable table = namespace.table;
-    if (!table.leads() || !table.has(EngineFeature.WORKER_ROSTER)) {
+    if (!table.leads()) {
       return;
     }
     Roster stored = Roster.read(table.values());

@@ -8,7 +8,6 @@ import io.distric.access.NamePatterns;
 import io.distric.command.Command;
 import io.distric.command.Erasure;
 import io.distric.erasure.FoundIds;
-import io.distric.erasure.copies.CopyReport;
 import io.distric.erasure.copies.Erased;
 import io.distric.erasure.copies.Mentions;
 import java.util.ArrayList;
@@ -53,7 +52,7 @@ final class StoredBulkActionsTest {
 
     // when
     Set<String> concerned = actions.concernedBy(mentions, _ -> true);
-    for (Command command : actions.commandsForRestore(mentions, concerned, 9, stopped::add)) {
+    for (Command command : actions.commandsForRestore(mentions, concerned, stopped::add)) {
       values.put(((Command.SetValue) command).key(), ((Command.SetValue) command).value());
     }
 
@@ -62,20 +61,6 @@ final class StoredBulkActionsTest {
     assertTrue(values.containsKey(covered.stopKey()));
     assertFalse(BulkOrder.find(values, "a").orElseThrow().body().contains("IBAN"));
     assertEquals(other.body(), BulkOrder.find(values, "b").orElseThrow().body());
-  }
-
-  @Test
-  void shouldOnlyNameARunningActionBelowLevel9() {
-    // given
-    storeRunning("a", ONE);
-    CopyReport report = new CopyReport();
-
-    // when
-    List<Command> commands = actions.commandsToErase(erasing(ONE), Set.of("a"), 8, report);
-
-    // then
-    assertEquals(List.of(), commands);
-    assertTrue(report.notErased().getFirst().contains("bulk action a, which still runs"));
   }
 
   private BulkOrder storeRunning(String id, UUID... selected) {

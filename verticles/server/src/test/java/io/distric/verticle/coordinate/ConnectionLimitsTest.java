@@ -21,27 +21,24 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests when a leader copies the settings of connections into its log. */
 final class ConnectionLimitsTest {
   private static final String CATALOG =
       "connections: [{name: c, url: 'https://a.example', fail_if: result.body.bad}]";
 
-  @ParameterizedTest
-  @ValueSource(ints = {1, 10})
-  void shouldStoreAConditionWhileTheLevelIsBeingRaised(int level) {
+  @Test
+  void shouldStoreTheConditionOfAConnection() {
     // given
     CatalogReference catalog = loaded();
 
     // when
     List<Command> changes =
-        new ConnectionLimits(catalog, Map::of, TreeMap::new, Map::of, 1).changes(level);
+        new ConnectionLimits(catalog, Map::of, TreeMap::new, Map::of, 1).changes();
 
     // then
     assertEquals(
-        List.of(ConnectionConditions.key("c")),
+        List.of(ConnectionConditions.key("c"), "partner-hosts"),
         changes.stream().map(it -> ((Command.SetValue) it).key()).toList());
   }
 
@@ -52,42 +49,41 @@ final class ConnectionLimitsTest {
     SortedMap<String, byte[]> stored = new TreeMap<>();
     stored.put(ConnectionConditions.key("c"), "result.body.worse".getBytes(UTF_8));
     stored.put(ConnectionConditions.key("added"), "result.body.bad".getBytes(UTF_8));
+    stored.put("partner-hosts", "c //a.example\n".getBytes(UTF_8));
     var limits = new ConnectionLimits(catalog, Map::of, () -> stored, Map::of, 1);
 
     // when
     catalog.setBehind(() -> true);
 
     // then
-    assertEquals(List.of(), limits.changes(11));
-    assertFalse(limits.isOutdated(11));
+    assertEquals(List.of(), limits.changes());
+    assertFalse(limits.isOutdated());
     catalog.setBehind(() -> false);
-    assertTrue(limits.isOutdated(11));
-    assertEquals(2, limits.changes(11).size());
-    assertFalse(limits.isOutdated(11));
+    assertTrue(limits.isOutdated());
+    assertEquals(2, limits.changes().size());
+    assertFalse(limits.isOutdated());
   }
 
   @Test
-  void shouldStoreTheSlotsAsSoonAsTheLevelAllowsAndKeepThemWithoutWorkers() {
+  void shouldStoreTheSlotsAndKeepThemWithoutWorkers() {
     // given
     SortedMap<String, byte[]> stored = new TreeMap<>();
     AtomicReference<Map<String, Long>> slots = new AtomicReference<>(Map.of("http.post", 100L));
     var limits = new ConnectionLimits(loaded(), Map::of, () -> stored, slots::get, 2);
-    assertEquals(1, limits.changes(11).size());
-    assertFalse(limits.isOutdated(11));
-    assertTrue(limits.isOutdated(12));
+    assertTrue(limits.isOutdated());
 
     // when
-    limits.changes(12).stream()
+    limits.changes().stream()
         .map(Command.SetValue.class::cast)
         .forEach(set -> stored.put(set.key(), set.value()));
 
     // then
     assertEquals(50, PartnerValues.slots("http.post", stored));
     assertEquals("//a.example", PartnerValues.host("c", stored));
-    assertFalse(limits.isOutdated(12));
+    assertFalse(limits.isOutdated());
     slots.set(Map.of());
-    assertTrue(limits.isOutdated(12));
-    assertEquals(List.of(), limits.changes(12));
+    assertTrue(limits.isOutdated());
+    assertEquals(List.of(), limits.changes());
   }
 
   private static CatalogReference loaded() {

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.command.Command;
-import io.distric.command.EngineFeature;
 import io.distric.command.LogLines;
 import io.distric.protocol.Assignment;
 import io.distric.protocol.AttemptId;
@@ -20,8 +19,6 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 final class LiveLogsTest {
-
-  private static final int LEVEL = EngineFeature.LEVEL_MAX;
 
   private final LiveLogs logs = new LiveLogs();
   private final AttemptId id = start(1, 1);
@@ -76,20 +73,8 @@ final class LiveLogsTest {
     // then
     assertEquals(
         others.stream().map(it -> new Command.KeepLog(it.task(), 1, lines(0, 2))).toList(),
-        logs.takeUnreported(LEVEL));
+        logs.takeUnreported());
     assertEquals(LogLines.NONE, logs.find(id));
-  }
-
-  @Test
-  void shouldStoreNothingThatOlderCoordinatorsCannotRead() {
-    // given
-    send(id, lines(0, 2));
-
-    // when
-    logs.lost(List.of("w/1"));
-
-    // then
-    assertEquals(List.of(), logs.takeUnreported(8));
   }
 
   @Test
@@ -110,21 +95,15 @@ final class LiveLogsTest {
   }
 
   @Test
-  void shouldAddTheEarlierLinesToAReportFromLevel10On() {
+  void shouldAddTheEarlierLinesToAReport() {
     // given
     IntStream.range(0, 30).forEach(n -> send(id, lines(100 * n, 100 * n + 100)));
 
     // when
-    ReportBatch current = logs.addTo(report(lines(2900, 3100)), LEVEL);
-    ReportBatch old = logs.addTo(report(lines(0, 3100)), 9);
-    logs.cancelled(id.task());
+    ReportBatch current = logs.addTo(report(lines(2900, 3100)));
 
-    // then: 655 lines of 25 bytes are 16 KiB
+    // then
     assertEquals(report(lines(0, 3100)), current);
-    assertEquals(report(lines(3100 - 655, 3100)), old);
-    assertEquals(
-        List.of(new Command.KeepLog(id.task(), 1, lines(3000 - 655, 3000))),
-        logs.takeUnreported(9));
   }
 
   @Test

@@ -2,7 +2,6 @@ package io.distric.verticle.coordinate;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.api.Problem;
 import io.distric.api.ProblemCode;
@@ -10,7 +9,6 @@ import io.distric.api.ProblemJson;
 import io.distric.cause.Cause;
 import io.distric.grpc.v1.Submitted;
 import io.distric.protocol.CommandResult;
-import io.distric.verticle.gateway.UpgradeAdvice;
 import io.distric.verticle.link.wire.PeerMessages;
 import io.distric.verticle.refusal.StorageLimits;
 import io.distric.verticle.vertx.Delivery;
@@ -60,13 +58,10 @@ final class ProblemCausesTest {
   }
 
   @Test
-  void shouldOfferTheConfirmationOnlyAfterTheUpgrade() {
+  void shouldOfferTheConfirmationOfUnrecordedEffects() {
     Problem plain = ProblemCode.NOT_POSSIBLE.problem("no");
-    Problem early = UpgradeAdvice.addTo(plain.because(Cause.UNRECORDED_EFFECTS_BEFORE_UPGRADE));
 
-    assertEquals(plain, UpgradeAdvice.addTo(plain));
-    assertTrue(early.detail().contains("finish-upgrade"), early::detail);
-    assertEquals("", confirmation(early));
+    assertEquals("", confirmation(plain));
     assertEquals(
         "accept_unrecorded_effects", confirmation(plain.because(Cause.UNRECORDED_EFFECTS)));
   }

@@ -14,27 +14,24 @@ final class KeyFindingsTest {
 
   @ParameterizedTest
   @CsvSource({
-    "mixed, 9, 0, true, the partitions have different default idempotency keys",
-    "mixed, 9, 1, true, the partitions have different default idempotency keys",
-    "message, 9, 1, true, n1 has another coordinate.defaultKeys",
-    "message, 8, 1, false, waits for the end of the upgrade"
+    "mixed, 0, the partitions have different default idempotency keys",
+    "mixed, 1, the partitions have different default idempotency keys",
+    "message, 1, n1 has another coordinate.defaultKeys"
   })
-  void shouldReportDifferentChoices(
-      String used, int level, int differing, boolean problem, String text) {
-    Finding found = find(used, level, differing).orElseThrow();
+  void shouldReportDifferentChoices(String used, int differing, String text) {
+    Finding found = find(used, differing).orElseThrow();
 
-    assertEquals(problem, found.problem());
+    assertTrue(found.problem());
     assertTrue(found.toString().contains(text), found::toString);
   }
 
   @Test
   void shouldFindNothingIfAllAgree() {
-    assertEquals(Optional.empty(), find("instance", 9, 0));
+    assertEquals(Optional.empty(), find("instance", 0));
   }
 
-  private static Optional<Finding> find(String used, int level, int differing) {
-    JsonObject cluster =
-        JsonObject.of("default_keys", used, "engine_level", JsonObject.of("used", level));
+  private static Optional<Finding> find(String used, int differing) {
+    JsonObject cluster = JsonObject.of("default_keys", used);
     Metrics metrics = Metrics.parse("distric_default_keys_differing " + differing);
     return KeyFindings.of(
         new Diagnosis.Report(

@@ -136,10 +136,10 @@ final class CountStageTest {
     // when
     stage.prepare(Stages.noDeadline());
 
-    // then
+    // then: the leader gets it nevertheless, and keeps later signals behind its refusal
     assertEquals(1, stages.counting.size());
     stages.commit();
-    assertEquals(List.of("ok", "429"), outcomes(stage));
+    assertEquals(List.of("ok", "ok"), outcomes(stage));
   }
 
   @Test

@@ -81,7 +81,6 @@ final class Stages implements AfterEachCallback, CountStage.Log {
   boolean clockIsWrong;
   boolean partitionIsFull;
   boolean refusesStarts;
-  boolean ordersRefusals;
   final FactsAccess access =
       new FactsAccess(
           FactsLog.absent(),
@@ -90,7 +89,6 @@ final class Stages implements AfterEachCallback, CountStage.Log {
           () -> held,
           _ -> partitionIsFull,
           _ -> refusesStarts,
-          _ -> ordersRefusals,
           (_, _) -> true,
           "default");
 

@@ -97,9 +97,6 @@ public final class AdminServer implements AutoCloseable {
   /** Whether a leader confirms that the node has all entries. */
   public volatile boolean confirmed = true;
 
-  /** Decides whether cursors name the cluster. */
-  public volatile int engineLevel = 5;
-
   private AdminServer(StreamConfig limits, List<FakeJournal> journals) {
     this(limits, journals, NodeConfig.defaults().http(), List.of());
   }
@@ -111,7 +108,7 @@ public final class AdminServer implements AutoCloseable {
         new PartitionGateway(
             vertx.eventBus(),
             journals.stream().map(this::log).toList(),
-            new ClusterCursors("c1", () -> engineLevel),
+            new ClusterCursors("c1"),
             InstantSource.system());
     vertx.eventBus().registerCodec(new ByReference());
     ApiRouter routes = api(config(limits, http), others);
@@ -288,7 +285,7 @@ public final class AdminServer implements AutoCloseable {
   /** Returns the gateway of a node without partitions, which confirms each miss. */
   public static PartitionGateway gateway(Vertx vertx) {
     return new PartitionGateway(
-        vertx.eventBus(), List.of(), new ClusterCursors("c1", () -> 0), InstantSource.system());
+        vertx.eventBus(), List.of(), new ClusterCursors("c1"), InstantSource.system());
   }
 
   /** The operations that a test does not need answer with status 404. */
@@ -330,7 +327,7 @@ public final class AdminServer implements AutoCloseable {
             clients,
             queries,
             List.<EventJournal>copyOf(journals),
-            new ClusterCursors("c1", () -> engineLevel),
+            new ClusterCursors("c1"),
             gateway,
             registry));
     return routes;

@@ -233,7 +233,7 @@ final class OpenApiTest {
     routes.addAll(MessageFixture.routes(gateway, catalog.service));
     routes.add(SecretFixture.routes(catalog.service.reference()));
     routes.add(AccessFixture.routes(catalog.service));
-    routes.add(StreamFixture.tickets(new FakeQueries()));
+    routes.add(StreamFixture.tickets());
     routes.add(WebhookFixture.routes(gateway));
     routes.add(SourceFixture.routes());
     routes.add(CountFixture.routes());

@@ -12,6 +12,7 @@ import io.distric.verticle.route.AdminServer;
 import io.distric.verticle.route.Samples;
 import io.vertx.core.http.WebSocket;
 import io.vertx.core.json.JsonObject;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -26,7 +27,7 @@ final class StreamCursorTest {
       // given
       server.publish(Samples.batch(0, 3, Samples.changed(3, Status.COMPLETED)));
       server.publish(Samples.batch(1, 7, Samples.changed(7, Status.COMPLETED)));
-      String cursor = Cursor.of(new Position(0, 500, 2), new Position(1, 8, 0)).text();
+      String cursor = cursor(new Position(0, 500, 2), new Position(1, 8, 0));
 
       // when
       subscribe(reader, cursor);
@@ -37,8 +38,7 @@ final class StreamCursorTest {
       assertEquals("gap", gap.getString("op"), gap::encode);
       assertEquals("s", gap.getString("id"));
       assertEquals(cursor, gap.getString("from"));
-      assertEquals(
-          Cursor.of(new Position(0, 4, 0), new Position(1, 8, 0)).text(), gap.getString("to"));
+      assertEquals(cursor(new Position(0, 4, 0), new Position(1, 8, 0)), gap.getString("to"));
       server.publish(Samples.batch(0, 4, Samples.changed(4, Status.COMPLETED)));
       JsonObject event = reader.next();
       assertEquals("m4", event.getJsonObject("data").getString("message_id"));
@@ -53,10 +53,9 @@ final class StreamCursorTest {
         StreamReader released = server.stream();
         StreamReader own = server.stream()) {
       // given
-      server.engineLevel = 6;
       server.publish(Samples.batch(0, 3, Samples.changed(3, Status.COMPLETED)));
       server.publish(Samples.batch(0, 4, Samples.changed(4, Status.COMPLETED)));
-      String cursor = new ClusterCursors("other", () -> 6).after(0, 3, 0);
+      String cursor = new ClusterCursors("other").after(0, 3, 0);
 
       // when
       subscribe(foreign, cursor);
@@ -191,7 +190,7 @@ final class StreamCursorTest {
       // then
       JsonObject gap = reader.next();
       assertEquals("gap", gap.getString("op"), gap::encode);
-      assertEquals(Cursor.of(new Position(0, 51, 0)).text(), gap.getString("to"));
+      assertEquals(cursor(new Position(0, 51, 0)), gap.getString("to"));
       assertEquals("m51", reader.next().getJsonObject("data").getString("message_id"));
     }
   }
@@ -222,6 +221,10 @@ final class StreamCursorTest {
       // then
       assertEquals((short) 1009, closed.get(20, TimeUnit.SECONDS));
     }
+  }
+
+  private static String cursor(Position... positions) {
+    return new ClusterCursors("c1").text(List.of(positions));
   }
 
   private static void subscribe(StreamReader reader, String cursor) {

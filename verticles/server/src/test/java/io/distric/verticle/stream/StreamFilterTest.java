@@ -66,7 +66,7 @@ final class StreamFilterTest {
   }
 
   @Test
-  void shouldRefuseChildrenWithoutAParentOrAFinishedUpgrade() throws Exception {
+  void shouldRefuseChildrenWithoutAParentOrWithAWrongType() throws Exception {
     try (AdminServer server = AdminServer.start(1);
         StreamReader reader = server.stream()) {
       // given
@@ -75,10 +75,9 @@ final class StreamFilterTest {
       // when
       reader.send(subscribe("{\"children\":true}"));
       reader.send(subscribe(filter.formatted(1)));
-      reader.send(subscribe(filter.formatted(true)));
 
       // then
-      for (String hint : List.of("of their parent", "true or false", "finish-upgrade")) {
+      for (String hint : List.of("of their parent", "true or false")) {
         String frame = reader.next().encode();
         assertTrue(frame.contains(hint), frame);
       }

@@ -33,10 +33,10 @@ public final class StreamFixture {
         new StreamParts(config, clients, queries, journals, cursors, gateway, registry));
   }
 
-  public static Routes tickets(InstanceQueries queries) {
+  public static Routes tickets() {
     Client tester = new Client("tester", Role.all());
     Tickets tickets =
         new Tickets("", tester, () -> AccessState.EMPTY, () -> true, InstantSource.system());
-    return new TicketRoute(tickets, queries, request -> Optional.of(""));
+    return new TicketRoute(tickets, request -> Optional.of(""));
   }
 }

@@ -22,7 +22,7 @@ public final class WebhookFixture {
             config.webhook(),
             TreeMap::new,
             List.of(),
-            new ClusterCursors("c1", () -> 0),
+            new ClusterCursors("c1"),
             Objects.requireNonNull(TaskRegistry.load(config.execute()).find("http.post"))));
   }
 }

@@ -4,7 +4,6 @@ import io.distric.catalog.ActiveCatalog;
 import io.distric.catalog.CatalogReference;
 import io.distric.command.Command.AcceptMessage;
 import io.distric.command.Command.Run;
-import io.distric.command.EngineFeature;
 import io.distric.command.Entry;
 import io.distric.dsl.ast.Workflow;
 import io.distric.partition.OtherPartitions;
@@ -76,11 +75,9 @@ public final class KeyLookups {
     return messages;
   }
 
-  /** Returns whether a batch has to go through {@link #add} at an engine level. */
-  public boolean delays(EvaluatedBatch batch, int level) {
-    return !others.isEmpty()
-        && EngineFeature.KEYS_OF_OTHER_PARTITIONS.isIn(level)
-        && (!round.isEmpty() || mayHaveKeys(batch));
+  /** Returns whether a batch has to go through {@link #add}. */
+  public boolean delays(EvaluatedBatch batch) {
+    return !others.isEmpty() && (!round.isEmpty() || mayHaveKeys(batch));
   }
 
   /**

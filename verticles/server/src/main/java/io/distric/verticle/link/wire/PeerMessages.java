@@ -42,12 +42,8 @@ public final class PeerMessages {
 
   private PeerMessages() {}
 
-  /**
-   * Encodes a batch.
-   *
-   * @param format format of log entries that the receiver can read
-   */
-  public static MessageBatch encode(EvaluatedBatch batch, int format) {
+  /** Encodes a batch. */
+  public static MessageBatch encode(EvaluatedBatch batch) {
     EvaluatedBatch.Relayed relayed = batch.relayed();
     if (relayed == null) {
       throw new IllegalArgumentException(
@@ -58,7 +54,7 @@ public final class PeerMessages {
         .setPartition(batch.partition())
         .setCatalogVersion(batch.catalogVersion())
         .setReceivedAt(batch.receivedAt())
-        .setEntry(UnsafeByteOperations.unsafeWrap(EntryCodec.encode(entry, format)))
+        .setEntry(UnsafeByteOperations.unsafeWrap(EntryCodec.encode(entry, EntryCodec.FORMAT_2)))
         .addAllByteHashes(Arrays.stream(relayed.byteHashes()).boxed().toList())
         .addAllConnections(Arrays.stream(relayed.connections()).boxed().toList())
         .addAllAwaited(
@@ -228,16 +224,12 @@ public final class PeerMessages {
         stored.getIndex(), stored.getAnswer().toByteArray(), stored.getRequiredIndex());
   }
 
-  /**
-   * Encodes commands.
-   *
-   * @param format format of log entries that the receiver can read
-   */
-  public static io.distric.grpc.v1.OperatorCommands encode(OperatorCommands commands, int format) {
+  /** Encodes commands. */
+  public static io.distric.grpc.v1.OperatorCommands encode(OperatorCommands commands) {
     Entry entry = new Entry(0, 0, List.of(), List.of(), commands.commands());
     return io.distric.grpc.v1.OperatorCommands.newBuilder()
         .setPartition(commands.partition())
-        .setEntry(UnsafeByteOperations.unsafeWrap(EntryCodec.encode(entry, format)))
+        .setEntry(UnsafeByteOperations.unsafeWrap(EntryCodec.encode(entry, EntryCodec.FORMAT_2)))
         .build();
   }
 

@@ -7,12 +7,9 @@ import io.distric.api.ProblemCode;
 import io.distric.api.Receipt;
 import io.distric.api.Reply;
 import io.distric.api.StartReceipt;
-import io.distric.command.Command;
-import io.distric.command.EntryCodec;
 import io.distric.dsl.match.Violation;
 import io.distric.grpc.v1.Submitted;
 import io.distric.protocol.CommandResult;
-import io.distric.protocol.OperatorCommands;
 import io.distric.replica.ReplicaGroup;
 import java.util.List;
 import java.util.UUID;
@@ -20,18 +17,6 @@ import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.Test;
 
 final class PeerMessagesTest {
-
-  @Test
-  void shouldSendCommandsInAFormatThatTheReceiverCanRead() {
-    // given
-    OperatorCommands commands = new OperatorCommands(0, List.of(new Command.RaiseLevel(4)));
-
-    // when
-    int format = PeerMessages.encode(commands, EntryCodec.FORMAT_1).getEntry().byteAt(0);
-
-    // then
-    assertEquals(EntryCodec.FORMAT_1, format);
-  }
 
   @Test
   void shouldKeepTheViolationsOfAReceipt() {
