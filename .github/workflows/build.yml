@@ -28,7 +28,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        lane: [lint, verify, quick, clients, system, faults, packages, finds]
+        lane: [lint, verify, quick, clients, system, faults, packages]
     steps:
       - uses: actions/checkout@v6
         with:
@@ -45,9 +45,9 @@ jobs:
           fi
       - uses: ./.github/actions/tools
       - run: scripts/lane ${{ matrix.lane }}
-        if: ${{ !contains('faults packages finds', matrix.lane) }}
+        if: ${{ !contains('faults packages', matrix.lane) }}
       - name: Run the lane as root, who can create disks and test hosts
-        if: ${{ contains('faults packages finds', matrix.lane) }}
+        if: ${{ contains('faults packages', matrix.lane) }}
         run: |
           # bubblewrap runs the container image in a user namespace.
           sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0

@@ -22,28 +22,30 @@ class Runner:
         self._table = table
         self._tree = Tree(table.root)
         self._met: dict[str, bool] = {}
-        self._changed: set[str] = set()
-        self.records = Records(table, self._tree)
+        self._changed = ""
+        self.records = Records(self._tree)
+        self.passed: dict[str, bool] = {}
+        """The results of this call."""
         self.not_run: dict[str, str] = {}
         """Why shards have no result from this call."""
 
-    def run(self, shard: Shard) -> reports.Report | None:
-        """Returns the report, or None if the shard has no result."""
+    def run(self, shard: Shard, seed: int) -> None:
         if obstacle := self._obstacle(shard):
             self.not_run[shard.name] = obstacle
-            return None
+            return
         root, folder = self._table.root, self.records.begin(shard)
-        print(f"{shard.name} runs; its output is in {folder / 'log'}", flush=True)
+        with_seed = f" with the seed {seed}" if "$SEED" in shard.command else ""
+        print(f"{shard.name} runs{with_seed}; its output is in {folder / 'log'}", flush=True)
         classes = self._tree.test_classes(shard)
         reports.forget(root, classes)
         reports.forget_failures(root, self._tree.select("*pom.xml"))
-        earlier = [str(self.records.runs(other)[-1]) for other in self.records.before(shard)]
+        earlier = [str(self.records.runs(other)[-1].folder) for other in self._before(shard)]
         began = time.monotonic()
         succeeded = process.run(
             [shard.command, shard.name, *earlier],
             root,
             folder / "log",
-            _variables(shard, classes, folder),
+            _variables(seed, classes, folder),
             OPTIONAL_MINUTES_MAX if shard.lane == OPTIONAL_LANE else MINUTES_MAX,
         )
         seconds = round(time.monotonic() - began)
@@ -55,28 +57,29 @@ class Runner:
             _print_failure(folder, report)
         elif shard.gives:
             self._met[shard.gives] = True
-        if change := self._change(shard):
-            self.not_run[shard.name] = change
-            return None
-        commit = self._tree.commit()
-        records.write(folder, Result(passed, commit, shard.seed, seconds, report.tests))
-        return report
+        if change := self._change():
+            self.not_run[shard.name] = f"it has {'passed' if passed else 'failed'}, but {change}"
+            return
+        self.passed[shard.name] = passed
+        records.write(folder, Result(passed, seed, seconds, report.tests))
 
-    def recheck(self, shards: list[Shard]) -> None:
-        """Counts shards as not run if their files have changed while other shards ran."""
-        now = Records(self._table, Tree(self._table.root))
-        for shard in shards:
-            if now.key(shard) != self.records.key(shard):
-                self.not_run.setdefault(shard.name, "its files have changed during this call")
+    def _change(self) -> str:
+        """Names a changed file. One that was changed back counts too: the build may have it."""
+        if not self._changed and (files := self._tree.changed_files()):
+            self._changed = f"{files[0]} has changed during this call"
+        return self._changed
+
+    def _before(self, shard: Shard) -> list[Shard]:
+        return [other for other in self._table.shards if other.name in shard.after.split()]
 
     def _obstacle(self, shard: Shard) -> str:
-        for other in self.records.before(shard):
+        for other in self._before(shard):
             if other.name in self.not_run or not self.records.has_passed(other):
-                return f"{other.name} has not passed"
+                return f"{other.name} has not passed with these files"
         for need in shard.needs.split():
-            if not self._meet(need):
+            if not self._change() and not self._meet(need):
                 return f"it needs {need}"
-        return self._change(shard)
+        return self._change()
 
     def _meet(self, need: str) -> bool:
         if need not in self._met:
@@ -89,19 +92,11 @@ class Runner:
                 print(f"`{self._table.needs[need]}` has failed.", process.tail(log, 30), sep="\n")
         return self._met[need]
 
-    def _change(self, shard: Shard) -> str:
-        """Names a changed input. One that was changed back counts too: the build may have it."""
-        now = Tree(self._table.root)
-        self._changed |= {path for path, _ in now.files.items() ^ self._tree.files.items()}
-        inputs = {*now.select(shard.inputs), *self._tree.select(shard.inputs)}
-        changed = sorted(self._changed & inputs)
-        return f"{changed[0]} has changed during this call" if changed else ""
 
-
-def _variables(shard: Shard, classes: list[str], folder: Path) -> dict[str, str]:
+def _variables(seed: int, classes: list[str], folder: Path) -> dict[str, str]:
     parts = [source.split(TEST_FOLDER) for source in classes]
     return {
-        "SEED": str(shard.seed),
+        "SEED": str(seed),
         "OUT": str(folder),
         "MODULES": ",".join(sorted({module for module, _ in parts})),
         "UNIT": ",".join(name for _, name in parts if name.endswith("Test.java")) or "none",

@@ -17,9 +17,6 @@ class Shard:
     lane: str
     command: str
     """For sh, in the top folder. $SEED is the seed, and $OUT a folder for files to remember."""
-    inputs: str
-    """Folders and files that the result depends on. "." is everything, "*" is any text,
-    and "!" leaves one out. A folder lacks its pages: these need a name that ends in ".md"."""
     needs: str = ""
     """Keys of Table.needs."""
     gives: str = ""
@@ -27,11 +24,10 @@ class Shard:
     after: str = ""
     """Shards that must have passed. The command gets their $OUT folders as arguments."""
     tests: str = ""
-    """Folders and files of Java tests, written like inputs. $UNIT and $INTEGRATION list their
-    classes, and $MODULES their modules."""
+    """Folders and files of Java tests, where "*" is any text, and "!" leaves one out.
+    $UNIT and $INTEGRATION list their classes, and $MODULES their modules."""
     marker: str = ""
     """Selects only the Java tests whose source has this text."""
-    seed: int = FIXED_SEED
     exclusive: bool = False
     """Its time limits need an idle machine, so no shard of another work tree runs beside it."""
 

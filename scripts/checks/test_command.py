@@ -21,7 +21,7 @@ class Project:
             "XDG_CACHE_HOME": str(folder / "cache"),
             "PYTHONPATH": str(Path(__file__).parents[1]),
         }
-        for path in ("a/file", "ab/file", "qa/finds.txt", "target/ran"):
+        for path in ("a/file", "ab/file", "target/ran"):
             self.write(path, "")
         self.write(".gitignore", "target\n")
         subprocess.run(["git", "init", "-q"], cwd=self.root, check=True)
@@ -33,10 +33,16 @@ class Project:
 
     def commit(self):
         git = "git -c user.name=test -c user.email=test@example.com -c commit.gpgsign=false"
-        subprocess.run(f"git add -A && {git} commit -qm x", shell=True, cwd=self.root, check=True)
+        subprocess.run(
+            f"git add -A && {git} commit --allow-empty -qm x", shell=True, cwd=self.root, check=True
+        )
 
-    def add(self, name, command="true", inputs="a", lane="quick", **more):
-        self.shards.append(Shard(name, lane, f"echo $0 >>target/ran; {command}", inputs, **more))
+    def commit_a_change(self):
+        self.write("a/file", (self.root / "a/file").read_text() + "x")
+        self.commit()
+
+    def add(self, name, command="true", lane="quick", **more):
+        self.shards.append(Shard(name, lane, f"echo $0 >>target/ran; {command}", **more))
 
     def start(self, *arguments):
         self.write("target/ran", "")
@@ -58,9 +64,10 @@ class Project:
         process = self.start(*arguments)
         self.output = process.communicate(timeout=120)[0]
         assert "Traceback" not in self.output
-        self.states = dict(
-            re.findall(r"(?m)^\w+ +(\S+) +(passed|failed|flaky|not run)", self.output)
-        )
+        line = r"(?m)^[a-z]+ +(\S+) +(passed|failed|flaky|not run)( +\d+ commits? ago|)"
+        found = re.findall(line, self.output)
+        self.states = {name: " ".join([state, *age.split()]) for name, state, age in found}
+        self.seeds = re.findall(r"runs with the seed (\d+)", self.output)
         return process.returncode, " ".join((self.root / "target/ran").read_text().split())
 
 
@@ -72,14 +79,83 @@ def project(tmp_path):
 @pytest.mark.parametrize(
     "change", ["echo x >a/file", "touch 'a/ü x'", "rm a/file", "chmod +x a/file", "ln -s file a/l"]
 )
-def test_runs_only_shards_whose_folders_have_changed(project, change):
+def test_runs_the_shards_after_a_change_but_not_after_its_commit(project, change):
     project.add("one")
-    project.add("two", inputs=". !a")
+    project.add("two")
     assert project.check() == (0, "one two")
+    assert project.check() == (0, "")
     subprocess.run(change, shell=True, cwd=project.root, check=True)
-    assert project.check() == (0, "one")
+    assert project.check() == (0, "one two")
+    assert subprocess.run(["git", "diff", "--cached", "--quiet"], cwd=project.root).returncode == 0
     project.commit()
     assert project.check() == (0, "")
+
+
+def test_says_how_many_commits_ago_each_shard_has_passed_or_failed(project):
+    for name, command in ("one", "true"), ("two", "false"), ("three", "true"), ("four", "true"):
+        project.add(name, command)
+    project.check("one")
+    project.commit_a_change()
+    project.check("two")
+    project.commit_a_change()
+    project.check("three")
+    assert project.check("--status") == (1, "")
+    assert project.states == {
+        "one": "passed 2 commits ago",
+        "two": "failed 1 commit ago",
+        "three": "passed",
+        "four": "not run",
+    }
+    assert "shards: 1 passed, 1 failed\n1 passed earlier, 0 flaky, 1 not run" in project.output
+    project.write("ab/file", "x")
+    assert project.check("--status", "three") == (1, "")
+    assert project.states == {"three": "passed 1 commit ago"}
+
+
+def test_ignores_the_results_of_other_branches(project):
+    project.add("one")
+    project.commit_a_change()
+    project.check()
+    subprocess.run(["git", "reset", "-q", "--hard", "HEAD~"], cwd=project.root, check=True)
+    project.check("--status")
+    assert project.states == {"one": "not run"}
+
+
+def test_runs_the_oldest_shard_that_can_run(project):
+    project.needs = {"tool": "false"}
+    project.add("lacking", needs="tool")
+    project.add("one")
+    project.add("two", "false")
+    project.add("three")
+    project.check("two")
+    project.commit_a_change()
+    project.check("one")
+    runs = [project.check("--oldest") for _ in range(4)]
+    assert runs == [(0, "three"), (1, "two"), (0, "one"), (0, "three")]
+    assert project.check("--oldest", "--for", "30m") == (1, "two one three")
+    assert project.check("--oldest", "lacking") == (1, "")
+
+
+def test_takes_a_new_seed_for_the_oldest_shard(project):
+    project.add("one", 'echo "$SEED" >>target/ran')
+    seeds = set()
+    for _ in range(2):
+        assert project.check("--oldest") == (0, f"one {project.seeds[0]}")
+        seeds.add(project.seeds[0])
+    assert len(seeds - {"1"}) == 2
+
+
+def test_repeats_the_seed_of_a_failure_until_it_has_passed(project):
+    project.add("one", 'test "$SEED" = 1 || test -e ab/mended')
+    assert project.check("--oldest") == (1, "one")
+    seeds = project.seeds
+    project.commit_a_change()
+    assert project.check("--again") == (0, "one")
+    assert project.states == {"one": "failed 1 commit ago"}
+    assert f"seed {seeds[0]}" in project.output
+    assert (project.check("--oldest"), project.seeds) == ((1, "one"), seeds)
+    project.write("ab/mended", "")
+    assert (project.check(), project.seeds) == ((0, "one"), seeds)
 
 
 def test_goes_on_after_a_failure_and_shows_a_later_pass_as_flaky(project):
@@ -134,20 +210,15 @@ def test_loses_one_shard_and_leaves_no_process_after_a_kill(project):
     assert project.check() == (0, "two")
 
 
-def test_remembers_nothing_if_an_input_changes_meanwhile(project):
-    project.add("one", "echo x >a/file")
-    project.add("two", inputs="ab")
+def test_remembers_nothing_and_runs_no_further_shard_if_a_file_changes_meanwhile(project):
+    project.add("one")
+    project.add("two", "echo x >a/file")
+    project.add("three")
     assert project.check() == (1, "one two")
+    assert "it has passed, but a/file has changed during this call" in project.output
     project.write("a/file", "")
     project.check("--status")
-    assert project.states == {"one": "not run", "two": "passed"}
-
-
-def test_fails_if_the_files_of_a_passed_shard_change_during_the_call(project):
-    project.add("one")
-    project.add("two", "echo x >a/file", inputs="ab")
-    assert project.check() == (1, "one two")
-    assert project.states == {"one": "not run", "two": "passed"}
+    assert project.states == {"one": "passed", "two": "not run", "three": "not run"}
 
 
 def test_lets_no_variable_replace_the_jar(project):
@@ -158,20 +229,11 @@ def test_lets_no_variable_replace_the_jar(project):
 
 def test_gives_a_shard_the_remembered_files_of_earlier_ones(project):
     project.add("one", 'cp a/file "$OUT"')
-    project.add("sum", 'test ! -s "$1/file" && test -f "$1/file"', inputs="ab", after="one")
+    project.add("sum", 'test ! -s "$1/file" && test -f "$1/file"', after="one")
     assert project.check("one") == (0, "one")
     assert project.check() == (0, "sum")
     project.write("a/file", "x")
     assert project.check("sum") == (1, "one sum")
-
-
-def test_turns_a_find_into_a_shard(project):
-    project.add("one", 'test "$SEED" = 1')
-    assert project.check() == (0, "one")
-    assert project.check("--explore") == (1, "one")
-    (seed,) = re.findall(r"The seed is (\d+)", project.output)
-    assert project.check() == (1, f"one-{seed}")
-    assert project.states == {"one": "passed", f"one-{seed}": "failed"}
 
 
 @pytest.mark.parametrize("line", ["3 passed, 1 skipped in 0.2s", "# skipped 1", "# todo 2"])

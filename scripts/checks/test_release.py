@@ -93,10 +93,10 @@ def test_builds_a_changed_tree_only_as_unchecked(project, change):
     assert project.release() == (0, True)
 
 
-def test_refuses_a_shard_that_has_not_run_has_failed_or_is_flaky(project):
+def test_refuses_a_shard_that_has_passed_only_earlier_has_failed_or_is_flaky(project):
     project.write("a/file", "x")
     project.commit()
-    for state, step in (("not run", "touch"), ("failed", "rm"), ("flaky", "true")):
+    for state, step in (("passed 1 commit ago", "touch"), ("failed", "rm"), ("flaky", "true")):
         assert project.release() == (1, False)
         assert re.search(f"one +{state}", project.output)
         project.shell(f"{step} target/broken")
@@ -113,6 +113,7 @@ def test_keeps_only_unchanged_packages_of_the_same_commit(project):
         assert project.release() == (0, True)
     project.write("ab/file", "x")
     project.commit()
+    project.check()
     assert project.release() == (0, True)
 
 

@@ -1,35 +1,27 @@
 """Proves that the table leaves out no test."""
 
 import re
-import subprocess
 import sys
 
 import pytest
 
 from checks import table
-from checks.pages import COMMENT
+from checks.command import main
 from checks.shard import OPTIONAL_LANE
 from checks.table import SHARDS, TABLE
-from checks.tree import TEST_CLASS, TEST_FOLDER, Tree
+from checks.tree import TEST_FOLDER, Tree
 
 TREE = Tree(TABLE.root)
 REQUIRED = [shard for shard in SHARDS if shard.lane != OPTIONAL_LANE]
 CLASSES = {shard.name: TREE.test_classes(shard) for shard in SHARDS}
 TOOLS = {
     *("check", "extension", "lane", "libraries", "model-samples"),
-    *("check-changelog", "record-release", "record-signatures", "test"),
+    *("record-release", "test"),
 }
 
 
 def text(path):
     return (TABLE.root / path).read_text("utf-8")
-
-
-def reaches_authoring(source, has_jar=True):
-    """Whether a text names the editor or the explorer, or a user of them in the jar."""
-    users = r'|assistance|(distric|jar)"? +(lsp|test)\b|"lsp"|"--explore"|"test",\s*"-'
-    users += r'|(?<!add_argument)[(\[{]\s*"test",'
-    return re.search(r"dsl\.(editor|explore)" + (users if has_jar else ""), COMMENT.sub("", source))
 
 
 def lanes_of_ci():
@@ -52,11 +44,6 @@ def tags_of_tests(source):
         for part in re.split(r"\n  }\n", source)
         if re.search(r"^  @(\w*Test|TestFactory)\b", part, re.MULTILINE)
     ]
-
-
-def affected(path):
-    assert path in TREE.files
-    return {shard.name for shard in SHARDS if path in TREE.select(shard.inputs)}
 
 
 def test_each_java_test_has_a_shard_and_ci_has_all_of_the_profile_full():
@@ -100,30 +87,8 @@ def test_a_shard_names_only_what_exists(shard):
 
 
 def test_each_folder_of_the_table_has_files():
-    folders = {name.lstrip("!") for it in SHARDS for name in f"{it.inputs} {it.tests}".split()}
+    folders = {name.lstrip("!") for it in SHARDS for name in it.tests.split()}
     assert [folder for folder in folders if not TREE.select(folder)] == []
-
-
-def test_a_shard_depends_on_the_files_that_its_tests_name():
-    for shard in SHARDS:
-        named = {
-            name
-            for path in CLASSES[shard.name]
-            for name in re.findall(r'"(?:\.\./)*([\w-]+/[\w./-]+)"', text(path))
-        }
-        folders = {name.rstrip("/") for name in named if name.count("/") > 2}
-        files = {*(named & TREE.files.keys()), *TREE.select(" ".join(folders))}
-        assert files - set(TREE.select(shard.inputs)) == set(), shard.name
-
-
-def test_the_shards_of_the_previous_release_depend_on_what_their_script_imports():
-    code = "import sys, previous.command; print(*sys.modules)"
-    command = [sys.executable, "-B", "-c", code]
-    modules = subprocess.check_output(command, cwd=TABLE.root / "scripts", text=True)
-    names = re.findall(r"\bchecks\.(\w+)", modules)
-    assert names
-    for name in names:
-        assert {"previous-manual", "previous-system"} <= affected(f"scripts/checks/{name}.py"), name
 
 
 def test_the_lane_verify_has_only_tests_of_a_plain_mvn_verify():
@@ -135,83 +100,16 @@ def test_the_lane_verify_has_only_tests_of_a_plain_mvn_verify():
                 assert all(tags_of_tests(text(path))), f"mvn verify leaves out {path}; tag it"
 
 
-def test_prose_runs_only_the_shards_that_read_it():
-    of_all_pages = {"links", "scripts", "sources", "site", "release"}
-    of_the_manual = of_all_pages | {"pages", "pages-full", "nodes-long"}
-    assert affected("CHANGELOG.md") == of_all_pages
-    assert affected("qa/released/README.md") == of_all_pages
-    assert affected("docs/internals/design/gossip.md") == of_the_manual
-    assert affected("docs/connect/python.md") == of_the_manual | {"python"}
-    assert affected("docs/connect/java.md") == of_the_manual | {"java-libraries"}
-    assert {"guides", "guides-full"} <= affected("docs/start/tutorial-shop.md")
+def test_the_status_has_a_line_for_each_required_shard(tmp_path, monkeypatch, capsys):
+    monkeypatch.setenv("XDG_CACHE_HOME", str(tmp_path))
+    monkeypatch.setattr(sys, "argv", ["check", "--status"])
 
+    assert main(TABLE) == 1
 
-def test_a_change_of_the_console_runs_no_shard_of_the_engine():
-    changed = [TREE.select("console/src/instances")[0], TREE.select(table.NO_CONSOLE[1:])[0]]
-    shards = affected(changed[0]) | affected(changed[1])
-    assert {"console", "console-lint"} <= shards
-    assert not shards & {"engine", "engine-full", "clusters", "static"}
-    assert not shards & {shard.name for shard in SHARDS if shard.lane == "faults"}
-
-
-def sources_of(shard):
-    """The tests of a shard, with their fixtures, resources, scripts and pages."""
-    classes = CLASSES[shard.name]
-    modules = " ".join({path.split(TEST_FOLDER)[0] + TEST_FOLDER[:-1] for path in classes})
-    fixtures = [path for path in TREE.select(modules) if not TEST_CLASS.search(path)]
-    packages = {path.rsplit("/", 1)[0].replace("/java/io/", "/resources/io/") for path in classes}
-    shared = "qa/fixtures qa/create-cache runtime/clients/conformance deploy scripts docs/*.md"
-    others = TREE.select(" ".join([shared, *packages]))
-    return {*classes, *fixtures, *others} & set(TREE.select(shard.inputs))
-
-
-def test_a_change_of_the_editor_or_the_explorer_runs_no_fault_test():
-    for folder in table.AUTHORING:
-        shards = affected(TREE.select(folder)[0])
-        assert {"language", "server", "nodes", "editor", "previous-manual"} <= shards
-        assert not shards & {"engine", "engine-full", "ledger", "hosts", "pods"}
-        assert not shards & {shard.name for shard in SHARDS if shard.lane == "faults"}
-
-
-def test_a_shard_without_the_editor_and_the_explorer_uses_no_way_to_them():
-    without = [shard for shard in SHARDS if table.NO_AUTHORING in shard.inputs]
-    sources = {(path, table.JAR in it.inputs) for it in without for path in sources_of(it)}
-    assert len(sources) > 500
-    for path, has_jar in sorted(sources):
-        source = (TABLE.root / path).read_text("utf-8", "replace")
-        assert not reaches_authoring(source, has_jar), path
-
-
-@pytest.mark.parametrize(
-    "source",
-    [
-        "import io.distric.dsl.explore.Explorer;",
-        'post("/api/v1/catalog/assistance")',
-        'start(jar, "lsp")',
-        'run("test", folder)',
-        'run(folder, "test", "-f", file)',
-        'java -jar "$jar" test',
-    ],
-)
-def test_each_use_of_the_editor_or_the_explorer_is_found(source):
-    assert reaches_authoring(source)
-
-
-def test_a_change_of_the_engine_runs_each_shard_that_starts_a_node():
-    shards = affected(TREE.select("runtime/core/src/main/java/io/distric/workflow")[0])
-    others = {shard.name for shard in SHARDS if not shard.after} - shards
-    assert others <= {
-        "language",
-        "language-full",
-        "language-long",
-        "alerts",
-        "chart",
-        "extension-lint",
-        "extension-package",
-        "workflow",
-    }
+    listed = re.findall(r"(?m)^\w+ +(\S+) +not run$", capsys.readouterr().out)
+    assert listed == [shard.name for shard in REQUIRED]
 
 
 def test_the_workflow_for_github_runs_each_required_lane():
     (lanes,) = re.findall(r"lane: \[(.*)\]", text(".github/workflows/build.yml"))
-    assert set(lanes.split(", ")) == {shard.lane for shard in REQUIRED} | {"finds"}
+    assert set(lanes.split(", ")) == {shard.lane for shard in REQUIRED}

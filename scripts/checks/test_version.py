@@ -40,10 +40,9 @@ def test_no_other_file_pins_a_version():
         rb'|"name": "distric",\s*"version"'
         rb"|\bdistric(-[a-z-]+)?(-|_|:|==)\d+\.\d+\.\d+"
     )
-    # These name the files of the previews, or of an invented release.
+    # These name the files of earlier releases, or of an invented one.
     files = Tree(ROOT).select(
-        ". !qa/released !qa/released/README.md !docs/reference/upgrades.md"
-        " !scripts/checks/test_release.py !scripts/checks/test_docker.py"
+        "* !qa/released !scripts/checks/test_release.py !scripts/checks/test_docker.py"
     )
     pinning = {path for path in files if pin.search((ROOT / path).read_bytes())}
     assert "examples/vertx/pom.xml" in pinning

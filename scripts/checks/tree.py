@@ -1,11 +1,12 @@
-"""The files of a work tree, and the hashes of their contents."""
+"""The files of a work tree, and the commits that lead to them."""
 
 from __future__ import annotations
 
-import hashlib
 import os
 import re
+import shutil
 import subprocess
+import tempfile
 from pathlib import Path
 
 from checks.shard import Shard
@@ -15,66 +16,48 @@ TEST_CLASS = re.compile(f"{TEST_FOLDER}io/distric/.*(Test|IT)\\.java$")
 
 
 class Tree:
-    """All files that git does not ignore, at one moment. A commit changes no hash."""
+    """All files that git does not ignore, at one moment."""
 
     def __init__(self, root: Path) -> None:
         self.root = root
-        entries = (line.split("\t", 1) for line in self._list("--stage"))
-        files = {path: entry.rsplit(" ", 1)[0] for entry, path in entries}
-        for path in self._list("--modified", "--others", "--exclude-standard"):
-            files[path] = _entry(root / path)
-        self.files = {path: entry for path, entry in sorted(files.items()) if entry}
-        self._folders: dict[str, set[str]] = {".": set(self.files)}
-        self._hashes: dict[str, str] = {}
+        # A copy of the index leaves the staged changes alone.
+        with tempfile.TemporaryDirectory() as folder:
+            index = Path(folder, "index")
+            shutil.copy2(root / self._git("rev-parse", "--git-path", "index").strip(), index)
+            self._git("add", "--all", GIT_INDEX_FILE=str(index))
+            self.hash = self._git("write-tree", GIT_INDEX_FILE=str(index)).strip()
+            """The same as that of a commit with these files."""
+        self.files = self._git("ls-tree", "-rz", "--name-only", self.hash).split("\0")[:-1]
+
+    def ages(self) -> dict[str, int]:
+        """Maps the hash of each commit's files to the number of commits since then.
+
+        Uncommitted changes count as one commit.
+        """
+        hashes = self._git("log", "--format=%T").split()
+        if hashes[0] != self.hash:
+            hashes.insert(0, self.hash)
+        return {it: age for age, it in reversed(list(enumerate(hashes)))}
+
+    def changed_files(self) -> list[str]:
+        now = Tree(self.root).hash
+        return self._git("diff-tree", "-r", "--name-only", self.hash, now).splitlines()
 
     def select(self, folders: str) -> list[str]:
-        """The files in some folders, which are written like Shard.inputs."""
-        taken = [self._folder(name) for name in folders.split() if not name.startswith("!")]
-        left_out = [self._folder(name[1:]) for name in folders.split() if name.startswith("!")]
-        selected = set[str]().union(*taken).difference(*left_out)
-        return [path for path in self.files if path in selected]
-
-    def hash(self, folders: str) -> str:
-        if folders not in self._hashes:
-            lines = "\0".join(self.files[path] + path for path in self.select(folders))
-            self._hashes[folders] = hashlib.sha256(os.fsencode(lines)).hexdigest()
-        return self._hashes[folders]
+        """The files in some folders, which are written like Shard.tests."""
+        taken = _pattern([name for name in folders.split() if not name.startswith("!")])
+        left_out = _pattern([name[1:] for name in folders.split() if name.startswith("!")])
+        return [path for path in self.files if taken.match(path) and not left_out.match(path)]
 
     def test_classes(self, shard: Shard) -> list[str]:
         classes = filter(TEST_CLASS.search, self.select(shard.tests))
         return [path for path in classes if shard.marker in (self.root / path).read_text("utf-8")]
 
-    def commit(self) -> str:
-        return self._git("describe", "--always", "--dirty", "--exclude=*").strip()
-
-    def _folder(self, name: str) -> set[str]:
-        if name not in self._folders:
-            files = filter(pattern(name).match, self.files)
-            self._folders[name] = {it for it in files if name.endswith(".md") or not _is_page(it)}
-        return self._folders[name]
-
-    def _list(self, *options: str) -> list[str]:
-        return self._git("ls-files", "-z", *options).split("\0")[:-1]
-
-    def _git(self, *arguments: str) -> str:
-        return os.fsdecode(subprocess.check_output(["git", *arguments], cwd=self.root))
+    def _git(self, *arguments: str, **variables: str) -> str:
+        command, environment = ["git", *arguments], {**os.environ, **variables}
+        return os.fsdecode(subprocess.check_output(command, cwd=self.root, env=environment))
 
 
-def pattern(name: str) -> re.Pattern[str]:
-    """Matches the paths below one name of Shard.inputs."""
-    return re.compile(re.escape(name).replace(r"\*", ".*") + "(/|$)")
-
-
-def _is_page(path: str) -> bool:
-    return path.endswith(".md") and "/src/" not in path
-
-
-def _entry(file: Path) -> str:
-    """The mode and hash that git would store; empty for a deleted file."""
-    if file.is_symlink():
-        mode, content = "120000", os.fsencode(os.readlink(file))
-    elif file.is_file():
-        mode, content = "100755" if file.stat().st_mode & 0o100 else "100644", file.read_bytes()
-    else:
-        return ""
-    return mode + " " + hashlib.sha1(b"blob %d\0" % len(content) + content).hexdigest()
+def _pattern(names: list[str]) -> re.Pattern[str]:
+    choice = "|".join(re.escape(name).replace(r"\*", ".*") for name in names)
+    return re.compile(f"({choice})(/|$)")

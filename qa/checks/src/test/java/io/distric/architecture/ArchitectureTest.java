@@ -129,11 +129,6 @@ final class ArchitectureTest {
   private static Stream<Case> subpackageCases() {
     return Stream.of(
         dependency(
-            "users of the editor and the explorer",
-            DependencyRules::editorAndExplorerHaveOnlyKnownUsers,
-            "UsesEditor",
-            "EditorRoute"),
-        dependency(
             "layers of the catalog",
             DependencyRules::catalogIsInLayers,
             "LogUsesFolder",

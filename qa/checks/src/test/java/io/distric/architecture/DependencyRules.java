@@ -1,6 +1,5 @@
 package io.distric.architecture;
 
-import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.core.domain.JavaCall.Predicates.target;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
@@ -14,10 +13,7 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
-import com.tngtech.archunit.core.domain.JavaMethodCall;
 import com.tngtech.archunit.lang.ArchRule;
-import com.tngtech.archunit.lang.CompositeArchRule;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -183,46 +179,6 @@ record DependencyRules(String root) {
         .resideInAnyPackage("org.mvel2..")
         .because("MVEL can run any code, so that one class must check all expressions")
         .allowEmptyShould(true);
-  }
-
-  /** Only the route of the editor, and the commands {@code lsp} and {@code test}, use them. */
-  ArchRule editorAndExplorerHaveOnlyKnownUsers() {
-    String authoring = "dsl\\.(editor|explore)\\..*";
-    String commands = "verticle\\.cli\\.(lsp\\..*|author\\.(Test|JUnit|Explor|Outcome).*)";
-    String route = "verticle\\.catalog\\.EditorRoute.*";
-    String tables = "verticle\\.(cli\\.CommandName|catalog\\.CatalogSubject)";
-    return CompositeArchRule.of(usedOnlyBy(authoring, commands, route))
-        .and(usedOnlyBy(commands + "|" + route, tables))
-        .and(
-            noClasses()
-                .that()
-                .haveNameMatching(names(route))
-                .should()
-                .accessTargetWhere(
-                    describe(
-                        "the start of a node uses the editor, or a method of the route that can",
-                        access ->
-                            access.getOrigin().getName().matches("<init>|<clinit>|bind")
-                                && (access.getTargetOwner().getName().matches(names(authoring))
-                                    || access instanceof JavaMethodCall
-                                        && access
-                                            .getTargetOwner()
-                                            .equals(access.getOriginOwner()))))
-                .allowEmptyShould(true))
-        .because("scripts/check repeats no fault test after a change of these packages");
-  }
-
-  private ArchRule usedOnlyBy(String used, String... users) {
-    return noClasses()
-        .that()
-        .haveNameNotMatching(names(used + "|" + String.join("|", users)))
-        .should()
-        .dependOnClassesThat()
-        .haveNameMatching(names(used));
-  }
-
-  private String names(String pattern) {
-    return Pattern.quote(root + ".") + "(" + pattern + ")";
   }
 
   ArchRule verticlesUseLowerLayers() {

@@ -4,7 +4,7 @@ import java.util.SplittableRandom;
 
 /**
  * The seed of all random tests. It is fixed, so that one commit always gives the same result.
- * {@code scripts/check --explore} sets a new one with {@code -Ddistric.seed}.
+ * {@code scripts/check --oldest} sets a new one with {@code -Ddistric.seed}.
  */
 public final class Seed {
 
