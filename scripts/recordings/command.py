@@ -16,6 +16,7 @@ from recordings.recording import Recording
 
 ROOT = Path(__file__).resolve().parents[2]
 RELEASED = ROOT / "qa/released"
+TOUR = RELEASED / "tour.txt"
 
 
 def main() -> None:
@@ -24,22 +25,19 @@ def main() -> None:
     parser.add_argument("jar", type=Path, help="its distric.jar")
     parser.add_argument("manual", type=Path, help="a folder with the files of this commit")
     arguments = parser.parse_args()
-    commits = [it.commit for it in releases(ROOT)]
-    if arguments.commit not in commits:
-        parser.error(f"{RELEASES} lacks the commit '{arguments.commit}'; add its line first")
-    secrets = secrets_in(
-        *manual.pages(arguments.manual), *arguments.manual.glob("examples/*/*/*.distric")
-    )
-    # A release without secrets refuses their variables.
-    if secrets:
-        secrets |= secrets_in(RELEASED / "tour.txt")
+    if arguments.commit != releases(ROOT)[-1].commit:
+        parser.error(
+            f"'{arguments.commit}' is not the last commit in {RELEASES}; add its line first"
+        )
+    examples = arguments.manual.glob("examples/*/*/*.distric")
+    secrets = secrets_in(TOUR, *manual.pages(arguments.manual), *examples)
 
     with (
         tempfile.TemporaryDirectory() as folder,
         Node(arguments.jar.resolve(), Path(folder), secrets) as node,
     ):
         recording = Recording(node)
-        tour.record(recording, RELEASED, commits[: commits.index(arguments.commit) + 1])
+        tour.record(recording, TOUR)
         manual.record(recording, arguments.manual)
 
     head = {"recorded": date.today().isoformat(), "secrets": sorted(secrets)}
@@ -52,12 +50,8 @@ def main() -> None:
     requests = sum("request" in it for it in recording.lines)
     print(f"{file}: {requests} requests in {len(recording.lines) - requests} examples")
     shutil.copyfile(arguments.manual / "config/reference.yaml", file.parent / "reference.yaml")
-    add_lines(RELEASED / "command-lines.txt", manual.command_lines(arguments.manual))
-
-
-def add_lines(file: Path, lines: set[str]) -> None:
-    merged = lines | set(file.read_text().splitlines())
-    file.write_text("".join(f"{line}\n" for line in sorted(merged)))
+    commands = sorted(manual.command_lines(arguments.manual))
+    (RELEASED / "command-lines.txt").write_text("".join(f"{line}\n" for line in commands))
 
 
 def secrets_in(*files: Path) -> set[str]:

@@ -110,9 +110,7 @@ class Node:
             text=True,
             timeout=120,
         )
-        if "Unknown option: '--prune'" in done.stderr:
-            self.command([it for it in words if it != "--prune"], folder)
-        elif done.returncode != 0:
+        if done.returncode != 0:
             print(f"  distric {' '.join(words)}: {(done.stderr + done.stdout).strip()[:200]}")
 
 

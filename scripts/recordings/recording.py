@@ -23,13 +23,12 @@ class Recording:
         self.node = node
         self.lines: list[dict[str, Any]] = []
         self.instances: dict[str, Any] = {}
-        self.can_cancel = "/instances/{id}/cancel" in node.send("GET /api/v1/openapi.json").text
         node.forward = self.send
 
     def begin(self, example: str) -> None:
         """Ends the current example, so that its open instances do not disturb the next one."""
         for instance in list(self.instances):
-            if self.instances[instance]["status"] in OPEN and self.can_cancel:
+            if self.instances[instance]["status"] in OPEN:
                 self.send(f"POST /api/v1/instances/{instance}/cancel")
         self.instances.clear()
         if self.lines and "example" in self.lines[-1]:

@@ -1,6 +1,5 @@
-"""Sends the requests of answers.json and tour.txt, which cover the routes that examples lack."""
+"""Sends the requests of tour.txt, which cover the routes that examples lack."""
 
-import json
 import re
 from pathlib import Path
 from typing import Any
@@ -8,23 +7,13 @@ from typing import Any
 from recordings.recording import Recording
 
 
-def record(recording: Recording, released: Path, commits: list[str]) -> None:
-    """`commits` has the recorded release and those before it."""
+def record(recording: Recording, tour: Path) -> None:
     values: dict[str, Any] = {}
-    recording.begin("answers.json")
-    for item in json.loads((released / "answers.json").read_text()):
-        body = json.dumps(item["body"]) if "body" in item else ""
-        send(recording, values, f"{item['method']} {item['path']} {body}".strip())
-
-    applies = True
-    for entry in re.findall(r"(?m)^[^#\s].*(?:\n .*)*", (released / "tour.txt").read_text()):
+    for entry in re.findall(r"(?m)^[^#\s].*(?:\n .*)*", tour.read_text()):
         word, rest = entry.split(" ", 1)
         if word == "example":
             recording.begin(f"tour.txt {rest}")
-            applies = True
-        elif word == "since":
-            applies = rest in commits
-        elif applies:
+        else:
             send(recording, values, entry)
 
 

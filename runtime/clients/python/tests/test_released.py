@@ -1,20 +1,16 @@
-"""Programs that were written for a release keep working."""
+"""Programs that were written for the last release keep working."""
 
-import re
 from pathlib import Path
 
-import pytest
 import signatures
 
 LIST = Path(__file__).parents[4] / "qa/released/signatures/python.txt"
-# The first line of a group names its releases.
-GROUPS = [it.splitlines() for it in re.split("(?m)^# ", LIST.read_text())[1:]]
 
 
-@pytest.mark.parametrize("release", sorted({it for group in GROUPS for it in group[0].split()}))
-def test_keeps_the_signatures_of_a_release(release):
-    released = [line for heading, *lines in GROUPS if release in heading.split() for line in lines]
+def test_keeps_the_signatures_of_the_last_release():
+    _commit, *released = LIST.read_text().splitlines()
 
+    assert released
     assert signatures.breaks(released, signatures.current()) == []
 
 

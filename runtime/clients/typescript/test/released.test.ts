@@ -1,4 +1,4 @@
-// Programs that were written for a release keep working.
+// Programs that were written for the last release keep working.
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -6,17 +6,14 @@ import { test } from "node:test";
 import { PACKAGE, REPOSITORY, temporaryFolder, write } from "./programs.js";
 import { breaks, ofModules, ofPackage } from "./signatures.js";
 
-test("the package keeps the signatures of the releases", () => {
+test("the package keeps the signatures of the last release", () => {
   const current = ofPackage(join(PACKAGE, "dist"));
   const list = readFileSync(join(REPOSITORY, "qa/released/signatures/typescript.txt"), "utf8");
-  const releases = new Map<string, string[]>();
-  for (const group of list.split(/^# /m).slice(1)) {
-    const [heading = "", ...lines] = group.trim().split("\n");
-    for (const release of heading.split(" ")) releases.set(release, [...(releases.get(release) ?? []), ...lines]);
-  }
+  // The first line names the commit.
+  const released = list.trim().split("\n").slice(1);
 
-  assert.notEqual(releases.size, 0);
-  for (const [release, released] of releases) assert.deepEqual(breaks(released, current), [], release);
+  assert.notEqual(released.length, 0);
+  assert.deepEqual(breaks(released, current), []);
 });
 
 test("the comparison finds changes that break a program, and accepts additions", (t) => {

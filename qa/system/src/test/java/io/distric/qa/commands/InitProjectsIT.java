@@ -112,7 +112,7 @@ final class InitProjectsIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"2.0.0-SNAPSHOT", "2.0.0", "2.1.0", "2.2.0"})
+  @ValueSource(strings = {"2.0.0", "2.1.0", "2.2.0", "2.2.1-SNAPSHOT"})
   void shouldCompileAMavenProjectWithAnEarlierVersion(String version) throws Exception {
     // given
     String commands = nextCommands("java");

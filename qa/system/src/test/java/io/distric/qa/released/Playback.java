@@ -53,8 +53,7 @@ final class Playback implements AutoCloseable {
   private final AnswerComparison comparison;
   private Duration patience = PATIENCE;
 
-  Playback(String recording, String defaultKeys, Path folder)
-      throws IOException, InterruptedException {
+  Playback(String recording, Path folder) throws IOException, InterruptedException {
     mock = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     mock.createContext("/", Playback::echo);
     mock.start();
@@ -68,7 +67,6 @@ final class Playback implements AutoCloseable {
     List<String> settings = new ArrayList<>(List.of("http.insecure", "false", "http.key", KEY));
     settings.addAll(List.of("node.id", "n1", "secrets.dir", secrets.toString()));
     settings.addAll(List.of("catalog.dir", "", "catalog.mvel", "true"));
-    settings.addAll(List.of("coordinate.defaultKeys", defaultKeys));
     node = LocalNode.start(folder, "", settings.toArray(String[]::new));
   }
 
@@ -79,13 +77,13 @@ final class Playback implements AutoCloseable {
   }
 
   /** Returns all differences, each with its example and its request. */
-  List<String> play(Corrections corrections) throws Exception {
+  List<String> play(DeliberateDifferences deliberate) throws Exception {
     List<String> differences = new ArrayList<>();
     String example = "";
     for (JsonObject line : lines) {
       example = line.getString("example", example);
       if (line.containsKey("request")) {
-        differences.addAll(play(example, line, corrections));
+        differences.addAll(play(example, line, deliberate));
         if (line.getString("request").matches("POST /api/v1/(bulk-actions|erasures)")) {
           LocalCluster.await("the bulk actions have ended", () -> !bulkActionRuns());
         }
@@ -95,7 +93,7 @@ final class Playback implements AutoCloseable {
   }
 
   /** Repeats a read until it fits, because workflows run and the history is written meanwhile. */
-  private List<String> play(String example, JsonObject recorded, Corrections corrections)
+  private List<String> play(String example, JsonObject recorded, DeliberateDifferences deliberate)
       throws Exception {
     String request = recorded.getString("request");
     JsonObject was = recorded.copy();
@@ -106,7 +104,7 @@ final class Playback implements AutoCloseable {
           comparison.compare(request, was, send(recorded)).stream()
               .map(it -> example + " | " + request + " | " + it)
               .toList();
-      boolean fits = corrections.unexplained(found).isEmpty();
+      boolean fits = deliberate.unexplained(found).isEmpty();
       if (fits || !request.startsWith("GET ") || System.nanoTime() - deadline > 0) {
         patience = fits ? patience : PATIENCE_AFTER_FAILURE;
         comparison.accept();

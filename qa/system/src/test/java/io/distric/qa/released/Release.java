@@ -24,6 +24,10 @@ record Release(String name, String commit, int level) {
     }
   }
 
+  static Release last() {
+    return all().getLast();
+  }
+
   static Release of(String commit) {
     return all().stream().filter(it -> it.commit.equals(commit)).findFirst().orElseThrow();
   }
@@ -31,8 +35,12 @@ record Release(String name, String commit, int level) {
   /** Returns the releases that have a file. {@code test_releases.py} finds a missing one. */
   static List<String> commitsWith(String file) {
     return all().stream()
+        .filter(release -> Files.exists(release.file(file)))
         .map(Release::commit)
-        .filter(commit -> Files.exists(RELEASED.resolve(commit).resolve(file)))
         .toList();
+  }
+
+  Path file(String path) {
+    return RELEASED.resolve(commit).resolve(path);
   }
 }

@@ -4,22 +4,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.distric.verticle.launch.Main;
 import java.nio.file.Path;
-import java.util.List;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.api.Test;
 
-/** A file with all settings of a release stays valid. */
+/** A file with all settings of the last release stays valid. */
 final class ReleasedConfigurationTest {
 
-  static List<String> releases() {
-    return Release.commitsWith("reference.yaml");
-  }
-
-  @ParameterizedTest
-  @MethodSource("releases")
-  void shouldAcceptEachSetting(String release) {
+  @Test
+  void shouldAcceptEachSetting() {
     // given
-    Path file = Path.of("../released", release, "reference.yaml");
+    Path file = Release.last().file("reference.yaml");
 
     // when
     int exit = Main.run(new String[] {"config", "validate", "--config", file.toString()});

@@ -14,14 +14,12 @@ import io.distric.grpc.v1.CoordinatorsOuterClass;
 import io.distric.grpc.v1.WorkersOuterClass;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.api.Test;
 
-/** Code that was generated from the .proto files of a release fits today's services. */
+/** Code that was generated from the .proto files of the last release fits today's services. */
 final class ReleasedProtocolTest {
 
   private static final List<FileDescriptorProto> CURRENT =
@@ -30,15 +28,10 @@ final class ReleasedProtocolTest {
           CoordinatorsOuterClass.getDescriptor().toProto(),
           WorkersOuterClass.getDescriptor().toProto());
 
-  static List<String> releases() {
-    return Release.commitsWith("protocol.binpb");
-  }
-
-  @ParameterizedTest
-  @MethodSource("releases")
-  void shouldKeepEachMethodFieldAndConstant(String release) throws IOException {
+  @Test
+  void shouldKeepEachMethodFieldAndConstant() throws IOException {
     // given
-    byte[] bytes = Files.readAllBytes(Path.of("../released", release, "protocol.binpb"));
+    byte[] bytes = Files.readAllBytes(Release.last().file("protocol.binpb"));
     Set<String> missing = facts(FileDescriptorSet.parseFrom(bytes).getFileList());
     assertTrue(missing.size() > 100);
 

@@ -7,16 +7,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,7 +20,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
-/** Checks that commands, flags and exit codes of the releases still work. */
+/** Checks that commands, flags and exit codes of the last release still work. */
 final class ReleasedCommandsTest {
 
   private static final Path RELEASED = Path.of("../../qa/released");
@@ -37,30 +32,18 @@ final class ReleasedCommandsTest {
     Files.write(Path.of("target/flags.txt"), flags());
   }
 
-  static Stream<Named<List<String>>> releases() throws IOException {
-    Map<String, List<String>> flags = new LinkedHashMap<>();
-    List<String> releases = List.of();
-    for (String line : Files.readAllLines(RELEASED.resolve("signatures/flags.txt"))) {
-      if (line.startsWith("# ")) {
-        releases = List.of(line.substring(2).split(" "));
-      } else {
-        releases.forEach(it -> flags.computeIfAbsent(it, _ -> new ArrayList<>()).add(line));
-      }
-    }
-    return flags.entrySet().stream().map(it -> Named.of(it.getKey(), it.getValue()));
-  }
+  @Test
+  void shouldKeepCommandsFlagsAndTheirValues() throws IOException {
+    // given
+    List<String> released = Files.readAllLines(RELEASED.resolve("signatures/flags.txt"));
 
-  @ParameterizedTest
-  @MethodSource("releases")
-  void shouldKeepCommandsFlagsAndTheirValues(List<String> released) {
     // when
     SortedSet<String> current = flags();
 
     // then
     List<String> missing = new ArrayList<>(released);
-    missing.removeIf(line -> line.endsWith(REQUIRED));
+    missing.removeIf(line -> line.startsWith("# ") || line.endsWith(REQUIRED));
     missing.removeAll(current);
-    missing.removeIf(line -> isInTheVerbs(line, released, current));
     assertEquals(List.of(), missing);
     current.removeIf(line -> !line.endsWith(REQUIRED) || released.contains(line));
     current.removeIf(line -> !released.contains(command(line)));
@@ -69,7 +52,7 @@ final class ReleasedCommandsTest {
 
   @Test
   @Tag("slow")
-  void shouldAcceptTheCommandLinesOfAllReleasedManuals() throws IOException {
+  void shouldAcceptTheCommandLinesOfTheReleasedManual() throws IOException {
     // given
     List<String> lines = Files.readAllLines(RELEASED.resolve("command-lines.txt"));
 
@@ -97,19 +80,6 @@ final class ReleasedCommandsTest {
 
     // then
     assertEquals(Integer.parseInt(parts[0]), code, () -> console.out() + console.err());
-  }
-
-  /** The first release lists verbs as values of an argument, and their flags only once. */
-  private static boolean isInTheVerbs(String line, List<String> released, Set<String> current) {
-    int end = line.lastIndexOf(' ') + 1;
-    String command = line.substring(0, end);
-    String flag = line.startsWith("<", end) ? "" : " " + line.substring(end);
-    List<String> wanted =
-        released.stream()
-            .filter(it -> it.matches(command + "<(verb|kind)>\\w+"))
-            .map(it -> it.replaceFirst("<\\w+>", "") + flag)
-            .toList();
-    return !wanted.isEmpty() && current.containsAll(wanted);
   }
 
   /** Returns a line for each command, flag, allowed value of a flag and required argument. */

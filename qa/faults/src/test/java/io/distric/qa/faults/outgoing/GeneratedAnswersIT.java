@@ -19,8 +19,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Gives the same untidy answers to two releases and to today's jar. Each answer that a release
- * reads rightly must be read rightly today, and no answer may disturb the request behind it.
+ * Gives the same untidy answers to the last release and to today's jar. Each answer that the
+ * release reads rightly must be read rightly today, and no answer may disturb the request behind
+ * it.
  */
 @Tag("all")
 final class GeneratedAnswersIT {
@@ -42,7 +43,7 @@ final class GeneratedAnswersIT {
   }
 
   @Test
-  void shouldReadEachAnswerThatAReleaseHasRead() throws Exception {
+  void shouldReadEachAnswerThatTheReleaseHasRead() throws Exception {
     // given
     SplittableRandom random = Seed.random();
     List<GeneratedAnswer> answers =
@@ -52,7 +53,6 @@ final class GeneratedAnswersIT {
             .toList();
 
     // when
-    List<Ends> older = observe("distric.older.jar", answers);
     List<Ends> previous = observe("distric.fault.jar", answers);
     List<Ends> today = observe("distric.jar", answers);
 
@@ -62,7 +62,7 @@ final class GeneratedAnswersIT {
     for (int n = 0; n < answers.size(); n++) {
       GeneratedAnswer answer = answers.get(n);
       JsonObject first = today.get(n).first;
-      if (isRight(answer, older.get(n).first) || isRight(answer, previous.get(n).first)) {
+      if (isRight(answer, previous.get(n).first)) {
         compared++;
         boolean named = !answer.refusal().isEmpty() && first.encode().contains(answer.refusal());
         if (!isRight(answer, first) && !named) {
@@ -73,9 +73,9 @@ final class GeneratedAnswersIT {
         faults.add(answer + " gives the next request " + today.get(n).second);
       }
     }
-    System.out.println("The releases have read " + compared + " of " + answers.size());
+    System.out.println("The release has read " + compared + " of " + answers.size());
     assertEquals("", String.join("\n", faults));
-    assertTrue(compared > answers.size() / 2, "the releases have read only " + compared);
+    assertTrue(compared > answers.size() / 2, "the release has read only " + compared);
   }
 
   private List<Ends> observe(String property, List<GeneratedAnswer> answers) throws Exception {
