@@ -74,19 +74,6 @@ public enum FeelOperation {
         : result;
   }
 
-  /** Whether engines give different results. */
-  public boolean dependsOnEngine() {
-    return switch (this) {
-      case PASSES, FIELD, TEMPORAL_EQUAL, TEMPORAL_ORDER, TEMPORAL_SUBTRACT -> true;
-      case TEMPORAL_MULTIPLY, TEMPORAL_DIVIDE -> true;
-      case EQUAL, IS_LIST, LIST_CONTAINS, COUNT, COUNT_DISTINCT, SUM, STRING, STRING_LENGTH ->
-          false;
-      case ADD, SUBTRACT, POWER, DECIMAL, MODULO, IS_TEMPORAL, TEMPORAL_ADD -> false;
-      case TEMPORAL_PROPERTY, TEMPORAL_STRING, TO_TEMPORAL, DATE_OF_NUMBERS -> false;
-      case DATE_WITH_TIME, MONTHS_BETWEEN, TO_CAMUNDA_TYPE, SHOWN_TIMES -> false;
-    };
-  }
-
   Value apply(Value[] values, DmnEngine engine) {
     Value first = values[0];
     Value last = values[values.length - 1];

@@ -42,6 +42,11 @@ public enum Meaning {
     return release;
   }
 
+  /** Whether a DMN file has the results of the standard, whatever engine it is written for. */
+  public boolean ignoresDmnEngines() {
+    return isBefore(LEVEL_8);
+  }
+
   /** Whether this is the meaning of an older release than another one. */
   public boolean isBefore(Meaning other) {
     return level < other.level;

@@ -62,8 +62,8 @@ public final class MeaningDifferences {
     List<String> found = new ArrayList<>();
     phrase(gained, "counts from the end, and is not missing").ifPresent(found::add);
     phrase(lost, "is missing, and does not count from the end").ifPresent(found::add);
-    if (isDmn(declaration)) {
-      found.addAll(DmnFile.differences((Decision) declaration, meaning));
+    if (declaration instanceof Decision decision && meaning.ignoresDmnEngines()) {
+      DmnFile.difference(decision).ifPresent(found::add);
     }
     return List.copyOf(found);
   }

@@ -22,8 +22,8 @@ public final class Meanings {
             declaration,
             whole ->
                 ExpressionRewriter.positions(whole, at -> at.with(at.counting().fixedTo(meaning))));
-    return fixed instanceof Decision decision && decision.dmn().isPresent()
-        ? (T) DmnFile.withMeaning(decision, meaning)
+    return fixed instanceof Decision decision && meaning.ignoresDmnEngines()
+        ? (T) DmnFile.ignoringEngine(decision)
         : fixed;
   }
 }

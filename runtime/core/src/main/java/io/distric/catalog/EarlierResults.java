@@ -5,15 +5,18 @@ import io.distric.catalog.item.Declaration;
 import io.distric.catalog.item.InheritedMeaning;
 import io.distric.catalog.item.ItemKey;
 import io.distric.catalog.item.ItemKind;
+import io.distric.dsl.ast.Decision;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.Rule;
 import io.distric.dsl.compile.RuleChange;
+import io.distric.dsl.meaning.Meaning;
 import io.distric.telemetry.Health;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -33,11 +36,15 @@ final class EarlierResults {
   /** The model of the last search. */
   private Model searched = Model.EMPTY;
 
+  private boolean hasListedDecisions;
+
   void update(ActiveCatalog active, InheritedMeaning inherited) {
-    if (inherited.isCurrent()) {
-      searched = Model.EMPTY;
-      found = List.of();
+    if (inherited.isCurrent() || active.version() == 0) {
       return;
+    }
+    if (!hasListedDecisions) {
+      hasListedDecisions = true;
+      listDecisions(active);
     }
     Model model = active.model();
     SortedMap<ItemKey, EarlierResult> next = new TreeMap<>();
@@ -61,6 +68,24 @@ final class EarlierResults {
           "Items of the catalog that keep the results of an earlier release: {}. 'distric doctor'"
               + " lists them",
           found.size());
+    }
+  }
+
+  /** An earlier meaning keeps the engine of a DMN file, but not the details of its release. */
+  private static void listDecisions(ActiveCatalog active) {
+    Function<ItemKey, Meaning> meanings = active.meanings().get();
+    List<String> names =
+        active.model().decisions().stream()
+            .filter(it -> it.dmn().filter(source -> source.engine().isEmpty()).isPresent())
+            .map(Decision::name)
+            .filter(name -> meanings.apply(new ItemKey(ItemKind.DECISION, name)) != Meaning.CURRENT)
+            .toList();
+    if (!names.isEmpty()) {
+      LOG.warn(
+          "A preview has stored the DMN decisions {}. In a few cases, their results differ from"
+              + " those of that preview; see 'The meaning of stored items' in the manual. Check"
+              + " them, and then name their engines or run 'distric catalog adopt'",
+          names);
     }
   }
 

@@ -47,10 +47,6 @@ final class Budget {
     }
   }
 
-  int parts(Expr expr) {
-    return size(expr).parts();
-  }
-
   private Size size(Expr expr) {
     if (expr instanceof Expr.Literal) {
       return new Size(0, 0);

@@ -4,13 +4,12 @@ import io.distric.dsl.ast.Decision;
 import io.distric.dsl.ast.DmnSource;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.feel.DmnEngine;
-import io.distric.dsl.meaning.Meaning;
 import io.distric.dsl.source.DiagnosticCode;
 import io.distric.dsl.source.Suggestion;
 import java.util.List;
 import java.util.Optional;
 
-/** A declaration with its parsed file. Chooses the {@link Reading} that a meaning gives it. */
+/** A declaration with its parsed file. Chooses its {@link Reading}. */
 record DmnDeclaration(Decision decision, XmlElement root) {
 
   private static final String OR_STANDARD =
@@ -31,48 +30,25 @@ record DmnDeclaration(Decision decision, XmlElement root) {
   }
 
   /**
-   * Translates the file as a release does. A file that the release refuses gets today's meaning.
+   * Translates the file with the results of the standard, as far as the standard can read it. Empty
+   * if the declaration names an engine, or the file is refused.
    */
-  Translated translate(Meaning meaning) throws DmnRefusal {
-    if (namesEngine() || meaning == Meaning.CURRENT) {
-      return current();
-    }
-    Optional<Translated> earlier = meaning == Meaning.LEVEL_8 ? ofLevel8() : keepingLevel7();
-    return earlier.isPresent() ? earlier.get() : current();
+  Optional<Translated> ignoringEngine() {
+    return namesEngine()
+        ? Optional.empty()
+        : ofLevel7()
+            .or(() -> attempt(Reading.of(DmnEngine.STANDARD)))
+            .or(() -> attempt(Reading.mixed(engine())));
   }
 
-  /** Returns the translation of level 7, if that release accepts the file. */
-  Optional<Translated> ofLevel7() {
-    return attempt(Reading.LEVEL_7).filter(it -> !it.translator().isExtended() && it.fits());
+  private Optional<Translated> ofLevel7() {
+    return attempt(Reading.LEVEL_7).filter(it -> !it.translator().isExtended());
   }
 
-  /** Returns the translation of level 8, if that release accepts the file. */
-  Optional<Translated> ofLevel8() {
+  /** Translates the file. A stored catalog must load, so names such as {@code @type} are read. */
+  Translated translate() throws DmnRefusal {
     try {
-      return Optional.of(followingEngine(Meaning.LEVEL_8));
-    } catch (DmnRefusal _) {
-      return Optional.empty();
-    }
-  }
-
-  /** Each further reading keeps less of level 7, and accepts other files. */
-  private Optional<Translated> keepingLevel7() {
-    return ofLevel7()
-        .or(() -> fitting(DmnEngine.STANDARD, Meaning.LEVEL_7))
-        .or(() -> fitting(DmnEngine.STANDARD, Meaning.CURRENT))
-        .or(() -> fitting(engine(), Meaning.LEVEL_7));
-  }
-
-  private Optional<Translated> fitting(DmnEngine engine, Meaning meaning) {
-    return attempt(Reading.of(engine, meaning)).filter(Translated::fits);
-  }
-
-  /** A stored catalog must load. Only level 7 reads some names, such as {@code @type}. */
-  private Translated current() throws DmnRefusal {
-    try {
-      return namesEngine()
-          ? in(Reading.of(engine(), Meaning.CURRENT))
-          : followingEngine(Meaning.CURRENT);
+      return namesEngine() ? in(Reading.of(engine())) : followingEngine();
     } catch (DmnRefusal refusal) {
       Translated earlier =
           ofLevel7()
@@ -86,28 +62,27 @@ record DmnDeclaration(Decision decision, XmlElement root) {
    * A file without newer parts keeps its standard meaning, with a doubt, if the rules of its engine
    * refuse it, or let a sender supply the result of a decision.
    */
-  private Translated followingEngine(Meaning meaning) throws DmnRefusal {
+  private Translated followingEngine() throws DmnRefusal {
     Translated own;
     try {
-      own = in(Reading.of(engine(), meaning));
+      own = in(Reading.of(engine()));
     } catch (DmnRefusal refusal) {
-      return doubted(standard(meaning).orElseThrow(() -> refusal), refusal);
+      return doubted(standard().orElseThrow(() -> refusal), refusal);
     }
     return own.translator().hiddenDecisions().stream()
         .findFirst()
         .flatMap(
             name ->
-                standard(meaning)
+                standard()
                     .map(it -> it.withDoubt(hiddenReason(name), hiddenHint(name) + OR_STANDARD)))
         .orElse(own);
   }
 
   /** Returns the standard meaning, if the file names an engine and has no newer parts. */
-  Optional<Translated> standard(Meaning meaning) {
+  Optional<Translated> standard() {
     return engine() == DmnEngine.STANDARD
         ? Optional.empty()
-        : attempt(Reading.of(DmnEngine.STANDARD, meaning))
-            .filter(it -> !it.translator().isExtended());
+        : attempt(Reading.of(DmnEngine.STANDARD)).filter(it -> !it.translator().isExtended());
   }
 
   private Translated doubted(Translated standard, DmnRefusal refusal) {
@@ -134,7 +109,7 @@ record DmnDeclaration(Decision decision, XmlElement root) {
             name);
   }
 
-  Optional<Translated> attempt(Reading reading) {
+  private Optional<Translated> attempt(Reading reading) {
     try {
       return Optional.of(in(reading));
     } catch (DmnRefusal _) {

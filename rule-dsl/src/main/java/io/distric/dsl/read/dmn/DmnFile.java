@@ -5,7 +5,6 @@ import io.distric.dsl.ast.DmnSource;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.expand.WrongResult;
 import io.distric.dsl.feel.DmnEngine;
-import io.distric.dsl.meaning.Meaning;
 import io.distric.dsl.source.DiagnosticCode;
 import io.distric.dsl.source.Diagnostics;
 import io.distric.dsl.source.Span;
@@ -17,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 
 /** Translates DMN files. A file that cannot be translated gives a diagnostic. Stateless. */
 public final class DmnFile {
@@ -39,7 +37,7 @@ public final class DmnFile {
     }
     try {
       DmnDeclaration declaration = new DmnDeclaration(decision, root(content));
-      Translated translated = declaration.translate(Meaning.CURRENT);
+      Translated translated = declaration.translate();
       String change = change(declaration, translated);
       warn(declaration, translated, change, diagnostics);
       return decision.withDmn(source.translated(content, translation(translated, change)));
@@ -51,76 +49,62 @@ public final class DmnFile {
   }
 
   /**
-   * Translates a decision again, so that it gives the results of a release. Parts that the release
-   * refuses get today's meaning, and so does a decision that names its engine.
+   * Translates a decision again, with the results of the standard in place of those of the engine
+   * that its file names.
    *
-   * @param decision a decision from {@link #fill}. If it has no DMN file, or its file is missing or
-   *     refused, it is returned as it is
+   * @param decision a decision from {@link #fill}. It is returned as it is if it names its engine,
+   *     or has no valid DMN file
    */
-  public static Decision withMeaning(Decision decision, Meaning meaning) {
-    if (meaning == Meaning.CURRENT || decision.dmn().flatMap(DmnSource::content).isEmpty()) {
+  public static Decision ignoringEngine(Decision decision) {
+    Optional<String> content = decision.dmn().flatMap(DmnSource::content);
+    if (content.isEmpty()) {
       return decision;
     }
     DmnSource source = decision.dmn().orElseThrow();
     try {
-      DmnDeclaration declaration = declaration(decision);
-      Translated translated = declaration.translate(meaning);
-      Reading reading = translated.reading();
-      boolean followsEngine =
-          reading.meaning() == Meaning.CURRENT && reading.engine() != DmnEngine.STANDARD;
-      DmnSource.Translation translation =
-          meaning.isBefore(Meaning.LEVEL_8) && !followsEngine
-              ? translation(translated.withoutDoubt(), "")
-              : translation(translated, change(declaration, translated));
-      return decision.withDmn(source.translated(source.content().orElseThrow(), translation));
+      return declaration(decision)
+          .ignoringEngine()
+          .map(it -> decision.withDmn(source.translated(content.get(), translation(it, ""))))
+          .orElse(decision);
     } catch (DmnRefusal _) {
       return decision;
     }
   }
 
   /**
-   * Says how the results of a decision differ if it gets today's meaning in place of another one.
-   * It translates the file several times, so keep the answer.
+   * Says how the usual results of a decision differ from those of {@link #ignoringEngine}.
    *
-   * @return up to five phrases; empty only if no message can get another result
+   * @return empty only if no message can get another result
    */
-  public static List<String> differences(Decision decision, Meaning meaning) {
-    if (meaning == Meaning.CURRENT || decision.dmn().flatMap(DmnSource::content).isEmpty()) {
-      return List.of();
+  public static Optional<String> difference(Decision decision) {
+    if (decision.dmn().flatMap(DmnSource::content).isEmpty()) {
+      return Optional.empty();
     }
     try {
       DmnDeclaration declaration = declaration(decision);
-      Translated earlier = declaration.translate(meaning);
-      Translated today = declaration.translate(Meaning.CURRENT);
-      Optional<Translated> comparable =
-          earlier.reading().longForms() && !today.reading().longForms()
-              ? declaration.attempt(earlier.reading().shortened())
-              : Optional.of(earlier);
-      return comparable
-          .map(it -> new Differences(it, today).phrases())
-          .orElse(List.of(Differences.UNNAMED));
+      Translated usual = declaration.translate();
+      return declaration
+          .ignoringEngine()
+          .filter(standard -> !translation(standard, "").equals(translation(usual, "")))
+          .map(_ -> difference(usual));
     } catch (DmnRefusal e) {
-      return List.of("check refuses it: " + e.placedIn(decision.from().orElse("")));
+      return Optional.of("check refuses it: " + e.placedIn(decision.from().orElse("")));
     }
   }
 
-  /** Whether the releases of engine level 7 refuse a decision. They ignore the engine of a file. */
-  public static boolean isExtended(Decision decision) {
-    return isRefused(decision, DmnDeclaration::ofLevel7);
-  }
-
-  /** Whether the release of engine level 8 refuses the file of a decision. */
-  public static boolean needsLevel9(Decision decision) {
-    return isRefused(decision, DmnDeclaration::ofLevel8);
-  }
-
-  private static boolean isRefused(
-      Decision decision, Function<DmnDeclaration, Optional<Translated>> release) {
-    try {
-      return release.apply(declaration(decision)).isEmpty();
-    } catch (DmnRefusal _) {
-      return true;
+  private static String difference(Translated usual) {
+    if (!usual.doubt().isEmpty()) {
+      return "check refuses it (R291): " + usual.doubt().getFirst();
     }
+    DmnEngine engine = usual.reading().engine();
+    if (engine == DmnEngine.STANDARD) {
+      return "some cells or expressions are computed in another way";
+    }
+    return engine.title()
+        + " "
+        + usual.translator().departures().stream()
+            .findFirst()
+            .orElse("decides on types, lists of values and expressions in place of the standard");
   }
 
   private static DmnDeclaration declaration(Decision decision) throws DmnRefusal {
@@ -137,7 +121,7 @@ public final class DmnFile {
         || decision.comments().intends(DiagnosticCode.DMN_DEPARTURE.code())) {
       return "";
     }
-    Optional<Translated> standard = declaration.standard(own.reading().meaning());
+    Optional<Translated> standard = declaration.standard();
     if (standard.isEmpty()) {
       return "";
     }
@@ -230,8 +214,7 @@ public final class DmnFile {
 
   private static Decisions all(
       XmlElement root, DmnEngine engine, String content, Diagnostics diagnostics) {
-    Translator translator =
-        new Translator(root, Reading.of(engine, Meaning.CURRENT), "dmn", List.of());
+    Translator translator = new Translator(root, Reading.of(engine), "dmn", List.of());
     List<XmlElement> elements = root.all("decision");
     List<Decision> supported = new ArrayList<>();
     Map<String, String> refused = new LinkedHashMap<>();

@@ -90,7 +90,6 @@ record FeelFunctions(String name, List<Term> arguments, Names names) {
     if (!names.engine().isCamunda()) {
       return builtin("length", text.as(FeelType.STRING), FeelType.NUMBER);
     }
-    names.note("counts the UTF-16 units of a string");
     return call(FeelOperation.STRING_LENGTH, FeelType.NUMBER, FeelType.STRING);
   }
 

@@ -127,9 +127,6 @@ record FeelTests(FeelText text, FeelParser parser, Term input) {
       return new UnaryTests.Test(Exprs.anyOf(List.of(value.as(FeelType.BOOLEAN), equal)), null);
     }
     boolean isCondition = engine().isCamunda() && (isBoolean || isUntyped);
-    if (isCondition) {
-      parser.names().note("matches a cell that gives true, or a list with the input,");
-    }
     if (isCondition || (value.is(FeelType.Kind.LIST) && !reading().onlyLevel7())) {
       Term passes = operators().call(FeelOperation.PASSES, FeelType.BOOLEAN, input, value);
       return new UnaryTests.Test(passes.expr(), null);
@@ -145,9 +142,7 @@ record FeelTests(FeelText text, FeelParser parser, Term input) {
     if (value.is(FeelType.Kind.BOOLEAN) && value.constant() == null) {
       throw DmnRefusal.unsupported("a condition without '?'", "write ? for the input");
     }
-    if (value.is(FeelType.Kind.ANY)
-        && !input.is(FeelType.Kind.BOOLEAN)
-        && !reading().keepsLevel7()) {
+    if (value.is(FeelType.Kind.ANY) && !input.is(FeelType.Kind.BOOLEAN)) {
       Expr isBoolean = FeelType.BOOLEAN.test(value.expr());
       parser
           .names()

@@ -26,9 +26,7 @@ record ItemTypes(List<XmlElement> definitions) {
   Term convert(Term value, String typeRef, String what, Names names) throws DmnRefusal {
     String name = typeRef.toLowerCase(Locale.ROOT);
     FeelType type = OF_CAMUNDA.get(name);
-    if (names.engine().isCamunda()
-        && names.reading().keepsLevel7()
-        && value.is(FeelType.Kind.ANY)) {
+    if (names.engine().isCamunda() && names.reading().isMixed() && value.is(FeelType.Kind.ANY)) {
       FeelType checked = name.equals("number") ? FeelType.NUMBER : type;
       if (checked != null && checked.isScalar()) {
         return names.require(value.expr(), checked, what);
@@ -47,7 +45,7 @@ record ItemTypes(List<XmlElement> definitions) {
     if (converted.constant() == null || converted.is(FeelType.Kind.NULL)) {
       names.failIf(
           Exprs.and(Exprs.hasValue(value.expr()), Exprs.isNull(converted.expr())),
-          FaultReason.Kind.NOT_CONVERTED.saying(what + " is not of the type " + name));
+          what + " is not of the type " + name);
     }
     return converted;
   }

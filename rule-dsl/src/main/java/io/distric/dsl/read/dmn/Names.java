@@ -47,11 +47,6 @@ record Names(
     translator.departures().add("%s in '%s'".formatted(how, owner.label()));
   }
 
-  /** Notes another part that depends on the engine. */
-  void note(String what) {
-    translator.traits().add("%s %s in '%s'".formatted(engine().title(), what, owner.label()));
-  }
-
   Operators operators() {
     return new Operators(translator);
   }
@@ -188,7 +183,7 @@ record Names(
     if (!term.type().temporal().isEmpty() && !Value.Bool.TRUE.equals(fits.constant())) {
       failIf(
           Exprs.and(Exprs.hasValue(term.expr()), Exprs.not(fits.expr())),
-          FaultReason.Kind.MISMATCH.saying(what + " is not " + term.type().words()));
+          what + " is not " + term.type().words());
     }
     return term;
   }
@@ -196,15 +191,11 @@ record Names(
   /** Lets the decision fail if a value is neither null nor of a type. */
   Term require(Expr value, FeelType type, String what) throws DmnRefusal {
     if (type.equals(FeelType.ANY)) {
-      failIf(
-          reading().longForms()
-              ? Exprs.and(Exprs.hasValue(value), Exprs.not(type.test(value)))
-              : operators().expr(FeelOperation.IS_LIST, value),
-          FaultReason.Kind.MISMATCH.saying(what + " is a list"));
+      failIf(operators().expr(FeelOperation.IS_LIST, value), what + " is a list");
     } else if (type.kind() != FeelType.Kind.TEMPORAL) {
       failIf(
           Exprs.and(Exprs.hasValue(value), Exprs.not(type.test(value))),
-          FaultReason.Kind.MISMATCH.saying(what + " is not " + type.words()));
+          what + " is not " + type.words());
     }
     return new Term(value, type);
   }
@@ -223,7 +214,7 @@ record Names(
     }
     failIf(
         Exprs.and(Exprs.hasValue(value.expr()), Exprs.isNotTrue(tests.condition())),
-        FaultReason.Kind.RESTRICTION.saying(what + " is not one of its allowed values"));
+        new FaultReason(what + " is not one of its allowed values", true));
   }
 
   /** Whether some values of a type cannot occur. */
@@ -232,11 +223,11 @@ record Names(
   }
 
   static boolean hasRestrictions(Map<Expr, FaultReason> faults) {
-    return faults.values().stream().anyMatch(it -> it.kind() == FaultReason.Kind.RESTRICTION);
+    return faults.values().stream().anyMatch(FaultReason::isRestriction);
   }
 
   void failIf(Expr condition, String reason) throws DmnRefusal {
-    failIf(condition, FaultReason.Kind.OTHER.saying(reason));
+    failIf(condition, new FaultReason(reason, false));
   }
 
   void failIf(Expr condition, FaultReason reason) throws DmnRefusal {

@@ -70,14 +70,7 @@ record Operators(Translator translator) {
       result = FeelType.NUMBER;
     }
     FeelOperation rounded = ROUNDED.get(operator);
-    if (rounded != null && result.equals(FeelType.NUMBER) && !translator.reading().keepsLevel7()) {
-      translator
-          .traits()
-          .add(
-              operator == BinaryOperator.POWER
-                  ? "a power that is too small for a number is 0, and not null"
-                  : "+ and - round a result with more than 100 digits, and give null for two"
-                      + " timestamps");
+    if (rounded != null && result.equals(FeelType.NUMBER)) {
       return new Term(expr(rounded, left.operand(result), right.operand(result)), result);
     }
     Expr exact = Exprs.binary(operator, left.operand(result), right.operand(result));
@@ -167,19 +160,7 @@ record Operators(Translator translator) {
     if (!common.isScalar()) {
       return call(FeelOperation.EQUAL, FeelType.BOOLEAN, left, right).expr();
     }
-    return translator.reading().longForms()
-        ? equalOfLevel7(left, right, common)
-        : expr(FeelOperation.EQUAL, left.operand(common), right.operand(common));
-  }
-
-  private static Expr equalOfLevel7(Term left, Term right, FeelType type) throws DmnRefusal {
-    Expr equal = Exprs.binary(BinaryOperator.EQUAL, left.as(type), right.as(type));
-    if (right.constant() != null) {
-      return Exprs.choice(Exprs.isNull(left.expr()), Exprs.FALSE, equal);
-    }
-    Expr rightIsNull = Exprs.isNull(right.expr());
-    return Exprs.choice(
-        Exprs.isNull(left.expr()), rightIsNull, Exprs.and(Exprs.not(rightIsNull), equal));
+    return expr(FeelOperation.EQUAL, left.operand(common), right.operand(common));
   }
 
   Term between(Term value, Term low, Term high, Names names) throws DmnRefusal {

@@ -78,7 +78,7 @@ final class TableConditions {
       if (test.acceptsNull() && !test.excludesOnlyValues()) {
         names.depart("lets null pass a negated cell");
       }
-      boolean sharesColumn = !type.equals(FeelType.BOOLEAN) && !names.reading().longForms();
+      boolean sharesColumn = !type.equals(FeelType.BOOLEAN);
       if (cell.isPresent() && test.excludesOnlyValues() && sharesColumn) {
         withNull = withNull >= 0 ? withNull : withOtherForNull(label, type, value, tests);
         cells.get(rule).put(withNull, cell.get());
@@ -146,7 +146,6 @@ final class TableConditions {
           names.translator().types().convert(value, expression.attribute("typeRef"), what, names);
       names.restrict(names.usable(value, what), input.first("inputValues"), what);
       if (names.engine() == DmnEngine.FLOWABLE && value.is(FeelType.Kind.BOOLEAN)) {
-        names.note("takes a missing boolean, but not a null one, for false");
         Expr isMissing = new Expr.Is(value.expr(), Expr.Presence.MISSING, false, Span.NONE);
         return Term.condition(Exprs.choice(isMissing, Exprs.FALSE, value.expr()));
       }

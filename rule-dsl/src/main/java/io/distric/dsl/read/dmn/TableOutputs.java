@@ -5,7 +5,6 @@ import io.distric.dsl.ast.Expr;
 import io.distric.dsl.feel.DmnEngine;
 import io.distric.dsl.value.Value;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,12 +17,6 @@ final class TableOutputs {
   private final List<XmlElement> outputs;
   private final Names names;
   private final List<FeelType> types = new ArrayList<>();
-
-  /** With the meaning of level 7, the rules with the same result share one outcome. */
-  private final Map<Expr, Outcome> shared = new HashMap<>();
-
-  /** The faults of all rules that share an outcome, by its result. */
-  private final Map<Expr, Map<Expr, FaultReason>> sharedFaults = new HashMap<>();
 
   TableOutputs(List<XmlElement> outputs, Names names) {
     this.outputs = outputs;
@@ -67,21 +60,7 @@ final class TableOutputs {
         throw e.in(names.owner(), entry, DmnTable.place(names, number, "output", values.size()));
       }
     }
-    return outcome(values, skipped, checks);
-  }
-
-  private Outcome outcome(List<Term> values, Set<Integer> skipped, Names checks) {
-    if (!names.reading().keepsLevel7()) {
-      return new Outcome(values, skipped, checks.faults());
-    }
-    Outcome own = new Outcome(values, skipped, Map.of());
-    sharedFaults.computeIfAbsent(result(own), _ -> new LinkedHashMap<>()).putAll(checks.faults());
-    return shared.computeIfAbsent(result(own), _ -> own);
-  }
-
-  /** The conditions under which an outcome fails. Call it after all outcomes have been read. */
-  Map<Expr, FaultReason> faults(Outcome outcome) {
-    return sharedFaults.getOrDefault(result(outcome), outcome.faults());
+    return new Outcome(values, skipped, checks.faults());
   }
 
   /** The outcome if no rule matches. */
@@ -97,7 +76,7 @@ final class TableOutputs {
       }
       values.add(entry.isPresent() ? value(entry.get(), values.size(), checks) : Term.NULL);
     }
-    Outcome outcome = outcome(values, Set.of(), checks);
+    Outcome outcome = new Outcome(values, Set.of(), checks.faults());
     return values.stream().allMatch(Term.NULL::equals) ? Optional.empty() : Optional.of(outcome);
   }
 

@@ -69,12 +69,7 @@ record TableResults(List<Outcome> outcomes, TableOutputs outputs, String policy,
   private void check(Expr hit, Function<Expr, Expr> anyHit) throws DmnRefusal {
     Map<FaultReason, Map<Integer, List<Expr>>> byReason = new LinkedHashMap<>();
     for (int i = 0; i < outcomes.size(); i++) {
-      for (Map.Entry<Expr, FaultReason> fault : outputs.faults(outcomes.get(i)).entrySet()) {
-        if (names.reading().longForms()) {
-          Expr isHit = anyHit.apply(Exprs.binary(BinaryOperator.EQUAL, hit, Exprs.number(i)));
-          names.failIf(Exprs.and(fault.getKey(), isHit), fault.getValue());
-          continue;
-        }
+      for (Map.Entry<Expr, FaultReason> fault : outcomes.get(i).faults().entrySet()) {
         byReason
             .computeIfAbsent(fault.getValue(), _ -> new LinkedHashMap<>())
             .computeIfAbsent(i, _ -> new ArrayList<>())
@@ -126,7 +121,7 @@ record TableResults(List<Outcome> outcomes, TableOutputs outputs, String policy,
     Outcome ifNone =
         fallback.orElseGet(
             () -> new Outcome(Collections.nCopies(outputs.count(), Term.NULL), Set.of(), Map.of()));
-    for (Map.Entry<Expr, FaultReason> fault : outputs.faults(ifNone).entrySet()) {
+    for (Map.Entry<Expr, FaultReason> fault : ifNone.faults().entrySet()) {
       names.failIf(Exprs.and(fault.getKey(), isEmpty(hits)), fault.getValue());
     }
     if (fallback.isEmpty()) {
@@ -169,8 +164,7 @@ record TableResults(List<Outcome> outcomes, TableOutputs outputs, String policy,
     if (untyped || (engine.isCamunda() && canBeNull(0))) {
       names.failIf(
           Exprs.and(Exprs.not(isEmpty(hits)), Exprs.isNull(result)),
-          FaultReason.Kind.MISMATCH.saying(
-              "an output of '" + names.owner().label() + "' is not a number"));
+          "an output of '" + names.owner().label() + "' is not a number");
     }
     return new Term(result, type);
   }

@@ -35,7 +35,6 @@ final class Translator {
   private final IdentityHashMap<XmlElement, Boolean> open = new IdentityHashMap<>();
   private final Set<String> hiddenDecisions = new LinkedHashSet<>();
   private final Set<String> departures = new LinkedHashSet<>();
-  private final Set<String> traits = new LinkedHashSet<>();
   private boolean extended;
   private boolean hasZonedTimes;
 
@@ -81,10 +80,7 @@ final class Translator {
 
   /** Notes an expression that can give a time with a zone. Call it before its operation. */
   void markZonedTimes() {
-    hasZonedTimes = reading.keepsZones();
-    if (hasZonedTimes) {
-      traits.add("time() of a date and time keeps its zone, and not only its offset");
-    }
+    hasZonedTimes = true;
   }
 
   /** Whether the expressions so far can give a time with a zone. */
@@ -106,11 +102,6 @@ final class Translator {
   /** Says in which ways the engine departs from the standard meaning of this file. */
   Set<String> departures() {
     return departures;
-  }
-
-  /** Describes the other parts of the translation that depend on the engine or the release. */
-  Set<String> traits() {
-    return traits;
   }
 
   boolean isExtended() {
@@ -296,7 +287,7 @@ final class Translator {
     if (!engine.isCamunda() || !other.name().equals("decision")) {
       return standardNames(other);
     }
-    if (reading.keepsLevel7()) {
+    if (reading.isMixed()) {
       List<String> names = engine == DmnEngine.CAMUNDA_8 ? standardNames(other) : namesOf(other);
       return names.stream().filter(it -> !inputs.containsKey(it)).toList();
     }

@@ -5,8 +5,8 @@ import static io.distric.dsl.read.dmn.DmnTest.decide;
 import static io.distric.dsl.read.dmn.DmnTest.read;
 import static io.distric.dsl.read.dmn.EnginesTest.marked;
 import static io.distric.dsl.read.dmn.MeaningsTest.decision;
+import static io.distric.dsl.read.dmn.MeaningsTest.ignoringEngine;
 import static io.distric.dsl.read.dmn.MeaningsTest.resource;
-import static io.distric.dsl.read.dmn.MeaningsTest.with;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -14,7 +14,6 @@ import io.distric.dsl.ast.DmnSource;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.expand.WrongResult;
 import io.distric.dsl.feel.DmnEngine;
-import io.distric.dsl.meaning.Meaning;
 import io.distric.dsl.print.LanguagePrinter;
 import io.distric.dsl.print.ModelPrinter;
 import io.distric.dsl.read.ReadResult;
@@ -46,11 +45,10 @@ class EngineClauseTest {
     ReadResult read = read(rules(named), marked(ofFile, resource("default.dmn")));
 
     assertEquals(List.of(), read.diagnostics());
-    for (Meaning meaning : Meaning.values()) {
-      Model model = with(meaning, read.model());
+    for (Model model : List.of(read.model(), ignoringEngine(read.model()))) {
       assertEquals('"' + result + '"', decide(model, "{\"country\":\"XX\"}"));
       assertEquals(List.of(), WrongResult.changesIn(model));
-      assertEquals(List.of(), DmnFile.differences(decision(model), meaning));
+      assertEquals(Optional.empty(), DmnFile.difference(decision(model)));
     }
   }
 

@@ -17,7 +17,6 @@ import io.distric.dsl.feel.DmnEngine;
 import io.distric.dsl.read.ReadResult;
 import io.distric.dsl.source.Diagnostic;
 import java.util.List;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -183,19 +182,6 @@ class EnginesTest {
     assertEquals(found, read.diagnostics().stream().map(Diagnostic::message).toList());
     String intended = RULES.replaceFirst("decision ", "// intended: R136\ndecision ");
     assertEquals(List.of(), read(intended, dmn).diagnostics());
-  }
-
-  @ParameterizedTest
-  @CsvSource({"11, false", "150, false", "400, true"})
-  void shouldCountNegatedCellsAsLevel7Does(int rules, boolean extended) {
-    String[] cells =
-        IntStream.range(0, rules * 2)
-            .mapToObj(i -> i % 2 == 0 ? "not(" + i + ")" : "1")
-            .toArray(String[]::new);
-
-    Model model = read(RULES, file(table("hitPolicy='FIRST'", "n", "", cells))).model();
-
-    assertEquals(extended, DmnFile.isExtended(model.decisions().getFirst()));
   }
 
   @Test

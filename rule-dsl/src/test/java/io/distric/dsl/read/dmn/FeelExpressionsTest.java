@@ -1,15 +1,11 @@
 package io.distric.dsl.read.dmn;
 
 import static io.distric.dsl.read.dmn.DmnTest.INPUTS;
-import static io.distric.dsl.read.dmn.DmnTest.RULES;
 import static io.distric.dsl.read.dmn.DmnTest.decide;
 import static io.distric.dsl.read.dmn.DmnTest.file;
 import static io.distric.dsl.read.dmn.DmnTest.literal;
-import static io.distric.dsl.read.dmn.DmnTest.read;
 import static io.distric.dsl.read.dmn.DmnTest.table;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -51,18 +47,11 @@ class FeelExpressionsTest {
           @"P1Y" > @"P11M"                    | {}                   | true
           today()                             | {}                   | "1970-01-01"
           """)
-  void shouldComputeWhatLevel7Refuses(String feel, String message, String result) throws Exception {
+  void shouldComputeListsContextsAndDates(String feel, String message, String result)
+      throws Exception {
     String dmn = file(INPUTS + literal("D", feel, ""));
 
     assertEquals(result, decide(dmn, message));
-    assertTrue(DmnFile.isExtended(read(RULES, dmn).model().decisions().getFirst()));
-  }
-
-  @Test
-  void shouldNotMarkWhatLevel7Accepts() {
-    String dmn = file(INPUTS + table("", "s", "", "not(\"a\")", "n + 1", "\"a\"", "2"));
-
-    assertFalse(DmnFile.isExtended(read(RULES, dmn).model().decisions().getFirst()));
   }
 
   @Test

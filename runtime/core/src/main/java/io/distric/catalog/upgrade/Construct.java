@@ -30,7 +30,6 @@ import io.distric.dsl.expand.EndpointSettings;
 import io.distric.dsl.expand.ScheduledRule;
 import io.distric.dsl.expand.TaskSettings;
 import io.distric.dsl.expand.WorkflowConstants;
-import io.distric.dsl.read.dmn.DmnFile;
 import io.distric.dsl.task.FailIf;
 import io.distric.dsl.task.SchedulingOptions;
 import io.distric.dsl.trees.ModelSettings;
@@ -75,20 +74,10 @@ public record Construct(
           kind(EngineFeature.DECISION_TABLES, ItemKind.DECISION),
           item(EngineFeature.DMN_FILES, "a DMN file", Decision.class, it -> it.dmn().isPresent()),
           item(
-              EngineFeature.MORE_DMN,
-              "a DMN file with a larger decision, or a part such as a context or a date",
-              Decision.class,
-              it -> it.dmn().isPresent() && DmnFile.isExtended(it)),
-          item(
               EngineFeature.NAMED_DMN_ENGINES,
               "'engine'",
               Decision.class,
               it -> it.dmn().flatMap(DmnSource::engine).isPresent()),
-          item(
-              EngineFeature.NAMED_DMN_ENGINES,
-              "a DMN file with an unusual name or time",
-              Decision.class,
-              it -> it.dmn().isPresent() && DmnFile.needsLevel9(it)),
           item(
               EngineFeature.IP_COLUMNS,
               "the type ip",

@@ -93,27 +93,12 @@ final class DecisionConstructsTest {
   }
 
   @Test
-  void shouldRefuseADateInADmnFileBelowLevel8() {
-    String yaml =
-        "decisions: [{name: d, from: d.dmn, content: '%s'}]"
-            .formatted(DMN.replace('\n', ' ').replace(">1<", ">today()<"));
-
-    harness.level = 7;
-    Problem problem = harness.refused(bundle(yaml));
-    harness.level = 8;
-    harness.done(bundle(yaml));
-
-    assertEquals(ProblemCode.UPGRADE_UNFINISHED.code(), problem.code(), problem.detail());
-  }
-
-  @ParameterizedTest
-  @CsvSource({"' engine: standard,', 1, engine", "'', upper case, unusual name"})
-  void shouldRefuseANamedEngineAndNamesOfLevel7BelowLevel9(String clause, String feel, String use) {
+  void shouldRefuseANamedEngineBelowLevel9() {
     assertNeedsLevel(
         9,
-        "decisions: [{name: d, from: d.dmn,%s content: '%s'}]"
-            .formatted(clause, DMN.replace('\n', ' ').replace(">1<", ">" + feel + "<")),
-        use);
+        "decisions: [{name: d, from: d.dmn, engine: standard, content: '%s'}]"
+            .formatted(DMN.replace('\n', ' ')),
+        "engine");
   }
 
   @Test
