@@ -11,7 +11,6 @@ import io.distric.dsl.print.ExpressionPrinter;
 import io.distric.dsl.source.DiagnosticCode;
 import io.distric.dsl.source.Suggestion;
 import io.distric.dsl.value.Builtin;
-import io.distric.dsl.value.TimeOperands;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -96,9 +95,6 @@ final class ExpressionChecker {
         checkCondition(c.condition());
         yield common(kind(c.then()), kind(c.otherwise()));
       }
-      case Expr.Call(var function, var arguments, _)
-          when function.equals(TimeOperands.FUNCTION) && arguments.size() == 1 ->
-          operand(arguments.getFirst());
       case Expr.Call call -> call(call);
       case Expr.Lambda lambda -> misplaced(lambda);
       case Expr.Element element -> elements.kind(element);

@@ -97,7 +97,7 @@ record FunctionChecker(ItemDiagnostics diagnostics) {
   /** Returns the expression of a named constant, or else the argument. */
   private static Expr defined(Expr argument, Scope scope) {
     Set<String> followed = new HashSet<>();
-    Expr value = ExpressionPrinter.asWritten(argument);
+    Expr value = argument;
     while (value instanceof Expr.Path path
         && path.segments().size() == 1
         && followed.add(path.head())) {

@@ -9,7 +9,6 @@ import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.Rule;
 import io.distric.dsl.ast.Schema;
 import io.distric.dsl.ast.Table;
-import io.distric.dsl.print.ExpressionPrinter;
 import io.distric.dsl.source.Span;
 import io.distric.dsl.tree.NegativeConstants;
 import io.distric.dsl.value.Value;
@@ -178,8 +177,7 @@ public final class Expansion {
     }
     Map<String, Expr> bound = new HashMap<>();
     for (int i = 0; i < Math.min(macro.parameters().size(), arguments.size()); i++) {
-      // A macro with the name of a date function must not get the conversion for that function.
-      bound.put(macro.parameters().get(i) + MARK, ExpressionPrinter.asWritten(arguments.get(i)));
+      bound.put(macro.parameters().get(i) + MARK, arguments.get(i));
     }
     Set<String> elements = ElementNames.free(inside);
     return substituted(ElementNames.avoiding(body(macro), elements), bound, span, hidden);

@@ -27,11 +27,6 @@ public final class ExpressionPrinter {
     return call.function().equals(TimeOperands.FUNCTION) && !call.arguments().isEmpty();
   }
 
-  /** Returns an expression without the call that the compiler may have put around it. */
-  public static Expr asWritten(Expr expr) {
-    return expr instanceof Expr.Call call && isInserted(call) ? written(call) : expr;
-  }
-
   /** Returns the expression that the author wrote in place of an inserted call. */
   static Expr written(Expr.Call inserted) {
     List<Expr> operands = inserted.arguments();

@@ -1,20 +1,12 @@
 package io.distric.dsl.stored;
 
 import io.distric.dsl.ast.Expr;
-import io.distric.dsl.expand.ExpressionRewriter;
 import io.distric.dsl.expand.SubExpressions;
 import io.distric.dsl.meaning.DateReading;
-import io.distric.dsl.print.ExpressionPrinter;
 import io.distric.dsl.tree.DeclarationTree;
 import io.distric.dsl.value.Builtin;
-import io.distric.dsl.value.TimeOperands;
-import java.util.ArrayList;
-import java.util.List;
 
-/**
- * Rewrites a declaration, so that it gives the results of {@link DateReading#UTC} on each thread.
- * It is printed as before.
- */
+/** Finds the declarations that read a date in a time zone. */
 public final class UtcDates {
 
   private UtcDates() {}
@@ -22,23 +14,6 @@ public final class UtcDates {
   /** Returns whether the results of a declaration can depend on the {@link DateReading}. */
   public static boolean matterTo(Object declaration) {
     return DeclarationTree.expressions(declaration).stream().anyMatch(UtcDates::hasCallWithZone);
-  }
-
-  /** Converts the first argument of each call with a time zone to a timestamp. */
-  public static <T> T give(T declaration) {
-    return DeclarationTree.rewritten(
-        declaration, whole -> hasCallWithZone(whole) ? converting(whole) : whole);
-  }
-
-  private static Expr converting(Expr expr) {
-    Expr inside = ExpressionRewriter.parts(expr, UtcDates::converting);
-    if (!(inside instanceof Expr.Call call && hasZone(call))) {
-      return inside;
-    }
-    List<Expr> arguments = new ArrayList<>(call.arguments());
-    Expr time = ExpressionPrinter.asWritten(arguments.getFirst());
-    arguments.set(0, new Expr.Call(TimeOperands.FUNCTION, List.of(time), time.span()));
-    return new Expr.Call(call.function(), arguments, call.span());
   }
 
   private static boolean hasCallWithZone(Expr expr) {

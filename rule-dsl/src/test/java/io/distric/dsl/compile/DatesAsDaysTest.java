@@ -1,6 +1,7 @@
 package io.distric.dsl.compile;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -14,12 +15,11 @@ import io.distric.dsl.match.MalformedMessage;
 import io.distric.dsl.match.Matcher;
 import io.distric.dsl.match.Matches;
 import io.distric.dsl.match.MessageView;
-import io.distric.dsl.print.LanguagePrinter;
+import io.distric.dsl.meaning.DateReading;
 import io.distric.dsl.read.ReadResult;
 import io.distric.dsl.read.SourceReader;
 import io.distric.dsl.source.Diagnostic;
 import io.distric.dsl.source.SourceText;
-import io.distric.dsl.stored.UtcDates;
 import java.time.DayOfWeek;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -29,12 +29,12 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.time.zone.ZoneOffsetTransition;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -58,7 +58,6 @@ final class DatesAsDaysTest {
           """);
 
   private final Both current = new Both(RULE);
-  private final Both earlier = new Both(withUtcDates(RULE));
 
   @Test
   void shouldReadADateAsThatDayInEachZone() throws MalformedMessage {
@@ -73,7 +72,7 @@ final class DatesAsDaysTest {
 
         current.expect(day.toString(), n, asDay);
         current.expect(midnight.toString(), n, instant);
-        earlier.expect(day.toString(), n, instant);
+        inUtc(() -> current.expect(day.toString(), n, instant));
       }
     }
   }
@@ -106,14 +105,9 @@ final class DatesAsDaysTest {
             """
                 .formatted(expression));
 
-    // when
-    Model old = withUtcDates(model);
-
-    // then
+    // when, then
     new Both(model).expect("{\"expected\":\"%s\"}".formatted(today));
-    new Both(old).expect("{\"expected\":\"%s\"}".formatted(before));
-    assertEquals(LanguagePrinter.print(model), LanguagePrinter.print(old));
-    assertEquals(codes(model), codes(old));
+    inUtc(() -> new Both(model).expect("{\"expected\":\"%s\"}".formatted(before)));
   }
 
   @ParameterizedTest
@@ -208,10 +202,13 @@ final class DatesAsDaysTest {
             .orElseThrow();
   }
 
-  private static Model withUtcDates(Model model) {
-    return model
-        .withRules(UtcDates.give(new ArrayList<>(model.rules())))
-        .withConstants(UtcDates.give(model.constants()));
+  private static void inUtc(Executable check) {
+    var _ =
+        DateReading.UTC.call(
+            () -> {
+              assertDoesNotThrow(check);
+              return true;
+            });
   }
 
   private static List<String> codes(Model model) {

@@ -125,10 +125,7 @@ public final class RestoredState implements Closeable {
     int level = machines.getFirst().gauges().level();
     Map<String, byte[]> values = machines.getFirst().engine().values();
     return new InheritedMeaning(
-        StoredMeaning.ofRules(level, values),
-        StoredMeaning.ofWorkflows(level, values),
-        false,
-        !EngineFeature.DATES_AS_DAYS.isIn(level));
+        StoredMeaning.ofRules(level, values), StoredMeaning.ofWorkflows(level, values));
   }
 
   /** Returns the state of the log {@code facts}, if the backup has this log. */

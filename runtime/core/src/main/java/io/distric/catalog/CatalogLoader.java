@@ -66,15 +66,6 @@ final class CatalogLoader {
   /** Knows the active version. Changed only while holding the lock. */
   private volatile VersionReader reader;
 
-  /** The meaning with which the active version was read. Changed only while holding the lock. */
-  private volatile InheritedMeaning activeMeaning = InheritedMeaning.NONE;
-
-  /**
-   * Whether the last activation has changed the meaning. A writer may then have prepared its
-   * version from the items of the earlier one. Used only while holding the lock.
-   */
-  private boolean hasNewMeaning;
-
   CatalogLoader(
       CatalogMachine machine,
       CatalogLanguage language,
@@ -127,7 +118,7 @@ final class CatalogLoader {
       }
       reader = reader.with(inherited.orElse(InheritedMeaning.NONE));
       reference.findUsable(view);
-      if (!isActive(view) || (view.current() > 0 && !activeMeaning.agreesWith(inherited()))) {
+      if (!isActive(view)) {
         activate(view);
       }
       reference.setLoaded();
@@ -227,8 +218,7 @@ final class CatalogLoader {
     CatalogVersion version = view.versions().getLast();
     Prepared ready = prepared;
     prepared = null;
-    boolean changesMeaning = !activeMeaning.agreesWith(inherited());
-    if (ready == null || !ready.isOf(version) || changesMeaning || hasNewMeaning) {
+    if (ready == null || !ready.isOf(version)) {
       Model model = read(CatalogItems.current(view));
       ready = compile(model, version.version(), version.root());
     }
@@ -258,11 +248,6 @@ final class CatalogLoader {
             old.replacedBy(now)));
     // Set only after the activation. If that fails, the changed items must be read again.
     reader = new VersionReader(language, view, ready.model, inherited());
-    activeMeaning = inherited();
-    hasNewMeaning = changesMeaning;
-    if (old.version() == version.version()) {
-      return;
-    }
     LOG.info("Catalog version {} is active: {}", version.version(), version.what());
     List<String> known = doubts(old.model());
     doubts(ready.model).stream()

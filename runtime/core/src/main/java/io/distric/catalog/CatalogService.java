@@ -83,7 +83,7 @@ public final class CatalogService implements AutoCloseable {
    * @param group Raft group of the log
    * @param types task plugins, which check constant parameters
    * @param available whether the cluster has a feature, or gets it without an operator
-   * @param meaning empty while it is unknown; call {@link #followMeaning} when it may have changed
+   * @param meaning empty while it is unknown; call {@link #followMeaning} when it is known
    * @param clock clock for the time of versions
    * @param news receives an event for each activated version
    */
@@ -376,7 +376,7 @@ public final class CatalogService implements AutoCloseable {
     earlier.update(reference.get(), loader.inherited());
   }
 
-  /** Activates the catalog again, because the {@link InheritedMeaning} is known or has changed. */
+  /** Activates the catalog, because the {@link InheritedMeaning} is known. */
   public void followMeaning() {
     askForLoad();
     if (caughtUp) {

@@ -34,18 +34,26 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** The rules of these tests match only with the meaning of level 7. */
 final class StoredMeaningTest {
 
-  private final CatalogHarness catalog = harness();
+  private static final Optional<InheritedMeaning> LEVEL_7 =
+      Optional.of(new InheritedMeaning(Meaning.LEVEL_7, Meaning.LEVEL_7));
 
-  @BeforeEach
-  void beginUpgrade() {
-    catalog.meaning = level7(false);
-  }
+  private static final String DMN =
+      """
+      <definitions xmlns='https://www.omg.org/spec/DMN/20191111/MODEL/'
+       xmlns:camunda='http://camunda.org/schema/1.0/dmn'><decision name='D'><decisionTable>
+      <input><inputExpression typeRef='string'><text>country</text></inputExpression></input>
+      <output><defaultOutputEntry><text>&quot;deny&quot;</text></defaultOutputEntry></output>
+      <rule><inputEntry><text>&quot;%s&quot;</text></inputEntry>
+      <outputEntry><text>&quot;allow&quot;</text></outputEntry></rule>
+      </decisionTable></decision></definitions>
+      """;
+
+  private CatalogHarness catalog = harness();
 
   @AfterEach
   void close() {
@@ -56,7 +64,7 @@ final class StoredMeaningTest {
   void shouldGiveTodaysMeaningOnlyToItemsFromAfterTheUpgrade() throws Exception {
     // given
     catalog.done(bundle(text("old", 1)));
-    catalog.meaning = level7(true);
+    upgrade();
 
     // when
     Done created = catalog.done(bundle(text("new", 1)));
@@ -78,7 +86,7 @@ final class StoredMeaningTest {
     // given
     catalog.done(folder(text("watched", 1)));
     catalog.done(bundle(text("uploaded", 1)));
-    catalog.meaning = level7(true);
+    upgrade();
     catalog.done(folder());
     catalog.done(delete(rule("uploaded")));
 
@@ -94,7 +102,7 @@ final class StoredMeaningTest {
   void shouldAdoptSingleItemsAndRollThemBack() throws Exception {
     // given
     catalog.done(folder(text("a", 1), text("b", 1)));
-    catalog.meaning = level7(true);
+    upgrade();
 
     // when
     catalog.done(adopt(rule("a")));
@@ -112,7 +120,7 @@ final class StoredMeaningTest {
     // given
     catalog.done(
         dsl("const XS = [1, 2]  const PICKED = XS[0 - 1]  workflow w { output { v: PICKED } }"));
-    catalog.meaning = level7(true);
+    upgrade();
 
     // when
     Done adopted = catalog.done(adopt(CatalogHarness.workflow("w")));
@@ -127,7 +135,7 @@ final class StoredMeaningTest {
     // given
     String rule = "rule %s { when seen[xs[n]].count > 0  emit \"t\" {} }";
     catalog.done(dsl("window seen { key id  over 1h }\n" + rule.formatted("old")));
-    catalog.meaning = level7(true);
+    upgrade();
 
     // when
     catalog.done(dsl(rule.formatted("new")));
@@ -144,7 +152,7 @@ final class StoredMeaningTest {
   void shouldWarnIfAnItemMayHaveLostItsMeaningWithItsName() {
     // given
     catalog.done(folder(text("a", 1)));
-    catalog.meaning = level7(true);
+    upgrade();
 
     // when
     Done renamed = catalog.done(folder(text("b", 1)));
@@ -154,19 +162,10 @@ final class StoredMeaningTest {
   }
 
   @Test
-  void shouldRefuseAnAdoptionDuringTheUpgrade() {
-    // given
-    catalog.done(bundle(text("a", 1)));
-
-    // when, then
-    assertEquals(ProblemCode.UPGRADE_UNFINISHED.code(), catalog.refused(adopt()).code());
-  }
-
-  @Test
   void shouldActivateNothingBeforeTheMeaningIsKnown() throws Exception {
     // given
     catalog.done(bundle(text("old", 1)));
-    catalog.meaning = level7(true);
+    upgrade();
     catalog.done(bundle(text("new", 1)));
     catalog.done(new CatalogChange.Disable(List.of("new")));
     catalog.done(new CatalogChange.Rollback(2));
@@ -180,7 +179,7 @@ final class StoredMeaningTest {
       assertFalse(follower.service.isActive());
 
       // when
-      follower.meaning = level7(true);
+      follower.meaning = LEVEL_7;
       follower.service.followMeaning();
 
       // then
@@ -190,44 +189,21 @@ final class StoredMeaningTest {
   }
 
   @Test
-  void shouldReadAllItemsAgainIfTheMeaningChanges() throws Exception {
+  void shouldKeepTheDefaultOfADmnFileUntilItsDeclarationNamesTheEngine() throws Exception {
     // given
-    catalog.done(bundle(text("a", 1)));
-    InheritedMeaning level8 = new InheritedMeaning(Meaning.LEVEL_8, Meaning.LEVEL_7, false);
+    catalog.done(decision("DE", ""));
+    upgrade();
 
     // when
-    catalog.meaning = Optional.of(level8);
-    catalog.done(bundle("constants: {A: 1}"));
+    Done edited = catalog.done(decision("AT", ""));
+    List<String> kept = matched();
+    Done named = catalog.done(decision("AT", "engine \"camunda7\""));
 
     // then
+    assertEquals(List.of("denied"), kept);
+    assertTrue(warnings(edited).getFirst().endsWith("Camunda 7 ignores the default in 'D'"));
     assertEquals(List.of(), matched());
-  }
-
-  @Test
-  void shouldReadDatesInUtcUntilTheUpgradeIsFinished() throws Exception {
-    // given
-    String items =
-        """
-        const DAY = date("2027-03-05", "-05:00")
-        rule thursday { when weekday("2027-03-05", "-05:00") == 4  emit "t" }
-        workflow w { task a: core.noop { day: DAY } }
-        """;
-    catalog.meaning =
-        Optional.of(new InheritedMeaning(Meaning.CURRENT, Meaning.CURRENT, true, true));
-    catalog.done(dsl(items));
-    catalog.done(dsl(items + "rule friday { when DAY == \"2027-03-05\"  emit \"t\" }"));
-    List<String> before = matched();
-    var definition = catalog.service.reference().get().workflows().get("w");
-
-    // when
-    catalog.meaning = Optional.of(InheritedMeaning.NONE);
-    catalog.done(bundle("workflows: [{id: other, tasks: [{id: a, task: core.noop}]}]"));
-
-    // then
-    assertEquals(List.of("thursday"), before);
-    assertEquals(List.of("friday"), matched());
-    assertEquals(1, definition.version());
-    assertEquals(definition.json(), catalog.service.reference().get().workflows().get("w").json());
+    assertEquals(List.of(), warnings(named));
   }
 
   @Test
@@ -251,7 +227,7 @@ final class StoredMeaningTest {
   void shouldTellTheEngineTheMeaningOfANewWorkflow() {
     // given
     catalog.done(bundle("workflows: [{id: old, tasks: [{id: a, task: core.noop}]}]"));
-    catalog.meaning = level7(true);
+    upgrade();
 
     // when
     catalog.done(bundle("workflows: [{id: new, tasks: [{id: a, task: core.noop}]}]"));
@@ -267,8 +243,26 @@ final class StoredMeaningTest {
     return new CatalogHarness(new DslLanguage(NodeConfig.defaults().ingest(), Dialects.NONE));
   }
 
-  private static Optional<InheritedMeaning> level7(boolean isFinal) {
-    return Optional.of(new InheritedMeaning(Meaning.LEVEL_7, Meaning.LEVEL_7, isFinal));
+  /** Opens the log again, as one that the release of level 7 has written. */
+  private void upgrade() {
+    catalog.close();
+    List<byte[]> entries = catalog.group.entries;
+    catalog = harness();
+    catalog.meaning = LEVEL_7;
+    entries.forEach(entry -> catalog.group.submit(entry).join());
+    await(catalog.service::isActive);
+  }
+
+  private static CatalogChange decision(String allowed, String clause) {
+    return dsl(
+        """
+        decision verdict from "a.dmn" {
+          %s
+          content "%s"
+        }
+        rule denied { when verdict == "deny"  emit "t" }
+        """
+            .formatted(clause, DMN.formatted(allowed).replace("\n", "")));
   }
 
   private static CatalogChange dsl(String text) {
@@ -277,7 +271,7 @@ final class StoredMeaningTest {
   }
 
   private static CatalogChange adopt(ItemKey... items) {
-    return new CatalogChange.Adopt(List.of(items), false, OptionalLong.empty());
+    return new CatalogChange.Adopt(List.of(items), OptionalLong.empty());
   }
 
   private static String text(String id, int limit) {

@@ -12,20 +12,11 @@ import java.util.Optional;
 /** Selects the items that a {@link CatalogChange.Adopt} gives today's meaning. */
 final class Adoption {
 
-  private static final int RETRY_SECONDS = 5;
-
   private Adoption() {}
 
   /** Returns the items with their new meaning. Leaves out those that have it already. */
   static List<CatalogItem> items(CatalogChange.Adopt adopt, ItemMeanings meanings)
       throws RefusedException {
-    if (!meanings.inherited().isFinal() && !adopt.isDryRun()) {
-      throw new RefusedException(
-          ProblemCode.UPGRADE_UNFINISHED.retry(
-              "coordinators of the previous release cannot give items today's meaning; first"
-                  + " upgrade all coordinators and run 'distric cluster finish-upgrade'",
-              RETRY_SECONDS));
-    }
     List<CatalogItem> items = new ArrayList<>();
     if (adopt.items().isEmpty()) {
       meanings.base().each(items::add);

@@ -113,11 +113,9 @@ public sealed interface CatalogChange {
    * Give items today's meaning.
    *
    * @param items empty for all items
-   * @param isDryRun whether it is only simulated, which is also possible during an upgrade
    * @param expected required current version of the catalog, if any
    */
-  record Adopt(List<ItemKey> items, boolean isDryRun, OptionalLong expected)
-      implements CatalogChange {
+  record Adopt(List<ItemKey> items, OptionalLong expected) implements CatalogChange {
     public Adopt {
       items = items.stream().distinct().sorted().toList();
     }

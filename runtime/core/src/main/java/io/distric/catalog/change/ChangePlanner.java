@@ -125,10 +125,7 @@ public final class ChangePlanner {
       store(put.key(), Origins.API, put.source().text());
       return;
     }
-    declared =
-        DeclaredItems.read(List.of(put.source()), language)
-            .with(meanings::of)
-            .withDates(meanings.inherited());
+    declared = DeclaredItems.read(List.of(put.source()), language).with(meanings::of);
     requireReadable();
     expect(put, onlyItem(put.key()));
     store();
@@ -177,10 +174,7 @@ public final class ChangePlanner {
 
   private void bundle(CatalogChange.Bundle bundle) throws RefusedException {
     Preconditions.expect(view.current(), bundle.expected());
-    declared =
-        DeclaredItems.read(bundle.sources(), language)
-            .with(meanings::of)
-            .withDates(meanings.inherited());
+    declared = DeclaredItems.read(bundle.sources(), language).with(meanings::of);
     requireReadable();
     store();
     if (bundle.prune()) {
@@ -223,10 +217,7 @@ public final class ChangePlanner {
 
   private void folder(CatalogChange.Folder folder) throws RefusedException {
     Map<ItemKey, String> kept = memory.kept(folder);
-    declared =
-        DeclaredItems.read(memory.changed(folder), kept, language)
-            .with(meanings::of)
-            .withDates(meanings.inherited());
+    declared = DeclaredItems.read(memory.changed(folder), kept, language).with(meanings::of);
     files.putAll(kept);
     requireReadable();
     String origin = Origins.folder(folder.name());

@@ -11,7 +11,7 @@ import java.util.Optional;
 
 /**
  * Says which meaning an item has after it is applied. An existing item keeps its own. A new one
- * gets today's as soon as no coordinator can run an older release. Confined to one thread.
+ * gets today's. Confined to one thread.
  */
 public record ItemMeanings(CatalogItems base, ItemNotes notes, InheritedMeaning inherited) {
 
@@ -29,7 +29,7 @@ public record ItemMeanings(CatalogItems base, ItemNotes notes, InheritedMeaning 
     if (inherited.of(key.kind()) == Meaning.CURRENT) {
       return Optional.empty();
     }
-    boolean isNew = inherited.isFinal() && !notes.inherits(key);
+    boolean isNew = !notes.inherits(key);
     return base.find(key)
         .map(CatalogItem::meaning)
         .orElse(isNew ? Optional.of(Meaning.CURRENT) : Optional.empty());

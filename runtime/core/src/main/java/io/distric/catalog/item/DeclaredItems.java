@@ -59,14 +59,7 @@ public final class DeclaredItems {
     Map<ItemKey, Meaning> meanings = new HashMap<>();
     items.forEach(item -> meanings.put(item.key(), inherited.of(item)));
     return read(List.of(language.source(items)), language)
-        .with(key -> meanings.getOrDefault(key, Meaning.CURRENT))
-        .withDates(inherited);
-  }
-
-  /** Lets each item read dates as the stored items do. */
-  public DeclaredItems withDates(InheritedMeaning inherited) {
-    declarations.replaceAll((_, declaration) -> inherited.withDates(declaration));
-    return this;
+        .with(key -> meanings.getOrDefault(key, Meaning.CURRENT));
   }
 
   /** Gives each item a meaning, and drops the warnings that only apply to today's. */
@@ -75,8 +68,7 @@ public final class DeclaredItems {
         (key, declaration) -> {
           Meaning meaning = meanings.apply(key);
           Declaration given = declaration.with(meaning);
-          if (meaning.isBefore(Meaning.LEVEL_8)
-              && !dmnResult(given).equals(dmnResult(declaration))) {
+          if (meaning.ignoresDmnEngines() && !dmnResult(given).equals(dmnResult(declaration))) {
             diagnostics.removeIf(it -> isAboutEngine(it, file(key), declaration.span()));
           }
           return given;

@@ -31,11 +31,9 @@ public record VersionReader(
     return new VersionReader(language, CatalogView.EMPTY, Model.EMPTY, InheritedMeaning.NONE);
   }
 
-  /** Returns a reader for another meaning. It forgets the known items if theirs changes. */
-  public VersionReader with(InheritedMeaning other) {
-    return inherited.agreesWith(other)
-        ? new VersionReader(language, view, model, other)
-        : new VersionReader(language, CatalogView.EMPTY, Model.EMPTY, other);
+  /** Returns a reader with a meaning. It must not change after the first item has been read. */
+  public VersionReader with(InheritedMeaning meaning) {
+    return new VersionReader(language, view, model, meaning);
   }
 
   /** Returns the model of a version. It shares all unchanged items with the known one. */
@@ -48,8 +46,7 @@ public record VersionReader(
           wanted.items(chunk).stream().filter(item -> isChanged(item, known)).toList();
       Declaration.each(parse(items), changed::put);
       for (CatalogItem item : items) {
-        changed.computeIfPresent(
-            item.key(), (_, read) -> inherited.withDates(read.with(inherited.of(item))));
+        changed.computeIfPresent(item.key(), (_, read) -> read.with(inherited.of(item)));
       }
     }
     Set<ItemKey> removed = new HashSet<>();

@@ -5,7 +5,6 @@ import io.distric.catalog.item.ItemKey;
 import io.distric.dsl.source.SourceText;
 import io.distric.verticle.route.Call;
 import io.distric.verticle.route.Handlers;
-import io.distric.verticle.route.Parameters;
 import io.distric.verticle.route.Routes;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
@@ -25,12 +24,11 @@ record MeaningRoute(CatalogWrites writes, UploadBudget budget) implements Routes
 
   private void adopt(Call call) {
     OptionalLong expected = CatalogRequest.catalogVersion(call.request());
-    boolean dryRun = Parameters.flag(call.request(), "dry_run");
     CatalogBody.read(
         call,
         NamedItems.BODY_BYTES_MAX,
         budget,
-        source -> writes.apply(call, new CatalogChange.Adopt(items(source), dryRun, expected)));
+        source -> writes.apply(call, new CatalogChange.Adopt(items(source), expected)));
   }
 
   private static List<ItemKey> items(SourceText source) {

@@ -124,13 +124,6 @@ public final class ClusterUpgrade implements Upgrade {
     return new ClusterStatus.EngineLevel(used, newest, older, unreachable);
   }
 
-  /** Returns the highest level that each other coordinator supports, if it has reported one. */
-  public List<Integer> levelsOfOthers() {
-    Map<String, Integer> levels = memberLevels(Partitions.group(0));
-    levels.remove(cluster.node());
-    return levels.values().stream().filter(level -> level > 0).toList();
-  }
-
   /** The lowest level of the partitions of this namespace; 0 if this node has no data yet. */
   public int ownLevel() {
     int used = partitions.engineLevelMax();

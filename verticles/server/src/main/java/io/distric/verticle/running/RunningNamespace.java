@@ -16,7 +16,6 @@ import io.distric.partition.PartitionMachine;
 import io.distric.partition.PartitionQueries;
 import io.distric.replica.LocalMember;
 import io.distric.replica.ReplicaGroup;
-import io.distric.replica.folder.StoredLogs;
 import io.distric.replica.supervision.Replicas;
 import io.distric.security.NodeTls;
 import io.distric.security.WorkerCertificates;
@@ -172,15 +171,8 @@ public final class RunningNamespace {
     return opened;
   }
 
-  private DataMeaning meaning() throws IOException {
-    ReplicaGroup log = replicas.group(Partitions.group(ClusterTable.PARTITION));
-    return new DataMeaning(
-        partitions.machine(ClusterTable.PARTITION),
-        log,
-        table,
-        upgrade,
-        sweep.hasRunLevel8(),
-        StoredLogs.level(folder.raft()));
+  private DataMeaning meaning() {
+    return new DataMeaning(partitions.machine(ClusterTable.PARTITION), table, sweep.hasRunLevel8());
   }
 
   public KnownDamage damage() {
