@@ -1,0 +1,155 @@
+"""Random workflows and rules, made of the parts that a release accepts."""
+
+import itertools
+import re
+from collections.abc import Callable
+from random import Random
+
+from stories import parts
+
+FIELDS = ("id", "n", "v", "day", "list", "path", "pause")
+DEPTH_MAX = 2
+TRIES_MAX = 40
+
+
+class Catalog:
+    """Applies each item to a node. `apply` says whether the node has accepted a text."""
+
+    def __init__(self, random: Random, partner: str, apply: Callable[[str], bool]) -> None:
+        self.random = random
+        self.partner = partner
+        self.apply = apply
+        self.names = (f"s{number}" for number in itertools.count())
+        self.workflows: dict[str, str] = {}
+        self.rules: list[str] = []
+        self.known: dict[str, list[str]] = {}
+        self.ordered = False
+
+    def probe(self, accepts: Callable[[str], bool]) -> list[str]:
+        """Finds the parts that the release accepts, and returns the others."""
+        self.apply(f'connection partner {{ url "{self.partner}" }}')
+        self.apply("workflow leaf { task first: core.noop }")
+        self.known = {"values": ["1"], "steps": ["$TASK"], "graph": [], "ordered": []}
+        self.known |= {"options": [], "conditions": []}
+        first = "task first: $CALL"
+        frames = {
+            "values": (parts.VALUES, "workflow p { task first: core.echo { v: %s } }"),
+            "conditions": (parts.CONDITIONS, "workflow p { task first: core.noop if %s }"),
+            "options": (parts.TASK_OPTIONS, "workflow p { task first: $CALL with { %s } }"),
+            "defaults": (parts.DEFAULTS, f"workflow p {{ defaults {{ %s }} {first} }}"),
+            "headers": (parts.HEADERS, f"workflow p {{ {first} %s }}"),
+            "steps": (parts.STEPS, f"workflow p {{ {first} %s }}"),
+            "graph": (parts.GRAPH_STEPS, f"workflow p {{ {first} %s }}"),
+            "ordered": (parts.ORDERED_STEPS, f"workflow p {{ steps {{ {first} %s }} }}"),
+            "actions": (parts.ACTIONS, "rule p { when to == 0  %s }"),
+        }
+        found = {
+            kind: [it for it in all_parts if accepts(self.example(frame % it))]
+            for kind, (all_parts, frame) in frames.items()
+        }
+        self.known = found
+        return [it for kind in frames for it in frames[kind][0] if it not in found[kind]]
+
+    def example(self, text: str) -> str:
+        return self.fill(text.replace("$FLOW", "leaf").replace("$CHILD", "leaf {}"), 1, "")
+
+    def add_workflow(self) -> None:
+        """Adds a workflow that can call the earlier ones, and rules for it."""
+        name = f"w{len(self.workflows)}"
+        for _ in range(TRIES_MAX):
+            text = self.workflow(name)
+            if self.apply(text):
+                self.workflows[name] = text
+                break
+        else:
+            raise SystemExit(f"The node has refused {TRIES_MAX} workflows, such as:\n{text}")
+        for action in [parts.ACTIONS[0], *self.random.choices(self.known["actions"], k=4)]:
+            rule = f"r{len(self.rules)}"
+            filled = self.fill(action.replace("$FLOW", name), 0, "")
+            if self.apply(f'rule {rule} {{ when to == "{rule}"  {filled} }}'):
+                self.rules.append(rule)
+
+    def change_workflow(self) -> str:
+        """Applies a new version of a workflow, to which instances can move. Returns its name."""
+        name = self.random.choice(list(self.workflows))
+        text = self.workflows[name]
+        places = [*re.finditer(r"fee: \d+|case 1|task \w+: core.echo|timeout: \ds", text)]
+        place = self.random.choice(places)
+        replacement = {
+            "fee:": f"fee: {self.random.randrange(100)}",
+            "case": "case 3 { task $ID: $CALL } case 1",
+            "task": f"task $ID: $CALL  {place[0]}",
+            "timeout:": "timeout: 2s",
+        }[place[0].split()[0]]
+        changed = text[: place.start()] + self.fill(replacement, 0, "") + text[place.end() :]
+        if self.apply(changed):
+            self.workflows[name] = changed
+        return name
+
+    def workflow(self, name: str) -> str:
+        self.ordered = bool(self.known["ordered"]) and self.random.random() < 0.7
+        # A workflow has each kind of header once.
+        headers = {it.split()[0]: it for it in self.random.choices(self.known["headers"], k=5)}
+        defaults = self.some("defaults", 2)
+        body = f"task first: $CALL undo {{ task unfirst: $CALL }}\n{self.block(0, 'first')}"
+        lines = [f"defaults {{ {defaults} }}"] if defaults else []
+        lines += [*headers.values(), f"steps {{ {body} }}" if self.ordered else body]
+        return "\n".join([f"workflow {name} {{", *(self.fill(it, 0, "") for it in lines), "}"])
+
+    def block(self, depth: int, previous: str) -> str:
+        steps = []
+        choices = self.known["steps"] + self.known["ordered" if self.ordered else "graph"] * 2
+        if depth >= DEPTH_MAX:
+            choices = [it for it in choices if "$STEPS" not in it]
+        for _ in range(self.random.randint(1, 2) + (1 if depth == 0 else 0)):
+            part = self.random.choice(choices) if self.random.random() < 0.65 else "$TASK"
+            after = f"after {previous}" if previous and not self.ordered else ""
+            steps.append(self.fill(part, depth, after))
+            if not self.ordered and self.random.random() < 0.8:
+                previous = steps[-1].split()[1].rstrip(":")
+        return "\n".join(steps)
+
+    def task(self) -> str:
+        text = "task $ID: $CALL $AFTER"
+        if self.known["conditions"] and self.random.random() < 0.15:
+            text += " if " + self.random.choice(self.known["conditions"])
+        text += f" with {{ {', '.join(filter(None, ['timeout: 1s', self.some('options', 2)]))} }}"
+        return text + (" undo { task u$ID: $CALL }" if self.random.random() < 0.7 else "")
+
+    def some(self, kind: str, most: int) -> str:
+        count = self.random.randint(0, most) if self.known[kind] else 0
+        chosen = {it.split(":")[0]: it for it in self.random.choices(self.known[kind], k=count)}
+        return ", ".join(chosen.values())
+
+    def fill(self, part: str, depth: int, after: str) -> str:
+        name = next(self.names)
+
+        def word(found: re.Match[str]) -> str:
+            match found[1]:
+                case "ID":
+                    return name
+                case "AFTER":
+                    return after
+                case "TASK":
+                    return self.fill(self.task(), depth, after if part == "$TASK" else "")
+                case "STEPS":
+                    return self.block(depth + 1, "")
+                case _:
+                    return self.value(found[1])
+
+        return re.sub(r"\$([A-Z]+)", word, part)
+
+    def value(self, word: str) -> str:
+        unusual = self.random.random() < 0.3
+        match word:
+            case "URL":
+                return f"{self.partner}/{self.random.choice(parts.PATHS) if unusual else 'pay'}"
+            case "CALL":
+                value = self.random.choice(self.known["values"]) if unusual else "input.n"
+                url = self.value("URL")
+                return f'http.post {{ url: "{url}", body: {{ v: {value}, fee: 1 }} }}'
+            case "CHILD":
+                fields = ", ".join(f"{it}: input.{it}" for it in FIELDS)
+                return f"{self.random.choice([*self.workflows][:3] or ['leaf'])} {{ {fields} }}"
+            case _:
+                return "{ " + ", ".join(f"{it}: {it}" for it in FIELDS) + " }"
