@@ -1,6 +1,7 @@
 package io.distric.dsl.check;
 
 import io.distric.dsl.ast.Comments;
+import io.distric.dsl.ast.DeclarationKind;
 import io.distric.dsl.ast.Effect;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Model;
@@ -24,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 
 /**
  * Finds operations that can never work in a catalog without errors, by the {@link ValueShape
@@ -36,7 +38,7 @@ final class CatalogShapes {
   private static final int CHILD_DEPTH_MAX = 16;
 
   private final DeclaredNames declared;
-  private final Sources sources;
+  private final BiFunction<DeclarationKind, String, Optional<String>> files;
   private final ItemComments comments;
   private final List<Diagnostic> diagnostics;
   private final Set<String> reported = new HashSet<>();
@@ -66,12 +68,12 @@ final class CatalogShapes {
   /** Takes the diagnostics of the other checks, and adds to them. */
   CatalogShapes(
       DeclaredNames declared,
-      Sources sources,
+      BiFunction<DeclarationKind, String, Optional<String>> files,
       ItemComments comments,
       List<Diagnostic> diagnostics,
       List<TaskDescription> tasks) {
     this.declared = declared;
-    this.sources = sources;
+    this.files = files;
     this.comments = comments;
     this.diagnostics = diagnostics;
     tasks.forEach(task -> ofWorkers.put(task.type(), task));
@@ -98,17 +100,17 @@ final class CatalogShapes {
     // Only items in files get warnings.
     List<Rule> rules =
         fresh.readers().stream()
-            .filter(rule -> sources.file(Sources.Part.RULE, rule.id()).isPresent())
+            .filter(rule -> files.apply(DeclarationKind.RULE, rule.id()).isPresent())
             .toList();
     Model expanded = Expansion.of(model.withRules(rules).withLists(List.of()));
     for (Expr.Entry constant : expanded.constants()) {
       ShapeNames names = name -> named(name).orElse(ValueShape.Unknown.ANY);
-      ShapeWarnings warnings = warnings(Sources.Part.CONSTANT, constant.key());
+      ShapeWarnings warnings = warnings(DeclarationKind.CONSTANT, constant.key());
       constants.put(constant.key(), new ShapeInference(names, warnings).of(constant.value()));
     }
-    all.forEach(window -> check(window.asRule(), Sources.Part.WINDOW, window.name()));
+    all.forEach(window -> check(window.asRule(), DeclarationKind.WINDOW, window.name()));
     for (Rule rule : expanded.rules()) {
-      check(rule, Sources.Part.RULE, rule.id());
+      check(rule, DeclarationKind.RULE, rule.id());
     }
     AbsentValues absent = new AbsentValues(model, declared, this::diagnosticsOf);
     absent.checkWindows(expanded);
@@ -134,12 +136,12 @@ final class CatalogShapes {
     if (!rules.isEmpty()) {
       List<Rule> expanded = Expansion.of(model.withRules(rules).withLists(List.of())).rules();
       for (int i = 0; i < expanded.size(); i++) {
-        check(expanded.get(i), Sources.Part.SCHEDULE, model.schedules().get(i).id());
+        check(expanded.get(i), DeclarationKind.SCHEDULE, model.schedules().get(i).id());
       }
     }
   }
 
-  private void check(Rule rule, Sources.Part part, String id) {
+  private void check(Rule rule, DeclarationKind part, String id) {
     new RuleShapes(rule, this, warnings(part, id)).check();
   }
 
@@ -148,7 +150,7 @@ final class CatalogShapes {
     Workflow workflow = declared.workflow(id).orElse(null);
     if (workflow != null && !outputs.containsKey(id) && childDepth < CHILD_DEPTH_MAX) {
       childDepth++;
-      ShapeWarnings warnings = warnings(Sources.Part.WORKFLOW, id);
+      ShapeWarnings warnings = warnings(DeclarationKind.WORKFLOW, id);
       outputs.put(id, checkWorkflow(workflow, warnings));
       childDepth--;
     }
@@ -172,7 +174,7 @@ final class CatalogShapes {
     knowsRecentTasks = true;
     String code = DiagnosticCode.BAD_READING_TASK.code();
     for (Workflow workflow : workflows) {
-      ShapeWarnings usual = warnings(Sources.Part.WORKFLOW, workflow.id());
+      ShapeWarnings usual = warnings(DeclarationKind.WORKFLOW, workflow.id());
       if (usual.comments().intends(code)
           || workflow.allSteps().stream().noneMatch(CatalogShapes::isRecentTask)) {
         continue;
@@ -270,11 +272,11 @@ final class CatalogShapes {
     return declared;
   }
 
-  private ShapeWarnings warnings(Sources.Part part, String id) {
-    return new ShapeWarnings(sources.file(part, id), diagnostics, reported, comments.of(part, id));
+  private ShapeWarnings warnings(DeclarationKind part, String id) {
+    return new ShapeWarnings(files.apply(part, id), diagnostics, reported, comments.of(part, id));
   }
 
   private ItemDiagnostics diagnosticsOf(Rule rule) {
-    return new ItemDiagnostics(sources.file(Sources.Part.RULE, rule.id()), diagnostics);
+    return new ItemDiagnostics(files.apply(DeclarationKind.RULE, rule.id()), diagnostics);
   }
 }

@@ -1,6 +1,7 @@
 package io.distric.dsl.check;
 
 import io.distric.dsl.ast.Configured;
+import io.distric.dsl.ast.DeclarationKind;
 import io.distric.dsl.ast.Dialects;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.Rule;
@@ -25,6 +26,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Checks a whole catalog whose files were read without errors. Finds unknown names, values of the
@@ -77,15 +79,16 @@ public final class Checker {
       List<TaskDescription> tasks) {
     Checker checker = new Checker(model, fresh, sources, dialects);
     checker.check(model, fresh);
-    KeyChecker.checkSecondStarts(model, fresh, checker.declared, checker::diagnosticsOf);
+    KeyChecker.checkSecondStarts(model, fresh.rules(), checker.declared, checker::diagnosticsOf);
     if (checker.hasNoErrorAfter(0)) {
-      new CatalogShapes(checker.declared, sources, checker.comments, checker.diagnostics, tasks)
+      new CatalogShapes(
+              checker.declared, sources::file, checker.comments, checker.diagnostics, tasks)
           .check(model, fresh);
-      KeyChecker.check(model, fresh, checker.declared, checker::diagnosticsOf);
+      KeyChecker.check(model, fresh.rules(), checker.declared, checker::diagnosticsOf);
       for (Workflow workflow : model.workflows()) {
-        new DecisionSteps(model, checker.diagnosticsOf(Sources.Part.WORKFLOW, workflow.id()))
+        new DecisionSteps(model, checker.diagnosticsOf(DeclarationKind.WORKFLOW, workflow.id()))
             .check(workflow);
-        new TableSteps(model, checker.diagnosticsOf(Sources.Part.WORKFLOW, workflow.id()))
+        new TableSteps(model, checker.diagnosticsOf(DeclarationKind.WORKFLOW, workflow.id()))
             .check(workflow);
       }
       // Unchanged rules matter only for the warnings of workflows, and reading them all is slow.
@@ -105,12 +108,12 @@ public final class Checker {
 
   private boolean warnsOfAny(List<Workflow> workflows) {
     return workflows.stream()
-        .anyMatch(it -> diagnosticsOf(Sources.Part.WORKFLOW, it.id()).showsWarnings());
+        .anyMatch(it -> diagnosticsOf(DeclarationKind.WORKFLOW, it.id()).showsWarnings());
   }
 
   /** An item that is already in the catalog must not block changes of others. */
   private void refuse(WrongResult wrong) {
-    Sources.Part part = Sources.Part.of(wrong.kind());
+    DeclarationKind part = wrong.kind();
     if (sources.file(part, wrong.name()).isPresent()) {
       diagnosticsOf(part, wrong.name())
           .error(DiagnosticCode.WRONG_RESULTS, wrong.span(), wrong.message(), wrong.hint());
@@ -120,13 +123,15 @@ public final class Checker {
   private void check(Model model, ChangedRules fresh) {
     declared.setScores(Scores.of(fresh.setters()));
     Duplicates.check(model, sources, diagnostics);
-    model.tables().forEach(t -> TableChecker.check(t, diagnosticsOf(Sources.Part.TABLE, t.name())));
+    model
+        .tables()
+        .forEach(t -> TableChecker.check(t, diagnosticsOf(DeclarationKind.TABLE, t.name())));
     // The following checks need to know which macros have errors.
     declared
         .macros()
         .check(
             new RuleScope(declared, Optional.empty()),
-            macro -> diagnosticsOf(Sources.Part.MACRO, macro.name()));
+            macro -> diagnosticsOf(DeclarationKind.MACRO, macro.name()));
     ConstantChecker.check(model, declared, this::diagnosticsOf);
     // An old error in another item does not stop a change of a catalog, so it must not stop this.
     if (hasNoErrorAfter(0)) {
@@ -134,9 +139,10 @@ public final class Checker {
     }
     WorkflowConstants sound = hasNoErrorAfter(0) ? new WorkflowConstants(model) : null;
     model.schemas().forEach(this::checkSchema);
-    SubjectChecker.check(model, it -> diagnosticsOf(Sources.Part.SCHEMA, it.name()));
+    SubjectChecker.check(model, it -> diagnosticsOf(DeclarationKind.SCHEMA, it.name()));
     for (Configured endpoint : model.endpoints()) {
-      new EndpointChecker(endpoint, diagnosticsOf(Sources.Part.ENDPOINT, endpoint.name())).check();
+      new EndpointChecker(endpoint, diagnosticsOf(DeclarationKind.ENDPOINT, endpoint.name()))
+          .check();
     }
     DecisionUses.check(model, fresh.rules(), declared, this::diagnosticsOf);
     RuleChecker rules = new RuleChecker(declared);
@@ -146,42 +152,47 @@ public final class Checker {
     checkFieldNames(model, fresh);
     FactChecker.check(model, fresh, declared, this::diagnosticsOf);
     ChainChecker.check(
-        model.chains(), model.rules(), chain -> diagnosticsOf(Sources.Part.CHAIN, chain.id()));
+        model.chains(), model.rules(), chain -> diagnosticsOf(DeclarationKind.CHAIN, chain.id()));
     checkConnections(model);
-    for (Workflow workflow : model.workflows()) {
-      ItemDiagnostics own = diagnosticsOf(Sources.Part.WORKFLOW, workflow.id());
-      int before = diagnostics.size();
-      new WorkflowChecker(workflow, declared, own).check();
-      if (sound != null && hasNoErrorAfter(before)) {
-        ConstantSizes.checkWorkflow(workflow, sound, own);
-      }
-    }
-    WorkflowCalls.checkCycles(
-        model.workflows(), workflow -> diagnosticsOf(Sources.Part.WORKFLOW, workflow.id()));
+    checkWorkflows(model, sound);
     for (Schedule schedule : model.schedules()) {
       ScheduleChecker.check(
-          schedule, declared, diagnosticsOf(Sources.Part.SCHEDULE, schedule.id()));
+          schedule, declared, diagnosticsOf(DeclarationKind.SCHEDULE, schedule.id()));
     }
     Set<String> ids =
         model.tests().isEmpty()
             ? Set.of()
             : model.rules().stream().map(Rule::id).collect(Collectors.toSet());
     for (Test test : model.tests()) {
-      new TestChecker(model, declared, ids, diagnosticsOf(Sources.Part.TEST, test.name()))
+      new TestChecker(model, declared, ids, diagnosticsOf(DeclarationKind.TEST, test.name()))
           .check(test);
     }
   }
 
+  private void checkWorkflows(Model model, @Nullable WorkflowConstants sound) {
+    Set<String> compensated = WorkflowCalls.compensated(model.workflows(), declared::workflow);
+    for (Workflow workflow : model.workflows()) {
+      ItemDiagnostics own = diagnosticsOf(DeclarationKind.WORKFLOW, workflow.id());
+      int before = diagnostics.size();
+      new WorkflowChecker(workflow, compensated.contains(workflow.id()), declared, own).check();
+      if (sound != null && hasNoErrorAfter(before)) {
+        ConstantSizes.checkWorkflow(workflow, sound, own);
+      }
+    }
+    WorkflowCalls.checkCycles(
+        model.workflows(), workflow -> diagnosticsOf(DeclarationKind.WORKFLOW, workflow.id()));
+  }
+
   /** Warns at the task if the cause is already in the catalog. */
   private void warn(InheritedOptions.Finding lost) {
-    Sources.Part part = Sources.Part.valueOf(lost.cause().kind().name());
+    DeclarationKind part = DeclarationKind.valueOf(lost.cause().kind().name());
     if (lost.code() != DiagnosticCode.OPTION_LOST
         || comments.of(part, lost.cause().id()).intends(lost.code().code())) {
       return;
     }
     boolean atCause = sources.file(part, lost.cause().id()).isPresent();
     InheritedOptions.Place place = atCause ? lost.cause() : lost.task();
-    diagnosticsOf(atCause ? part : Sources.Part.WORKFLOW, place.id())
+    diagnosticsOf(atCause ? part : DeclarationKind.WORKFLOW, place.id())
         .doubt(lost.code(), place.span(), lost.message(), lost.hint());
   }
 
@@ -197,7 +208,7 @@ public final class Checker {
   private void checkFlows(Model model) {
     FlowWarnings flows = new FlowWarnings(model);
     for (Workflow workflow : model.workflows()) {
-      ItemDiagnostics own = diagnosticsOf(Sources.Part.WORKFLOW, workflow.id());
+      ItemDiagnostics own = diagnosticsOf(DeclarationKind.WORKFLOW, workflow.id());
       if (own.showsWarnings()) {
         flows.of(workflow).stream()
             .filter(it -> !it.isOfLinter(workflow))
@@ -205,7 +216,7 @@ public final class Checker {
       }
     }
     for (Schedule schedule : model.schedules()) {
-      ItemDiagnostics own = diagnosticsOf(Sources.Part.SCHEDULE, schedule.id());
+      ItemDiagnostics own = diagnosticsOf(DeclarationKind.SCHEDULE, schedule.id());
       if (own.showsWarnings()) {
         flows
             .ofSchedule(schedule)
@@ -234,7 +245,7 @@ public final class Checker {
   private void checkConnections(Model model) {
     Connections connections = new Connections(model);
     for (Configured connection : model.connections()) {
-      ItemDiagnostics own = diagnosticsOf(Sources.Part.CONNECTION, connection.name());
+      ItemDiagnostics own = diagnosticsOf(DeclarationKind.CONNECTION, connection.name());
       new ConnectionChecker(connection, connections, declared, own).check();
     }
   }
@@ -242,15 +253,15 @@ public final class Checker {
   private void checkSchema(Schema schema) {
     RuleScope scope = new RuleScope(declared, Optional.of(schema));
     ExpressionChecker expressions =
-        new ExpressionChecker(scope, diagnosticsOf(Sources.Part.SCHEMA, schema.name()));
+        new ExpressionChecker(scope, diagnosticsOf(DeclarationKind.SCHEMA, schema.name()));
     schema.match().ifPresent(expressions::checkCondition);
   }
 
   private ItemDiagnostics diagnosticsOf(Rule rule) {
-    return diagnosticsOf(Sources.Part.RULE, rule.id());
+    return diagnosticsOf(DeclarationKind.RULE, rule.id());
   }
 
-  private ItemDiagnostics diagnosticsOf(Sources.Part part, String id) {
+  private ItemDiagnostics diagnosticsOf(DeclarationKind part, String id) {
     return new ItemDiagnostics(sources.file(part, id), diagnostics, comments.of(part, id));
   }
 }

@@ -14,17 +14,6 @@ import java.util.stream.Stream;
 /** Warns of {@code now()} and {@code today()} in steps that can run long after the message. */
 record ClockChecker(StepGraph graph, DeclaredNames declared, ItemDiagnostics diagnostics) {
 
-  /** Reports a call of {@code clock()} that belongs to no step. */
-  static void checkCall(Expr.Call call, Scope scope, ItemDiagnostics diagnostics) {
-    if (!scope.hasClock()) {
-      diagnostics.error(
-          DiagnosticCode.UNKNOWN_FUNCTION,
-          call.span(),
-          "only the steps and the output of a workflow can call clock()",
-          "write now() for the time of the message");
-    }
-  }
-
   void check(Workflow workflow) {
     for (Step step : workflow.allSteps()) {
       Optional<Expr.Call> call =

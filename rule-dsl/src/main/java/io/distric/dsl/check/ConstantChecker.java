@@ -1,5 +1,6 @@
 package io.distric.dsl.check;
 
+import io.distric.dsl.ast.DeclarationKind;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.Table;
@@ -22,7 +23,7 @@ final class ConstantChecker {
 
   private static final Set<String> MESSAGE_FUNCTIONS = Set.of("now", "today");
 
-  private final BiFunction<Sources.Part, String, ItemDiagnostics> diagnostics;
+  private final BiFunction<DeclarationKind, String, ItemDiagnostics> diagnostics;
   private final DeclaredNames declared;
 
   /** Names that are evaluated before the current one. The matcher uses the same order. */
@@ -31,33 +32,35 @@ final class ConstantChecker {
   private final ValueDepths depths = new ValueDepths();
 
   private ConstantChecker(
-      DeclaredNames declared, BiFunction<Sources.Part, String, ItemDiagnostics> diagnostics) {
+      DeclaredNames declared, BiFunction<DeclarationKind, String, ItemDiagnostics> diagnostics) {
     this.declared = declared;
     this.diagnostics = diagnostics;
   }
 
   static void check(
-      Model model, DeclaredNames declared, BiFunction<Sources.Part, String, ItemDiagnostics> to) {
+      Model model,
+      DeclaredNames declared,
+      BiFunction<DeclarationKind, String, ItemDiagnostics> to) {
     ConstantChecker checker = new ConstantChecker(declared, to);
     model.tables().stream().map(Table::name).forEach(checker.before::add);
     // FactChecker reports the use of windows.
     model.windows().forEach(window -> checker.before.add(window.name()));
-    checker.checkKinds(Sources.Part.CONSTANT, model.constants());
-    checker.checkKinds(Sources.Part.LIST, model.lists());
+    checker.checkKinds(DeclarationKind.CONSTANT, model.constants());
+    checker.checkKinds(DeclarationKind.LIST, model.lists());
     if (declared.macros().areSound()) {
       Model expanded = Expansion.of(model);
-      checker.checkNames(Sources.Part.CONSTANT, expanded.constants());
-      checker.checkNames(Sources.Part.LIST, expanded.lists());
+      checker.checkNames(DeclarationKind.CONSTANT, expanded.constants());
+      checker.checkNames(DeclarationKind.LIST, expanded.lists());
     }
   }
 
-  private void checkKinds(Sources.Part part, List<Expr.Entry> entries) {
+  private void checkKinds(DeclarationKind part, List<Expr.Entry> entries) {
     // Like options, constants cannot call mvel(…).
     Scope scope = new RuleScope(declared, Optional.empty()).ofOptions();
     for (Expr.Entry entry : entries) {
       ItemDiagnostics to = diagnostics.apply(part, entry.key());
       Kind kind = new ExpressionChecker(scope, to).kind(entry.value());
-      if (part == Sources.Part.LIST && !kind.isOneOf(Kind.ANY, Kind.LIST)) {
+      if (part == DeclarationKind.LIST && !kind.isOneOf(Kind.ANY, Kind.LIST)) {
         to.error(
             DiagnosticCode.WRONG_SHAPE,
             entry.value().span(),
@@ -68,7 +71,7 @@ final class ConstantChecker {
     }
   }
 
-  private void checkNames(Sources.Part part, List<Expr.Entry> entries) {
+  private void checkNames(DeclarationKind part, List<Expr.Entry> entries) {
     for (Expr.Entry entry : entries) {
       checkNames(part, entry);
       depths.check(entry, diagnostics.apply(part, entry.key()));
@@ -76,7 +79,7 @@ final class ConstantChecker {
     }
   }
 
-  private void checkNames(Sources.Part part, Expr.Entry entry) {
+  private void checkNames(DeclarationKind part, Expr.Entry entry) {
     ItemDiagnostics to = diagnostics.apply(part, entry.key());
     String subject = part.word() + " '" + entry.key() + "'";
     for (Expr.Call call : Calls.in(entry.value())) {

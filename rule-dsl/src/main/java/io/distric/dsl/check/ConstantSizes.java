@@ -1,5 +1,6 @@
 package io.distric.dsl.check;
 
+import io.distric.dsl.ast.DeclarationKind;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.Workflow;
@@ -47,7 +48,7 @@ final class ConstantSizes {
   }
 
   /** Checks the constants and lists. They, the tables and the macros must have no other errors. */
-  static void checkCatalog(Model model, BiFunction<Sources.Part, String, ItemDiagnostics> to) {
+  static void checkCatalog(Model model, BiFunction<DeclarationKind, String, ItemDiagnostics> to) {
     Model values =
         Expansion.of(
             Model.EMPTY
@@ -63,7 +64,7 @@ final class ConstantSizes {
       boolean isList = values.lists().contains(excess.entry);
       excess.report(
           "the catalog",
-          to.apply(isList ? Sources.Part.LIST : Sources.Part.CONSTANT, excess.entry.key()));
+          to.apply(isList ? DeclarationKind.LIST : DeclarationKind.CONSTANT, excess.entry.key()));
     }
   }
 

@@ -2,6 +2,7 @@ package io.distric.dsl.check;
 
 import io.distric.dsl.ast.Configured;
 import io.distric.dsl.ast.Decision;
+import io.distric.dsl.ast.DeclarationKind;
 import io.distric.dsl.ast.DmnSource;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Macro;
@@ -9,7 +10,6 @@ import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.Rule;
 import io.distric.dsl.ast.Schema;
 import io.distric.dsl.ast.TrainedModel;
-import io.distric.dsl.check.Sources.Part;
 import io.distric.dsl.expand.Calls;
 import io.distric.dsl.expand.DecisionReads;
 import io.distric.dsl.expand.ReadPaths;
@@ -29,9 +29,10 @@ final class DecisionUses {
   private final Map<String, Decision> decisions = new HashMap<>();
   private final Map<String, TrainedModel> models = new HashMap<>();
   private final DecisionReads reads;
-  private final BiFunction<Part, String, ItemDiagnostics> diagnostics;
+  private final BiFunction<DeclarationKind, String, ItemDiagnostics> diagnostics;
 
-  private DecisionUses(Model model, BiFunction<Part, String, ItemDiagnostics> diagnostics) {
+  private DecisionUses(
+      Model model, BiFunction<DeclarationKind, String, ItemDiagnostics> diagnostics) {
     model.models().forEach(trained -> models.put(trained.name(), trained));
     model.decisionsAndModels().forEach(decision -> decisions.put(decision.name(), decision));
     this.reads = new DecisionReads(model);
@@ -47,7 +48,7 @@ final class DecisionUses {
       Model model,
       List<Rule> rules,
       DeclaredNames declared,
-      BiFunction<Part, String, ItemDiagnostics> diagnostics) {
+      BiFunction<DeclarationKind, String, ItemDiagnostics> diagnostics) {
     if (model.decisions().isEmpty() && model.models().isEmpty()) {
       return;
     }
@@ -58,7 +59,7 @@ final class DecisionUses {
     for (Rule rule : rules) {
       List<String> lets = rule.lets().stream().map(Expr.Entry::key).toList();
       SubExpressions.of(rule, _ -> true)
-          .forEach(expr -> uses.checkReads(expr, lets, Part.RULE, rule.id()));
+          .forEach(expr -> uses.checkReads(expr, lets, DeclarationKind.RULE, rule.id()));
       uses.checkModelInputs(rule, lets, declared);
     }
   }
@@ -68,7 +69,7 @@ final class DecisionUses {
     if (models.isEmpty() || rule.on().isEmpty()) {
       return;
     }
-    ItemDiagnostics own = diagnostics.apply(Part.RULE, rule.id());
+    ItemDiagnostics own = diagnostics.apply(DeclarationKind.RULE, rule.id());
     ReadPaths.of(rule).stream()
         .map(Expr.Path::head)
         .filter(name -> !lets.contains(name))
@@ -84,28 +85,34 @@ final class DecisionUses {
   private void checkDeclarations(Model model, DeclaredNames declared) {
     for (Decision decision : model.decisions()) {
       String name = decision.name();
-      new DecisionChecker(decision, declared, diagnostics.apply(Part.DECISION, name)).check(reads);
-      reads.arguments(decision).forEach(input -> checkReads(input, List.of(), Part.DECISION, name));
+      new DecisionChecker(decision, declared, diagnostics.apply(DeclarationKind.DECISION, name))
+          .check(reads);
+      reads
+          .arguments(decision)
+          .forEach(input -> checkReads(input, List.of(), DeclarationKind.DECISION, name));
     }
     for (TrainedModel trained : model.models()) {
       String name = trained.name();
-      new TrainedModelChecker(trained, declared, diagnostics.apply(Part.MODEL, name)).check(reads);
-      trained.inputs().forEach(input -> checkReads(input.value(), List.of(), Part.MODEL, name));
+      new TrainedModelChecker(trained, declared, diagnostics.apply(DeclarationKind.MODEL, name))
+          .check(reads);
+      trained
+          .inputs()
+          .forEach(input -> checkReads(input.value(), List.of(), DeclarationKind.MODEL, name));
     }
     for (Macro macro : model.macros()) {
-      checkReads(macro.body(), macro.parameters(), Part.MACRO, macro.name());
+      checkReads(macro.body(), macro.parameters(), DeclarationKind.MACRO, macro.name());
     }
     for (Schema schema : model.schemas()) {
-      schema.match().ifPresent(match -> refuse(match, Part.SCHEMA, schema.name()));
+      schema.match().ifPresent(match -> refuse(match, DeclarationKind.SCHEMA, schema.name()));
     }
-    model.constants().forEach(it -> refuse(it.value(), Part.CONSTANT, it.key()));
-    model.lists().forEach(it -> refuse(it.value(), Part.LIST, it.key()));
+    model.constants().forEach(it -> refuse(it.value(), DeclarationKind.CONSTANT, it.key()));
+    model.lists().forEach(it -> refuse(it.value(), DeclarationKind.LIST, it.key()));
     for (Configured window : model.windows()) {
-      window.settings().forEach(it -> refuse(it.value(), Part.WINDOW, window.name()));
+      window.settings().forEach(it -> refuse(it.value(), DeclarationKind.WINDOW, window.name()));
     }
   }
 
-  private void checkReads(Expr expr, List<String> hidden, Part part, String id) {
+  private void checkReads(Expr expr, List<String> hidden, DeclarationKind part, String id) {
     for (Expr.Path path : ReadPaths.of(expr)) {
       Decision decision = hidden.contains(path.head()) ? null : decisions.get(path.head());
       if (decision != null && path.segments().size() > 1) {
@@ -143,12 +150,13 @@ final class DecisionUses {
     }
   }
 
-  private void refuse(Expr expr, Part part, String id) {
+  private void refuse(Expr expr, DeclarationKind part, String id) {
     String hint = "only rules, their macros, tests and other decisions can read it";
     reads.firstIn(expr).ifPresent(name -> error(expr, "a " + part.word(), name, hint, part, id));
   }
 
-  private void error(Expr at, String reader, String decision, String hint, Part part, String id) {
+  private void error(
+      Expr at, String reader, String decision, String hint, DeclarationKind part, String id) {
     diagnostics
         .apply(part, id)
         .error(

@@ -1,8 +1,8 @@
 package io.distric.dsl.check;
 
+import io.distric.dsl.ast.DeclarationKind;
 import io.distric.dsl.ast.Declared;
 import io.distric.dsl.ast.Model;
-import io.distric.dsl.check.Sources.Part;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -16,11 +16,11 @@ public final class DeclarationFiles implements Sources {
   private final Map<Key, String> firstFile = new HashMap<>();
   private final Map<Key, String> secondFile = new HashMap<>();
 
-  private record Key(Part part, String name) {}
+  private record Key(DeclarationKind part, String name) {}
 
   public void add(String file, Model model) {
     for (Declared declaration : model.declarations()) {
-      Key key = new Key(Part.of(declaration.kind()), declaration.name());
+      Key key = new Key(declaration.kind(), declaration.name());
       if (firstFile.putIfAbsent(key, file) != null) {
         secondFile.putIfAbsent(key, file);
       }
@@ -28,7 +28,7 @@ public final class DeclarationFiles implements Sources {
   }
 
   @Override
-  public Optional<String> file(Part part, String id) {
+  public Optional<String> file(DeclarationKind part, String id) {
     return Optional.ofNullable(firstFile.get(new Key(part, id)));
   }
 
@@ -37,7 +37,7 @@ public final class DeclarationFiles implements Sources {
    * be a duplicate too: a constant and a list cannot have the same name.
    */
   @Override
-  public Optional<String> again(Part part, String id) {
+  public Optional<String> again(DeclarationKind part, String id) {
     return Optional.ofNullable(secondFile.get(new Key(part, id))).or(() -> file(part, id));
   }
 }

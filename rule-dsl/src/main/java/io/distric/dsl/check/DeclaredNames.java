@@ -13,7 +13,6 @@ import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.expand.ReadPaths;
 import io.distric.dsl.expand.WindowDefinition;
 import io.distric.dsl.expand.WorkflowConstants;
-import io.distric.dsl.flow.Flow;
 import io.distric.dsl.source.Suggestion;
 import io.distric.dsl.window.Aggregate;
 import io.distric.dsl.window.WindowCodec;
@@ -44,7 +43,6 @@ final class DeclaredNames {
   private final Map<String, Schema> schemas = new TreeMap<>();
   private final Map<String, Workflow> workflows = new TreeMap<>();
 
-  private final Set<String> compensated = new HashSet<>();
   private final Map<String, Configured> connections = new TreeMap<>();
   private final Map<String, Expr> definitions = new HashMap<>();
   private final Set<String> decisions = new HashSet<>();
@@ -84,16 +82,6 @@ final class DeclaredNames {
     workflowConstants = new WorkflowConstants(model);
     model.schemas().forEach(s -> schemas.put(s.name(), s));
     model.workflows().forEach(w -> workflows.put(w.id(), w));
-    for (Workflow workflow : model.workflows()) {
-      if (Flow.undoesOnFailure(workflow) && compensated.add(workflow.id())) {
-        compensated.addAll(WorkflowCalls.reachable(workflow, this::workflow));
-      }
-      for (String child : WorkflowCalls.undoneOnSignal(workflow)) {
-        compensated.add(child);
-        workflow(child)
-            .ifPresent(it -> compensated.addAll(WorkflowCalls.reachable(it, this::workflow)));
-      }
-    }
   }
 
   Dialects dialects() {
@@ -228,11 +216,6 @@ final class DeclaredNames {
 
   Optional<Workflow> workflow(String id) {
     return Optional.ofNullable(workflows.get(id));
-  }
-
-  /** Whether a workflow compensates, or is started by one that undoes it, also indirectly. */
-  boolean isCompensated(String workflow) {
-    return compensated.contains(workflow);
   }
 
   Set<String> workflowIds() {

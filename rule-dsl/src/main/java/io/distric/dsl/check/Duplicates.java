@@ -5,7 +5,6 @@ import io.distric.dsl.ast.DeclarationKind;
 import io.distric.dsl.ast.Declared;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.RulesById;
-import io.distric.dsl.check.Sources.Part;
 import io.distric.dsl.source.Diagnostic;
 import io.distric.dsl.source.DiagnosticCode;
 import java.util.ArrayList;
@@ -45,8 +44,8 @@ final class Duplicates {
 
   private static void report(
       Declared first, Declared next, Sources sources, List<Diagnostic> diagnostics) {
-    Optional<String> file = sources.again(Part.of(next.kind()), next.name());
-    Optional<String> firstFile = sources.file(Part.of(first.kind()), first.name());
+    Optional<String> file = sources.again(next.kind(), next.name());
+    Optional<String> firstFile = sources.file(first.kind(), first.name());
     String where =
         first.span().line() == 0
             ? ""

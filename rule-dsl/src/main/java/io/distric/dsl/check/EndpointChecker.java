@@ -58,40 +58,6 @@ record EndpointChecker(Configured endpoint, ItemDiagnostics diagnostics) {
         .ifPresent(value -> EndpointSettings.elements(value).forEach(this::checkRole));
   }
 
-  /** Checks the argument of {@code from_endpoint}. */
-  static void checkCall(Expr.Call call, Scope scope, ItemDiagnostics diagnostics) {
-    Optional<Set<String>> known = scope.endpoints();
-    if (known.isEmpty()) {
-      diagnostics.error(
-          DiagnosticCode.UNKNOWN_ENDPOINT,
-          call.span(),
-          "from_endpoint() cannot be called in workflows, options and constants",
-          "compute the value in the rule, and pass it as a parameter");
-    } else if (call.arguments().size() == 1) {
-      Expr argument = call.arguments().getFirst();
-      EndpointSettings.text(argument)
-          .ifPresentOrElse(
-              name -> checkName(name, argument.span(), known.get(), diagnostics),
-              () ->
-                  diagnostics.error(
-                      DiagnosticCode.UNKNOWN_ENDPOINT,
-                      argument.span(),
-                      "from_endpoint() needs the name of an endpoint in quotes",
-                      "write from_endpoint(\"name\")"));
-    }
-  }
-
-  /** Checks that an endpoint exists. */
-  static void checkName(String name, Span span, Set<String> known, ItemDiagnostics diagnostics) {
-    if (!known.contains(name)) {
-      diagnostics.error(
-          DiagnosticCode.UNKNOWN_ENDPOINT,
-          span,
-          "there is no endpoint '" + name + "'",
-          known.isEmpty() ? "declare the endpoint" : Suggestion.hint(name, known));
-    }
-  }
-
   /** Warns if a test gives a whole request to an endpoint whose messages are its elements. */
   static void checkGiven(
       Test.Given given, List<Configured> endpoints, ItemDiagnostics diagnostics) {

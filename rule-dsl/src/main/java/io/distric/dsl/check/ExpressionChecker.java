@@ -333,11 +333,11 @@ final class ExpressionChecker {
       return Kind.ANY;
     }
     if (found.get() == Builtin.CLOCK) {
-      ClockChecker.checkCall(call, scope, diagnostics);
+      FunctionChecker.checkClock(call, scope, diagnostics);
     }
     Kind result = new FunctionChecker(diagnostics).check(call, found.get(), arguments, scope);
     if (found.get() == Builtin.FROM_ENDPOINT) {
-      EndpointChecker.checkCall(call, scope, diagnostics);
+      SenderChecker.checkEndpointCall(call, scope, diagnostics);
     } else if (found.get().readsSender()) {
       SenderChecker.checkCall(call, scope, diagnostics);
     }

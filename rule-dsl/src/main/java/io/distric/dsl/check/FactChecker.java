@@ -1,5 +1,6 @@
 package io.distric.dsl.check;
 
+import io.distric.dsl.ast.DeclarationKind;
 import io.distric.dsl.ast.Effect;
 import io.distric.dsl.ast.Expectation;
 import io.distric.dsl.ast.Expr;
@@ -8,7 +9,6 @@ import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.Rule;
 import io.distric.dsl.ast.Table;
 import io.distric.dsl.ast.Test;
-import io.distric.dsl.check.Sources.Part;
 import io.distric.dsl.expand.ElementNames;
 import io.distric.dsl.expand.Expansion;
 import io.distric.dsl.expand.FactReads;
@@ -32,13 +32,13 @@ final class FactChecker {
   private final DeclaredNames declared;
   private final FactReads facts;
   private final ReceivedFields received;
-  private final BiFunction<Part, String, ItemDiagnostics> diagnostics;
+  private final BiFunction<DeclarationKind, String, ItemDiagnostics> diagnostics;
 
   private FactChecker(
       Model model,
       List<Rule> setters,
       DeclaredNames declared,
-      BiFunction<Part, String, ItemDiagnostics> diagnostics) {
+      BiFunction<DeclarationKind, String, ItemDiagnostics> diagnostics) {
     this.model = model;
     this.declared = declared;
     this.facts = new FactReads(model);
@@ -50,14 +50,16 @@ final class FactChecker {
       Model model,
       ChangedRules fresh,
       DeclaredNames declared,
-      BiFunction<Part, String, ItemDiagnostics> to) {
+      BiFunction<DeclarationKind, String, ItemDiagnostics> to) {
     int errors = 0;
     for (var window : model.windows()) {
-      ItemDiagnostics own = to.apply(Part.WINDOW, window.name());
+      ItemDiagnostics own = to.apply(DeclarationKind.WINDOW, window.name());
       WindowChecker.check(window, model, declared, own);
       errors += own.errors();
     }
-    model.tests().forEach(test -> checkRows(test, model, to.apply(Part.TEST, test.name())));
+    model
+        .tests()
+        .forEach(test -> checkRows(test, model, to.apply(DeclarationKind.TEST, test.name())));
     boolean none = model.windows().isEmpty() && model.tables().stream().noneMatch(Table::live);
     if (none || errors > 0 || !declared.macros().areSound()) {
       return;
@@ -65,9 +67,9 @@ final class FactChecker {
     FactChecker checker = new FactChecker(model, fresh.setters(), declared, to);
     checker.facts.windows().forEach(window -> checker.checkNames(window, fresh.setters()));
     Model expanded = Expansion.of(model.withRules(fresh.readers()));
-    expanded.rules().forEach(it -> checker.checkRule(it, to.apply(Part.RULE, it.id())));
+    expanded.rules().forEach(it -> checker.checkRule(it, to.apply(DeclarationKind.RULE, it.id())));
     RemovedKeys.check(
-        model, expanded.rules(), checker.received, it -> to.apply(Part.RULE, it.id()));
+        model, expanded.rules(), checker.received, it -> to.apply(DeclarationKind.RULE, it.id()));
     checker.checkOtherParts(expanded);
     model.tests().forEach(checker::checkConditions);
   }
@@ -100,7 +102,7 @@ final class FactChecker {
   }
 
   private void checkNames(WindowDefinition window, List<Rule> setters) {
-    ItemDiagnostics to = diagnostics.apply(Part.WINDOW, window.name());
+    ItemDiagnostics to = diagnostics.apply(DeclarationKind.WINDOW, window.name());
     String subject = "window '" + window.name() + "'";
     Rule rule = window.asRule();
     window.keys().forEach(key -> received.check(key, rule, subject, to));
@@ -114,7 +116,7 @@ final class FactChecker {
             .ifPresent(remover -> warnOfStoredValue(subject, input, remover, to));
       }
     }
-    UndeclaredFieldChecker.check(Part.WINDOW, List.of(rule), setters, declared, _ -> to);
+    UndeclaredFieldChecker.check(DeclarationKind.WINDOW, List.of(rule), setters, declared, _ -> to);
   }
 
   private static void warnOfStoredValue(
@@ -168,7 +170,7 @@ final class FactChecker {
             test.span());
     Model names = Model.EMPTY.withMacros(model.macros()).withTables(model.tables());
     Rule expanded = Expansion.of(names.withRules(List.of(rule))).rules().getFirst();
-    checkRule(expanded, diagnostics.apply(Part.TEST, test.name()));
+    checkRule(expanded, diagnostics.apply(DeclarationKind.TEST, test.name()));
   }
 
   private static void checkLabel(WindowRead read, ItemDiagnostics to) {
@@ -236,21 +238,27 @@ final class FactChecker {
 
   /** These parts are evaluated without a message, or before its windows are known. */
   private void checkOtherParts(Model expanded) {
-    expanded.constants().forEach(it -> refuse(ReadPaths.of(it.value()), Part.CONSTANT, it.key()));
-    expanded.lists().forEach(it -> refuse(ReadPaths.of(it.value()), Part.LIST, it.key()));
+    expanded
+        .constants()
+        .forEach(it -> refuse(ReadPaths.of(it.value()), DeclarationKind.CONSTANT, it.key()));
+    expanded
+        .lists()
+        .forEach(it -> refuse(ReadPaths.of(it.value()), DeclarationKind.LIST, it.key()));
     expanded
         .schemas()
         .forEach(
             it ->
-                it.match().ifPresent(match -> refuse(ReadPaths.of(match), Part.SCHEMA, it.name())));
+                it.match()
+                    .ifPresent(
+                        match -> refuse(ReadPaths.of(match), DeclarationKind.SCHEMA, it.name())));
     List<Rule> scheduled = model.schedules().stream().map(ScheduledRule::of).toList();
     List<Rule> rules = Expansion.of(model.withRules(scheduled).withLists(List.of())).rules();
     for (int i = 0; i < rules.size(); i++) {
-      refuse(ReadPaths.of(rules.get(i)), Part.SCHEDULE, model.schedules().get(i).id());
+      refuse(ReadPaths.of(rules.get(i)), DeclarationKind.SCHEDULE, model.schedules().get(i).id());
     }
   }
 
-  private void refuse(List<Expr.Path> paths, Part part, String name) {
+  private void refuse(List<Expr.Path> paths, DeclarationKind part, String name) {
     paths.stream()
         .filter(path -> facts.contains(path.head()))
         .findFirst()

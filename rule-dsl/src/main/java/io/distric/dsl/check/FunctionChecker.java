@@ -1,9 +1,11 @@
 package io.distric.dsl.check;
 
 import io.distric.dsl.ast.Expr;
+import io.distric.dsl.hint.FixHint;
 import io.distric.dsl.print.ExpressionPrinter;
 import io.distric.dsl.source.DiagnosticCode;
 import io.distric.dsl.source.Span;
+import io.distric.dsl.source.Suggestion;
 import io.distric.dsl.value.Builtin;
 import io.distric.dsl.value.Functions;
 import io.distric.dsl.value.Network;
@@ -255,10 +257,7 @@ record FunctionChecker(ItemDiagnostics diagnostics) {
     if (argument instanceof Expr.Literal(Value.Text(String text), var span)
         && TimeFunctions.zone(text).isEmpty()) {
       diagnostics.error(
-          DiagnosticCode.BAD_ZONE,
-          span,
-          "there is no time zone '" + text + "'",
-          ScheduleChecker.zoneHint(text));
+          DiagnosticCode.BAD_ZONE, span, "there is no time zone '" + text + "'", zoneHint(text));
     }
   }
 
@@ -271,6 +270,29 @@ record FunctionChecker(ItemDiagnostics diagnostics) {
           span,
           ExpressionPrinter.shown(expr) + " is no IP network",
           "write an address and the length of its prefix, as in \"10.0.0.0/8\"");
+    }
+  }
+
+  static String zoneHint(String unknown) {
+    // An abbreviation with similar letters is in another part of the world.
+    if (unknown.matches("[A-Za-z]{2,5}")
+        && ZoneId.getAvailableZoneIds().stream().noneMatch(unknown::equalsIgnoreCase)) {
+      return "write a region and a city instead of an abbreviation, such as America/New_York or"
+          + " Europe/Berlin, or write UTC";
+    }
+    return Suggestion.nearest(unknown, ZoneId.getAvailableZoneIds())
+        .map(FixHint.MEANT::of)
+        .orElse("write a name such as Europe/Berlin or UTC");
+  }
+
+  /** Reports a call of {@code clock()} that belongs to no step. */
+  static void checkClock(Expr.Call call, Scope scope, ItemDiagnostics diagnostics) {
+    if (!scope.hasClock()) {
+      diagnostics.error(
+          DiagnosticCode.UNKNOWN_FUNCTION,
+          call.span(),
+          "only the steps and the output of a workflow can call clock()",
+          "write now() for the time of the message");
     }
   }
 }

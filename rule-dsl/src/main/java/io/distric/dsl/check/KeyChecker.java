@@ -1,5 +1,6 @@
 package io.distric.dsl.check;
 
+import io.distric.dsl.ast.DeclarationKind;
 import io.distric.dsl.ast.Effect;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Model;
@@ -31,17 +32,17 @@ record KeyChecker(Model model, DeclaredNames declared, Rule rule, ItemDiagnostic
 
   static void check(
       Model model,
-      ChangedRules fresh,
+      List<Rule> rules,
       DeclaredNames declared,
-      BiFunction<Sources.Part, String, ItemDiagnostics> diagnostics) {
-    for (Rule rule : fresh.rules()) {
-      ItemDiagnostics own = diagnostics.apply(Sources.Part.RULE, rule.id());
+      BiFunction<DeclarationKind, String, ItemDiagnostics> diagnostics) {
+    for (Rule rule : rules) {
+      ItemDiagnostics own = diagnostics.apply(DeclarationKind.RULE, rule.id());
       if (own.showsWarnings()) {
         rule.effects().forEach(new KeyChecker(model, declared, rule, own)::check);
       }
     }
     for (Workflow workflow : model.workflows()) {
-      ItemDiagnostics own = diagnostics.apply(Sources.Part.WORKFLOW, workflow.id());
+      ItemDiagnostics own = diagnostics.apply(DeclarationKind.WORKFLOW, workflow.id());
       ConstantKeys keys = new ConstantKeys(own);
       workflow.key().ifPresent(keys::key);
       workflow.labels().forEach(label -> keys.label(label, inputs(workflow)));
@@ -49,7 +50,8 @@ record KeyChecker(Model model, DeclaredNames declared, Rule rule, ItemDiagnostic
       new SharedKeys(own).check(workflow);
     }
     for (Schedule schedule : model.schedules()) {
-      ConstantKeys keys = new ConstantKeys(diagnostics.apply(Sources.Part.SCHEDULE, schedule.id()));
+      ConstantKeys keys =
+          new ConstantKeys(diagnostics.apply(DeclarationKind.SCHEDULE, schedule.id()));
       schedule.options().idempotencyKey().ifPresent(keys::idempotencyKey);
     }
   }
@@ -57,22 +59,22 @@ record KeyChecker(Model model, DeclaredNames declared, Rule rule, ItemDiagnostic
   /** Reports the keys that are taken for one instance, although they can have several. */
   static void checkSecondStarts(
       Model model,
-      ChangedRules fresh,
+      List<Rule> rules,
       DeclaredNames declared,
-      BiFunction<Sources.Part, String, ItemDiagnostics> diagnostics) {
+      BiFunction<DeclarationKind, String, ItemDiagnostics> diagnostics) {
     SecondStarts starts = new SecondStarts(declared::workflow);
     LateSignals signals =
         new LateSignals(model.rules(), declared::workflow, it -> SignalChecker.waits(it, declared));
-    for (Rule rule : fresh.rules()) {
-      ItemDiagnostics own = diagnostics.apply(Sources.Part.RULE, rule.id());
+    for (Rule rule : rules) {
+      ItemDiagnostics own = diagnostics.apply(DeclarationKind.RULE, rule.id());
       report(starts.of(rule), own);
       report(signals.of(rule), own);
     }
     for (Workflow workflow : model.workflows()) {
-      report(starts.of(workflow), diagnostics.apply(Sources.Part.WORKFLOW, workflow.id()));
+      report(starts.of(workflow), diagnostics.apply(DeclarationKind.WORKFLOW, workflow.id()));
     }
     for (Schedule schedule : model.schedules()) {
-      report(starts.of(schedule), diagnostics.apply(Sources.Part.SCHEDULE, schedule.id()));
+      report(starts.of(schedule), diagnostics.apply(DeclarationKind.SCHEDULE, schedule.id()));
     }
   }
 

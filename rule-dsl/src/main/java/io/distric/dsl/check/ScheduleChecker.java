@@ -4,10 +4,8 @@ import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.OptionWord;
 import io.distric.dsl.ast.Schedule;
 import io.distric.dsl.expand.ScheduledRule;
-import io.distric.dsl.hint.FixHint;
 import io.distric.dsl.print.ExpressionPrinter;
 import io.distric.dsl.source.DiagnosticCode;
-import io.distric.dsl.source.Suggestion;
 import io.distric.dsl.value.CronTimes;
 import io.distric.dsl.value.Value;
 import java.time.Instant;
@@ -39,7 +37,7 @@ final class ScheduleChecker {
           DiagnosticCode.BAD_ZONE,
           schedule.span(),
           "schedule '%s' has the unknown time zone '%s'".formatted(schedule.id(), schedule.zone()),
-          zoneHint(schedule.zone()));
+          FunctionChecker.zoneHint(schedule.zone()));
     }
     if (fault.isEmpty() && hasBothDays(schedule.cron())) {
       diagnostics.warning(
@@ -105,18 +103,6 @@ final class ScheduleChecker {
             "a schedule can read planned_at, day, schedule and constants; write a text in quotes");
       }
     }
-  }
-
-  static String zoneHint(String unknown) {
-    // An abbreviation with similar letters is in another part of the world.
-    if (unknown.matches("[A-Za-z]{2,5}")
-        && ZoneId.getAvailableZoneIds().stream().noneMatch(unknown::equalsIgnoreCase)) {
-      return "write a region and a city instead of an abbreviation, such as America/New_York or"
-          + " Europe/Berlin, or write UTC";
-    }
-    return Suggestion.nearest(unknown, ZoneId.getAvailableZoneIds())
-        .map(FixHint.MEANT::of)
-        .orElse("write a name such as Europe/Berlin or UTC");
   }
 
   /** Whether both days are set. Many other programs also run if only one of them matches. */

@@ -4,9 +4,12 @@ import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.RoleNames;
 import io.distric.dsl.expand.EndpointSettings;
 import io.distric.dsl.source.DiagnosticCode;
+import io.distric.dsl.source.Span;
+import io.distric.dsl.source.Suggestion;
 import java.util.Optional;
+import java.util.Set;
 
-/** Checks the calls of {@code from_role} and {@code from_workflow}. */
+/** Checks the calls of {@code from_endpoint}, {@code from_role} and {@code from_workflow}. */
 final class SenderChecker {
 
   private SenderChecker() {}
@@ -37,6 +40,41 @@ final class SenderChecker {
           argument.span(),
           "no sender can have the role '" + role.get() + "'",
           RoleNames.FORM);
+    }
+  }
+
+  /** Checks the argument of {@code from_endpoint}. */
+  static void checkEndpointCall(Expr.Call call, Scope scope, ItemDiagnostics diagnostics) {
+    Optional<Set<String>> known = scope.endpoints();
+    if (known.isEmpty()) {
+      diagnostics.error(
+          DiagnosticCode.UNKNOWN_ENDPOINT,
+          call.span(),
+          "from_endpoint() cannot be called in workflows, options and constants",
+          "compute the value in the rule, and pass it as a parameter");
+    } else if (call.arguments().size() == 1) {
+      Expr argument = call.arguments().getFirst();
+      EndpointSettings.text(argument)
+          .ifPresentOrElse(
+              name -> checkEndpoint(name, argument.span(), known.get(), diagnostics),
+              () ->
+                  diagnostics.error(
+                      DiagnosticCode.UNKNOWN_ENDPOINT,
+                      argument.span(),
+                      "from_endpoint() needs the name of an endpoint in quotes",
+                      "write from_endpoint(\"name\")"));
+    }
+  }
+
+  /** Checks that an endpoint exists. */
+  static void checkEndpoint(
+      String name, Span span, Set<String> known, ItemDiagnostics diagnostics) {
+    if (!known.contains(name)) {
+      diagnostics.error(
+          DiagnosticCode.UNKNOWN_ENDPOINT,
+          span,
+          "there is no endpoint '" + name + "'",
+          known.isEmpty() ? "declare the endpoint" : Suggestion.hint(name, known));
     }
   }
 }

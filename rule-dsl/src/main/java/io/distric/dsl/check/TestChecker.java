@@ -32,7 +32,7 @@ record TestChecker(
           .filter(name -> !name.equals(Sender.WORKFLOWS))
           .ifPresent(
               name ->
-                  EndpointChecker.checkName(
+                  SenderChecker.checkEndpoint(
                       name, given.span(), declared.endpointNames(), diagnostics));
       EndpointChecker.checkGiven(given, model.endpoints(), diagnostics);
       expressions.kind(given.message());

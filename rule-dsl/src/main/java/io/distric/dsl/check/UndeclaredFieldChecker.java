@@ -1,5 +1,6 @@
 package io.distric.dsl.check;
 
+import io.distric.dsl.ast.DeclarationKind;
 import io.distric.dsl.ast.Effect;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Rule;
@@ -28,9 +29,9 @@ final class UndeclaredFieldChecker {
   private final Set<List<Expr.Segment>> objectsWithSetFields = new HashSet<>();
 
   /** The kind of the readers, for messages. */
-  private final Sources.Part part;
+  private final DeclarationKind part;
 
-  private UndeclaredFieldChecker(DeclaredNames declared, Sources.Part part) {
+  private UndeclaredFieldChecker(DeclaredNames declared, DeclarationKind part) {
     this.part = part;
     this.declared = declared;
   }
@@ -46,12 +47,12 @@ final class UndeclaredFieldChecker {
       List<Rule> setters,
       DeclaredNames declared,
       Function<Rule, ItemDiagnostics> diagnostics) {
-    check(Sources.Part.RULE, readers, setters, declared, diagnostics);
+    check(DeclarationKind.RULE, readers, setters, declared, diagnostics);
   }
 
   /** Checks other declarations that were converted to rules. */
   static void check(
-      Sources.Part part,
+      DeclarationKind part,
       List<Rule> readers,
       List<Rule> setters,
       DeclaredNames declared,

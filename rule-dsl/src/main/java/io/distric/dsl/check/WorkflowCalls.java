@@ -2,6 +2,7 @@ package io.distric.dsl.check;
 
 import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.Workflow;
+import io.distric.dsl.flow.Flow;
 import io.distric.dsl.source.DiagnosticCode;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -64,8 +65,24 @@ public final class WorkflowCalls {
     return found;
   }
 
+  /** Returns the workflows that compensate, or that start below one which undoes them. */
+  static Set<String> compensated(
+      List<Workflow> workflows, Function<String, Optional<Workflow>> find) {
+    Set<String> found = new LinkedHashSet<>();
+    for (Workflow workflow : workflows) {
+      if (Flow.undoesOnFailure(workflow) && found.add(workflow.id())) {
+        found.addAll(reachable(workflow, find));
+      }
+      for (String child : undoneOnSignal(workflow)) {
+        found.add(child);
+        find.apply(child).ifPresent(it -> found.addAll(reachable(it, find)));
+      }
+    }
+    return found;
+  }
+
   /** Returns the ids of the workflows that steps inside a wait with {@code undo_on} start. */
-  static Set<String> undoneOnSignal(Workflow workflow) {
+  private static Set<String> undoneOnSignal(Workflow workflow) {
     return direct(
         Step.all(workflow.allSteps().stream().filter(WorkflowCalls::undoesOnSignal).toList()));
   }

@@ -45,7 +45,15 @@ final class WorkflowChecker {
   /** The workflow in the graph form. */
   private final Workflow lowered;
 
-  WorkflowChecker(Workflow workflow, DeclaredNames declared, ItemDiagnostics diagnostics) {
+  /** Whether it is one of the {@link WorkflowCalls#compensated} workflows. */
+  private final boolean isCompensated;
+
+  WorkflowChecker(
+      Workflow workflow,
+      boolean isCompensated,
+      DeclaredNames declared,
+      ItemDiagnostics diagnostics) {
+    this.isCompensated = isCompensated;
     this.workflow = workflow;
     this.declared = declared;
     this.diagnostics = diagnostics;
@@ -342,9 +350,7 @@ final class WorkflowChecker {
 
   private void checkUndoRuns(Step.Task task) {
     boolean bySignal = graph.around(task.id()).stream().anyMatch(WorkflowCalls::undoesOnSignal);
-    if (!bySignal
-        && !Accounts.isInside(graph.around(task.id()))
-        && !declared.isCompensated(workflow.id())) {
+    if (!bySignal && !Accounts.isInside(graph.around(task.id())) && !isCompensated) {
       diagnostics.warning(
           DiagnosticCode.WITHOUT_EFFECT,
           task.span(),

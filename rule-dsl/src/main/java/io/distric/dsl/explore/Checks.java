@@ -1,11 +1,11 @@
 package io.distric.dsl.explore;
 
+import io.distric.dsl.ast.DeclarationKind;
 import io.distric.dsl.ast.Expectation;
 import io.distric.dsl.ast.Options;
 import io.distric.dsl.ast.TaskError;
 import io.distric.dsl.ast.Test;
 import io.distric.dsl.ast.Test.Check;
-import io.distric.dsl.check.Sources;
 import io.distric.dsl.explore.Experiment.Change;
 import io.distric.dsl.print.ExpressionPrinter;
 import io.distric.dsl.testing.Failure;
@@ -126,7 +126,8 @@ record Checks(Application application, Repetitions repetitions) {
       Experiment experiment, Expectation.Always always, Failure failure, String cure) {
     String condition = ExpressionPrinter.print(always.condition());
     Exploration.Place place =
-        new Exploration.Place(Sources.Part.TEST, experiment.stage().test().name(), always.span());
+        new Exploration.Place(
+            DeclarationKind.TEST, experiment.stage().test().name(), always.span());
     return new Harm(
         new Harm.Cause(Harm.ALWAYS, condition),
         new Harm.Subject(place, List.of(condition), 0),

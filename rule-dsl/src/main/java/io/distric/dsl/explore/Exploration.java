@@ -1,9 +1,9 @@
 package io.distric.dsl.explore;
 
+import io.distric.dsl.ast.DeclarationKind;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.Rule;
 import io.distric.dsl.ast.Test;
-import io.distric.dsl.check.Sources;
 import io.distric.dsl.print.LanguagePrinter;
 import io.distric.dsl.source.Span;
 import io.distric.dsl.testing.TaskFacts;
@@ -32,14 +32,14 @@ public record Exploration(
     List<String> limits) {
 
   /** A position in a declaration. */
-  public record Place(Sources.Part part, String id, Span span) {
+  public record Place(DeclarationKind part, String id, Span span) {
 
     static Place of(TaskFacts task) {
-      return new Place(Sources.Part.WORKFLOW, task.workflow().id(), task.owner().span());
+      return new Place(DeclarationKind.WORKFLOW, task.workflow().id(), task.owner().span());
     }
 
     static Place of(Rule rule) {
-      return new Place(Sources.Part.RULE, rule.id(), rule.span());
+      return new Place(DeclarationKind.RULE, rule.id(), rule.span());
     }
   }
 

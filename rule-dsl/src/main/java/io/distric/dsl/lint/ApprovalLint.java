@@ -1,11 +1,11 @@
 package io.distric.dsl.lint;
 
+import io.distric.dsl.ast.DeclarationKind;
 import io.distric.dsl.ast.Effect;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.Rule;
 import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.Workflow;
-import io.distric.dsl.check.Sources;
 import io.distric.dsl.source.DiagnosticCode;
 import io.distric.dsl.source.Severity;
 import java.util.ArrayDeque;
@@ -53,7 +53,7 @@ final class ApprovalLint {
         .ifPresent(
             wait ->
                 findings.add(
-                    Sources.Part.RULE,
+                    DeclarationKind.RULE,
                     rule.id(),
                     DiagnosticCode.ANSWER_KEPT,
                     Severity.WARNING,

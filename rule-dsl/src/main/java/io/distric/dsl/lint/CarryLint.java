@@ -1,9 +1,9 @@
 package io.distric.dsl.lint;
 
+import io.distric.dsl.ast.DeclarationKind;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.Workflow;
-import io.distric.dsl.check.Sources;
 import io.distric.dsl.expand.ReadPaths;
 import io.distric.dsl.expand.SubExpressions;
 import io.distric.dsl.expand.WorkflowConstants;
@@ -63,7 +63,7 @@ record CarryLint(Workflow workflow, Findings findings) {
         && !workflow.isOrdered()
         && !workflow.taskDefaults().hasStrictParameters()) {
       findings.add(
-          Sources.Part.WORKFLOW,
+          DeclarationKind.WORKFLOW,
           workflow.id(),
           DiagnosticCode.CARRY_NOT_STRICT,
           Severity.HINT,
@@ -101,7 +101,7 @@ record CarryLint(Workflow workflow, Findings findings) {
     Expr.Path carried =
         new Expr.Path(List.of(read.segments().getFirst(), new Expr.Segment.Name(name)), Span.NONE);
     findings.add(
-        Sources.Part.WORKFLOW,
+        DeclarationKind.WORKFLOW,
         workflow.id(),
         DiagnosticCode.CARRY_SUGGESTED,
         Severity.HINT,

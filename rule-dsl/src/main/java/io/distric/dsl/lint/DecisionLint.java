@@ -1,7 +1,7 @@
 package io.distric.dsl.lint;
 
 import io.distric.dsl.ast.Decision;
-import io.distric.dsl.check.Sources;
+import io.distric.dsl.ast.DeclarationKind;
 import io.distric.dsl.expand.DecisionSpace;
 import io.distric.dsl.source.DiagnosticCode;
 import io.distric.dsl.source.Severity;
@@ -53,7 +53,7 @@ final class DecisionLint {
     for (Decision decision : decisions.stream().flatMap(DecisionLint::searched).toList()) {
       if (!decision.hit().takesAll()
           && !decision.when().isEmpty()
-          && findings.shows(Sources.Part.DECISION, decision.name())) {
+          && findings.shows(DeclarationKind.DECISION, decision.name())) {
         new DecisionLint(decision, findings, budget, start).check();
       }
     }
@@ -261,7 +261,7 @@ final class DecisionLint {
   private void add(DiagnosticCode code, Severity severity, Span span, String text, String hint) {
     if (counts.merge(code, 1, Integer::sum) <= SHOWN_MAX) {
       String message = "decision table '" + decision.name() + "' " + text;
-      findings.add(Sources.Part.DECISION, decision.name(), code, severity, span, message, hint);
+      findings.add(DeclarationKind.DECISION, decision.name(), code, severity, span, message, hint);
     }
   }
 }

@@ -1,9 +1,9 @@
 package io.distric.dsl.lint;
 
 import io.distric.dsl.ast.Configured;
+import io.distric.dsl.ast.DeclarationKind;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Model;
-import io.distric.dsl.check.Sources.Part;
 import io.distric.dsl.expand.Calls;
 import io.distric.dsl.expand.DecisionCall;
 import io.distric.dsl.expand.EndpointSettings;
@@ -30,7 +30,7 @@ final class EndpointLint {
       if (!tested.contains(endpoint.name())
           && Collections.disjoint(roles, EndpointSettings.roles(endpoint))) {
         findings.add(
-            Part.ENDPOINT,
+            DeclarationKind.ENDPOINT,
             endpoint.name(),
             DiagnosticCode.ENDPOINT_UNTESTED,
             Severity.WARNING,

@@ -1,7 +1,7 @@
 package io.distric.dsl.lint;
 
+import io.distric.dsl.ast.DeclarationKind;
 import io.distric.dsl.ast.Rule;
-import io.distric.dsl.check.Sources;
 import io.distric.dsl.source.Diagnostic;
 import io.distric.dsl.source.DiagnosticCode;
 import io.distric.dsl.source.Severity;
@@ -9,11 +9,13 @@ import io.distric.dsl.source.Span;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.BiFunction;
 
 /** Collects the warnings and hints of the linter, each with the file that it concerns. */
 final class Findings {
 
-  private final Sources sources;
+  private final BiFunction<DeclarationKind, String, Optional<String>> files;
   private final boolean onlyInFiles;
   private final List<Diagnostic> found = new ArrayList<>();
 
@@ -22,14 +24,14 @@ final class Findings {
    *
    * @param onlyInFiles whether to drop the findings about items that are already in the catalog
    */
-  Findings(Sources sources, boolean onlyInFiles) {
-    this.sources = sources;
+  Findings(BiFunction<DeclarationKind, String, Optional<String>> files, boolean onlyInFiles) {
+    this.files = files;
     this.onlyInFiles = onlyInFiles;
   }
 
   /** Whether findings about an item are kept. */
-  boolean shows(Sources.Part part, String id) {
-    return !onlyInFiles || sources.file(part, id).isPresent();
+  boolean shows(DeclarationKind part, String id) {
+    return !onlyInFiles || files.apply(part, id).isPresent();
   }
 
   /** Whether a change waits for the findings. */
@@ -38,7 +40,7 @@ final class Findings {
   }
 
   boolean shows(Rule rule) {
-    return shows(Sources.Part.RULE, rule.id());
+    return shows(DeclarationKind.RULE, rule.id());
   }
 
   /** Adds a warning about two rules. It is at the other one if only that is in a file. */
@@ -49,11 +51,11 @@ final class Findings {
 
   /** Adds a warning about a rule. */
   void add(Rule rule, DiagnosticCode code, Span span, String message, String hint) {
-    add(Sources.Part.RULE, rule.id(), code, Severity.WARNING, span, message, hint);
+    add(DeclarationKind.RULE, rule.id(), code, Severity.WARNING, span, message, hint);
   }
 
   void add(
-      Sources.Part part,
+      DeclarationKind part,
       String id,
       DiagnosticCode code,
       Severity severity,
@@ -61,7 +63,7 @@ final class Findings {
       String message,
       String hint) {
     if (shows(part, id)) {
-      String file = sources.file(part, id).orElse("catalog");
+      String file = files.apply(part, id).orElse("catalog");
       found.add(new Diagnostic(code.code(), severity, message, file, span, "", hint));
     }
   }

@@ -1,12 +1,12 @@
 package io.distric.dsl.lint;
 
+import io.distric.dsl.ast.DeclarationKind;
 import io.distric.dsl.ast.Effect;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.Rule;
 import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.Workflow;
-import io.distric.dsl.check.Sources;
 import io.distric.dsl.check.WorkflowCalls;
 import io.distric.dsl.expand.Calls;
 import io.distric.dsl.flow.Flow;
@@ -137,7 +137,7 @@ final class GuardLint {
 
   private void warn(Workflow workflow, String action, String guard, String hint) {
     findings.add(
-        Sources.Part.WORKFLOW,
+        DeclarationKind.WORKFLOW,
         workflow.id(),
         DiagnosticCode.WORKFLOW_UNGUARDED,
         Severity.WARNING,

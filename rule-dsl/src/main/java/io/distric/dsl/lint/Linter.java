@@ -1,5 +1,6 @@
 package io.distric.dsl.lint;
 
+import io.distric.dsl.ast.DeclarationKind;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.Rule;
 import io.distric.dsl.ast.Workflow;
@@ -35,7 +36,7 @@ public final class Linter {
    * @return warnings and hints, in the order of files and lines
    */
   public static List<Diagnostic> lint(Model model, Sources sources, LintBudget budget) {
-    Findings findings = new Findings(sources, false);
+    Findings findings = new Findings(sources::file, false);
     Model expanded = Expansion.of(model);
     checkItems(expanded, budget, findings);
     checkUses(model, findings);
@@ -48,7 +49,7 @@ public final class Linter {
       if (it.code() != DiagnosticCode.OPTION_LOST) {
         InheritedOptions.Place at = it.cause();
         findings.add(
-            Sources.Part.valueOf(at.kind().name()),
+            DeclarationKind.valueOf(at.kind().name()),
             at.id(),
             it.code(),
             Severity.WARNING,
@@ -68,7 +69,7 @@ public final class Linter {
    * @param changed the rules for which {@code sources} returns a file
    */
   public static List<Diagnostic> changes(Model model, List<Rule> changed, Sources sources) {
-    Findings findings = new Findings(sources, true);
+    Findings findings = new Findings(sources::file, true);
     if (model.rules().size() <= RULES_MAX) {
       checkItems(Expansion.of(model), OF_CHANGES, findings);
       checkUses(model, findings);
@@ -106,7 +107,7 @@ public final class Linter {
 
   private static void checkFlows(Model model, Findings findings) {
     FlowWarnings flows = new FlowWarnings(model);
-    Sources.Part part = Sources.Part.WORKFLOW;
+    DeclarationKind part = DeclarationKind.WORKFLOW;
     for (Workflow workflow : model.workflows()) {
       String id = workflow.id();
       if (findings.shows(part, id)) {

@@ -1,5 +1,6 @@
 package io.distric.dsl.lint;
 
+import io.distric.dsl.ast.DeclarationKind;
 import io.distric.dsl.ast.Effect;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Model;
@@ -8,7 +9,6 @@ import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.Table;
 import io.distric.dsl.ast.TaskConnection;
 import io.distric.dsl.ast.Workflow;
-import io.distric.dsl.check.Sources;
 import io.distric.dsl.expand.SubExpressions;
 import io.distric.dsl.print.ExpressionPrinter;
 import io.distric.dsl.source.DiagnosticCode;
@@ -153,7 +153,7 @@ final class LiveRowLint {
   private void report(Workflow workflow, Step.Task task, Row row) {
     if (reported.add(List.of(workflow.id(), task.id()))) {
       findings.add(
-          Sources.Part.WORKFLOW,
+          DeclarationKind.WORKFLOW,
           workflow.id(),
           DiagnosticCode.ROW_FROM_ITSELF,
           Severity.WARNING,

@@ -1,8 +1,8 @@
 package io.distric.dsl.lint;
 
+import io.distric.dsl.ast.DeclarationKind;
 import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.Workflow;
-import io.distric.dsl.check.Sources;
 import io.distric.dsl.flow.Flow;
 import io.distric.dsl.source.DiagnosticCode;
 import io.distric.dsl.source.Severity;
@@ -27,7 +27,7 @@ record RefusalLint(Workflow workflow, Findings findings) {
 
   private void suggest(Step task, String branch) {
     findings.add(
-        Sources.Part.WORKFLOW,
+        DeclarationKind.WORKFLOW,
         workflow.id(),
         CODE,
         Severity.HINT,

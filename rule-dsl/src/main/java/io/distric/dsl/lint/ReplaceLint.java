@@ -1,5 +1,6 @@
 package io.distric.dsl.lint;
 
+import io.distric.dsl.ast.DeclarationKind;
 import io.distric.dsl.ast.Effect;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Model;
@@ -7,7 +8,6 @@ import io.distric.dsl.ast.Options;
 import io.distric.dsl.ast.StartOptions;
 import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.Workflow;
-import io.distric.dsl.check.Sources;
 import io.distric.dsl.flow.Flow;
 import io.distric.dsl.flow.LastingEffects;
 import io.distric.dsl.source.DiagnosticCode;
@@ -55,7 +55,7 @@ record ReplaceLint(Model model, Findings findings) {
       return;
     }
     findings.add(
-        Sources.Part.WORKFLOW,
+        DeclarationKind.WORKFLOW,
         workflow.id(),
         CODE,
         Severity.HINT,

@@ -1,5 +1,6 @@
 package io.distric.dsl.lint;
 
+import io.distric.dsl.ast.DeclarationKind;
 import io.distric.dsl.ast.Effect;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Model;
@@ -7,7 +8,6 @@ import io.distric.dsl.ast.Rule;
 import io.distric.dsl.ast.StartOptions;
 import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.Workflow;
-import io.distric.dsl.check.Sources;
 import io.distric.dsl.print.ExpressionPrinter;
 import io.distric.dsl.source.DiagnosticCode;
 import io.distric.dsl.source.Severity;
@@ -52,7 +52,7 @@ record SignalLint(Model model, Findings findings) {
           && signal.key().isPresent()
           && signal.workflow().equals(run.workflow())) {
         findings.add(
-            Sources.Part.RULE,
+            DeclarationKind.RULE,
             rule.id(),
             DiagnosticCode.START_SUGGESTED,
             Severity.HINT,

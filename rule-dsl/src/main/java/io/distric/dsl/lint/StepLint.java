@@ -1,10 +1,10 @@
 package io.distric.dsl.lint;
 
 import io.distric.dsl.ast.Control;
+import io.distric.dsl.ast.DeclarationKind;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.Workflow;
-import io.distric.dsl.check.Sources;
 import io.distric.dsl.source.DiagnosticCode;
 import io.distric.dsl.source.Severity;
 import java.util.HashSet;
@@ -15,7 +15,7 @@ import java.util.Set;
 record StepLint(AtomReader atoms, Findings findings) {
 
   void check(Workflow workflow) {
-    if (!findings.shows(Sources.Part.WORKFLOW, workflow.id())) {
+    if (!findings.shows(DeclarationKind.WORKFLOW, workflow.id())) {
       return;
     }
     Set<String> own = ownNames(workflow);
@@ -55,7 +55,7 @@ record StepLint(AtomReader atoms, Findings findings) {
         .ifPresent(
             atom ->
                 findings.add(
-                    Sources.Part.WORKFLOW,
+                    DeclarationKind.WORKFLOW,
                     workflow.id(),
                     DiagnosticCode.NEVER_HOLDS,
                     Severity.WARNING,

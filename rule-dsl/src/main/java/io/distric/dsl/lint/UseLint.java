@@ -12,7 +12,6 @@ import io.distric.dsl.ast.Rule;
 import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.Table;
 import io.distric.dsl.ast.Test;
-import io.distric.dsl.check.Sources.Part;
 import io.distric.dsl.expand.Calls;
 import io.distric.dsl.expand.DecisionCall;
 import io.distric.dsl.expand.ReadPaths;
@@ -166,7 +165,7 @@ final class UseLint {
   private void checkUsed(Declared declared) {
     if (!used.contains(declared.name())) {
       findings.add(
-          Part.of(declared.kind()),
+          declared.kind(),
           declared.name(),
           DiagnosticCode.UNUSED,
           Severity.WARNING,

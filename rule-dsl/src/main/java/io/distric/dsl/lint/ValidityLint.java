@@ -1,10 +1,10 @@
 package io.distric.dsl.lint;
 
+import io.distric.dsl.ast.DeclarationKind;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.Rule;
 import io.distric.dsl.ast.Schema;
-import io.distric.dsl.check.Sources.Part;
 import io.distric.dsl.expand.Calls;
 import io.distric.dsl.expand.ReadPaths;
 import io.distric.dsl.source.DiagnosticCode;
@@ -33,7 +33,7 @@ record ValidityLint(Model model, Findings findings) {
       Optional<String> field = comparedField(schema);
       if (field.isPresent()) {
         findings.add(
-            Part.SCHEMA,
+            DeclarationKind.SCHEMA,
             schema.name(),
             DiagnosticCode.VALIDITY_UNTESTED,
             Severity.HINT,

@@ -53,8 +53,7 @@ final class DeclarationKindTest {
   @ParameterizedTest
   @EnumSource
   void shouldHaveAConstantInEachView(DeclarationKind kind) {
-    for (Class<? extends Enum<?>> view :
-        List.of(Clause.class, Sources.Part.class, Symbol.Kind.class)) {
+    for (Class<? extends Enum<?>> view : List.of(Clause.class, Symbol.Kind.class)) {
       assertTrue(
           Stream.of(view.getEnumConstants()).anyMatch(it -> it.name().equals(kind.name())),
           "add " + kind + " to " + view.getName());

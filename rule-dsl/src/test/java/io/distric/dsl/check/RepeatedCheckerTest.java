@@ -3,6 +3,7 @@ package io.distric.dsl.check;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.distric.dsl.ast.DeclarationKind;
 import io.distric.dsl.ast.Dialects;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.Rule;
@@ -76,7 +77,7 @@ final class RepeatedCheckerTest {
       // when
       Sources sources =
           (part, id) ->
-              part == Sources.Part.RULE && kept.contains(id)
+              part == DeclarationKind.RULE && kept.contains(id)
                   ? Optional.empty()
                   : SOURCES.file(part, id);
       Set<String> rulesInFiles = ids(rules);

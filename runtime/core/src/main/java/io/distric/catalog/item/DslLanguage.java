@@ -82,7 +82,7 @@ public final class DslLanguage implements CatalogLanguage {
   }
 
   /** Returns the kind with the same name. A catalog has no tests. */
-  private static ItemKind kind(Sources.Part part) {
+  private static ItemKind kind(DeclarationKind part) {
     return ItemKind.valueOf(part.name());
   }
 

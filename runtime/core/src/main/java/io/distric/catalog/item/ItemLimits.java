@@ -1,5 +1,6 @@
 package io.distric.catalog.item;
 
+import io.distric.dsl.ast.DeclarationKind;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.check.Sources;
 import io.distric.dsl.read.ReadLimits;
@@ -40,7 +41,7 @@ public final class ItemLimits {
     long total = 0;
     for (Map.Entry<ItemKey, Declaration> item : declarations.entrySet()) {
       ItemKey key = item.getKey();
-      String file = sources.file(Sources.Part.valueOf(key.kind().name()), key.id()).orElse("");
+      String file = sources.file(DeclarationKind.valueOf(key.kind().name()), key.id()).orElse("");
       Span span = item.getValue().span();
       String content = DslLanguage.json(item.getValue());
       check(key, content, file, span).ifPresent(found::add);

@@ -2,13 +2,13 @@ package io.distric.verticle.cli.author;
 
 import io.distric.catalog.item.ItemLimits;
 import io.distric.config.NodeConfig;
+import io.distric.dsl.ast.DeclarationKind;
 import io.distric.dsl.ast.Dialects;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.check.Checker;
 import io.distric.dsl.check.DeclarationFiles;
 import io.distric.dsl.check.Sources;
-import io.distric.dsl.check.Sources.Part;
 import io.distric.dsl.compile.MatcherCompiler;
 import io.distric.dsl.match.DecoderLimits;
 import io.distric.dsl.match.Matcher;
@@ -178,7 +178,7 @@ public final class OfflineModel {
     Checker.check(model, files, dialects, tasks).forEach(this::report);
 
     for (Workflow workflow : model.workflows()) {
-      String file = files.file(Part.WORKFLOW, workflow.id()).orElse("");
+      String file = files.file(DeclarationKind.WORKFLOW, workflow.id()).orElse("");
       new OfflineTypes(tasks).check(workflow, file).forEach(this::report);
     }
   }
@@ -207,7 +207,7 @@ public final class OfflineModel {
 
   private boolean isInWorkflow(Diagnostic diagnostic, String id) {
     int line = diagnostic.span().line();
-    return files.file(Part.WORKFLOW, id).orElse("").equals(diagnostic.file())
+    return files.file(DeclarationKind.WORKFLOW, id).orElse("").equals(diagnostic.file())
         && model.workflows().stream()
             .filter(it -> it.id().equals(id))
             .anyMatch(it -> it.span().line() <= line && line <= it.span().endLine());

@@ -1,8 +1,8 @@
 package io.distric.verticle.cli.author;
 
+import io.distric.dsl.ast.DeclarationKind;
 import io.distric.dsl.ast.Dialects;
 import io.distric.dsl.ast.Test;
-import io.distric.dsl.check.Sources;
 import io.distric.dsl.explore.Explorer;
 import io.distric.dsl.explore.OutcomeSearch;
 import io.distric.dsl.explore.OutcomeTable;
@@ -49,7 +49,7 @@ final class TestSession {
       long start = System.nanoTime();
       TestOutcome outcome = runner.run(test, today);
       long nanos = System.nanoTime() - start;
-      String file = read.files().file(Sources.Part.TEST, test.name()).orElse("");
+      String file = read.files().file(DeclarationKind.TEST, test.name()).orElse("");
       cases.add(new TestReport.Case(file, outcome, nanos));
     }
   }
