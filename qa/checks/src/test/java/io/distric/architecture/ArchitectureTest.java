@@ -133,6 +133,7 @@ final class ArchitectureTest {
             DependencyRules::catalogIsInLayers,
             "LogUsesFolder",
             "UnlistedSubject"),
+        dependency("layers of the checks", DependencyRules::checksAreInLayers, "UnlistedCheck"),
         dependency("layers of decisions", DependencyRules::decisionsAreInLayers, "DraftUsesLegacy"),
         dependency("layers of the state", DependencyRules::stateIsInLayers, "StepUsesState"),
         dependency(

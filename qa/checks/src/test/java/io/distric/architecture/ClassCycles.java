@@ -1,7 +1,5 @@
 package io.distric.architecture;
 
-import static java.util.Map.entry;
-
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import io.distric.architecture.PackageLimit.Size;
@@ -30,10 +28,6 @@ final class ClassCycles {
 
   private static final String STATE = "io.distric.workflow.state";
 
-  /** The largest cycle of each package. Do not add an entry, and do not raise a number. */
-  private static final Map<String, Integer> EXCEPTIONS =
-      Map.ofEntries(entry("io.distric.dsl.check", 32));
-
   private ClassCycles() {}
 
   static int limitOf(String name) {
@@ -41,7 +35,7 @@ final class ClassCycles {
   }
 
   static List<String> check(JavaClasses classes, Map<String, Integer> files) {
-    return check(classes, files, new PackageLimit(ClassCycles::limitOf, EXCEPTIONS));
+    return check(classes, files, new PackageLimit(ClassCycles::limitOf, Map.of()));
   }
 
   /**

@@ -193,6 +193,10 @@ record DependencyRules(String root) {
     return Layers.ofFormats(root).useOnlyLowerLayers();
   }
 
+  ArchRule checksAreInLayers() {
+    return Layers.ofChecks(root).orderAllPackages();
+  }
+
   ArchRule engineUsesLowerLayers() {
     return Layers.ofEngine(root).useOnlyLowerLayers();
   }

@@ -63,6 +63,20 @@ record Layers(String parent, List<Set<String>> layers) {
         root, List.of(Set.of("protocol"), Set.of("api"), Set.of("command"), Set.of("codec")));
   }
 
+  /** The empty name is the package {@code check} itself, which runs all checks. */
+  static Layers ofChecks(String root) {
+    return new Layers(
+        root + ".dsl.check",
+        List.of(
+            Set.of(""),
+            Set.of("shape", "story"),
+            Set.of("rule"),
+            Set.of("declaration", "table"),
+            Set.of("workflow"),
+            Set.of("condition", "expression"),
+            Set.of("report")));
+  }
+
   /** The empty name is the package {@code workflow} itself, with the facade and the queries. */
   static Layers ofEngine(String root) {
     return new Layers(

@@ -22,7 +22,6 @@ final class PackageSizes {
           entry("io.distric.command", 46),
           entry("io.distric.config", 52),
           entry("io.distric.dsl.ast", 54),
-          entry("io.distric.dsl.check", 106),
           entry("io.distric.dsl.expand", 42),
           entry("io.distric.dsl.read.mapping", 37),
           entry("io.distric.dsl.value", 43),

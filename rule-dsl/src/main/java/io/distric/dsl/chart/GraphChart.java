@@ -26,7 +26,7 @@ final class GraphChart {
   /** The node of a step, and the nodes that lead to its followers. */
   private record Added(ChartBlock block, int node, List<Integer> exits) {}
 
-  /** Takes the result of {@link io.distric.dsl.flow.Flow#order}. */
+  /** Takes the result of {@link io.distric.dsl.check.workflow.flow.Flow#order}. */
   GraphChart(Map<String, List<String>> order) {
     this.order = order;
     order.keySet().forEach(id -> ranks.put(id, ranks.size()));

@@ -5,6 +5,7 @@ import io.distric.dsl.ast.DeclarationKind;
 import io.distric.dsl.ast.Declared;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.RulesById;
+import io.distric.dsl.check.report.ItemDiagnostics;
 import io.distric.dsl.source.Diagnostic;
 import io.distric.dsl.source.DiagnosticCode;
 import java.util.ArrayList;

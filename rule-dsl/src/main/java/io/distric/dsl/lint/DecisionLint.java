@@ -2,6 +2,7 @@ package io.distric.dsl.lint;
 
 import io.distric.dsl.ast.Decision;
 import io.distric.dsl.ast.DeclarationKind;
+import io.distric.dsl.check.report.Findings;
 import io.distric.dsl.expand.DecisionSpace;
 import io.distric.dsl.source.DiagnosticCode;
 import io.distric.dsl.source.Severity;

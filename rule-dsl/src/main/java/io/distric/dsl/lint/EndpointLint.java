@@ -4,6 +4,7 @@ import io.distric.dsl.ast.Configured;
 import io.distric.dsl.ast.DeclarationKind;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Model;
+import io.distric.dsl.check.report.Findings;
 import io.distric.dsl.expand.Calls;
 import io.distric.dsl.expand.DecisionCall;
 import io.distric.dsl.expand.EndpointSettings;

@@ -2,7 +2,7 @@ package io.distric.workflow;
 
 import io.distric.api.InstanceRecord;
 import io.distric.api.SentInputs;
-import io.distric.dsl.flow.FlowText;
+import io.distric.dsl.check.workflow.flow.FlowText;
 import io.distric.workflow.decide.DryRuns;
 import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.plan.WorkflowPlan;

@@ -4,7 +4,7 @@ import io.distric.command.EngineFeature;
 import io.distric.command.Entry;
 import io.distric.dsl.chart.ChartNode;
 import io.distric.dsl.chart.FlowChart;
-import io.distric.dsl.flow.FlowText;
+import io.distric.dsl.check.workflow.flow.FlowText;
 import io.distric.dsl.print.ModelPrinter;
 import io.distric.workflow.decide.DryRuns;
 import io.distric.workflow.plan.PlanBuilder;

@@ -8,7 +8,7 @@ import io.distric.api.Status;
 import io.distric.command.Command;
 import io.distric.command.Entry;
 import io.distric.dsl.ast.Workflow;
-import io.distric.dsl.flow.Flow;
+import io.distric.dsl.check.workflow.flow.Flow;
 import io.distric.protocol.Assignment;
 import io.distric.qa.random.Cases;
 import io.distric.qa.random.Seed;

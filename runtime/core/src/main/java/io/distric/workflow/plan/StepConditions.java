@@ -1,8 +1,8 @@
 package io.distric.workflow.plan;
 
 import io.distric.dsl.ast.Workflow;
-import io.distric.dsl.flow.Flow;
-import io.distric.dsl.flow.FlowText;
+import io.distric.dsl.check.workflow.flow.Flow;
+import io.distric.dsl.check.workflow.flow.FlowText;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;

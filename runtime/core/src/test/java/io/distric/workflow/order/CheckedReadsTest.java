@@ -7,7 +7,7 @@ import io.distric.api.Event;
 import io.distric.api.InstanceRecord;
 import io.distric.command.Command;
 import io.distric.dsl.ast.Workflow;
-import io.distric.dsl.paths.PathErrors;
+import io.distric.dsl.check.workflow.paths.PathErrors;
 import io.distric.protocol.Assignment;
 import io.distric.qa.random.Cases;
 import io.distric.qa.random.Seed;

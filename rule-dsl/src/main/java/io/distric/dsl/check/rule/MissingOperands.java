@@ -1,0 +1,286 @@
+package io.distric.dsl.check.rule;
+
+import io.distric.dsl.ast.Effect;
+import io.distric.dsl.ast.Expr;
+import io.distric.dsl.ast.Rule;
+import io.distric.dsl.ast.Schema;
+import io.distric.dsl.ast.StartOptions;
+import io.distric.dsl.check.expression.ArithmeticKinds;
+import io.distric.dsl.check.expression.DeclaredNames;
+import io.distric.dsl.check.report.ItemDiagnostics;
+import io.distric.dsl.check.workflow.InputChecker;
+import io.distric.dsl.expand.Calls;
+import io.distric.dsl.expand.SubExpressions;
+import io.distric.dsl.print.ExpressionPrinter;
+import io.distric.dsl.source.DiagnosticCode;
+import io.distric.dsl.source.Span;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Finds {@code set} clauses that compute with a row of a table or with an optional field. If that
+ * value is missing, the result is missing too, and {@code set} removes the field. Also finds such
+ * values in the required inputs of workflows, and in sums. Used for one rule.
+ */
+public final class MissingOperands {
+
+  private final Rule rule;
+  private final DeclaredNames declared;
+
+  /** For each let, the value that can make it missing, if there is one. */
+  private final Map<String, Optional<Expr>> lets = new HashMap<>();
+
+  /** The lets that compute with such a value, and do not only name it. */
+  private final Set<String> computed = new HashSet<>();
+
+  /** The rows and fields that the conditions of the rule test. */
+  private final Set<Expr> tested = new HashSet<>();
+
+  private MissingOperands(Rule rule, DeclaredNames declared) {
+    this.rule = rule;
+    this.declared = declared;
+  }
+
+  /** Checks a rule whose macros are expanded. */
+  public static void check(Rule rule, DeclaredNames declared, ItemDiagnostics diagnostics) {
+    new MissingOperands(rule, declared).check(diagnostics);
+  }
+
+  /** Whether a rule has an action or a sum that this class checks. */
+  public static boolean concerns(Rule rule, DeclaredNames declared) {
+    if (!sums(rule).isEmpty()) {
+      return true;
+    }
+    return Effect.parts(rule.effects()).stream()
+        .anyMatch(
+            effect ->
+                effect instanceof Effect.SetField
+                    || (effect instanceof Effect.Run run
+                        && declared
+                            .workflow(run.workflow())
+                            .filter(it -> !it.inputs().isEmpty())
+                            .isPresent()));
+  }
+
+  private void check(ItemDiagnostics diagnostics) {
+    rule.when().ifPresent(this::addTested);
+    rule.excepts().forEach(except -> addTested(except.when()));
+    for (Expr.Entry let : rule.lets().reversed()) {
+      if (isTested(let.key())) {
+        addTested(let.value());
+      }
+    }
+    for (Expr.Entry let : rule.lets()) {
+      if (computes(let.value())) {
+        computed.add(let.key());
+      }
+      lets.put(let.key(), uncertain(let.value()));
+    }
+    sums(rule).forEach(sum -> checkSum(sum, diagnostics));
+    for (Effect effect : Effect.parts(rule.effects())) {
+      if (effect instanceof Effect.Run run) {
+        boolean isItem = run.options().find(StartOptions.BATCH).isPresent();
+        declared
+            .workflow(run.workflow())
+            .ifPresent(
+                it ->
+                    InputChecker.checkPresent(
+                        it, run.params(), isItem, this::uncertain, diagnostics));
+      } else if (effect instanceof Effect.SetField set && computes(set.value())) {
+        uncertain(set.value())
+            .map(ExpressionPrinter::shown)
+            .ifPresent(
+                value ->
+                    diagnostics.warning(
+                        DiagnosticCode.SET_CAN_REMOVE,
+                        set.value().span(),
+                        "if %s is missing, the result is missing too, and rule '%s' removes the field %s"
+                            .formatted(value, rule.id(), ExpressionPrinter.path(set.path())),
+                        "give it a default, as in (%s ?? 0), or test in 'when' that it is present"
+                            .formatted(value)));
+      }
+    }
+  }
+
+  /** Only a schema tells which fields are optional. */
+  private static List<Expr.Call> sums(Rule rule) {
+    return rule.on().isEmpty()
+        ? List.of()
+        : Calls.in(rule).stream()
+            .filter(it -> it.function().equals("sum"))
+            .map(MissingOperands::withSummands)
+            .filter(it -> it.arguments().size() == 2)
+            .toList();
+  }
+
+  /** In {@code sum(map(list, f))}, the inner call has the arguments of {@code sum(list, f)}. */
+  private static Expr.Call withSummands(Expr.Call sum) {
+    return sum.arguments().size() == 1
+            && sum.arguments().getFirst() instanceof Expr.Call inner
+            && inner.function().equals("map")
+        ? inner
+        : sum;
+  }
+
+  private void checkSum(Expr.Call sum, ItemDiagnostics diagnostics) {
+    if (!(sum.arguments().getFirst() instanceof Expr.Path list)
+        || !(sum.arguments().getLast() instanceof Expr.Lambda each)
+        || lets.containsKey(list.head())) {
+      return;
+    }
+    List<Schema.Field> fields = elementFields(list);
+    for (Expr operand : operands(each.body())) {
+      if (operand instanceof Expr.Member(Expr.Element(String element, _), String name, _)
+          && element.equals(each.name())
+          && named(fields, name)
+              .filter(it -> it.optional() && it.fallback().isEmpty())
+              .isPresent()) {
+        String shown = ExpressionPrinter.shown(operand);
+        diagnostics.doubt(
+            DiagnosticCode.SUM_CAN_BE_MISSING,
+            operand.span(),
+            "if %s is missing in one element, the whole sum is missing".formatted(shown),
+            "give it a default, as in (%s ?? 0)".formatted(shown));
+      }
+    }
+  }
+
+  /** Returns the values without which a calculation has no result. */
+  private static List<Expr> operands(Expr expr) {
+    return expr instanceof Expr.Binary binary && ArithmeticKinds.isArithmetic(binary)
+        ? binary.operands().stream().flatMap(it -> operands(it).stream()).toList()
+        : List.of(expr);
+  }
+
+  private List<Schema.Field> elementFields(Expr.Path list) {
+    Schema.Type type = new Schema.Type.ObjectType(messageFields());
+    for (Expr.Segment segment : list.field()) {
+      if (!(type instanceof Schema.Type.ObjectType(var fields))
+          || !(segment instanceof Expr.Segment.Name(String name))) {
+        return List.of();
+      }
+      type = named(fields, name).map(Schema.Field::type).orElse(Schema.Type.Scalar.ANY);
+    }
+    return type instanceof Schema.Type.ListType(Schema.Type.ObjectType(var fields))
+        ? fields
+        : List.of();
+  }
+
+  private List<Schema.Field> messageFields() {
+    return rule.on().flatMap(declared::schema).map(Schema::fields).orElse(List.of());
+  }
+
+  private static Optional<Schema.Field> named(List<Schema.Field> fields, String name) {
+    return fields.stream().filter(it -> it.name().equals(name)).findFirst();
+  }
+
+  private boolean isTested(String let) {
+    return tested.contains(new Expr.Path(List.of(new Expr.Segment.Name(let)), Span.NONE));
+  }
+
+  private void addTested(Expr condition) {
+    if (condition instanceof Expr.Path path) {
+      // A field can only be present if the objects around it are.
+      for (int length = 1; length <= path.segments().size(); length++) {
+        tested.add(new Expr.Path(path.segments().subList(0, length), path.span()));
+      }
+    } else if (condition instanceof Expr.At) {
+      tested.add(condition);
+    }
+    if (!isDefaulted(condition)) {
+      for (Expr part : SubExpressions.of(condition)) {
+        addTested(part);
+      }
+    }
+  }
+
+  private static boolean isDefaulted(Expr expr) {
+    return expr instanceof Expr.Binary binary && binary.operator() == Expr.BinaryOperator.COALESCE;
+  }
+
+  /** A plain copy of a missing value is usually meant to be missing. */
+  private boolean computes(Expr expr) {
+    return switch (expr) {
+      case Expr.Path path -> computed.contains(path.head());
+      case Expr.Binary binary when isDefaulted(binary) -> computes(binary.right());
+      case Expr.Conditional choice -> computes(choice.then()) || computes(choice.otherwise());
+      case Expr.Binary _, Expr.Unary _, Expr.Call _ -> true;
+      case Expr.Literal _, Expr.At _, Expr.Member _, Expr.Between _, Expr.Is _ -> false;
+      case Expr.ListOf _, Expr.MapOf _, Expr.Template _, Expr.Lambda _, Expr.Element _ -> false;
+    };
+  }
+
+  /** Returns the first row or optional field that makes an expression missing if it is missing. */
+  private Optional<Expr> uncertain(Expr expr) {
+    return switch (expr) {
+      case Expr.Path path when lets.containsKey(path.head()) ->
+          lets.getOrDefault(path.head(), Optional.empty())
+              .map(value -> path.segments().size() > 1 ? path : value);
+      case Expr.Path path -> isOptional(path) ? Optional.of(path) : Optional.empty();
+      case Expr.At row -> isRow(row) && !tested.contains(row) ? Optional.of(row) : Optional.empty();
+      case Expr.Member cell -> uncertain(cell.target()).map(_ -> cell);
+      case Expr.Binary binary when isDefaulted(binary) -> uncertain(binary.right());
+      case Expr.Binary binary when !ArithmeticKinds.isArithmetic(binary) -> Optional.empty();
+      case Expr.Conditional choice -> {
+        addTested(choice.condition());
+        yield first(List.of(choice.then(), choice.otherwise()));
+      }
+      case Expr.Binary _, Expr.Unary _, Expr.Call _ -> first(SubExpressions.of(expr));
+      case Expr.Lambda lambda -> uncertain(lambda.body());
+      case Expr.Literal _,
+          Expr.Between _,
+          Expr.Element _,
+          Expr.Is _,
+          Expr.ListOf _,
+          Expr.MapOf _,
+          Expr.Template _ ->
+          Optional.empty();
+    };
+  }
+
+  private Optional<Expr> first(List<Expr> operands) {
+    for (Expr operand : operands) {
+      Optional<Expr> found = uncertain(operand);
+      if (found.isPresent()) {
+        return found;
+      }
+    }
+    return Optional.empty();
+  }
+
+  private boolean isRow(Expr.At element) {
+    return !(element.key() instanceof Expr.Literal)
+        && element.target() instanceof Expr.Path table
+        && !lets.containsKey(table.head())
+        && declared.table(table.head()).isPresent();
+  }
+
+  private boolean isOptional(Expr.Path path) {
+    if (declared.constant(path.head()).isPresent()) {
+      return false;
+    }
+    List<Schema.Field> fields = messageFields();
+    int length = path.segments().size() - path.field().size();
+    for (Expr.Segment segment : path.field()) {
+      length++;
+      Schema.Field field =
+          fields.stream()
+              .filter(each -> segment.equals(new Expr.Segment.Name(each.name())))
+              .findFirst()
+              .orElse(null);
+      if (field == null) {
+        return false;
+      }
+      Expr.Path part = new Expr.Path(path.segments().subList(0, length), path.span());
+      if (field.optional() && !tested.contains(part)) {
+        return true;
+      }
+      fields = field.type() instanceof Schema.Type.ObjectType(var inner) ? inner : List.of();
+    }
+    return false;
+  }
+}

@@ -1,0 +1,134 @@
+package io.distric.dsl.check.workflow;
+
+import io.distric.dsl.ast.Step;
+import io.distric.dsl.ast.Workflow;
+import io.distric.dsl.check.report.Cycle;
+import io.distric.dsl.check.report.ItemDiagnostics;
+import io.distric.dsl.check.workflow.flow.Flow;
+import io.distric.dsl.source.DiagnosticCode;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+
+/** Finds the child workflows that workflows start. */
+public final class WorkflowCalls {
+
+  private WorkflowCalls() {}
+
+  /**
+   * Returns the ids of all workflows that an instance of a workflow can start, also those that its
+   * child workflows start.
+   *
+   * @param find finds a workflow by its id
+   */
+  public static Set<String> reachable(
+      Workflow workflow, Function<String, Optional<Workflow>> find) {
+    return closure(workflow, find, WorkflowCalls::direct);
+  }
+
+  /** Does the same as {@link #reachable}, and also follows the steps with {@code detached}. */
+  public static Set<String> started(Workflow workflow, Function<String, Optional<Workflow>> find) {
+    return closure(workflow, find, WorkflowCalls::withDetached);
+  }
+
+  /** Returns the workflow that a step starts, as a child or detached. */
+  public static Optional<String> startedBy(Step step) {
+    if (step instanceof Step.Detached start) {
+      return Optional.of(start.workflow());
+    }
+    return step instanceof Step.Child child ? Optional.of(child.workflow()) : Optional.empty();
+  }
+
+  private static Set<String> withDetached(Workflow workflow) {
+    Set<String> ids = new LinkedHashSet<>();
+    workflow.allSteps().forEach(step -> startedBy(step).ifPresent(ids::add));
+    return ids;
+  }
+
+  private static Set<String> closure(
+      Workflow workflow,
+      Function<String, Optional<Workflow>> find,
+      Function<Workflow, Set<String>> next) {
+    Set<String> found = new LinkedHashSet<>();
+    Deque<Workflow> open = new ArrayDeque<>(List.of(workflow));
+    while (!open.isEmpty()) {
+      for (String child : next.apply(open.remove())) {
+        if (found.add(child)) {
+          find.apply(child).ifPresent(open::add);
+        }
+      }
+    }
+    return found;
+  }
+
+  /** Returns the workflows that compensate, or that start below one which undoes them. */
+  public static Set<String> compensated(
+      List<Workflow> workflows, Function<String, Optional<Workflow>> find) {
+    Set<String> found = new LinkedHashSet<>();
+    for (Workflow workflow : workflows) {
+      if (Flow.undoesOnFailure(workflow) && found.add(workflow.id())) {
+        found.addAll(reachable(workflow, find));
+      }
+      for (String child : undoneOnSignal(workflow)) {
+        found.add(child);
+        find.apply(child).ifPresent(it -> found.addAll(reachable(it, find)));
+      }
+    }
+    return found;
+  }
+
+  /** Returns the ids of the workflows that steps inside a wait with {@code undo_on} start. */
+  private static Set<String> undoneOnSignal(Workflow workflow) {
+    return direct(
+        Step.all(workflow.allSteps().stream().filter(WorkflowCalls::undoesOnSignal).toList()));
+  }
+
+  /** Returns whether a step is a wait with {@code undo_on}. */
+  static boolean undoesOnSignal(Step step) {
+    return step instanceof Step.Wait pause
+        && pause.block().filter(block -> !block.undoOn().isEmpty()).isPresent();
+  }
+
+  private static Set<String> direct(Workflow workflow) {
+    return direct(workflow.allSteps());
+  }
+
+  private static Set<String> direct(List<Step> steps) {
+    Set<String> ids = new LinkedHashSet<>();
+    for (Step step : steps) {
+      if (step instanceof Step.Child child) {
+        ids.add(child.workflow());
+      }
+    }
+    return ids;
+  }
+
+  /** Reports workflows that start each other in a cycle, which would never end. */
+  public static void checkCycles(
+      List<Workflow> workflows, Function<Workflow, ItemDiagnostics> diagnostics) {
+    Map<String, Set<String>> calls = new LinkedHashMap<>();
+    workflows.forEach(workflow -> calls.put(workflow.id(), withDetached(workflow)));
+    List<String> cycle = Cycle.find(calls);
+    if (cycle.isEmpty()) {
+      return;
+    }
+    for (Workflow workflow : workflows) {
+      if (cycle.contains(workflow.id())) {
+        diagnostics
+            .apply(workflow)
+            .error(
+                DiagnosticCode.ENDLESS_WORKFLOWS,
+                workflow.span(),
+                "workflow '%s' starts itself, which is not allowed: %s"
+                    .formatted(workflow.id(), Cycle.shown(cycle)),
+                "remove one of these child workflows; to repeat tasks, use 'repeat'");
+      }
+    }
+  }
+}

@@ -1,0 +1,165 @@
+package io.distric.dsl.check.workflow.task;
+
+import io.distric.dsl.ast.Expr;
+import io.distric.dsl.ast.TaskConnection;
+import io.distric.dsl.check.expression.DeclaredNames;
+import io.distric.dsl.check.report.ItemDiagnostics;
+import io.distric.dsl.expand.Calls;
+import io.distric.dsl.expand.ReadPaths;
+import io.distric.dsl.expand.SecretCalls;
+import io.distric.dsl.print.ExpressionPrinter;
+import io.distric.dsl.source.DiagnosticCode;
+import io.distric.dsl.source.Span;
+import io.distric.dsl.source.Suggestion;
+import io.distric.dsl.task.TaskDescription;
+import io.distric.dsl.task.TaskDescriptions;
+import io.distric.dsl.value.Value;
+import java.util.List;
+import java.util.Optional;
+
+/** Checks how an HTTP task uses a connection, and where its credentials come from and go. */
+public record CredentialChecker(DeclaredNames declared, ItemDiagnostics diagnostics) {
+
+  private static final List<String> HEADERS = List.of("Authorization", "Proxy-Authorization");
+
+  public void check(String type, List<Expr.Entry> params, Span at) {
+    if (!SecretCalls.names(params).isEmpty()
+        && TaskDescriptions.of(type)
+            .filter(it -> it.origin() == TaskDescription.Origin.COORDINATOR)
+            .isPresent()) {
+      diagnostics.warning(
+          TaskDescriptions.warningCode(type, DiagnosticCode.MISPLACED_SECRET),
+          at,
+          type
+              + " stores its parameters in the cluster and gets no secrets, so the task never"
+              + " starts",
+          "remove the secret");
+    }
+    if (type.equals(TaskDescriptions.SMTP_SEND) && !SecretCalls.names(params).isEmpty()) {
+      TaskConnection.find(params, "server").ifPresent(server -> checkServer(type, server));
+    }
+    if (!TaskConnection.isSupportedBy(type) && !type.equals("notify.webhook")) {
+      return;
+    }
+    TaskConnection.find(params, "headers").ifPresent(this::checkHeaders);
+    Optional<Expr> url = TaskConnection.find(params, "url");
+    if (url.isPresent() && !SecretCalls.names(params).isEmpty()) {
+      checkServer(type, url.get());
+    }
+    Optional<Expr> connection = TaskConnection.of(type, params);
+    if (connection.isPresent()) {
+      TaskConnection.choices(connection.get()).forEach(choice -> checkName(type, choice));
+      checkPath(type, TaskConnection.find(params, TaskConnection.PATH), at);
+    } else if (TaskConnection.isSupportedBy(type)) {
+      params.stream()
+          .filter(it -> List.of(TaskConnection.PARAMETER, TaskConnection.PATH).contains(it.key()))
+          .forEach(it -> reportUnused(it, url.isPresent()));
+    }
+  }
+
+  /** Warns about credentials in headers that every reader of the catalog can see. */
+  public void checkHeaders(Expr headers) {
+    if (headers instanceof Expr.MapOf(List<Expr.Entry> entries, _)) {
+      entries.stream()
+          .filter(header -> HEADERS.stream().anyMatch(header.key()::equalsIgnoreCase))
+          .forEach(header -> checkCredential("the header " + header.key(), header.value()));
+    }
+  }
+
+  public void checkCredential(String subject, Expr value) {
+    boolean empty =
+        value instanceof Expr.Literal literal && !(literal.value() instanceof Value.Text);
+    if (!empty
+        && Calls.in(value).stream().noneMatch(it -> it.function().equals(SecretCalls.FUNCTION))
+        && ReadPaths.of(value).stream().allMatch(this::isInCatalog)) {
+      diagnostics.warning(
+          DiagnosticCode.LITERAL_CREDENTIAL,
+          value.span(),
+          subject + " is written in the catalog, where every viewer can read it",
+          "use secret(\"name\") in place of the token or password");
+    }
+  }
+
+  private boolean isInCatalog(Expr.Path path) {
+    return path.head().equals("configuration") || declared.constant(path.head()).isPresent();
+  }
+
+  /** Warns if a value from outside stands before the end of the host. */
+  private void checkServer(String type, Expr url) {
+    StringBuilder before = new StringBuilder();
+    for (Expr part : url instanceof Expr.Template text ? text.parts() : List.of(url)) {
+      if (part instanceof Expr.Path path && List.of("input", "message").contains(path.head())) {
+        if (before.toString().matches("(\\w+://[^/?]*)?")) {
+          diagnostics.warning(
+              TaskDescriptions.warningCode(type, DiagnosticCode.SECRET_TO_ANY_HOST),
+              part.span(),
+              ExpressionPrinter.path(path)
+                  + " chooses the server that gets the secrets of the task",
+              (type.equals(TaskDescriptions.SMTP_SEND) ? "" : "use a connection or ")
+                  + "write the host; else restrict the secrets with secrets.hosts");
+        }
+        return;
+      }
+      before.append(part instanceof Expr.Literal(Value.Text(String text), _) ? text : "/");
+    }
+  }
+
+  private void checkName(String type, Expr name) {
+    if (!(name instanceof Expr.Literal(Value.Text(String text), _))) {
+      report(
+          type,
+          DiagnosticCode.UNKNOWN_CONNECTION,
+          name.span(),
+          "the connection must be a name in quotes, because data must not choose credentials",
+          "write connection: \"name\", or choose with: condition ? \"a\" : \"b\"");
+    } else if (!declared.connectionNames().contains(text)) {
+      report(
+          type,
+          DiagnosticCode.UNKNOWN_CONNECTION,
+          name.span(),
+          "there is no connection '" + text + "'",
+          declared.connectionNames().isEmpty()
+              ? "declare it: connection " + text + " { url \"https://…\" }"
+              : Suggestion.hint(text, declared.connectionNames()));
+    }
+  }
+
+  private void checkPath(String type, Optional<Expr> path, Span at) {
+    if (path.isEmpty()) {
+      report(
+          type,
+          DiagnosticCode.BAD_PATH,
+          at,
+          type + " with a connection needs the parameter 'path'",
+          "write path: \"/orders\", or path: \"\" for the url of the connection itself");
+      return;
+    }
+    Expr first =
+        path.get() instanceof Expr.Template text && !text.parts().isEmpty()
+            ? text.parts().getFirst()
+            : path.get();
+    if (first instanceof Expr.Literal(Value.Text(String text), _)
+        && !text.matches("(?s)([/?].*|https?://.*)?")) {
+      report(type, DiagnosticCode.BAD_PATH, first.span(), "the path must begin with /", "");
+    }
+  }
+
+  private void reportUnused(Expr.Entry param, boolean hasUrl) {
+    diagnostics.warning(
+        DiagnosticCode.BAD_PATH,
+        param.value().span(),
+        "the parameter '%s' has no effect, because the task has %s"
+            .formatted(param.key(), hasUrl ? "a url" : "no connection"),
+        "use either url, or connection and path");
+  }
+
+  /** Only warns for a type that can be a user's own, with other meanings of its parameters. */
+  private void report(String type, DiagnosticCode code, Span at, String message, String hint) {
+    if (TaskDescriptions.of(type).map(TaskDescription::origin).orElseThrow()
+        == TaskDescription.Origin.RESERVED) {
+      diagnostics.error(code, at, message, hint);
+    } else {
+      diagnostics.warning(code, at, message, hint);
+    }
+  }
+}

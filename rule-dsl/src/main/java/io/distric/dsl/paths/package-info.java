@@ -1,8 +1,0 @@
-/**
- * Follows each path through a workflow with {@code steps}, and finds the errors that only this form
- * has. It reads the steps as they were written, and not their graph.
- */
-@NullMarked
-package io.distric.dsl.paths;
-
-import org.jspecify.annotations.NullMarked;
