@@ -6,7 +6,7 @@
 
   <groupId>io.distric</groupId>
   <artifactId>distric-parent</artifactId>
-  <version>2.2.1-SNAPSHOT</version>
+  <version>3.0.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>DistriC</name>
   <description>A distributed rule and workflow engine.</description>

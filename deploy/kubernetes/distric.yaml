@@ -14,7 +14,7 @@ metadata:
     app.kubernetes.io/name: distric
     app.kubernetes.io/instance: distric
     app.kubernetes.io/component: coordinator
-    app.kubernetes.io/version: "2.2.1-SNAPSHOT"
+    app.kubernetes.io/version: "3.0.0-SNAPSHOT"
 spec:
   podSelector:
     matchLabels:
@@ -62,7 +62,7 @@ metadata:
     app.kubernetes.io/name: distric
     app.kubernetes.io/instance: distric
     app.kubernetes.io/component: worker
-    app.kubernetes.io/version: "2.2.1-SNAPSHOT"
+    app.kubernetes.io/version: "3.0.0-SNAPSHOT"
 spec:
   podSelector:
     matchLabels:
@@ -99,7 +99,7 @@ metadata:
     app.kubernetes.io/name: distric
     app.kubernetes.io/instance: distric
     app.kubernetes.io/component: coordinator
-    app.kubernetes.io/version: "2.2.1-SNAPSHOT"
+    app.kubernetes.io/version: "3.0.0-SNAPSHOT"
 spec:
   maxUnavailable: 1
   selector:
@@ -117,7 +117,7 @@ metadata:
     app.kubernetes.io/name: distric
     app.kubernetes.io/instance: distric
     app.kubernetes.io/component: config
-    app.kubernetes.io/version: "2.2.1-SNAPSHOT"
+    app.kubernetes.io/version: "3.0.0-SNAPSHOT"
 data:
   coordinator.yaml: |
     cluster:
@@ -179,7 +179,7 @@ metadata:
     app.kubernetes.io/name: distric
     app.kubernetes.io/instance: distric
     app.kubernetes.io/component: coordinator
-    app.kubernetes.io/version: "2.2.1-SNAPSHOT"
+    app.kubernetes.io/version: "3.0.0-SNAPSHOT"
 spec:
   clusterIP: None
   # Coordinators find each other before they are ready.
@@ -202,7 +202,7 @@ metadata:
     app.kubernetes.io/name: distric
     app.kubernetes.io/instance: distric
     app.kubernetes.io/component: coordinator
-    app.kubernetes.io/version: "2.2.1-SNAPSHOT"
+    app.kubernetes.io/version: "3.0.0-SNAPSHOT"
 spec:
   type: ClusterIP
   selector:
@@ -223,7 +223,7 @@ metadata:
     app.kubernetes.io/name: distric
     app.kubernetes.io/instance: distric
     app.kubernetes.io/component: worker
-    app.kubernetes.io/version: "2.2.1-SNAPSHOT"
+    app.kubernetes.io/version: "3.0.0-SNAPSHOT"
 spec:
   replicas: 2
   minReadySeconds: 10
@@ -273,7 +273,7 @@ spec:
       terminationGracePeriodSeconds: 30
       containers:
         - name: distric
-          image: distric:2.2.1-SNAPSHOT
+          image: distric:3.0.0-SNAPSHOT
           imagePullPolicy: IfNotPresent
           securityContext:
             allowPrivilegeEscalation: false
@@ -348,7 +348,7 @@ metadata:
     app.kubernetes.io/name: distric
     app.kubernetes.io/instance: distric
     app.kubernetes.io/component: coordinator
-    app.kubernetes.io/version: "2.2.1-SNAPSHOT"
+    app.kubernetes.io/version: "3.0.0-SNAPSHOT"
 spec:
   serviceName: distric-coordinators
   replicas: 3
@@ -401,7 +401,7 @@ spec:
       terminationGracePeriodSeconds: 60
       containers:
         - name: distric
-          image: distric:2.2.1-SNAPSHOT
+          image: distric:3.0.0-SNAPSHOT
           imagePullPolicy: IfNotPresent
           securityContext:
             allowPrivilegeEscalation: false

@@ -31,7 +31,7 @@
     <dependency>
       <groupId>io.distric</groupId>
       <artifactId>distric-vertx</artifactId>
-      <version>2.2.1-SNAPSHOT</version>
+      <version>3.0.0-SNAPSHOT</version>
     </dependency>
     <!-- distric.jar provides Vert.x. With a launcher of your own, remove the scope. -->
     <dependency>

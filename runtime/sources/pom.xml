@@ -7,7 +7,7 @@
   <parent>
     <groupId>io.distric</groupId>
     <artifactId>distric-parent</artifactId>
-    <version>2.2.1-SNAPSHOT</version>
+    <version>3.0.0-SNAPSHOT</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
 

@@ -1,3 +1,3 @@
 """The version of DistriC, as Python writes it. scripts/version sets it."""
 
-__version__ = "2.2.1.dev0"
+__version__ = "3.0.0.dev0"

@@ -14,7 +14,7 @@ import java.util.Optional;
 public final class ProductVersion {
 
   /** Set by {@code scripts/version}. */
-  private static final String NUMBER = "2.2.1-SNAPSHOT";
+  private static final String NUMBER = "3.0.0-SNAPSHOT";
 
   /** The build of the module {@code verticles} writes this file. */
   private static final String COMMIT_FILE = "/io/distric/commit.txt";
