@@ -35,7 +35,7 @@ final class HeldState {
               .formatted(partition, unreadable.getMessage()),
           unreadable);
     }
-    int level = Math.max(engine.gauges().level(), EngineFeature.CLUSTER_VALUES.level());
+    int level = Math.max(engine.gauges().level(), EngineFeature.LEVEL_WORKING);
     List<Command> commands = List.of(new Command.RaiseLevel(level), Hold.begin());
     // The entry is not part of the log, so it changes neither the index nor the time.
     Entry entry = new Entry(0, new SecureRandom().nextLong(), List.of(), List.of(), commands);

@@ -42,9 +42,6 @@ public record RestoredNamespace(
   private static final String REPLACES = "replaces ";
   private static final String ADDS = "adds ";
 
-  /** Released commands restore data up to this engine level into a cluster of any level. */
-  private static final int LEVEL_ALWAYS_ACCEPTED = 8;
-
   /**
    * Restores one namespace into the data folder of a coordinator, which may run. It adds the
    * namespace to its cluster as soon as the name is free.
@@ -73,7 +70,7 @@ public record RestoredNamespace(
     try {
       String node = IdentityFile.read(data).nodeId();
       BackupInfo info = fill(backup, namespace, new RestoredData(part, node, hold));
-      requireLevel(info, part, data);
+      requireLevel(part, data);
       Optional<NamespaceBudget> budget = budget(info, memoryPercent);
       if (budget.isPresent()) {
         DurableFile.replace(part.resolve(BUDGET), budget.get().text());
@@ -134,35 +131,23 @@ public record RestoredNamespace(
 
   /** Returns the number of partitions in its data. */
   public int partitions() throws IOException {
-    return partitions(folder);
-  }
-
-  private static int partitions(Path data) throws IOException {
-    return (int) RestoredData.partitions(StoredLogs.names(data.resolve("raft")));
+    return (int) RestoredData.partitions(StoredLogs.names(folder.resolve("raft")));
   }
 
   /** Older coordinators could not open the namespace, and the cluster could not return to them. */
-  private static void requireLevel(BackupInfo info, Path restored, Path data) throws IOException {
+  private static void requireLevel(Path restored, Path data) throws IOException {
     int present = StoredLogs.level(data.resolve("raft"));
     // Without a note, or at the lowest level, the cluster is new and raises its level by itself.
     if (present <= EngineFeature.LEVEL_MIN || present >= EngineFeature.LEVEL_MAX) {
       return;
     }
-    if (partitions(restored) != partitions(data)
-        && !EngineFeature.NAMESPACE_PARTITIONS.isIn(present)) {
-      throw new IOException(
-          ("namespace '%s' has %d partitions, but the cluster of '%s' has %d. Nothing was restored."
-               + " Finish the upgrade with 'distric cluster finish-upgrade', or restore it into a"
-               + " cluster with coordinate.partitions=%2$d")
-              .formatted(info.namespace(), partitions(restored), data, partitions(data)));
-    }
     try (RestoredState state = new RestoredState(restored)) {
-      int needed = state.openFirst().gauges().level();
-      if (needed > Math.max(present, LEVEL_ALWAYS_ACCEPTED)) {
+      int needed = Math.max(state.openFirst().gauges().level(), EngineFeature.LEVEL_WORKING);
+      if (needed > present) {
         throw new IOException(
-            ("the namespace needs engine level %d, for its backup or for the erasures after it, but"
-                    + " the cluster of '%s' has level %d. Nothing was restored. Finish the upgrade"
-                    + " first with 'distric cluster finish-upgrade', and repeat the restore")
+            ("the namespace needs engine level %d, but the cluster of '%s' has level %d. Nothing"
+                 + " was restored. Finish the upgrade of the cluster, and repeat the restore; see"
+                 + " docs/operate/upgrade.md")
                 .formatted(needed, data, present));
       }
     }

@@ -19,7 +19,6 @@ import io.distric.storage.journal.StoredRetention;
 import io.distric.workflow.PartitionEngine;
 import io.distric.workflow.outcome.Applied;
 import io.distric.workflow.outcome.Outcome;
-import io.distric.workflow.state.KeyOrigin;
 import io.distric.workflow.state.StoredMeaning;
 import io.distric.workflow.state.tables.InstanceDisk;
 import io.distric.workflow.state.tables.InstanceFiles;
@@ -69,8 +68,8 @@ public final class RestoredState implements Closeable {
     return machines.getFirst().engine();
   }
 
-  /** Reads the other logs, and raises the partitions at least to the engine level of a feature. */
-  public void openRest(EngineFeature feature) throws IOException {
+  /** Reads the other logs, and raises the partitions to {@link EngineFeature#LEVEL_WORKING}. */
+  public void openRest() throws IOException {
     var names = StoredLogs.names(raft);
     while (machines.size() < RestoredData.partitions(names)) {
       openPartition();
@@ -82,11 +81,8 @@ public final class RestoredState implements Closeable {
       logs.put(FactsMachine.LOG, RestoredLog.open(raft, FactsMachine.LOG, facts));
     }
     for (int p = 0; p < machines.size(); p++) {
-      int level = machines.get(p).gauges().level();
-      if (!feature.isIn(level)) {
-        EngineFeature needed =
-            KeyOrigin.areLost(level, feature.level()) ? EngineFeature.CHOSEN_KEYS : feature;
-        submit(p, new Command.RaiseLevel(needed.level()), 0);
+      if (machines.get(p).gauges().level() < EngineFeature.LEVEL_WORKING) {
+        submit(p, new Command.RaiseLevel(EngineFeature.LEVEL_WORKING), 0);
       }
     }
   }

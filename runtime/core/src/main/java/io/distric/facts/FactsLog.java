@@ -3,6 +3,7 @@ package io.distric.facts;
 import io.distric.api.Problem;
 import io.distric.api.ProblemCode;
 import io.distric.codec.WireWriter;
+import io.distric.command.EngineFeature;
 import io.distric.replica.ReplicaGroup;
 import io.distric.replica.supervision.SupervisedGroup;
 import io.distric.time.NodeClock;
@@ -50,12 +51,21 @@ public record FactsLog(
    * has applied them, with an outcome for each. Fails as {@link ReplicaGroup#submit} does.
    */
   public CompletableFuture<List<FactsOutcome>> submit(List<FactsCommand> commands) {
-    return submit(log -> log.submitToLeader(FactsCodec.encode(commands)));
+    return submit(commands, log -> log.submitToLeader(FactsCodec.encode(commands)));
   }
 
   private CompletableFuture<List<FactsOutcome>> submit(
-      Function<SupervisedGroup, CompletableFuture<Object>> entry) {
+      List<FactsCommand> commands, Function<SupervisedGroup, CompletableFuture<Object>> entry) {
+    if (exists() && machine.level() < EngineFeature.LEVEL_WORKING && !raisesLevel(commands)) {
+      return CompletableFuture.failedFuture(
+          new ReplicaGroup.NotLeadingException("its leader has not raised its engine level yet"));
+    }
     return group.get().map(entry).orElseGet(FactsLog::notCreated).thenApply(FactsLog::outcomes);
+  }
+
+  private static boolean raisesLevel(List<FactsCommand> commands) {
+    return commands.getFirst() instanceof FactsCommand.Maintain maintain
+        && maintain.level() >= EngineFeature.LEVEL_WORKING;
   }
 
   /**
@@ -66,7 +76,7 @@ public record FactsLog(
    */
   public CompletableFuture<List<FactsOutcome>> submitShared(
       List<FactsCommand> commands, WireWriter buffer) {
-    return submit(log -> log.submitShared(FactsCodec.encode(commands, buffer)));
+    return submit(commands, log -> log.submitShared(FactsCodec.encode(commands, buffer)));
   }
 
   /** Whether {@link #machine} lacks commands whose outcomes the leader has returned. */

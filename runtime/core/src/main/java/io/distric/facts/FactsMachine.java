@@ -1,6 +1,9 @@
 package io.distric.facts;
 
 import io.distric.codec.WireReader;
+import io.distric.command.EngineFeature;
+import io.distric.config.NodeConfig;
+import io.distric.config.RetentionSetting;
 import io.distric.dsl.window.WindowAccess;
 import io.distric.message.ForgottenIds;
 import io.distric.replica.EntrySharing;
@@ -231,6 +234,22 @@ public final class FactsMachine implements LogMachine {
     }
     commands.add(setting.apply(gauges.limits()));
     return commands;
+  }
+
+  /**
+   * Returns the command that a log below {@link EngineFeature#LEVEL_WORKING} needs before any other
+   * change. It keeps the limits. The parameters are those of {@link #commandsToStoreKept}.
+   */
+  public Optional<FactsCommand> commandToRaiseLevel(List<Long> windows, long wall) {
+    if (level() >= EngineFeature.LEVEL_WORKING) {
+      return Optional.empty();
+    }
+    FactsLimits old = gauges.limits();
+    long diskBytes = RetentionSetting.DECISION_BYTES.choose(NodeConfig.defaults(), 0);
+    FactsLimits limits = old.decisionBytes() > 0 ? old : old.withDecisionBytes(diskBytes);
+    return Optional.of(
+        new FactsCommand.Maintain(
+            time(), new byte[0], limits, 0, windows, EngineFeature.LEVEL_WORKING, wall));
   }
 
   /** Returns the time of receipt from which kept messages have their keys; 0 if all have them. */

@@ -175,10 +175,9 @@ class NamespaceBackupTest {
     assertRefused(
         "--namespace pay",
         () -> RestoredFolder.create(BackupFile.at(pay), empty, "", false, false));
-    Files.writeString(data.resolve("raft/groups"), "1 tasks-0\n2 tasks-1\n");
     StoredLogs.noteLevel(data.resolve("raft"), 11);
     assertRefused(
-        "partitions=1",
+        "has level 11",
         () ->
             RestoredNamespace.create(
                 BackupFile.at(pay), "pay", data, "x", false, OptionalInt.empty()));

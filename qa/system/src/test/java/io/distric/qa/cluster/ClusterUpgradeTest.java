@@ -13,6 +13,7 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Arrays;
 import org.junit.jupiter.api.Tag;
@@ -102,6 +103,39 @@ final class ClusterUpgradeTest {
       cluster.engineLevels[n] = engineLevel;
       cluster.start(n);
     }
+  }
+
+  @Test
+  void shouldGiveANewNamespaceTheLevelOfItsCluster() throws Exception {
+    // given
+    try (LocalCluster cluster = new LocalCluster(dir, CATALOG)) {
+      cluster.engineLevels[2] = OLD;
+      cluster.start(0, 1, 2);
+      cluster.awaitMembers(0, 3);
+      cluster.stop(2);
+      cluster.engineLevels[2] = NEW;
+      cluster.start(2);
+      LocalNode node = cluster.node(0);
+
+      // when
+      byte[] shop = "{\"name\": \"shop\"}".getBytes(StandardCharsets.UTF_8);
+      LocalCluster.await(
+          "the namespace is created",
+          () -> node.post("/api/v1/namespaces", "application/json", shop).statusCode() < 300);
+
+      // then
+      LocalCluster.await("it has the old level", () -> levelOfShop(node) == OLD);
+
+      // when, then
+      LocalCluster.await("the upgrade is finished", () -> finish(cluster).statusCode() == 200);
+      LocalCluster.await("it has the new level", () -> levelOfShop(node) == NEW);
+    }
+  }
+
+  private static int levelOfShop(LocalNode node) throws Exception {
+    return LocalNode.object(node.get("/api/v1/cluster/status", "Namespace", "shop"))
+        .getJsonObject("engine_level")
+        .getInteger("used");
   }
 
   @Test

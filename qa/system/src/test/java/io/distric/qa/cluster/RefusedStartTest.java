@@ -47,7 +47,7 @@ final class RefusedStartTest {
 
     // when
     String partitions = refusal(() -> LocalNode.start(dir, CATALOG, "coordinate.partitions", "4"));
-    String level = refusal(() -> LocalNode.start(4, dir, CATALOG));
+    String level = refusal(() -> LocalNode.start(12, dir, CATALOG));
 
     // then
     assertEquals(before, files());
@@ -56,7 +56,7 @@ final class RefusedStartTest {
 
     // when: a crash has prevented the note of the level
     Files.delete(dir.resolve("data/raft/engine-level"));
-    String late = refusal(() -> LocalNode.start(4, dir, CATALOG));
+    String late = refusal(() -> LocalNode.start(12, dir, CATALOG));
 
     // then
     assertTrue(late.contains("use a newer release"), late);

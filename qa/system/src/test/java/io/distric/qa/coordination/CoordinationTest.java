@@ -219,7 +219,7 @@ final class CoordinationTest {
     group.lead(true);
 
     // then
-    assertEquals(0, ((EventBatch) take(events)).index());
+    assertEquals(1, ((EventBatch) take(events)).index());
     EventBatch accepted = (EventBatch) take(events);
     assertEquals(new EventBatch(0, accepted.index(), List.of()), take(events));
   }

@@ -1,9 +1,11 @@
 package io.distric.qa.coordination;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import io.distric.api.ClusterCursors;
 import io.distric.command.Command;
+import io.distric.command.EngineFeature;
 import io.distric.command.Entry;
 import io.distric.command.EntryCodec;
 import io.distric.config.ConfigLoader;
@@ -12,15 +14,19 @@ import io.distric.partition.OtherPartitions;
 import io.distric.partition.PartitionChoice;
 import io.distric.partition.PartitionMachine;
 import io.distric.placement.StandardStrategies;
-import io.distric.telemetry.Metrics;
+import io.distric.protocol.Addresses;
+import io.distric.protocol.CommandResult;
+import io.distric.protocol.OperatorCommands;
 import io.distric.tracing.Tracing;
 import io.distric.verticle.coordinate.CoordinateVerticle;
+import io.distric.verticle.vertx.Delivery;
 import io.distric.verticle.vertx.LocalCodec;
 import io.distric.workflow.PartitionEngine;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.vertx.core.Vertx;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -32,6 +38,7 @@ final class EngineLevelTest {
   private final PartitionMachine machine =
       new PartitionMachine(0, new PartitionEngine(0, DefinitionReader::read), new NoJournal());
   private final ScriptedGroup group = new ScriptedGroup(machine);
+  private final AtomicInteger wanted = new AtomicInteger();
 
   @AfterEach
   void stop() {
@@ -52,27 +59,56 @@ final class EngineLevelTest {
   }
 
   @Test
-  void shouldKeepTheLevelWhileAMemberIsMissing() {
+  void shouldTakeNoWorkUntilOldDataHasTheWorkingLevel() {
     // given
     group.members("a", "b", "c");
-    var _ =
-        group.submit(
-            EntryCodec.encode(
-                new Entry(1, 1, List.of(), List.of(), List.of(new Command.Advance())),
-                EntryCodec.FORMAT_2));
+    raiseTo(EngineFeature.LEVEL_WORKING - 1);
+    lead(0);
+
+    // when
+    CommandResult early = storeValue();
+    long entries = machine.gauges().entries();
+    wanted.set(EngineFeature.LEVEL_WORKING);
+    EntriesTest.await(() -> storeValue() instanceof CommandResult.Stored);
+
+    // then
+    assertInstanceOf(CommandResult.Refused.class, early);
+    assertEquals(1, entries);
+    assertEquals(EngineFeature.LEVEL_WORKING, machine.gauges().level());
+  }
+
+  @Test
+  void shouldTakeWorkAtTheWorkingLevelWithoutRaisingIt() {
+    // given
+    group.members("a", "b", "c");
+    raiseTo(EngineFeature.LEVEL_WORKING);
 
     // when
     lead(0);
 
     // then
-    EntriesTest.await(
-        () ->
-            machine.gauges().entries() > 1
-                && registry.get(Metrics.ENTRIES_INFLIGHT).gauge().value() == 0);
-    assertEquals(1, machine.gauges().level());
+    EntriesTest.await(() -> storeValue() instanceof CommandResult.Stored);
+    assertEquals(EngineFeature.LEVEL_WORKING, machine.gauges().level());
   }
 
-  private void lead(int levelMax) {
+  private void raiseTo(int level) {
+    Entry entry = new Entry(1, 1, List.of(), List.of(), List.of(new Command.RaiseLevel(level)));
+    var _ = group.submit(EntryCodec.encode(entry, EntryCodec.FORMAT_1));
+    EntriesTest.await(() -> machine.gauges().level() == level);
+  }
+
+  private CommandResult storeValue() {
+    OperatorCommands commands =
+        new OperatorCommands(0, List.of(new Command.SetValue("key", new byte[1], null)));
+    return vertx
+        .eventBus()
+        .<CommandResult>request(Addresses.coordinate(0), commands, Delivery.RELAYED)
+        .await()
+        .body();
+  }
+
+  private void lead(int level) {
+    wanted.set(level);
     LocalCodec.register(vertx.eventBus());
     CoordinateVerticle verticle =
         new CoordinateVerticle(
@@ -83,7 +119,7 @@ final class EngineLevelTest {
             EntriesTest.catalog(),
             () -> false,
             () -> false,
-            () -> levelMax,
+            wanted::get,
             new ClusterCursors("c1"),
             PartitionChoice.withoutFields(),
             OtherPartitions.NONE,

@@ -6,9 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.backup.BackupFile;
-import io.distric.backup.BackupInfo;
-import io.distric.backup.BackupSource;
-import io.distric.backup.RestoreStep;
 import io.distric.backup.RestoredNamespace;
 import io.distric.backup.RestoredState;
 import io.distric.command.EngineFeature;
@@ -21,29 +18,18 @@ import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Data of engine level 7 keeps its default keys, its retries and its requests. */
 final class Level7DataTest {
 
-  private static final String RULES =
-      """
-      workflow pay { task charge: core.echo undo { task refund: core.echo } }
-      workflow plain { wait go: signal("go") }
-      workflow trip { task pay: core.echo  workflow leg: seat after pay }
-      workflow seat {
-        task take: core.echo { row: 1 } undo { task free: core.echo }
-        task book: core.fail after take
-        task tell: mail.send { row: take.result.row } after book
-        on failure { compensate }
-      }
-      """;
+  /** Has the workflows pay, plain and trip, and two dead letters of trip. */
+  private static final String DATA = "a4f23fec/dead-letters.zip";
 
+  private static final Path BACKUP = Path.of("../released/a4f23fec/backup.bin");
   private static final String EMPTY = "rules: []";
   private static final String SETTING = "coordinate.defaultKeys";
   private static final String ACCEPT = " --accept-unrecorded-effects";
@@ -55,12 +41,7 @@ final class Level7DataTest {
   @Test
   void shouldKeepTheKeysUntilAnOperatorChangesThem() throws Exception {
     // given
-    Path backup = dir.resolve("old.backup");
-    try (LocalNode old = LocalNode.start(7, dir, EMPTY, SETTING, "message")) {
-      applyRules(old);
-      run(0, "backup create " + backup, old);
-      assertHas(old.get("/api/v1/cluster/findings").body(), "waits for the end of the upgrade");
-    }
+    ReleasedDataIT.unpack(DATA, dir);
 
     // when, then
     try (LocalNode node = LocalNode.start(dir, EMPTY)) {
@@ -76,10 +57,11 @@ final class Level7DataTest {
 
     // when, then: a restore raises the level for an erasure
     Path restored = dir.resolve("restored");
-    assertHas(run(0, "backup restore " + backup + " --data " + restored), "With 'instance'");
+    assertHas(run(0, "backup restore " + BACKUP + " --data " + restored), "With 'instance'");
     try (RestoredState state = new RestoredState(restored)) {
       PartitionEngine first = state.openFirst();
-      state.openRest(EngineFeature.ERASURE);
+      state.openRest();
+      assertEquals(EngineFeature.LEVEL_WORKING, first.gauges().level());
       assertEquals(KeyOrigin.INSTANCE, KeyOrigin.of(first.gauges().level(), first.values()));
     }
   }
@@ -87,23 +69,10 @@ final class Level7DataTest {
   @Test
   void shouldRetryOldDeadLettersAndTakeOldSignals() throws Exception {
     // given
-    List<String> ids = new ArrayList<>();
-    try (LocalNode old = LocalNode.start(7, dir, EMPTY)) {
-      applyRules(old);
-      for (int i = 0; i < 2; i++) {
-        ids.add(start(old, "trip?wait=result"));
-      }
-      assertHas(run(5, "instance retry " + ids.getFirst() + ACCEPT, old), "finish-upgrade");
-    }
-    try (LocalNode unfinished = LocalNode.start(8, dir, EMPTY)) {
-      LocalCluster.await("level 8", () -> used(status(unfinished, "default")) == 8);
-      String retry = "instance retry " + ids.getFirst();
-      assertHas(run(5, retry, unfinished), "finish-upgrade", ACCEPT);
-      assertHas(run(5, retry + " --dry-run", unfinished), "finish-upgrade", ACCEPT);
-    }
+    ReleasedDataIT.unpack(DATA, dir);
     try (LocalNode node = LocalNode.start(dir, EMPTY)) {
       var _ = key(node);
-      String id = ids.getFirst();
+      String id = "01a2e723-67d7-8666-bf88-8b83e5340000";
 
       // when, then
       assertHas(run(5, "instance retry " + id, node), "tasks of 'leg' need new keys", ACCEPT);
@@ -142,39 +111,18 @@ final class Level7DataTest {
   }
 
   @Test
-  @Tag("all")
-  void shouldNotRaiseARestoredNamespaceToTheLevelThatChangesItsKeys() throws Exception {
+  void shouldGiveARestoredNamespaceTheLevelOfItsClusterAndKeepItsKeys() throws Exception {
     // given
-    try (LocalCluster cluster = new LocalCluster(dir, EMPTY)) {
-      cluster.engineLevels[2] = 8;
-      cluster.start(0, 1, 2);
-      cluster.awaitMembers(0, 3);
-      LocalNode node = cluster.node(0);
-      LocalCluster.await("level 8", () -> used(status(node, "default")) == 8);
+    try (LocalNode node = LocalNode.start(EngineFeature.LEVEL_WORKING, dir, EMPTY)) {
 
       // when
-      run(
-          0,
-          "backup restore ../released/a4f23fec/backup.bin --namespace team-0 --data "
-              + cluster.data(0));
+      run(0, "backup restore " + BACKUP + " --namespace team-0 --data " + dir.resolve("data"));
       LocalCluster.await(
           "it runs",
           () -> node.get("/api/v1/instances", "Namespace", "team-0").statusCode() == 200);
-      post(node, "/api/v1/messages", "{}", "Namespace", "team-0");
-      int before = used(status(node, "team-0"));
-      cluster.stop(2);
-      cluster.engineLevels[2] = EngineFeature.LEVEL_MAX;
-      cluster.start(2);
-      LocalCluster.await(
-          "the upgrade",
-          () ->
-              node.post("/api/v1/cluster/finish-upgrade", "application/json", new byte[0])
-                      .statusCode()
-                  == 200);
 
       // then
-      assertEquals(7, before);
-      assertEquals(EngineFeature.LEVEL_MAX, used(status(node, "team-0")));
+      assertEquals(EngineFeature.LEVEL_WORKING, used(status(node, "team-0")));
       assertEquals("instance", status(node, "team-0").getString("default_keys"));
       assertEquals("message", status(node, "default").getString("default_keys"));
     }
@@ -196,53 +144,22 @@ final class Level7DataTest {
   }
 
   @Test
-  void shouldRefuseANamespaceThatErasuresRaiseAboveItsCluster() throws Exception {
+  void shouldRefuseToRestoreANamespaceIntoAnOlderCluster() throws Exception {
     // given
-    try (LocalNode node = LocalNode.start(8, dir, EMPTY)) {
-      LocalCluster.await("level 8", () -> used(status(node, "default")) == 8);
-    }
+    ReleasedDataIT.unpack(DATA, dir);
     Path data = dir.resolve("data");
 
-    BackupSource plain = BackupFile.at(Path.of("../released/a4f23fec/backup.bin"));
-    BackupSource erased =
-        new WithStep(
-            plain,
-            (_, folder) -> {
-              try (RestoredState state = new RestoredState(folder)) {
-                var _ = state.openFirst();
-                state.openRest(EngineFeature.ERASURE);
-                state.save();
-              }
-            });
-
     // when
-    IOException refusal = assertThrows(IOException.class, () -> restore(erased, data));
+    IOException refusal =
+        assertThrows(
+            IOException.class,
+            () ->
+                RestoredNamespace.create(
+                    BackupFile.at(BACKUP), "team-0", data, "team-0", false, OptionalInt.empty()));
 
     // then
-    assertHas(
-        String.valueOf(refusal.getMessage()),
-        "needs engine level 9",
-        "has level 8",
-        "finish-upgrade");
+    assertHas(String.valueOf(refusal.getMessage()), "needs engine level 12", "has level 7");
     assertEquals(List.of(), RestoredNamespace.in(data));
-    restore(plain, data);
-    assertEquals(1, RestoredNamespace.in(data).size());
-  }
-
-  private record WithStep(BackupSource backup, RestoreStep afterRestore) implements BackupSource {
-    @Override
-    public BackupInfo read(BackupFile.Reader reader) throws IOException {
-      return backup.read(reader);
-    }
-
-    @Override
-    public long bytes() throws IOException {
-      return backup.bytes();
-    }
-  }
-
-  private static void restore(BackupSource backup, Path data) throws IOException {
-    var _ = RestoredNamespace.create(backup, "team-0", data, "team-0", false, OptionalInt.empty());
   }
 
   private static JsonObject status(LocalNode node, String namespace) throws Exception {
@@ -257,11 +174,6 @@ final class Level7DataTest {
     String path = "/api/v1/dead-letters/instances";
     LocalCluster.await(
         "both have failed", () -> node.json(path).getJsonArray("instances").size() == 2);
-  }
-
-  private static void applyRules(LocalNode node) throws Exception {
-    var answer = node.post("/api/v1/catalog", "text/x-distric", RULES.getBytes(UTF_8));
-    assertEquals(2, answer.statusCode() / 100, answer::body);
   }
 
   /** Returns the key of a task, for a start whose id the sender has chosen. */

@@ -36,13 +36,6 @@ public enum KeyOrigin {
     return Arrays.stream(values()).filter(it -> it.word().equals(word)).findFirst();
   }
 
-  /** Returns whether data would get other keys at a level that cannot store its choice. */
-  public static boolean areLost(int level, int raised) {
-    return !EngineFeature.KEYS_OF_MESSAGES.isIn(level)
-        && EngineFeature.KEYS_OF_MESSAGES.isIn(raised)
-        && !EngineFeature.CHOSEN_KEYS.isIn(raised);
-  }
-
   /** Returns the name in the configuration, in the API and in stored data. */
   public String word() {
     return name().toLowerCase(Locale.ROOT);

@@ -10,6 +10,7 @@ import io.distric.job.Jobs;
 import io.distric.job.RunsOn;
 import io.distric.protocol.Addresses;
 import io.distric.replica.LocalMember;
+import io.distric.replica.folder.StoredLogs;
 import io.distric.replica.supervision.Replicas;
 import io.distric.security.NodeTls;
 import io.distric.telemetry.Health;
@@ -146,8 +147,7 @@ public final class Cluster {
     this.host = host;
     this.bus = loops.vertx().eventBus();
     this.tls = host.tls;
-    this.member =
-        new ClusterMember(config, folder, disk, host.member.status().engineLevel(), () -> {});
+    this.member = new ClusterMember(config, folder, disk, host.member.engineLevelMax(), () -> {});
     member.placeBy(placement, host.member);
     this.link =
         host.link.guest(
@@ -271,9 +271,14 @@ public final class Cluster {
   }
 
   /** Decides when the partitions get the engine level of a new release. */
-  public ClusterUpgrade upgrade(Replicas replicas, Partitions partitions) {
+  public ClusterUpgrade upgrade(Replicas replicas, Partitions partitions) throws IOException {
     ClusterUpgrade created =
-        new ClusterUpgrade(view(replicas), partitions, member, host == null ? null : host.upgrade);
+        new ClusterUpgrade(
+            view(replicas),
+            partitions,
+            member,
+            host == null ? null : host.upgrade,
+            StoredLogs.level(folder.raft()));
     upgrade = created;
     return created;
   }

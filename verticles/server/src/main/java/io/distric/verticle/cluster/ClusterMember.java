@@ -201,6 +201,10 @@ final class ClusterMember implements LocalCoordinator {
     hadLogs = false;
   }
 
+  int engineLevelMax() {
+    return engineLevelMax;
+  }
+
   Newcomers newcomers() {
     return newcomers;
   }

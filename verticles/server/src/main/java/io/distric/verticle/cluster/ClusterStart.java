@@ -1,6 +1,7 @@
 package io.distric.verticle.cluster;
 
 import io.distric.access.NamespaceInfo;
+import io.distric.command.EngineFeature;
 import io.distric.config.NodeConfig;
 import io.distric.facts.FactsMachine;
 import io.distric.replica.FirstMembers;
@@ -45,6 +46,9 @@ final class ClusterStart {
   /** How long a node waits for coordinators that neither answer nor refuse. */
   private static final long ANSWER_NANOS = TimeUnit.SECONDS.toNanos(3);
 
+  /** The same time for old data, which this node must not open beside an older release. */
+  private static final long UPGRADE_ANSWER_NANOS = TimeUnit.SECONDS.toNanos(15);
+
   private final NodeConfig config;
   private final DataFolder folder;
   private final LinkVerticle link;
@@ -76,7 +80,8 @@ final class ClusterStart {
    * Waits until the decision is possible, and stores it in the data folder.
    *
    * @throws IOException if the data folder cannot be written, or the other coordinators belong to
-   *     another cluster than {@code node.clusterId} or have another number of partitions
+   *     another cluster than {@code node.clusterId}, have another number of partitions, or must
+   *     stop for their upgrade
    */
   LocalMember.Start decide() throws IOException, InterruptedException {
     DataFolder.Identity identity = folder.identity();
@@ -89,7 +94,10 @@ final class ClusterStart {
       return LocalMember.Start.ALONE;
     }
     if (folder.hasLogs()) {
-      awaitAnswers();
+      int level = StoredLogs.level(folder.raft());
+      boolean isOld = level > EngineFeature.LEVEL_MIN && level < EngineFeature.LEVEL_WORKING;
+      awaitAnswers(isOld && host == null ? UPGRADE_ANSWER_NANOS : ANSWER_NANOS);
+      refuseOlderCluster(level, link.peers());
       folder.lineage().store();
       folder.lineage().requireNoSuccessor();
       refuse(member.settings().refusalToRun(replicas.members()));
@@ -191,10 +199,16 @@ final class ClusterStart {
   }
 
   /** Gives the running coordinators time to report, because open logs can vote at once. */
-  private void awaitAnswers() throws InterruptedException {
-    long deadline = System.nanoTime() + ANSWER_NANOS;
+  private void awaitAnswers(long nanos) throws InterruptedException {
+    long deadline = System.nanoTime() + nanos;
     while (link.coordinators().awaited() > 0 && System.nanoTime() - deadline < 0) {
       TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
+    }
+  }
+
+  private void refuseOlderCluster(int level, List<PeerStatus> peers) throws IOException {
+    if (host == null) {
+      refuse(ClusterUpgrade.refusal(level, member.engineLevelMax(), peers));
     }
   }
 
@@ -232,10 +246,11 @@ final class ClusterStart {
   private LocalMember.Start joinOrCreate(DataFolder.Identity identity)
       throws IOException, InterruptedException {
     // The first answer can come from a cluster that another one has replaced.
-    awaitAnswers();
+    awaitAnswers(ANSWER_NANOS);
     long reportedAt = System.nanoTime();
     while (true) {
       LinkVerticle.Coordinators others = link.coordinators();
+      refuseOlderCluster(0, others.peers());
       for (PeerStatus peer : others.peers()) {
         if (!peer.cluster().isEmpty()) {
           refuse(

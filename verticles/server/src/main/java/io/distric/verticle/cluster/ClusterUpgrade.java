@@ -11,25 +11,29 @@ import io.distric.verticle.data.Partitions;
 import io.distric.verticle.link.Hosting;
 import io.distric.verticle.link.PeerStatus;
 import io.distric.verticle.node.FailureText;
-import io.distric.workflow.state.KeyOrigin;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntSupplier;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Decides when the data gets the engine level of a new release: a version of the rules by which
  * commands are processed. Older releases cannot open it after that. A node that is alone, and a new
- * cluster, raise the level by themselves. In other clusters, an operator does it when the new
- * release has proved itself. The other namespaces follow the level of {@code default}. Thread-safe.
+ * cluster, raise the level by themselves. An older cluster stops for its upgrade, and then takes
+ * {@link EngineFeature#LEVEL_WORKING} by itself. Above that level, an operator finishes the upgrade
+ * when the new release has proved itself. The other namespaces follow the level of {@code default}.
+ * Thread-safe.
  */
 public final class ClusterUpgrade implements Upgrade {
 
@@ -42,16 +46,22 @@ public final class ClusterUpgrade implements Upgrade {
   private final ClusterMember self;
   private final @Nullable ClusterUpgrade node;
 
+  /** The highest level that a partition has had. The replay of a log passes through lower ones. */
+  private final AtomicInteger highest;
+
   /**
    * Creates the upgrade of a namespace.
    *
    * @param node the upgrade of {@code default}; null if this is it
+   * @param notedLevel the level that the data folder had reached before this start
    */
   ClusterUpgrade(
       ClusterView cluster,
       Partitions partitions,
       ClusterMember self,
-      @Nullable ClusterUpgrade node) {
+      @Nullable ClusterUpgrade node,
+      int notedLevel) {
+    this.highest = new AtomicInteger(notedLevel);
     this.self = self;
     this.node = node;
     this.cluster = cluster;
@@ -66,17 +76,7 @@ public final class ClusterUpgrade implements Upgrade {
     return () -> levelToRaiseTo(partition);
   }
 
-  /** Older data waits below the level that would change its keys, until it can keep them. */
   private int levelToRaiseTo(int partition) {
-    int possible = possibleLevel(partition);
-    boolean waits =
-        level(partition) > EngineFeature.LEVEL_MIN
-            && KeyOrigin.areLost(level(partition), possible)
-            && EngineFeature.CHOSEN_KEYS.isIn(partitions.engineLevelMax());
-    return waits ? EngineFeature.KEYS_OF_MESSAGES.level() - 1 : possible;
-  }
-
-  private int possibleLevel(int partition) {
     String group = Partitions.group(partition);
     Map<String, Integer> levels = memberLevels(group);
     if (node != null) {
@@ -84,13 +84,93 @@ public final class ClusterUpgrade implements Upgrade {
       return levels.values().stream().filter(level -> level > 0).reduce(node.ownLevel(), Math::min);
     }
     // The first leader of a partition raises its level. So data with a higher level is not new.
-    if (levels.size() > 1 && level(partition) > EngineFeature.LEVEL_MIN) {
-      return 0;
+    if (level(partition) == EngineFeature.LEVEL_MIN) {
+      return highestLevel() == EngineFeature.LEVEL_MIN
+          ? supportedBy(cluster.link().peers().stream())
+          : levelOfOldData(levels);
     }
-    cluster.link().peers().stream()
-        .filter(peer -> peer.joining().contains(group))
-        .forEach(peer -> levels.put(peer.node(), peer.engineLevel()));
-    return levels.values().stream().mapToInt(Integer::intValue).min().orElse(0);
+    if (levels.size() == 1) {
+      return supportedBy(
+          cluster.link().peers().stream().filter(it -> it.joining().contains(group)));
+    }
+    return level(partition) < EngineFeature.LEVEL_WORKING ? levelOfOldData(levels) : 0;
+  }
+
+  /** Returns the highest level that this node and some others support. */
+  private int supportedBy(Stream<PeerStatus> others) {
+    return others.map(PeerStatus::engineLevel).reduce(partitions.engineLevelMax(), Math::min);
+  }
+
+  /** The first raise shuts the older release out, so a majority must show that it has stopped. */
+  private int levelOfOldData(Map<String, Integer> members) {
+    if (takesWork()) {
+      return highestLevel();
+    }
+    List<Integer> running = members.values().stream().filter(level -> level > 0).toList();
+    int newest = Math.max(partitions.engineLevelMax(), EngineFeature.LEVEL_WORKING);
+    boolean allNew = running.stream().allMatch(level -> level >= newest);
+    return allNew && 2 * running.size() > members.size() ? EngineFeature.LEVEL_WORKING : 0;
+  }
+
+  private int highestLevel() {
+    return highest.accumulateAndGet(
+        IntStream.range(0, partitions.size()).map(this::level).max().orElse(0), Math::max);
+  }
+
+  /** Returns whether the namespace has reached {@link EngineFeature#LEVEL_WORKING}. */
+  public boolean takesWork() {
+    return highestLevel() >= EngineFeature.LEVEL_WORKING;
+  }
+
+  /**
+   * Returns why a node must not run beside other coordinators.
+   *
+   * @param level engine level of the cluster's data; at most the lowest if it is new or unknown
+   * @param levelMax highest level that the node supports
+   */
+  static Optional<String> refusal(int level, int levelMax, List<PeerStatus> peers) {
+    boolean isOld = level > EngineFeature.LEVEL_MIN;
+    List<String> older =
+        peers.stream()
+            .filter(peer -> peer.engineLevel() < levelMax)
+            .filter(
+                peer ->
+                    peer.engineLevel() < EngineFeature.LEVEL_WORKING
+                        || (isOld && !peer.cluster().isEmpty()))
+            .map(PeerStatus::node)
+            .sorted()
+            .toList();
+    if (level >= EngineFeature.LEVEL_WORKING || older.isEmpty()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        ("this node does not join the cluster, because coordinators %s run an older release below"
+                + " engine level %d. Stop all coordinators, and then start all of them with this"
+                + " release. To avoid the outage, first upgrade to 2.2.0 and run 'distric cluster"
+                + " finish-upgrade'. The older release can still start on this data folder. See"
+                + " docs/operate/upgrade.md")
+            .formatted(older, EngineFeature.LEVEL_WORKING));
+  }
+
+  /**
+   * Does the same for a node whose logs are open: the older coordinators can start after it, and a
+   * new member learns the level only from the log. Blocks.
+   */
+  public Optional<String> refusal() throws InterruptedException {
+    if (node != null || refusalAtHighestLevel().isEmpty()) {
+      return Optional.empty();
+    }
+    try {
+      // Until then, the level can be one through which the replay passes.
+      cluster.replicas().group(Partitions.group(0)).catchUp().get(RETRY_SECONDS, TimeUnit.SECONDS);
+    } catch (ExecutionException | TimeoutException _) {
+      return Optional.empty();
+    }
+    return refusalAtHighestLevel();
+  }
+
+  private Optional<String> refusalAtHighestLevel() {
+    return refusal(highestLevel(), partitions.engineLevelMax(), cluster.link().peers());
   }
 
   /** Returns whether the data of all partitions has a feature, or gets it without an operator. */

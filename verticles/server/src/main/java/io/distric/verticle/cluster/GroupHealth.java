@@ -1,5 +1,6 @@
 package io.distric.verticle.cluster;
 
+import io.distric.command.EngineFeature;
 import io.distric.replica.ReplicaGroup;
 import io.distric.telemetry.Health;
 import io.distric.verticle.coordinate.CoordinateVerticle;
@@ -7,6 +8,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +29,11 @@ public final class GroupHealth {
    * that waiting would not help.
    */
   static final int ROUNDS_MAX = 5;
+
+  private static final Health.Result LOW_LEVEL =
+      Health.Result.down(
+          "the log takes no work until its leader has raised its engine level. If coordinators run"
+              + " an older release, see docs/operate/upgrade.md");
 
   private final LongSupplier nanoTime;
   private final AtomicReference<@Nullable Progress> progress = new AtomicReference<>();
@@ -71,8 +78,13 @@ public final class GroupHealth {
     this.nanoTime = nanoTime;
   }
 
-  /** Adds the check of a log. The result says whether the check has passed at least once. */
-  public static BooleanSupplier register(ReplicaGroup group, Health health) {
+  /**
+   * Adds the check of a log.
+   *
+   * @param level returns the engine level of the log on this node
+   * @return whether the check has passed at least once
+   */
+  public static BooleanSupplier register(ReplicaGroup group, IntSupplier level, Health health) {
     GroupHealth check = new GroupHealth(System::nanoTime);
     LeaderChange change = new LeaderChange(System::nanoTime);
     AtomicBoolean passed = new AtomicBoolean();
@@ -82,6 +94,9 @@ public final class GroupHealth {
           ReplicaGroup.Status status = group.status();
           boolean awaitsLeader = status.leader().isEmpty() || (status.elected() && !status.leads());
           Health.Result result = check.of(knowsCommit, status, group.votes());
+          if (result.up() && !passed.get() && level.getAsInt() < EngineFeature.LEVEL_WORKING) {
+            return LOW_LEVEL;
+          }
           passed.compareAndSet(false, result.up());
           return change.tolerate(result, awaitsLeader && group.expectsLeader());
         };

@@ -79,6 +79,7 @@ public final class CoordinateVerticle extends VerticleBase {
   private KeyLookups lookups;
   private EngineClock clock;
   private PartitionLeader leader;
+  private LevelRaise raise;
   private LeaderClock leaderClock;
   private LeaderRoute route;
   private boolean draining;
@@ -188,8 +189,8 @@ public final class CoordinateVerticle extends VerticleBase {
             clock,
             replies,
             new Outbox(vertx, context, partition, workers, liveLogs, clock, catalogs),
-            meters,
-            engineLevel);
+            meters);
+    raise = new LevelRaise(config, log, machine, leader, engineLevel);
     ForwardedMessages forwarded =
         new ForwardedMessages(bus, partition, log, catalogs, machine, replies);
     lookups = new KeyLookups(context, others, catalogs, clock::now);
@@ -251,6 +252,7 @@ public final class CoordinateVerticle extends VerticleBase {
         timer -> {
           workers.setHeld(isHeld(), System.nanoTime());
           workers.checkPauses(System.nanoTime());
+          raise.check();
           leader.checkTimeouts();
           leaderClock.check();
           followSkips();
@@ -424,6 +426,7 @@ public final class CoordinateVerticle extends VerticleBase {
             waiting.decrementAndGet();
             admission.onApplied(applied.events(), gauges);
             leader.onApplied(seed, applied, gauges);
+            raise.onApplied();
           });
     }
 
@@ -438,7 +441,7 @@ public final class CoordinateVerticle extends VerticleBase {
       context.runOnContext(
           event -> {
             workers.setHeld(isHeld(), System.nanoTime());
-            leader.onLeadershipChange(leads, term, gauges);
+            raise.onLeadershipChange(leads, term, gauges);
             lookups.giveUp();
           });
     }

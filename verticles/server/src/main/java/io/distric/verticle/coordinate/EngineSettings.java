@@ -38,9 +38,6 @@ final class EngineSettings {
   private final StoredLimit deadLetters;
   private final StoredLimit open;
 
-  /** Whether this node has led the partition while it was new. Its level can rise much later. */
-  private boolean foundNew;
-
   /** The default keys that were logged last. */
   private @Nullable KeyOrigin loggedKeys;
 
@@ -65,36 +62,35 @@ final class EngineSettings {
     var _ = open.update(openBytes);
   }
 
-  /**
-   * Commands that bring the state in line with the configuration.
-   *
-   * @param level engine level (version of the engine's rules) to which the leader has to raise the
-   *     partition; 0 if it must not
-   */
-  List<Command> changes(EngineGauges state, int level) {
+  /** Commands that bring the state in line with the configuration. */
+  List<Command> changes(EngineGauges state) {
     List<Command> changes = new ArrayList<>();
     EngineLimits limits = limits(state);
     if (!limits.equals(state.limits())) {
       changes.add(new Command.Configure(limits));
-    }
-    if (state.level() < level) {
-      changes.add(new Command.RaiseLevel(level));
     }
     deadLetterLimit(state).ifPresent(changes::add);
     return changes;
   }
 
   /**
-   * Returns the command that stores the {@link PartitionFields} of a new namespace. It must precede
-   * the command that raises the engine level.
+   * Returns the commands that raise the engine level. A new partition gets the settings with them
+   * that only new partitions can get.
    */
-  Optional<Command> partitionFields(PartitionMachine machine) {
+  List<Command> raise(PartitionMachine machine, int level) {
+    if (!machine.isNew()) {
+      return List.of(new Command.RaiseLevel(level));
+    }
+    Map<String, byte[]> values = machine.engine().values();
     PartitionFields fields = new PartitionFields(config.coordinate().partitionFields());
-    return !fields.isEmpty()
-            && machine.isNew()
-            && PartitionFields.of(machine.engine().values()).isEmpty()
-        ? Optional.of(new Command.SetValue(PartitionFields.KEY, fields.toBytes(), null))
-        : Optional.empty();
+    List<Command> commands = new ArrayList<>();
+    // The fields come first, because they are final in each state above the lowest level.
+    if (!fields.isEmpty() && PartitionFields.of(values).isEmpty()) {
+      commands.add(new Command.SetValue(PartitionFields.KEY, fields.toBytes(), null));
+    }
+    commands.add(new Command.RaiseLevel(level));
+    machine.retention(config).ofNewPartition().change(values).ifPresent(commands::add);
+    return commands;
   }
 
   /** Returns the command that tells the engine of the other partitions, unless it knows of them. */
@@ -109,10 +105,8 @@ final class EngineSettings {
    * {@link AgeLimits}, if the state has others.
    */
   List<Command> retention(PartitionMachine machine) {
-    foundNew |= machine.isNew();
     Map<String, byte[]> values = machine.engine().values();
-    StoredRetention chosen = machine.retention(config);
-    StoredRetention limits = foundNew ? chosen.ofNewPartition() : chosen;
+    StoredRetention limits = machine.retention(config);
     List<Command> changes = new ArrayList<>(limits.change(values).stream().toList());
     AgeLimits ages =
         new AgeLimits(
@@ -127,19 +121,16 @@ final class EngineSettings {
   /**
    * Returns the command that stores the configured {@link KeyOrigin}, if the state has another.
    * Logs each change of the keys.
-   *
-   * @param level engine level that the partition has, or is about to get
    */
-  Optional<Command> defaultKeys(String log, PartitionMachine machine, int level) {
-    int current = machine.gauges().level();
-    KeyOrigin used = KeyOrigin.of(current, machine.engine().values());
-    Optional<KeyOrigin> wanted = KeyOrigin.named(config.coordinate().defaultKeys());
-    if (current >= level && used != loggedKeys) {
+  Optional<Command> defaultKeys(String log, PartitionMachine machine) {
+    KeyOrigin used = KeyOrigin.of(machine.gauges().level(), machine.engine().values());
+    Optional<KeyOrigin> other =
+        KeyOrigin.named(config.coordinate().defaultKeys()).filter(it -> it != used);
+    if (other.isEmpty() && used != loggedKeys) {
       loggedKeys = used;
       LOG.info("Partition {} gives new instances the default keys '{}'", log, used.word());
     }
-    // The entry that raises the level can change the choice.
-    return wanted.filter(it -> it != used || current < level).map(KeyOrigin::toCommand);
+    return other.map(KeyOrigin::toCommand);
   }
 
   /** Logs the stored retention settings that apply in place of their defaults. */

@@ -80,14 +80,8 @@ final class EntryBuilder {
 
   private int waking;
 
-  /**
-   * Engine level of the partition after the last entry: the version of the rules by which the
-   * engine processes commands. It decides the format of the next entry.
-   */
+  /** Engine level of the partition when the last entry was built. */
   private int level;
-
-  /** Whether the current entry raises the engine level. It is complete then. */
-  private boolean raisesLevel;
 
   /**
    * Whether so many tasks wait that an overloaded node has to end workflows before it starts more.
@@ -128,7 +122,6 @@ final class EntryBuilder {
   /** Forgets what earlier entries have changed. Call it when this replica begins to lead. */
   void forgetEntries() {
     known.clear();
-    level = 0;
   }
 
   /** The partition has these definitions, because their entry was applied. */
@@ -155,8 +148,11 @@ final class EntryBuilder {
       EngineGauges state, boolean memoryIsFull, boolean onDisk, boolean alone) {
     usesDisk = onDisk || state.deadLetters() > 0;
     waking = 0;
-    level = Math.max(level, state.level());
-    raisesLevel = false;
+    if (level != state.level()) {
+      level = state.level();
+      // The new level can need a source again. Signals would overtake a start that is repeated.
+      known.clear();
+    }
     encoder.begin(EntryCodec.formatFor(level));
     definitions.clear();
     readyTasks = state.plainTasks(clock.now());
@@ -209,7 +205,7 @@ final class EntryBuilder {
   }
 
   private boolean take(Work work, int position) {
-    if (encoder.commands() >= config.entryCommandsMax() || raisesLevel || waking >= WAKING_MAX) {
+    if (encoder.commands() >= config.entryCommandsMax() || waking >= WAKING_MAX) {
       return false;
     }
     Command command = work.command(position);
@@ -223,13 +219,6 @@ final class EntryBuilder {
     }
     if (!encoder.addWithin(command, config.entryBytesMax())) {
       return false;
-    }
-    if (command instanceof Command.RaiseLevel(int newLevel) && newLevel > level) {
-      // Messages after this need a format that can contain all their fields.
-      level = newLevel;
-      raisesLevel = true;
-      // The new level can need a source again. Signals would overtake a start that is repeated.
-      known.clear();
     }
     readyTasks += tasksMadeReady(command);
     waking += usesDisk ? instancesWoken(command) : 0;

@@ -19,7 +19,6 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.function.IntSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -67,7 +66,6 @@ final class PartitionLeader {
   private final Outbox outbox;
   private final CoordinateMeters meters;
   private final AssignPause assignPause = new AssignPause();
-  private final IntSupplier engineLevel;
   private volatile boolean leads;
   private long term;
 
@@ -94,8 +92,7 @@ final class PartitionLeader {
       EngineClock clock,
       CommandReplies replies,
       Outbox outbox,
-      CoordinateMeters meters,
-      IntSupplier engineLevel) {
+      CoordinateMeters meters) {
     this.vertx = vertx;
     this.context = context;
     this.config = config;
@@ -119,7 +116,6 @@ final class PartitionLeader {
     this.replies = replies;
     this.outbox = outbox;
     this.meters = meters;
-    this.engineLevel = engineLevel;
   }
 
   /** Whether this replica leads the partition. Any thread. */
@@ -352,12 +348,10 @@ final class PartitionLeader {
     pace.setReplicated(log.status().members().size() > 1);
     deadLetterWarning.check(
         state.deadLetterBytes(), settings.deadLetterBytesMax(state), settingsCheckedAt);
-    int level = Math.max(state.level(), engineLevel.getAsInt());
-    settings.partitionFields(machine).ifPresent(this::addOwn);
-    settings.changes(state, level).forEach(this::addOwn);
+    settings.changes(state).forEach(this::addOwn);
     room.changes(config, machine.engine(), state).forEach(this::addOwn);
     settings.retention(machine).forEach(this::addOwn);
-    settings.defaultKeys(log.name(), machine, level).ifPresent(this::addOwn);
+    settings.defaultKeys(log.name(), machine).ifPresent(this::addOwn);
     settings.partitions(machine.engine().values()).ifPresent(this::addOwn);
     connectionLimits.changes().forEach(this::addOwn);
     ownTypes.changes().forEach(this::addOwn);
@@ -410,10 +404,6 @@ final class PartitionLeader {
   }
 
   private void submitQueued() {
-    if (leads && state.index() == 0 && inflight.size() == 0 && !queue.isEmpty()) {
-      // The engine level (a version of its behaviour) is set first, so that all instances use it.
-      updateSettings();
-    }
     if (leads) {
       connectionLimits.changesIfOutdated().forEach(this::addOwn);
     }

@@ -330,6 +330,13 @@ public final class Partitions implements AutoCloseable {
     return engineLevelMax;
   }
 
+  /** Returns the engine level of a log. That of the catalog is the level of the first partition. */
+  public int level(String log) {
+    return log.equals(FactsMachine.LOG)
+        ? facts.level()
+        : machine(isGroup(log) ? number(log) : 0).gauges().level();
+  }
+
   /** Whether a partition has a {@link Hold}. */
   public boolean isHeld() {
     for (int p = 0; p < size(); p++) {

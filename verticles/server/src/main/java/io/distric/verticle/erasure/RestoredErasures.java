@@ -11,8 +11,8 @@ import io.distric.catalog.StoredCatalog;
 import io.distric.catalog.log.CatalogEntry;
 import io.distric.catalog.log.CatalogEntryCodec;
 import io.distric.command.Command;
-import io.distric.command.EngineFeature;
 import io.distric.command.Erasure;
+import io.distric.dsl.window.WindowShape;
 import io.distric.erasure.Eraser;
 import io.distric.erasure.ErasureSearch;
 import io.distric.erasure.Findings;
@@ -34,6 +34,7 @@ import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -100,8 +101,9 @@ public record RestoredErasures(BackupTarget target, Consumer<String> output)
 
   private void applyAll(RestoredState state, ErasureList list, List<Erasure> erasures)
       throws IOException, InterruptedException {
-    state.openRest(EngineFeature.ERASURE);
+    state.openRest();
     ActiveCatalog catalog = StoredCatalog.compile(state.catalog(), state.meaning());
+    raiseFacts(state, catalog);
     Map<String, List<String>> names = list.foundNames();
     boolean gaps = state.journals().stream().anyMatch(it -> !it.gaps().isEmpty());
     for (Erasure erasure : erasures) {
@@ -118,6 +120,15 @@ public record RestoredErasures(BackupTarget target, Consumer<String> output)
     }
     state.rewriteJournals();
     state.save();
+  }
+
+  private static void raiseFacts(RestoredState state, ActiveCatalog catalog) {
+    List<Long> windows =
+        catalog.matcher().windows().shapes().stream().map(WindowShape::id).toList();
+    state
+        .facts()
+        .flatMap(facts -> facts.commandToRaiseLevel(windows, InstantSource.system().millis()))
+        .ifPresent(raise -> state.submit(FactsMachine.LOG, FactsCodec.encode(List.of(raise))));
   }
 
   /** Joins all versions of the ids. Without them, the selector still finds most of the data. */

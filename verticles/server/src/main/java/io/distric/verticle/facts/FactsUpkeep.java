@@ -2,6 +2,7 @@ package io.distric.verticle.facts;
 
 import io.distric.catalog.ActiveCatalog;
 import io.distric.catalog.CatalogReference;
+import io.distric.command.EngineFeature;
 import io.distric.dsl.window.WindowShape;
 import io.distric.facts.FactsCommand;
 import io.distric.facts.FactsGauges;
@@ -102,7 +103,11 @@ final class FactsUpkeep {
     FactsLimits limits = settings.limits(state, log.machine().tables(), level);
     // If the log was opened again meanwhile, the state can be incomplete.
     boolean leads = term != NO_TERM && term == ledTerm();
-    responsible = leads && catalogs.isLoaded() && !clockIsWrong.getAsBoolean();
+    responsible =
+        leads
+            && level >= EngineFeature.LEVEL_WORKING
+            && catalogs.isLoaded()
+            && !clockIsWrong.getAsBoolean();
     if (!responsible) {
       complete = false;
       return;

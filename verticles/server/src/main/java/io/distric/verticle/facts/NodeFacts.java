@@ -90,7 +90,7 @@ final class NodeFacts {
     if (!reported && state.index() > 0) {
       reported = true;
       if (!existedAtStart) {
-        GroupHealth.register(group, health);
+        GroupHealth.register(group, log.machine()::level, health);
         NodeWatch.measure(group, registry);
       }
       health.register("windows", this::memory);

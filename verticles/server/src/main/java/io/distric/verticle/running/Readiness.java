@@ -34,18 +34,27 @@ public final class Readiness {
   private final DiskWatch disk;
   private final List<ReplicaGroup> groups;
   private final DataFolder folder;
+  private final Refusal refusal;
   private final LongSupplier nanoTime;
+
+  /** Finds out why the node must not run in its cluster. */
+  @FunctionalInterface
+  interface Refusal {
+    Optional<String> find() throws InterruptedException;
+  }
 
   Readiness(
       Health health,
       DiskWatch disk,
       List<? extends ReplicaGroup> groups,
       DataFolder folder,
+      Refusal refusal,
       LongSupplier nanoTime) {
     this.health = health;
     this.disk = disk;
     this.groups = List.copyOf(groups);
     this.folder = folder;
+    this.refusal = refusal;
     this.nanoTime = nanoTime;
   }
 
@@ -121,6 +130,10 @@ public final class Readiness {
       folder.lineage().requireNoSuccessor();
       if (folder.identity().membership() == DataFolder.Membership.REMOVED) {
         throw new RemovedException();
+      }
+      Optional<String> refused = refusal.find();
+      if (refused.isPresent()) {
+        throw new IOException(refused.get());
       }
       Optional<String> fault = disk.shortage().or(this::stoppedLog);
       long now = nanoTime.getAsLong();

@@ -192,7 +192,8 @@ public final class RunningNamespace {
     new DamageScan(folder.damage(), replicas, partitions, sweep).start(jobs);
     DamageMeters.register(folder.damage(), health, registry);
     for (ReplicaGroup group : replicas.groups()) {
-      BooleanSupplier caughtUp = GroupHealth.register(group, health);
+      BooleanSupplier caughtUp =
+          GroupHealth.register(group, () -> partitions.level(group.name()), health);
       IntStream.range(0, partitions.size())
           .filter(p -> Partitions.group(p).equals(group.name()))
           .forEach(p -> partitions.machine(p).followStart(caughtUp));
@@ -269,6 +270,7 @@ public final class RunningNamespace {
 
   /** Returns an object that waits until the namespace is ready on this node. */
   public Readiness readiness() {
-    return new Readiness(health, shared.disk(), replicas.groups(), folder, System::nanoTime);
+    return new Readiness(
+        health, shared.disk(), replicas.groups(), folder, upgrade::refusal, System::nanoTime);
   }
 }

@@ -85,30 +85,6 @@ final class EntryBuilderTest {
   }
 
   @Test
-  void shouldKeepAllFieldsOfMessagesThatFollowANewEngineLevel() {
-    // given
-    Work newLevel =
-        new Work.LeaderCommands(List.of(new Command.RaiseLevel(PartitionEngine.LEVEL_MAX)));
-    Work messages = messages(1);
-    queue.add(messages);
-    queue.add(newLevel);
-
-    // when
-    ProposedEntry first = Objects.requireNonNull(builder.next(state(0, 1), false, false, true));
-    ProposedEntry second = Objects.requireNonNull(builder.next(state(0, 1), false, false, false));
-
-    // then
-    assertEquals(List.of(new Slice(newLevel, 0, 1)), first.slices());
-    List<Command> commands = EntryCodec.decode(ByteBuffer.wrap(second.bytes())).commands();
-    assertEquals(
-        List.of("alice"),
-        commands.stream()
-            .map(Command.AcceptMessage.class::cast)
-            .map(message -> message.fields().text(TaggedFields.Field.SENDER))
-            .toList());
-  }
-
-  @Test
   void shouldSendADefinitionAgainAfterANewEngineLevel() {
     // given
     builder.definitionsApplied(List.of(MAIN));

@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -39,7 +40,8 @@ final class ReadinessTest {
       health.register("log", results::next);
 
       // when
-      new Readiness(health, new DiskWatch(dir, 0), List.of(), folder, System::nanoTime)
+      new Readiness(
+              health, new DiskWatch(dir, 0), List.of(), folder, Optional::empty, System::nanoTime)
           .await(Duration.ofMinutes(1));
 
       // then
@@ -71,6 +73,7 @@ final class ReadinessTest {
               new DiskWatch(dir, 0),
               List.of(),
               folder,
+              Optional::empty,
               () -> TimeUnit.SECONDS.toNanos(seconds.get()));
 
       // when
