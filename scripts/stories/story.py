@@ -12,7 +12,7 @@ from stories.nodes import Node
 
 PAUSE_SECONDS = 0.04
 DEEP = json.loads('{"deep":' * 40 + "1" + "}" * 40)
-VALUES = {
+VALUES: dict[str, list[Any]] = {
     "id": ["a", "b", "c", "d", "e", "f", "007", "Zoë", "a/b?c#d", "50% &", ".."],
     "n": [0, 1, 1, 2, 2, 2, 2, 3, 3, 2.0, "2"],
     "v": [0, 2, 2, 3, 1.5, 9007199254740993, "2", "", True, None, [1, [2]], DEEP],
@@ -74,7 +74,9 @@ class Story:
             message["message_id"] = f"m{len(self.messages)}"
         self.messages.append(message)
         is_repeated = self.random.random() < 0.05
-        receipt = self.post("messages", self.random.choice(self.messages) if is_repeated else message)
+        receipt = self.post(
+            "messages", self.random.choice(self.messages) if is_repeated else message
+        )
         self.instances += receipt.get("instances", [])
 
     def send_signal(self) -> None:
@@ -83,7 +85,9 @@ class Story:
         self.post(f"{self.instance('running')}/signals", {"name": name, "payload": payload})
 
     def cancel(self) -> None:
-        request = self.instance("running") + self.random.choice(["/cancel"] * 3 + ["/cancel?now=true"])
+        request = self.instance("running") + self.random.choice(
+            ["/cancel"] * 3 + ["/cancel?now=true"]
+        )
         for _ in range(self.random.choice([1, 1, 2])):
             self.post(request)
 
