@@ -15,7 +15,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedSet;
@@ -34,10 +33,44 @@ final class PublicSignatures {
   /** Marks a method that the classes of users must implement. */
   static final String REQUIRES = " requires ";
 
+  /** The types of {@code rule-dsl} that the manual lists, each with its nested types. */
+  static final List<String> EMBEDDING_TYPES =
+      List.of(
+          "read/SourceReader",
+          "read/ReadResult",
+          "read/CsvTables",
+          "source/SourceText",
+          "source/TextFiles",
+          "source/Diagnostic",
+          "source/Severity",
+          "source/Span",
+          "ast/Model",
+          "ast/Dialects",
+          "check/Checker",
+          "check/Sources",
+          "compile/MatcherCompiler",
+          "match/DecoderLimits",
+          "match/Matcher",
+          "match/MessageView",
+          "match/Matches",
+          "match/MalformedMessage",
+          "match/Violation",
+          "match/LocalWindows",
+          "explain/Explainer",
+          "explain/Explanation",
+          "explain/ExplanationJson",
+          "window/Facts",
+          "window/LiveRows",
+          "value/Value",
+          "value/ValueTooLargeException");
+
   private static final Pattern STABLE_CLASS =
       Pattern.compile(
-          "io/distric/(task/api/|dsl/(read|source|ast|check|compile|match|explain|value)/)?"
-              + "[^/]+\\.class");
+          "io/distric/((task/api/)?[^/]+|dsl/(%s)(\\$.+)?)\\.class"
+              .formatted(String.join("|", EMBEDDING_TYPES)));
+
+  /** Finds a type of {@code rule-dsl} in a signature. */
+  private static final Pattern LANGUAGE_TYPE = Pattern.compile("io/distric/dsl/([\\w/]+)");
 
   private PublicSignatures() {}
 
@@ -56,24 +89,12 @@ final class PublicSignatures {
       current.forEach(System.out::println);
       return;
     }
-    byRelease(Files.readAllLines(Path.of(arguments[2])))
-        .forEach(
-            (release, released) ->
-                breaks(released, current).forEach(it -> System.out.println(release + " " + it)));
+    breaks(released(Path.of(arguments[2])), current).forEach(System.out::println);
   }
 
-  /** Reads a list in {@code qa/released/signatures}, whose headings name commits. */
-  static Map<String, List<String>> byRelease(List<String> list) {
-    Map<String, List<String>> signatures = new LinkedHashMap<>();
-    List<String> releases = List.of();
-    for (String line : list) {
-      if (line.startsWith("# ")) {
-        releases = List.of(line.substring(2).split(" "));
-      } else {
-        releases.forEach(it -> signatures.computeIfAbsent(it, _ -> new ArrayList<>()).add(line));
-      }
-    }
-    return signatures;
+  /** Reads a list in {@code qa/released/signatures}, without the heading that names its commit. */
+  static List<String> released(Path list) throws IOException {
+    return Files.readAllLines(list).stream().filter(line -> !line.startsWith("# ")).toList();
   }
 
   /** Returns the signatures in jars and folders with classes. */
@@ -96,7 +117,9 @@ final class PublicSignatures {
     types.forEach(
         (name, type) -> {
           if (isPublic(name, types)) {
-            signatures(type).forEach(line -> lines.add(shortened(name + line)));
+            signatures(type).stream()
+                .filter(PublicSignatures::namesOnlyPublicTypes)
+                .forEach(line -> lines.add(shortened(name + line)));
           }
         });
     return lines;
@@ -145,12 +168,20 @@ final class PublicSignatures {
         && (nested < 0 || isPublic(name.substring(0, nested), types));
   }
 
+  private static boolean namesOnlyPublicTypes(String signature) {
+    return LANGUAGE_TYPE
+        .matcher(signature)
+        .results()
+        .allMatch(it -> EMBEDDING_TYPES.contains(it.group(1)));
+  }
+
   private static List<String> signatures(ClassModel type) {
     List<String> lines = new ArrayList<>();
     lines.add(type.flags().has(AccessFlag.INTERFACE) ? " is an interface" : " is a class");
     boolean open =
         !type.flags().has(AccessFlag.FINAL)
-            && type.findAttribute(Attributes.permittedSubclasses()).isEmpty();
+            && type.findAttribute(Attributes.permittedSubclasses()).isEmpty()
+            && isForImplementers(type.thisClass().asInternalName());
     if (open) {
       lines.add(" is open");
     }
@@ -175,6 +206,11 @@ final class PublicSignatures {
       }
     }
     return lines;
+  }
+
+  /** Applications implement only one type of {@code rule-dsl}, so the others can gain methods. */
+  private static boolean isForImplementers(String type) {
+    return !type.startsWith("io/distric/dsl/") || type.endsWith("/LiveRows");
   }
 
   private static boolean isVisible(AccessFlags flags) {

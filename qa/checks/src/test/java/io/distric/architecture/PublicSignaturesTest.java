@@ -10,28 +10,21 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.TreeSet;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
-/** Java programs that were compiled against a release keep working. */
+/** Java programs that were compiled against the last release keep working. */
 final class PublicSignaturesTest {
 
   private static final Path LIST = Path.of("../released/signatures/jar.txt");
 
-  static Stream<Named<List<String>>> releases() throws IOException {
-    return PublicSignatures.byRelease(Files.readAllLines(LIST)).entrySet().stream()
-        .map(release -> Named.of(release.getKey(), release.getValue()));
-  }
+  private static final Path GUIDE = Path.of("../../docs/rules/embedding.md");
 
-  @ParameterizedTest
-  @MethodSource("releases")
-  void shouldKeepTheSignaturesOfARelease(List<String> released) throws Exception {
+  @Test
+  void shouldKeepTheSignaturesOfTheLastRelease() throws Exception {
     // given
+    List<String> released = PublicSignatures.released(LIST);
     List<Path> modules = new ArrayList<>();
     for (Class<?> type : List.of(Model.class, TaskPlugin.class, NodeVerticle.class)) {
       modules.add(Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI()));
@@ -45,13 +38,18 @@ final class PublicSignaturesTest {
   }
 
   @Test
-  void shouldGiveASignatureToEachReleaseInItsHeading() {
+  void shouldProtectTheTypesThatTheGuideLists() throws IOException {
     // when
-    Map<String, List<String>> signatures =
-        PublicSignatures.byRelease(List.of("# old new", "kept", "# new", "added"));
+    List<String> listed = new ArrayList<>();
+    for (String row : Files.readAllLines(GUIDE)) {
+      if (row.startsWith("| `")) {
+        String[] cells = row.replaceAll("[` ]", "").split("\\|", -1);
+        Stream.of(cells[2].split(",", -1)).forEach(type -> listed.add(cells[1] + "/" + type));
+      }
+    }
 
     // then
-    assertEquals(Map.of("old", List.of("kept"), "new", List.of("kept", "added")), signatures);
+    assertEquals(new TreeSet<>(PublicSignatures.EMBEDDING_TYPES), new TreeSet<>(listed));
   }
 
   @Test

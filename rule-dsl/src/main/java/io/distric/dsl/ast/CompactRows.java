@@ -83,11 +83,6 @@ public final class CompactRows extends AbstractList<Expr.MapOf> implements Rando
     return rows.columns();
   }
 
-  /** Whether the index is for this column, and each row has its own key in it. */
-  public boolean hasUniqueKeys(String column) {
-    return hasUniqueKeys(List.of(column));
-  }
-
   /** Whether the index is for these columns, and each row has its own key in them. */
   public boolean hasUniqueKeys(List<String> columns) {
     return keyColumns.equals(columns) && keys == size();

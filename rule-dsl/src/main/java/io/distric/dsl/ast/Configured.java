@@ -30,10 +30,6 @@ public record Configured(
     return new Configured(kind, name, title, settings, others, span);
   }
 
-  public Configured withSettings(List<Setting> others) {
-    return new Configured(kind, name, title, others, comments, span);
-  }
-
   /** What is declared. */
   public enum Kind {
     ENDPOINT,

@@ -37,16 +37,6 @@ public record DmnSource(
     inputs = List.copyOf(inputs);
   }
 
-  /** Returns a copy with another {@link #engine}. The translation is not changed. */
-  public DmnSource withEngine(Optional<String> word) {
-    return new DmnSource(use, word, inputs, content, translation);
-  }
-
-  /** Returns a copy with other {@link #inputs}, and the same engine and translation. */
-  public DmnSource withInputs(List<Expr.Entry> others) {
-    return new DmnSource(use, engine, others, content, translation);
-  }
-
   /** Returns a copy with the text of the file, and its translation. */
   public DmnSource translated(String text, Translation compiled) {
     return new DmnSource(use, engine, inputs, Optional.of(text), Optional.of(compiled));

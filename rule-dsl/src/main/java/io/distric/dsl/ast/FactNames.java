@@ -25,10 +25,6 @@ public final class FactNames {
     return WINDOW + read;
   }
 
-  public static String ofTable(String table) {
-    return ofTable(table, KeyMatch.EXACT);
-  }
-
   public static String ofTable(String table, KeyMatch match) {
     return TABLES.charAt(MATCHES.indexOf(match)) + table;
   }

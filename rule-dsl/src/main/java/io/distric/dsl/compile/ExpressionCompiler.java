@@ -1,7 +1,6 @@
 package io.distric.dsl.compile;
 
 import io.distric.dsl.ast.Expr;
-import io.distric.dsl.source.Span;
 import io.distric.dsl.value.Scope;
 import io.distric.dsl.value.Value;
 import java.util.ArrayList;
@@ -23,11 +22,6 @@ public final class ExpressionCompiler {
 
   public static CompiledExpression compile(Expr expr) {
     return compile(List.of(expr)).getFirst();
-  }
-
-  /** Compiles parameters into an expression that gives an object without the missing ones. */
-  public static CompiledExpression compileParams(List<Expr.Entry> entries) {
-    return compile(new Expr.MapOf(entries, Span.NONE));
   }
 
   /** Compiles expressions into one class. The results have the order of the arguments. */

@@ -25,14 +25,10 @@ public interface Matches {
    * Returns the number of matching shadow rules. These have no effects, and {@link #size} does not
    * count them.
    */
-  default int shadows() {
-    return 0;
-  }
+  int shadows();
 
   /** Returns the id of a matching shadow rule. */
-  default String shadowId(int position) {
-    throw new IndexOutOfBoundsException(position);
-  }
+  String shadowId(int position);
 
   /** Returns the number of workflows to start. */
   int runs();
@@ -47,42 +43,28 @@ public interface Matches {
   Emit emit(int position);
 
   /** Returns the signals to send. The order is that of the rules, then of their actions. */
-  default List<Signal> signals() {
-    return List.of();
-  }
+  List<Signal> signals();
 
   /** Returns the {@code start} of the signal at a position in {@link #signals}, if it has one. */
-  default Optional<Run> startOfSignal(int position) {
-    return Optional.empty();
-  }
+  Optional<Run> startOfSignal(int position);
 
   /** Returns the cancellations. The order is that of the rules, then of their actions. */
-  default List<Cancel> cancels() {
-    return List.of();
-  }
+  List<Cancel> cancels();
 
   /** Returns the names of the windows out of which the message must be taken, each once. */
-  default List<String> uncounts() {
-    return List.of();
-  }
+  List<String> uncounts();
 
   /** Returns the reply as a JSON object in UTF-8; null if no matching rule has replied. */
-  default byte @Nullable [] reply() {
-    return null;
-  }
+  byte @Nullable [] reply();
 
   /** Returns the totals of all scores of the catalog, sorted by their names. */
-  default Map<String, Value> scores() {
-    return Map.of();
-  }
+  Map<String, Value> scores();
 
   /** Whether a matching rule has changed the message. */
   boolean rewritten();
 
   /** Returns the changes that matching rules have made, in their order. */
-  default List<Edit> edits() {
-    return List.of();
-  }
+  List<Edit> edits();
 
   /**
    * Returns the message with all changes as JSON in UTF-8. Without changes these are the original

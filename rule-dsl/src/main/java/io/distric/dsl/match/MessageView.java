@@ -28,10 +28,8 @@ public interface MessageView {
    * Like {@link #readJson}, for a message that has its id from elsewhere. Its field {@code
    * message_id} can have any value, so {@link #messageId} must not be called.
    */
-  default void readData(byte[] bytes, int offset, int length, long now, @Nullable String type)
-      throws MalformedMessage {
-    readJson(bytes, offset, length, now, type);
-  }
+  void readData(byte[] bytes, int offset, int length, long now, @Nullable String type)
+      throws MalformedMessage;
 
   /**
    * Sets the endpoint for which {@code from_endpoint} is true, as a sender without roles. Call it
@@ -47,27 +45,19 @@ public interface MessageView {
    * Sets the sender for {@code from_endpoint}, {@code from_role} and {@code from_workflow}. Call it
    * after the message is read. Without it, they are false.
    */
-  default void setSender(Sender sender) {
-    // Only the views of compiled rules evaluate functions.
-  }
+  void setSender(Sender sender);
 
   /**
    * Sets the values of windows and the rows of live tables for the rules. Call it after the message
    * is read. Without it, they are missing.
    */
-  default void setFacts(Facts facts) {
-    // Only the views of compiled rules have windows.
-  }
+  void setFacts(Facts facts);
 
   /**
    * Copies the fields of the message. Call it after the message is read, and before windows or
    * rules use it. The bytes of the message must not change while the copy is in use.
-   *
-   * @return null if this view cannot copy its fields, so that the message has to be read again
    */
-  default @Nullable SavedMessage save() {
-    return null;
-  }
+  SavedMessage save();
 
   /**
    * Continues with a message as if it had just been read.
@@ -76,51 +66,38 @@ public interface MessageView {
    * @param now time of the message in milliseconds since the epoch
    * @throws IllegalArgumentException if a view of another matcher has saved the message
    */
-  default void restore(SavedMessage message, long now) {
-    throw new IllegalArgumentException("the message was saved by a view of another matcher");
-  }
+  void restore(SavedMessage message, long now);
 
   /**
    * Returns the fields that violate the schema of the message. {@link Matcher#match} finds them.
    */
-  default List<Violation> violations() {
-    return List.of();
-  }
+  List<Violation> violations();
 
   /**
    * Returns the name of the message's schema, or null. {@link Matcher#match} selects it, unless no
    * part of the model depends on it.
    */
-  default @Nullable String schema() {
-    return null;
-  }
+  @Nullable String schema();
 
   /**
    * Returns the names of all declarations {@code message} to which the message belongs, followed by
    * its other schema or declared type. {@link Matcher#match} selects them.
    */
-  default List<String> schemas() {
-    String only = schema();
-    return only == null ? List.of() : List.of(only);
-  }
+  List<String> schemas();
 
   /**
    * Returns whether the message has a schema or declared type only in addition to a declaration
    * {@code message} whose {@code match} is true. A {@code stop} of a rule on such a schema skips
    * only the rules on that schema. Call it after {@link Matcher#match}.
    */
-  default boolean isSecondary(@Nullable String name) {
-    return false;
-  }
+  boolean isSecondary(@Nullable String name);
 
   /**
    * Returns whether the message violates a declaration {@code message}. No window counts it then,
    * no rule matches it, and {@link #violations} has the wrong fields. Call it after {@link
    * Matcher#match}.
    */
-  default boolean isRefused() {
-    return false;
-  }
+  boolean isRefused();
 
   /**
    * Names fields that do not cause a refusal, such as those that rules have removed from a stored
@@ -128,14 +105,10 @@ public interface MessageView {
    *
    * @param pointers JSON pointers; the empty one stands for all fields
    */
-  default void excuse(List<String> pointers) {
-    // Only the views of compiled rules refuse messages.
-  }
+  void excuse(List<String> pointers);
 
   /** Frees the values of {@code let} variables. Call it before the view waits for a message. */
-  default void releaseLets() {
-    // Only the views of compiled rules keep them.
-  }
+  void releaseLets();
 
   /** Returns the text in the field {@code message_id}, or null if it is missing. */
   @Nullable String messageId();

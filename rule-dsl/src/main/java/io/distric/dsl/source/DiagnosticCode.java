@@ -215,6 +215,8 @@ public enum DiagnosticCode {
   STEP_NEVER_RUNS("R531", "a step never runs"),
   UNDO_NOT_AT_SIGNAL("R532", "no signal undoes the steps of a wait"),
 
+  // R601 to R605 are retired, and must not get another meaning.
+
   NEVER_HOLDS("R701", "the condition is never true"),
   ALWAYS_HOLDS("R702", "the condition is always true"),
   SAID_ALREADY("R703", "another condition makes this one unnecessary"),

@@ -79,16 +79,6 @@ public final class JsonWriter {
     return length;
   }
 
-  /** Returns whether the last byte that was written is this character. */
-  public boolean endsWith(char character) {
-    return length > 0 && buffer[length - 1] == character;
-  }
-
-  /** Removes the last byte that was written. */
-  public void unwrite() {
-    length--;
-  }
-
   /** Writes any value. */
   public void value(Value value) {
     switch (value) {

@@ -118,7 +118,7 @@ class EngineClauseTest {
     assertEquals(printed, LanguagePrinter.print(new SourceReader().read(json).model()));
     DmnSource source = decision(read.model()).dmn().orElseThrow();
     assertEquals(1, source.inputs().size());
-    assertEquals(Optional.of("standard"), source.withInputs(List.of()).engine());
+    assertEquals(Optional.of("standard"), source.engine());
   }
 
   private static String rules(String engine) {

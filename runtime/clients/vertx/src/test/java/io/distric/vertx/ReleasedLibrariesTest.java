@@ -30,7 +30,7 @@ final class ReleasedLibrariesTest {
     // given
     String name = type.getPackageName().replace("io.distric.", "java-");
     String released = Files.readString(LISTS.resolve(name + ".txt"));
-    Path list = Files.writeString(dir.resolve("list"), released + "# next\n" + INVENTED);
+    Path list = Files.writeString(dir.resolve("list"), released + INVENTED);
     Path classes = Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI());
 
     // when
@@ -48,6 +48,6 @@ final class ReleasedLibrariesTest {
 
     // then
     assertEquals(0, comparison.waitFor(), Files.readString(dir.resolve("errors")));
-    assertEquals(List.of("next missing: " + INVENTED), Files.readAllLines(dir.resolve("breaks")));
+    assertEquals(List.of("missing: " + INVENTED), Files.readAllLines(dir.resolve("breaks")));
   }
 }

@@ -90,9 +90,6 @@ final class MessageReader {
    */
   @Nullable Decoded save(InboundMessage complete, MessageView view) {
     SavedMessage fields = view.save();
-    if (fields == null) {
-      return null;
-    }
     long bytes = fields.bytes();
     bytes += isConverted() ? body.length() : 0;
     bytes += body.context() == null ? 0 : complete.length();
