@@ -427,7 +427,7 @@ spec:
               value: $(DISTRIC_NODE_ID).distric-coordinators.distric.svc
             - name: DISTRIC_HTTP_KEY_FILE
               value: /etc/distric/keys/http-key
-            # All names that this StatefulSet can have. Pods of an older release read the ConfigMap too, and would refuse the key.
+            # All names that this StatefulSet can have.
             - name: DISTRIC_CLUSTER_ADMIT
               value: distric-coordinator-0.distric-coordinators.distric.svc:9090,distric-coordinator-1.distric-coordinators.distric.svc:9090,distric-coordinator-2.distric-coordinators.distric.svc:9090,distric-coordinator-3.distric-coordinators.distric.svc:9090,distric-coordinator-4.distric-coordinators.distric.svc:9090,distric-coordinator-5.distric-coordinators.distric.svc:9090,distric-coordinator-6.distric-coordinators.distric.svc:9090
             - name: DISTRIC_JAVA_OPTS

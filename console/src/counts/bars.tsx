@@ -144,7 +144,6 @@ export function BarChart(props: BarsProps) {
 /** Says which counts are missing. */
 export function Gaps({ of }: { of: Counts }) {
   const notes = [
-    !of.counting && 'Counting begins when the upgrade of the cluster is finished.',
     of.oldest_hour && placeOf(of, of.oldest_hour) > 0 && `No counts before ${minute(of.oldest_hour)}.`,
     of.missing_coordinators.length > 0 && `The latest matches at ${of.missing_coordinators.join(', ')} can be missing.`,
     of.series.some((it) => !it.rule_id && !it.workflow_id) && 'There are too many series, so some count only in the sums.',

@@ -27,7 +27,7 @@ export function figuresOf(steps: readonly Step[], chart: Chart = []): Figure[] {
   return figuresIn(first?.parent, steps, frames);
 }
 
-/** A node sends no chart if it lacks the version of the workflow, or has an older release. */
+/** A node sends no chart if it lacks the version of the workflow. */
 function plainChart(steps: readonly Step[]): Chart {
   const positions = new Map(steps.map((step, position) => [step.id, position]));
   return steps.map(({ id, type, after }) => ({

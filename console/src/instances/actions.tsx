@@ -158,7 +158,7 @@ function RetryFromDialog({ instance, from, onChange, onClose }: DialogProps & { 
   const dryRun = (given: object) => api('post', '/api/v1/instances/{id}/retry/dry-run', request(given));
   const preview = useLoad(() => withDoubts(dryRun), [from]);
   async function retry(): Promise<boolean> {
-    // After an error of the dry run, the user can still retry: an older node has no dry run.
+    // After an error of the dry run, the user can still try the real request.
     if (!preview.data && !preview.error) return false;
     await confirming((given) => api('post', '/api/v1/instances/{id}/retry', request(given)));
     notify(`The instance continues at ${from}.`);

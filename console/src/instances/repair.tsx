@@ -116,12 +116,7 @@ export function StartAgainDialog({ instance, onClose }: { instance: Instance; on
     const path = { id: instance.workflow_instance_id };
     const input = value('input') === '' ? undefined : readJson(value('input'), 'The input');
     const resend = value('resend') !== '';
-    // Nodes of older releases refuse fields that they do not know.
-    const flags = {
-      ...(undo && { undo }),
-      ...(value('keep') !== '' && { keep_detached: true }),
-      ...(resend && { resend_signals: true }),
-    };
+    const flags = { undo, keep_detached: value('keep') !== '', resend_signals: resend };
     const started =
       failed || resend || (input !== undefined && formatJson(input) !== first)
         ? await api('post', '/api/v1/instances/{id}/restart', { path, body: { input, ...flags } })

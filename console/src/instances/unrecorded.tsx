@@ -2,7 +2,7 @@
 import { ApiError } from '../shell/api.ts';
 import { confirm } from '../ui/dialog.tsx';
 
-/** The parameter of a request. It is left out unless it is needed, because older nodes do not know it. */
+/** The parameter of a request. */
 type Confirmation = { accept_unrecorded_effects?: true };
 
 const ACCEPTED = { accept_unrecorded_effects: true } as const;

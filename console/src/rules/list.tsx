@@ -49,7 +49,7 @@ function matchColumns(counts: Counts | undefined, matched: Matched): Column<List
       <Bars label={`Matches of ${id}`} of={counts} layers={matchLayers(matched.get(id)?.counts)} link={messagesOf(id, shadow)} />
     );
   return [
-    { title: 'Matches', width: 96, phone: 96, right: true, cell: (it) => counts?.counting && text(matched.get(it.id)?.count) },
+    { title: 'Matches', width: 96, phone: 96, right: true, cell: (it) => counts && text(matched.get(it.id)?.count) },
     { title: 'Over time', width: 190, cell: (it) => matched.has(it.id) && bars(it) },
     { title: 'Last match', width: 160, cell: (it) => <Time at={matched.get(it.id)?.last_at} /> },
   ];

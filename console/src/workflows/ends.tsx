@@ -19,7 +19,7 @@ export function useEndColumns(): Column<Summary>[] {
     width,
     right: true,
     cell: ({ workflow_id: workflow }) => {
-      if (!counts?.counting) return null;
+      if (!counts) return null;
       const count = counts.series.find((it) => it.workflow_id === workflow && it.status === status)?.count;
       if (!count) return <span class="muted">0</span>;
       const link = status === 'completed' ? instancesOf({ workflow, status })(counts.since) : href(['failures'], { workflow });

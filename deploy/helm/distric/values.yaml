@@ -51,7 +51,7 @@ openshift: false
 coordinators:
   # 1, 3, 5 or 7. Before you reduce the number, run `distric cluster remove`, as docs/operate/kubernetes.md describes.
   replicas: 3
-  # More replicas join without `distric cluster add`. An image of 2.0.0 needs false, unless its tag begins with 2.0.0.
+  # More replicas join without `distric cluster add`.
   autoJoin: true
   # Seconds in which a coordinator must hand over its work and stop.
   terminationGracePeriodSeconds: 60

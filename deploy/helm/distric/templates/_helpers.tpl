@@ -98,12 +98,11 @@ execute:
 {{ $seconds }}
 {{- end }}
 
-{{/* Not empty if the chart sets cluster.admit. Images before 2.1.0 would refuse the key. */}}
+{{/* Not empty if the chart sets cluster.admit. */}}
 {{- define "distric.admits" -}}
 {{- $values := .Values.coordinators -}}
-{{- $older := regexMatch "^v?2[.]0[.][0-9]" (.Values.image.tag | default "") -}}
 {{- $own := or (hasKey (dig "cluster" dict .Values.config) "admit") (hasKey (dig "cluster" dict $values.config) "admit") -}}
-{{- if and (dig "autoJoin" true $values) (not $older) (not $own) }}true{{ end -}}
+{{- if and (dig "autoJoin" true $values) (not $own) }}true{{ end -}}
 {{- end }}
 
 {{/* Labels and annotations of pods. */}}

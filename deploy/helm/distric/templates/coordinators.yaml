@@ -39,7 +39,7 @@ spec:
             - name: DISTRIC_HTTP_KEY_FILE
               value: /etc/distric/keys/http-key
             {{- if include "distric.admits" . }}
-            # All names that this StatefulSet can have. Pods of an older release read the ConfigMap too, and would refuse the key.
+            # All names that this StatefulSet can have.
             - name: DISTRIC_CLUSTER_ADMIT
               value: {{ include "distric.addresses" (dict "root" . "port" 9090 "count" 7) }}
             {{- end }}

@@ -3837,7 +3837,7 @@ export interface components {
             before: string;
             /** Format: int32 */
             bar_minutes: number;
-            /** @description false until the upgrade of the cluster is finished */
+            /** @description always true */
             counting: boolean;
             /**
              * Format: date-time

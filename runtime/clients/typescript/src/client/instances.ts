@@ -14,7 +14,7 @@ import type { Instance, MoveEffect, Receipt, Schemas } from "./types.js";
 
 /** Longest wait of one request, so that proxies do not close its connection as idle. */
 const REQUEST_WAIT_MILLIS_MAX = 25_000;
-/** Nodes of older releases answer at once. */
+/** The shortest time between two requests, because a node that stops answers at once. */
 const POLL_MILLIS = 100;
 
 export interface WaitOptions extends CallOptions {
@@ -374,7 +374,6 @@ function moveQuery({ to, run, carry = {}, ...others }: MoveOptions): Query {
   return { to, run: run?.length ? run.join(",") : undefined, carry: pairs, ...confirmation(others) };
 }
 
-/** Has only the flags that are set, because nodes of older releases refuse unknown fields. */
 function restartFields(input: object, options: RestartOptions & { undo?: boolean }): object {
   return {
     input,

@@ -98,7 +98,7 @@ export class SharedStarts {
     const result = await target.start(`[${items.join(",")}]`);
     if ("answer" in result && Array.isArray(result.answer)) return outcomes(target, result.answer as BatchItem[]);
     const failure = "failure" in result ? result.failure : NOT_A_LIST;
-    // A node of an older release does not know the route, and a proxy may refuse it.
+    // A proxy may refuse the route.
     if (!CALLER_ERRORS.includes(failure.status)) this.#lowerLimit(name, target, items.length, failure);
     if ("failure" in result && TEMPORARY.includes(failure.status)) return () => result;
     return () => ({ mayBeAccepted: failure.outcomeUnknown });

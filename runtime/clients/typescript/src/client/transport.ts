@@ -234,7 +234,7 @@ export class Transport {
     if (!needsEcho(this.#namespace) || response.headers.namespace === this.#namespace) return;
     this.#confirmed.delete(url);
     response.destroy();
-    const advice = "upgrade the node, or let the proxy pass the header Namespace in both directions";
+    const advice = "let the proxy pass the header Namespace in both directions";
     const message = `${url} has not confirmed the namespace '${this.#namespace}'; ${advice}`;
     throw new UnreachableError(message, response.statusCode);
   }

@@ -162,9 +162,9 @@ export class Connection {
     this.#listener.received(this, message);
   }
 
-  /** A node without namespaces would assign the tasks of `default`. */
+  /** If a proxy drops the name, the node would assign the tasks of `default`. */
   #unconfirmed(): void {
-    const reason = `it has not confirmed the namespace '${this.#namespace ?? ""}'; upgrade the node`;
+    const reason = `it has not confirmed the namespace '${this.#namespace ?? ""}'; check the proxy`;
     this.#broken(grpc.status.PERMISSION_DENIED, reason);
   }
 

@@ -264,7 +264,7 @@ class InstanceHandle:
             elif time.monotonic() >= deadline:
                 raise WaitTimeoutError(instance)
             else:
-                # Nodes of older releases answer at once.
+                # A node that stops answers at once.
                 time.sleep(max(0, asked + _POLL_SECONDS_MIN - time.monotonic()))
                 yield None
 
@@ -425,7 +425,6 @@ def _move_query(
 
 
 def _restart(input: object, **flags: bool) -> bytes:
-    """Has only the flags that are set, because nodes of older releases refuse unknown fields."""
     return json_body({"input": input, **{name: True for name in flags if flags[name]}}, "restart")
 
 

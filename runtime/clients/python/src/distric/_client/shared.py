@@ -201,7 +201,7 @@ class SharedStarts:
         alone = Attempt(batch.server, unknown=not error or error.outcome_unknown)
         batch.failed = result if status in _TEMPORARY else alone
         if status not in _CALLER_ERRORS:
-            # A node of an older release does not know the route, and a proxy may refuse it.
+            # A proxy may refuse the route.
             self._lower_limit(batch, status, str(error or "the answer is not a list"))
 
     def _items_max(self, server: Server, key: str) -> int:

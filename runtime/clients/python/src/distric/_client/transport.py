@@ -183,8 +183,8 @@ def _check_namespace(answer: Answer) -> None:
         server.confirmed = False
         answer.close()
         error = UnreachableError(
-            f"{server.url} has not confirmed the namespace '{server.namespace}'; upgrade the node,"
-            " or let the proxy pass the header Namespace in both directions",
+            f"{server.url} has not confirmed the namespace '{server.namespace}'; let the proxy"
+            " pass the header Namespace in both directions",
             answer.response.status,
         )
         error.outcome_unknown = True

@@ -173,7 +173,7 @@ class Stream:
             while (message := await call.read()) is not grpc.aio.EOF:
                 if self.welcome is None and not await _confirms(call, namespace):
                     return self._deny(
-                        f"it has not confirmed the namespace '{namespace}'; upgrade the node"
+                        f"it has not confirmed the namespace '{namespace}'; check the proxy"
                     )
                 if message.HasField("welcome"):
                     self._cluster = message.welcome.cluster

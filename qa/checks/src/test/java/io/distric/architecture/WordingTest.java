@@ -23,7 +23,7 @@ final class WordingTest {
   /** The ends of the paths of the files that may read texts. */
   private static final List<String> EXCEPTIONS =
       List.of(
-          // The texts of older nodes and of stored formats.
+          // The texts of stored formats.
           "/cause/ReleasedTexts.java",
           "/ends/ErrorParts.java",
           // A library, the JVM or the operating system gives only a text.

@@ -83,7 +83,7 @@ public record Approvals(boolean required, long last, List<Proposal> proposals) {
   /**
    * Returns why a client cannot approve a proposal, or null if it can. Also refuses clients that
    * may be the author under another name. Replicas do not check this when they apply the approval,
-   * because older releases would decide differently.
+   * because stored entries were accepted without this check.
    */
   public @Nullable Problem refusalOfApproval(long id, String who, long now) {
     Problem refusal = refusal(id, Status.APPROVED, who, now);

@@ -7,7 +7,7 @@ import io.distric.dsl.ast.RoleNames;
  * default}, or {@code NAMESPACE/ROLE}. The name of a role cannot contain a slash.
  *
  * @param hidesData whether the role is followed by {@code :hide-data}, which removes the right to
- *     read data in the namespace. A release that does not know this option refuses the setting
+ *     read data in the namespace
  */
 public record GrantedRole(String namespace, String role, boolean hidesData) {
 

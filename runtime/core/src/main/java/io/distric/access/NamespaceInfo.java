@@ -98,10 +98,7 @@ public record NamespaceInfo(
     return partitions == AS_CLUSTER ? ofCluster : partitions;
   }
 
-  /**
-   * Returns this entry with a choice of partitions. The number of the cluster is not stored, so
-   * that older releases can read the entry.
-   */
+  /** Returns this entry with a choice of partitions. The number of the cluster is not stored. */
   public NamespaceInfo partitioned(List<String> fields, int count, int ofCluster) {
     int stored = count == ofCluster ? AS_CLUSTER : count;
     return new NamespaceInfo(

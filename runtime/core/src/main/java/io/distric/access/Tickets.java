@@ -135,7 +135,6 @@ public final class Tickets {
     LinkedHashMap<String, Value> fields = new LinkedHashMap<>();
     fields.put("path", new Value.Text(stream.path));
     fields.put("expires_at", Value.Num.of(expiresAt));
-    // Coordinators of older releases refuse a filter with this part, but ignore an unknown field.
     fields.put(CLIENT, Objects.requireNonNullElse(selected.remove(CLIENT), Value.Null.NULL));
     fields.put("events", new Value.Fields(selected));
     if (info != null) {

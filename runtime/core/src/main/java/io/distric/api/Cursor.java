@@ -12,7 +12,7 @@ import java.util.Optional;
  * A position in the event journals. Clients get it as an opaque text and use it to resume a stream.
  *
  * @param cluster identifies the cluster whose journals the cursor refers to, see {@link
- *     ClusterCursors}; 0: unknown, as in the cursors of older releases
+ *     ClusterCursors}; 0: unknown, as in stored cursors
  * @param positions next event of each partition that the cursor contains
  */
 public record Cursor(long cluster, List<Position> positions) {

@@ -1,7 +1,6 @@
 package io.distric.api;
 
 import io.distric.cause.Cause;
-import io.distric.cause.ReleasedTexts;
 import io.distric.dsl.source.Diagnostic;
 import java.util.List;
 
@@ -71,7 +70,7 @@ public record Problem(
   /** Creates the refusal of a request that was not accepted, and that another leader may take. */
   public static Problem withoutLeader(String why) {
     return ProblemCode.NOT_READY
-        .retry(ReleasedTexts.NOTHING_ACCEPTED + why + "; try again", 1)
+        .retry("nothing was accepted: " + why + "; try again", 1)
         .because(Cause.NO_LEADER);
   }
 }

@@ -8,22 +8,15 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Reads the texts that come without a cause: those of older nodes and workers, and those in stored
- * formats that have only a text.
+ * Reads the texts that come without a cause: those in stored formats that have only a text, and two
+ * phrases of the worker protocol.
  *
- * <p>No phrase here may change. Older releases look for them too, so the code that writes such a
- * text takes its phrase from here. New code needs a {@link Cause} instead of a further phrase.
+ * <p>No phrase here may change, so the code that writes such a text takes its phrase from here. New
+ * code needs a {@link Cause} instead of a further phrase.
  */
 public final class ReleasedTexts {
 
   // Details of problems.
-  public static final String NOTHING_ACCEPTED = "nothing was accepted: ";
-  public static final String STOPPING = "the node is shutting down";
-  public static final String OLD_RULES =
-      "the node that received the message does not have the newest rules yet; try again";
-  public static final String SEND_RESERVE_FULL =
-      "open workflow instances fill coordinate.openInstancesMax or coordinate.openBytesMax, and"
-          + " the reserve for the messages of workflows";
   public static final String NO_ROOM_FOR_SIGNAL =
       " signals that no step has used; send this one later";
   public static final String REPEATED_ANSWER = "a repetition does not answer an approval: ";
@@ -38,11 +31,6 @@ public final class ReleasedTexts {
   // Findings and health checks.
   public static final String LAST_BACKUP = "the last backup ";
   public static final String BACKUP_CHECK = LAST_BACKUP + "check ";
-  public static final String UNENCRYPTED_BACKUPS =
-      "scheduled backups get the namespaces that the leader lacks without encryption";
-  public static final String OLD_COPY = "no erasure and no retention reaches the old data in ";
-  public static final String LATE_TIMERS = "timers and schedules are late";
-  public static final String PACKAGE_ADVICE = ". To repair this, ";
   public static final String EARLIER_RESULTS = " keeps the results of release ";
 
   // Stored failures of instances.
@@ -67,82 +55,19 @@ public final class ReleasedTexts {
   private static final Pattern FREE_TEXT =
       Pattern.compile("(?<=\\(|, )(?:carry|reason) '(.+?)'(?:\\)(?:;|\\z)|, \\w+ ')");
 
-  private static final String NOT_READY = "DC-5004";
-  private static final String OVERLOADED = "DC-1011";
-  private static final String NOT_POSSIBLE = "DC-3007";
-
   private ReleasedTexts() {}
 
   /** The two parts of a text, without the phrase between them. */
   public record Parts(String first, String second) {}
-
-  /** Returns the cause of a problem that an older coordinator has sent. */
-  public static Cause causeOf(String code, String detail) {
-    return switch (code) {
-      case NOT_READY -> whyNotReady(detail);
-      case OVERLOADED -> whyOverloaded(detail);
-      case NOT_POSSIBLE -> whyNotPossible(detail);
-      default -> Cause.OTHER;
-    };
-  }
-
-  private static Cause whyNotReady(String detail) {
-    if (detail.startsWith(NOTHING_ACCEPTED) || detail.equals(STOPPING)) {
-      return Cause.NO_LEADER;
-    }
-    return detail.equals(OLD_RULES) ? Cause.OLD_RULES : Cause.OTHER;
-  }
-
-  private static Cause whyOverloaded(String detail) {
-    if (detail.endsWith(NO_ROOM_FOR_SIGNAL)) {
-      return Cause.NO_ROOM_FOR_SIGNAL;
-    }
-    return detail.equals(SEND_RESERVE_FULL) ? Cause.SEND_RESERVE_FULL : Cause.OTHER;
-  }
-
-  private static Cause whyNotPossible(String detail) {
-    if (isRepeatedAnswer(detail)) {
-      return Cause.REPEATED_ANSWER;
-    }
-    if (!detail.contains(UNRECORDED_EFFECTS)) {
-      return Cause.OTHER;
-    }
-    return detail.contains(CONFIRMATION)
-        ? Cause.UNRECORDED_EFFECTS
-        : Cause.UNRECORDED_EFFECTS_BEFORE_UPGRADE;
-  }
 
   /** Reads the reason in the receipt of a signal, which has no cause below engine level 10. */
   public static boolean isRepeatedAnswer(String reason) {
     return reason.startsWith(REPEATED_ANSWER);
   }
 
-  /** Returns whether an older worker has handed back a task before its code began. */
+  /** Returns whether the reason of a report without a progress says that the task has not begun. */
   public static boolean isRefusedTask(String reason) {
-    return beginsWithAny(
-        reason,
-        "no free slot",
-        "the inputs of the running tasks fill",
-        "the worker cannot start another thread");
-  }
-
-  /** Returns the topic of a finding of an older coordinator. */
-  public static FindingTopic topicOf(String what) {
-    if (what.startsWith("namespace '")) {
-      return FindingTopic.NAMESPACE;
-    }
-    if (beginsWithAny(what, LAST_BACKUP, UNENCRYPTED_BACKUPS)) {
-      return FindingTopic.BACKUP;
-    }
-    if (what.startsWith(OLD_COPY)) {
-      return FindingTopic.OLD_COPY;
-    }
-    return what.startsWith(LATE_TIMERS) ? FindingTopic.LATE_TIMERS : FindingTopic.OTHER;
-  }
-
-  /** Splits an older node's health check of a package into the fault and the advice. */
-  public static Optional<Parts> packageFault(String detail) {
-    return split(detail, detail.lastIndexOf(PACKAGE_ADVICE), PACKAGE_ADVICE);
+    return reason.startsWith("no free slot");
   }
 
   /** Splits an older node's health check of the catalog into its state and the earlier results. */

@@ -33,7 +33,7 @@ public record MemberProfile(
 
   public static final int ENDPOINTS_MAX = 8;
 
-  /** The endpoint with the name of the member's machine. Older releases ignore it. */
+  /** The endpoint with the name of the member's machine. */
   public static final String HOST = "host";
 
   // Limits in UTF-8 bytes. A profile that does not fit into a datagram would block all news behind

@@ -1,6 +1,5 @@
 package io.distric.packages;
 
-import io.distric.cause.ReleasedTexts;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -75,6 +74,6 @@ public record PackageFault(String what, String advice) {
 
   @Override
   public String toString() {
-    return what + ReleasedTexts.PACKAGE_ADVICE + advice;
+    return what + ". To repair this, " + advice;
   }
 }

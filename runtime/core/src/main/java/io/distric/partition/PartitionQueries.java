@@ -431,8 +431,6 @@ public final class PartitionQueries implements InstanceQueries {
       return switch (parts.length == 3 ? parts[0] : "") {
         case "n" -> new Position(false, UUID.fromString(parts[1]), parts[2]);
         case "h" -> new Position(true, LAST, parts[2]);
-        // The first release made cursors for a list in another order. Begin at its start.
-        case "o" -> new Position(false, LAST, "");
         default ->
             throw new IllegalArgumentException("'" + cursor + "' is not a cursor of this list");
       };

@@ -8,8 +8,7 @@ public sealed interface CommandResult {
   /**
    * The leader has applied the commands.
    *
-   * @param index log index of the last command; 0 if the leader runs an older release, which does
-   *     not report it
+   * @param index log index of the last command
    */
   record Stored(long index) implements CommandResult {}
 

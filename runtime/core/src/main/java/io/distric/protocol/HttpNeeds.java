@@ -21,7 +21,10 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** The parts of HTTP tasks that a workflow uses, and that workers before 2.1.0 lack. Immutable. */
+/**
+ * The parts of HTTP tasks that a workflow uses. Each worker has them, but stored states sort their
+ * ready tasks by them. Immutable.
+ */
 public final class HttpNeeds {
   /** The features for all these parts. */
   public static final List<WorkerFeature> FEATURES =
@@ -94,8 +97,7 @@ public final class HttpNeeds {
 
   /**
    * Follows results through an expression. Each method returns the steps whose result a value can
-   * be. A result that is passed on whole does not count, so that workflows of 2.0.0 keep their
-   * workers.
+   * be. A result that is passed on whole does not count.
    *
    * @param loops the steps whose result has the results of the steps inside
    * @param located gets the steps whose location is read

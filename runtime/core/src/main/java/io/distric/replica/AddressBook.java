@@ -74,7 +74,7 @@ public final class AddressBook {
     stated.put(node, address);
   }
 
-  /** The address from {@link #noteAnswer}; empty for an older release, or without an answer. */
+  /** The address from {@link #noteAnswer}; empty without an answer. */
   public String stated(String node) {
     return stated.getOrDefault(node, "");
   }

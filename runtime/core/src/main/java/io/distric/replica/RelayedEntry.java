@@ -19,7 +19,7 @@ public record RelayedEntry(String group, byte[] client, long call, byte[] bytes,
   /**
    * The answer of the leader after the commit.
    *
-   * @param index a committed index, not before the entry; 0 from a leader of an older release
+   * @param index a committed index, not before the entry
    * @param result the encoded result of a shared entry; otherwise empty
    * @param requiredIndex see {@link EntrySharing#requiredIndex}
    */

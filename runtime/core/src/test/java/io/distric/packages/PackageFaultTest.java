@@ -4,9 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.distric.cause.ReleasedTexts;
 import java.io.IOException;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** The modules of the packages have the tests with real jars. */
@@ -27,7 +25,7 @@ final class PackageFaultTest {
     assertEquals(
         "the package 'kafka' in the folder '/opt/kafka' (kafka.packageDir) cannot load its classes:"
             + " java.lang.NoClassDefFoundError: a/Codec",
-        ReleasedTexts.packageFault(text).orElseThrow().first());
+        text.substring(0, text.indexOf(". To repair this, ")));
   }
 
   @Test
@@ -51,16 +49,6 @@ final class PackageFaultTest {
     // then
     assertTrue(text.contains("java.lang.IllegalArgumentException in a.Login"), text);
     assertFalse(text.contains("secret"), text);
-  }
-
-  @Test
-  void shouldReadItsTextWhateverTheFolderIsCalled() {
-    OptionalPackage odd = new OptionalPackage("s3", "/a. To repair this, b", "backup.packageDir");
-    PackageFault fault = PackageFault.of(odd, new NoSuchMethodError("a.Client.get()"));
-
-    assertEquals(
-        Optional.of(new ReleasedTexts.Parts(fault.what(), fault.advice())),
-        ReleasedTexts.packageFault(fault.toString()));
   }
 
   @Test

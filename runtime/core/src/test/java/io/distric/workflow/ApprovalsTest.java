@@ -12,11 +12,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.distric.api.Event;
 import io.distric.api.InstanceFilter;
 import io.distric.api.InstanceRecord;
-import io.distric.api.ProblemCode;
 import io.distric.api.Status;
 import io.distric.api.ends.EndFilter;
 import io.distric.cause.Cause;
-import io.distric.cause.ReleasedTexts;
 import io.distric.command.Command;
 import io.distric.command.Labels;
 import io.distric.command.Retry;
@@ -137,8 +135,6 @@ final class ApprovalsTest {
     var full = (Outcome.Rejection) send(rig, order, "noise", "{}", "client").outcomes().getFirst();
     assertEquals(Outcome.Reason.OVERLOADED, full.reason());
     assertEquals(Cause.NO_ROOM_FOR_SIGNAL, full.cause());
-    assertEquals(
-        full.cause(), ReleasedTexts.causeOf(ProblemCode.OVERLOADED.code(), full.message()));
     assertEquals(Outcome.Reason.ROLE_MISSING, refusal(send(rig, order, "approved", YES, "client")));
 
     // when

@@ -10,12 +10,10 @@ import io.vertx.core.json.JsonObject;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -112,23 +110,6 @@ final class PagingTest {
     listed.forEach(instance -> created.add(((JsonObject) instance).getString("created_at")));
     assertEquals(created.stream().sorted(Comparator.reverseOrder()).toList(), created);
     assertEquals(20, created.size());
-  }
-
-  @Test
-  void shouldAcceptCursorsOfTheFirstRelease() throws Exception {
-    // given
-    String instances = encode("o.1766169600000." + new UUID(0, 1));
-    String tasks = encode(instances + " " + new UUID(0, 1) + " 1");
-
-    // when, then
-    assertEquals(200, node.get("/api/v1/instances?cursor=" + instances).statusCode());
-    assertEquals(200, node.get("/api/v1/tasks?cursor=" + tasks).statusCode());
-  }
-
-  private static String encode(String text) {
-    return Base64.getUrlEncoder()
-        .withoutPadding()
-        .encodeToString(text.getBytes(StandardCharsets.UTF_8));
   }
 
   private void awaitCompleted() throws Exception {

@@ -9,7 +9,6 @@ import io.distric.qa.fixtures.FreePorts;
 import io.distric.qa.fixtures.LocalCluster;
 import io.distric.qa.fixtures.LocalNode;
 import io.distric.qa.fixtures.LocalWorker;
-import io.distric.qa.fixtures.ScriptedWorker;
 import io.distric.verticle.cli.Console;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -19,7 +18,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -91,7 +89,7 @@ final class PartnersNodeTest {
   }
 
   @Test
-  void shouldWaitForAWorkerWithMultipartAndLocation() throws Exception {
+  void shouldUseMultipartAndLocationAtARemoteWorker() throws Exception {
     // given
     String catalog =
         """
@@ -104,14 +102,9 @@ final class PartnersNodeTest {
             .formatted(url);
     String port = FreePorts.find(1).getFirst().toString();
     try (LocalNode node =
-            LocalNode.start(dir, yaml(catalog), "execute.capacity", "0", "ports.grpc", port);
-        ScriptedWorker old = new ScriptedWorker("old", "http.post", 10)) {
-      old.connect(List.of(node));
+        LocalNode.start(dir, yaml(catalog), "execute.capacity", "0", "ports.grpc", port)) {
       String id =
           LocalNode.object(node.send("{\"go\":true}")).getJsonArray("instances").getString(0);
-      String reason = "a worker for 'http.post' that supports multipart and location";
-      LocalCluster.await(reason, () -> cli(node, "instance why " + id).contains(reason));
-      assertTrue(cli(node, "doctor").contains("http.post use multipart, but no worker"));
 
       // when
       try (LocalWorker _ = LocalWorker.start("w1", "127.0.0.1:" + port)) {
@@ -119,7 +112,6 @@ final class PartnersNodeTest {
       }
 
       // then
-      assertEquals(Set.of(), old.attempts());
       assertTrue(node.instance(id).encode().contains(url + "/exports/7"));
     }
   }
@@ -166,11 +158,5 @@ final class PartnersNodeTest {
     exchange.sendResponseHeaders(isFirst && path.startsWith("/v1/exports") ? 202 : 200, 0);
     exchange.getResponseBody().write(body.getBytes(StandardCharsets.UTF_8));
     exchange.close();
-  }
-
-  private static String cli(LocalNode node, String command) {
-    Console console = new Console();
-    var _ = console.run(command + " --url " + node.node().url());
-    return console.out();
   }
 }

@@ -277,7 +277,7 @@ final class Link {
   private void namespaceIgnored() {
     broken(
         Status.PERMISSION_DENIED.withDescription(
-            "it does not confirm the namespace '%s'; upgrade it, or leave out DISTRIC_NAMESPACE"
+            "it does not confirm the namespace '%s'; let the proxy pass the metadata"
                 .formatted(credentials.namespace())));
     ignoresNamespace = true;
   }

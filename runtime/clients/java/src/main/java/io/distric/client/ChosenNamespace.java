@@ -59,8 +59,8 @@ final class ChosenNamespace {
       throw Transport.refusal(answer, answer.body(), null);
     }
     throw new InvalidRequestException(
-        ("%s does not confirm the namespace '%s', so the request was not sent. Upgrade the node, or"
-                + " let a proxy pass the header Namespace in both directions")
+        ("%s does not confirm the namespace '%s', so the request was not sent. Let the proxy"
+                + " pass the header Namespace in both directions")
             .formatted(node, name),
         null);
   }

@@ -88,8 +88,8 @@ public final class ClientBuilder {
    * Chooses the namespace. Administrators of the cluster need this, and people with roles in
    * several namespaces. Nodes refuse a key of another namespace.
    *
-   * <p>Before its first call to a coordinator, the client checks that it knows namespaces. A call
-   * to an older release throws an {@link InvalidRequestException}, and changes nothing.
+   * <p>Before its first call to a coordinator, the client checks that the name reaches it. If a
+   * proxy drops the name, the call throws an {@link InvalidRequestException}, and changes nothing.
    *
    * @param name null or empty: the key decides, which is the default
    */

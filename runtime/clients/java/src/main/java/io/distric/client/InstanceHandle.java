@@ -103,7 +103,7 @@ public final class InstanceHandle {
       if (left <= 0) {
         throw new WaitTimeoutException(instance, timeout);
       }
-      // Nodes of older releases answer at once.
+      // A node that stops answers at once.
       Attempts.pause(Duration.ofNanos(Math.min(left, poll - (now - asked))));
     }
   }
@@ -295,7 +295,6 @@ public final class InstanceHandle {
   }
 
   private List<MoveEffect> previewRepair(Map<String, @Nullable Object> body) {
-    // A node of an older release would ignore the query parameter, and repair the instance.
     body.put("dry_run", true);
     Request request = confirmable("/instances/{}/repair").json(body);
     return effects(request);
@@ -342,7 +341,6 @@ public final class InstanceHandle {
     return effects(Request.post("/instances/{}/restart", id).json(body));
   }
 
-  /** Has only the fields that are set, because nodes of older releases refuse unknown ones. */
   private static Map<String, Object> restartBody(Object input, Set<RestartOption> options) {
     Map<String, Object> body = new LinkedHashMap<>();
     body.put("input", input);

@@ -150,15 +150,7 @@ public final class Messages {
    */
   public DecisionPage decisions(DecisionQuery query, int limit, @Nullable String cursor) {
     Request request = Request.get("/decisions").query(query.parameters());
-    DecisionPage page =
-        transport.call(request.query("limit", limit).query("cursor", cursor), DecisionPage::new);
-    // An older node ignores the key, and would return the decisions of all keys.
-    if (query.parameters().values().containsKey("window")
-        && !page.json().containsKey("complete_since")) {
-      throw new InvalidRequestException(
-          "the node is too old for a search by the key of a window; upgrade it", null);
-    }
-    return page;
+    return transport.call(request.query("limit", limit).query("cursor", cursor), DecisionPage::new);
   }
 
   private static Request explanation(String messageId) {

@@ -9,7 +9,6 @@ import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.TaskConnection;
 import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.expand.SecretCalls;
-import io.distric.protocol.HttpNeeds;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -65,13 +64,10 @@ public final class SecretUses {
   public static List<Need> needs(Model model) {
     List<Need> needs = new ArrayList<>();
     for (Workflow workflow : model.workflows()) {
-      HttpNeeds http = HttpNeeds.of(workflow);
       for (Task task : workflow.allSteps().stream().flatMap(SecretUses::tasks).toList()) {
         if (!task.secrets().isEmpty()) {
           needs.add(new Need(task.type, WorkerFeature.SECRETS));
         }
-        http.of(task.id, task.type, task.params, task.options)
-            .forEach(feature -> needs.add(new Need(task.type, feature)));
         if (TaskConnection.needsSupport(task.type, task.params)) {
           needs.add(new Need(task.type, WorkerFeature.CONNECTIONS));
         }

@@ -5,11 +5,6 @@ import io.distric.replica.Member;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
-import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
-import org.apache.ratis.proto.RaftProtos.RaftRpcReplyProto;
-import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
-import org.apache.ratis.proto.RaftProtos.StartLeaderElectionReplyProto;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
@@ -26,8 +21,8 @@ import org.apache.ratis.thirdparty.io.grpc.stub.AbstractStub;
 import org.apache.ratis.util.function.CheckedFunction;
 
 /**
- * Keeps the replies of other members than the addressee from Ratis, which would count them. Older
- * releases send such replies, because they lack {@link Addressee}. Thread-safe.
+ * Names the addressee in each call to a member, and notes which other member has refused it, see
+ * {@link Addressee}. Thread-safe.
  */
 public final class CheckedReplies implements ClientInterceptor {
 
@@ -101,18 +96,8 @@ public final class CheckedReplies implements ClientInterceptor {
     };
   }
 
-  /** Does not cancel the call, which belongs to another thread. It ends with its connection. */
   private <A> ClientCall.Listener<A> filter(ClientCall.Listener<A> next) {
     return new SimpleForwardingClientCallListener<>(next) {
-      @Override
-      public void onMessage(A reply) {
-        ByteString sender = header(reply).getReplyId();
-        if (sender.isEmpty() || sender.equals(member)) {
-          super.onMessage(reply);
-        } else {
-          stranger = sender.toStringUtf8();
-        }
-      }
 
       @Override
       public void onClose(Status status, Metadata trailers) {
@@ -122,24 +107,8 @@ public final class CheckedReplies implements ClientInterceptor {
         if (refuser != null) {
           stranger = new String(refuser, StandardCharsets.UTF_8).replace(cluster + "/", "");
         }
-        // A call whose replies were dropped must not end as a success.
-        boolean dropped = status.isOk() && !stranger.isEmpty();
-        super.onClose(
-            dropped
-                ? Status.UNAVAILABLE.withDescription("'" + stranger + "' has answered")
-                : status,
-            trailers);
+        super.onClose(status, trailers);
       }
-    };
-  }
-
-  private static RaftRpcReplyProto header(Object reply) {
-    return switch (reply) {
-      case AppendEntriesReplyProto append -> append.getServerReply();
-      case RequestVoteReplyProto vote -> vote.getServerReply();
-      case InstallSnapshotReplyProto snapshot -> snapshot.getServerReply();
-      case StartLeaderElectionReplyProto election -> election.getServerReply();
-      default -> RaftRpcReplyProto.getDefaultInstance();
     };
   }
 }

@@ -32,9 +32,8 @@ public record RatisChannels(
   public static final String PING_SERVICE = "distric.Replica";
 
   /**
-   * The answer is {@code UNIMPLEMENTED}, which gRPC itself gives in releases without this method.
-   * The keep-alive of gRPC is no alternative: it waits at least 10 s, and older releases close a
-   * connection that uses it.
+   * The answer is {@code UNIMPLEMENTED}. The keep-alive of gRPC is no alternative: it waits at
+   * least 10 s.
    */
   static final MethodDescriptor<RaftPeerProto, RaftPeerProto> PING =
       MethodDescriptor.newBuilder(

@@ -64,10 +64,7 @@ public final class LeaderRequests {
         : log.submit(entry);
   }
 
-  /**
-   * Proposes an entry whose result comes from the leader. A leader of an older release writes it
-   * with its call id instead, so that this replica gives the result.
-   */
+  /** Proposes an entry whose result comes from the leader. */
   public CompletableFuture<Object> submitShared(byte[] entry) {
     SharedEntries entries = shared;
     if (entries == null) {
@@ -101,17 +98,7 @@ public final class LeaderRequests {
     if (leader.isEmpty() || status.elected()) {
       return log.submit(EMPTY);
     }
-    return log.propose(
-        EMPTY,
-        leader,
-        call -> send(leader, call, EMPTY, false).thenCompose(it -> learnOfCommit(leader, it)));
-  }
-
-  /** A leader of an older release reports the commit of an empty entry only with a further one. */
-  private CompletableFuture<Answer> learnOfCommit(String leader, Answer answer) {
-    return answer.index() > 0
-        ? CompletableFuture.completedFuture(answer)
-        : send(leader, proposals.nextCallId(), EMPTY, false);
+    return log.propose(EMPTY, leader, call -> send(leader, call, EMPTY, false));
   }
 
   private boolean isOther(String leader) {

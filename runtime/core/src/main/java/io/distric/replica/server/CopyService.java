@@ -88,7 +88,7 @@ public final class CopyService {
     return call(server, log, member, decision, Set.of());
   }
 
-  /** Asks the leader to remove some members, without blocking. Older releases only answer. */
+  /** Asks the leader to remove some members, without blocking. */
   public static Answer remove(RaftServer server, RaftGroupId log, Member leader, Set<String> nodes)
       throws IOException {
     return call(server, log, leader, null, nodes);

@@ -137,8 +137,7 @@ public final class ClusterLosses {
       if (System.nanoTime() - deadline > 0) {
         throw new IOException(
             ("the lost coordinators %s are still members of the replicated logs %s. Keep them"
-                    + " stopped, and repeat the command. If a leader runs an older release, use"
-                    + " 'distric cluster remove' and 'distric namespace place' first")
+                    + " stopped, and repeat the command")
                 .formatted(removal.nodes(), waiting));
       }
       Thread.sleep(POLL);

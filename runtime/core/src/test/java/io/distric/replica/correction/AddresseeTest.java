@@ -1,27 +1,15 @@
 package io.distric.replica.correction;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.replica.Member;
 import io.distric.replica.MovingAddress;
-import io.distric.replica.ScriptedLeader;
-import io.distric.replica.TestReplicas;
 import io.distric.replica.Waiting;
 import io.distric.replica.supervision.Replicas;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import org.apache.ratis.proto.RaftProtos.RaftPeerProto;
-import org.apache.ratis.thirdparty.io.grpc.CallOptions;
-import org.apache.ratis.thirdparty.io.grpc.Status;
-import org.apache.ratis.thirdparty.io.grpc.StatusRuntimeException;
-import org.apache.ratis.thirdparty.io.grpc.stub.ClientCalls;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -72,40 +60,5 @@ final class AddresseeTest {
       // then
       members.pingUntil("n2 votes", third.group("ledger")::votes);
     }
-  }
-
-  @Test
-  void shouldRefuseAnOlderReleaseAndStopAnsweringItsPings() throws Exception {
-    // given
-    try (Replicas member =
-            TwoMembers.open(TwoMembers.joiner(dir, "test", "n2"), TestReplicas.freePorts(1)[0]);
-        ScriptedLeader leader =
-            new ScriptedLeader(TwoMembers.joiner(dir, "test", "n1"), member.address())) {
-      assertEquals(Status.Code.UNIMPLEMENTED, ping(leader, 30));
-
-      // when
-      CompletableFuture<?> reply = leader.repeatFirstEntry(1);
-
-      // then
-      String refusal =
-          assertThrows(ExecutionException.class, () -> reply.get(30, TimeUnit.SECONDS)).toString();
-      assertTrue(refusal.contains("its address leads to 'n2'"), refusal);
-      assertEquals(0, member.group("ledger").status().term());
-      assertEquals(Status.Code.DEADLINE_EXCEEDED, ping(leader, 1));
-    }
-  }
-
-  private static Status.Code ping(ScriptedLeader leader, int secondsMax) {
-    CallOptions options = CallOptions.DEFAULT.withDeadlineAfter(secondsMax, TimeUnit.SECONDS);
-    return assertThrows(
-            StatusRuntimeException.class,
-            () ->
-                ClientCalls.blockingUnaryCall(
-                    leader.channel(),
-                    RatisChannels.PING,
-                    options,
-                    RaftPeerProto.getDefaultInstance()))
-        .getStatus()
-        .getCode();
   }
 }

@@ -267,21 +267,6 @@ final class ClientCommandsTest {
   }
 
   @Test
-  void shouldNameOldWorkersAtTheEndOfAnUpgrade() {
-    // given
-    node.answers("POST /api/v1/cluster/finish-upgrade", "{}");
-    node.answers(
-        "GET /api/v1/cluster/nodes",
-        """
-        {"nodes":[{"node_id":"py","node_type":"worker","status":"active","version":"2.0.0.dev0"}]}
-        """);
-
-    // when, then
-    assertEquals(0, run("cluster finish-upgrade"), console.err());
-    assertTrue(console.err().contains("run a preview of 2.0.0: py."), console.err());
-  }
-
-  @Test
   void shouldReportAStoppedLog() {
     node.answers(
         "GET /api/v1/cluster/status",

@@ -26,7 +26,7 @@ public final class StoredPeriod {
   private final CountingOrder<StoredMessage> order;
   private final Set<String> notes = new LinkedHashSet<>();
   private boolean hasGap;
-  private long completeSince = -1;
+  private long completeSince;
 
   public StoredPeriod(Consumer<StoredMessage> taker) {
     long room = Math.min(WAITING_BYTES_MAX, Runtime.getRuntime().maxMemory() / 16);
@@ -37,9 +37,7 @@ public final class StoredPeriod {
   public void note(StoredPage page) {
     notes.addAll(page.notes());
     hasGap |= page.hasGap();
-    if (page.json().containsKey("left")) {
-      completeSince = page.completeSince().map(Instant::toEpochMilli).orElse(0L);
-    }
+    completeSince = page.completeSince().map(Instant::toEpochMilli).orElse(0L);
   }
 
   /** Takes the next message of a page. */
@@ -69,10 +67,7 @@ public final class StoredPeriod {
     return hasGap;
   }
 
-  /**
-   * Returns the time from which the node has all messages; 0 if it has deleted none, and -1 if it
-   * does not say.
-   */
+  /** Returns the time from which the node has all messages; 0 if it has deleted none. */
   public long completeSince() {
     return completeSince;
   }

@@ -11,10 +11,7 @@ import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.OptionalLong;
 
-/**
- * The route that rolls single items back. It is not an option of the rollback of a whole version,
- * because a node of an older release would ignore the option and roll everything back.
- */
+/** The route that rolls single items back. */
 record ItemRollbackRoute(CatalogWrites writes, UploadBudget budget) implements Routes {
 
   private static final String FORM =

@@ -61,10 +61,6 @@ record ClusterCommands(
   public @Nullable Problem run(Action action, String node, Set<String> confirmed)
       throws InterruptedException {
     if (action != Action.ADD && groupsOf(node).isEmpty()) {
-      // Procedures for release 2.1.0 remove a lost member after its loss is accepted.
-      if (action == Action.REMOVE && self.lineage().lostMembers().list().contains(node)) {
-        return null;
-      }
       return ProblemCode.COORDINATOR_NOT_FOUND.problem(
           "'%s' is not a member of the cluster; see 'distric cluster status'".formatted(node));
     }

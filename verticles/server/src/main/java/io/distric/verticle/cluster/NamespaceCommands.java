@@ -193,12 +193,12 @@ public final class NamespaceCommands {
     if (!together && !answers.running().containsAll(chosen)) {
       throw new RefusedException(
           ProblemCode.NOT_READY.retry(
-              ("the namespace '%s' was not created: most of its coordinators %s are starting or"
-                   + " have an older release, so all of them must run; try again, or choose others")
+              ("the namespace '%s' was not created: most of its coordinators %s are starting,"
+                      + " so all of them must run; try again, or choose others")
                   .formatted(name, sorted(chosen)),
               RETRY_SECONDS));
     }
-    // If the first one ran an older release, it could create logs of its own.
+    // A coordinator that is starting may be unable to become a first member.
     while (together && !answers.able().contains(chosen.getFirst())) {
       Collections.rotate(chosen, -1);
     }

@@ -50,7 +50,7 @@ final class RollCall {
    * The result of a roll call, which includes this node.
    *
    * @param running the coordinators that have answered, or have stayed connected
-   * @param able those that have answered. The others are starting, or run an older release.
+   * @param able those that have answered. The others are starting.
    */
   record Answers(Set<String> running, Set<String> able) {}
 

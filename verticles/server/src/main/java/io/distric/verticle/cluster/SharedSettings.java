@@ -63,13 +63,7 @@ final class SharedSettings {
 
   /** The number of partitions of another coordinator; 0: unknown. */
   static int partitions(PeerStatus peer) {
-    String reported = peer.replicas().settings().get(PARTITIONS);
-    if (reported != null) {
-      return Integer.parseInt(reported);
-    }
-    // Older releases only name their logs. One of these is the catalog.
-    int logs = peer.raftAddress().isEmpty() ? peer.joining().size() : peer.lastEntries().size();
-    return Math.max(0, logs - 1);
+    return Integer.parseInt(peer.replicas().settings().getOrDefault(PARTITIONS, "0"));
   }
 
   /** Whether another coordinator is known to have another number of partitions than this node. */
@@ -79,10 +73,7 @@ final class SharedSettings {
 
   /** Describes each setting that has another value on another coordinator. */
   List<String> differences(String node, PeerStatus peer) {
-    Map<String, String> others = new TreeMap<>(peer.replicas().settings());
-    if (hasOtherPartitions(peer)) {
-      others.put(PARTITIONS, Integer.toString(partitions(peer)));
-    }
+    Map<String, String> others = peer.replicas().settings();
     List<String> differences = new ArrayList<>();
     values.forEach(
         (key, own) -> {

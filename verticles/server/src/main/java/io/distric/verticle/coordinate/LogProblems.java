@@ -3,7 +3,6 @@ package io.distric.verticle.coordinate;
 import io.distric.api.Problem;
 import io.distric.api.ProblemCode;
 import io.distric.cause.Cause;
-import io.distric.cause.ReleasedTexts;
 import io.distric.replica.ReplicaGroup;
 import java.time.Duration;
 
@@ -18,11 +17,17 @@ record LogProblems(ReplicaGroup log) {
 
   /** The reply of a node that stops. */
   static final Problem STOPPING =
-      ProblemCode.NOT_READY.retry(ReleasedTexts.STOPPING, RETRY_SECONDS).because(Cause.NO_LEADER);
+      ProblemCode.NOT_READY
+          .retry("the node is shutting down", RETRY_SECONDS)
+          .because(Cause.NO_LEADER);
 
   /** The reply to messages from another node, if their rules were replaced too long ago. */
   static final Problem OLD_RULES =
-      ProblemCode.NOT_READY.retry(ReleasedTexts.OLD_RULES, RETRY_SECONDS).because(Cause.OLD_RULES);
+      ProblemCode.NOT_READY
+          .retry(
+              "the node that received the message does not have the newest rules yet; try again",
+              RETRY_SECONDS)
+          .because(Cause.OLD_RULES);
 
   /** The reply to a start with {@code once} while another partition does not answer. */
   static final Problem KEYS_UNKNOWN =

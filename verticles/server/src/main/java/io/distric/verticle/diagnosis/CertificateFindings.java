@@ -30,7 +30,7 @@ final class CertificateFindings {
   private static final String RENEW_WORKER =
       RENEW
           + ", because new connections fail after this time. Then restart the worker if it is in"
-          + " TypeScript, or of an older release";
+          + " TypeScript";
 
   private CertificateFindings() {}
 

@@ -1,7 +1,6 @@
 package io.distric.verticle.diagnosis;
 
 import io.distric.cause.FindingTopic;
-import io.distric.cause.ReleasedTexts;
 import io.distric.dsl.value.Times;
 import io.distric.verticle.diagnosis.Diagnosis.Report;
 import io.vertx.core.json.JsonArray;
@@ -56,7 +55,7 @@ public final class ClockFindings {
         true,
         "%s%s: the time of workflows is %s behind the clock, and catches up %swhen no task runs"
             .formatted(
-                ReleasedTexts.LATE_TIMERS,
+                "timers and schedules are late",
                 isDefault ? "" : " in namespace '" + namespace + "'",
                 Times.spell(behind),
                 waitSeconds == 0

@@ -270,7 +270,6 @@ public final class Diagnosis {
       }
     }
     ReleaseFindings.of(objects(report.nodes()).toList()).ifPresent(findings::add);
-    ReleaseFindings.ofOldWorkers(objects(report.nodes()).toList()).ifPresent(findings::add);
   }
 
   private void addInactive(Report report, JsonObject node) {

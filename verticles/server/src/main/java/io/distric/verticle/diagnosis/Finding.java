@@ -1,7 +1,6 @@
 package io.distric.verticle.diagnosis;
 
 import io.distric.cause.FindingTopic;
-import io.distric.cause.ReleasedTexts;
 import io.distric.client.model.OpenPoint;
 
 /**
@@ -21,11 +20,7 @@ public record Finding(boolean problem, String what, String advice, FindingTopic 
 
   /** Reads a finding that a coordinator has sent. */
   static Finding of(OpenPoint point) {
-    FindingTopic topic =
-        point
-            .topic()
-            .map(FindingTopic::ofWord)
-            .orElseGet(() -> ReleasedTexts.topicOf(point.what()));
+    FindingTopic topic = point.topic().map(FindingTopic::ofWord).orElse(FindingTopic.OTHER);
     return new Finding(point.isProblem(), point.what(), point.advice(), topic);
   }
 

@@ -1,7 +1,6 @@
 package io.distric.verticle.diagnosis;
 
 import io.distric.cause.FindingTopic;
-import io.distric.cause.ReleasedTexts;
 import io.distric.client.json.JsonMap;
 import io.distric.client.model.Endpoint;
 import io.distric.client.model.OpenPoint;
@@ -90,7 +89,7 @@ public final class Findings {
   public static Finding oldCopy(String place, String removal) {
     return new Finding(
         false,
-        ReleasedTexts.OLD_COPY + place,
+        "no erasure and no retention reaches the old data in " + place,
         "when nobody needs this data, " + removal,
         FindingTopic.OLD_COPY);
   }

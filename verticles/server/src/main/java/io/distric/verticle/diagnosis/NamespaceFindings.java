@@ -128,10 +128,8 @@ final class NamespaceFindings {
     String state = namespace.getString("state");
     String place = ", or choose others with 'distric namespace place %s'".formatted(name);
     double seconds = highest(reports, "distric_namespace_unsettled_seconds", name);
-    // An older release does not report the votes.
-    List<?> silent = namespace.getJsonArray("not_voting", new JsonArray(missing)).getList();
-    int failures =
-        namespace.getInteger("survives_failures", (wanted.size() - 1) / 2 - missing.size());
+    List<?> silent = namespace.getJsonArray("not_voting").getList();
+    int failures = namespace.getInteger("survives_failures");
     if (state.equals("ready") && failures < 0 && silent.isEmpty()) {
       findings.add(LinkFindings.withoutMajority(name));
     } else if (state.equals("ready") && failures < 0) {
@@ -161,7 +159,7 @@ final class NamespaceFindings {
               "namespace '%s' has been %s for %.0f minutes".formatted(name, state, seconds / 60),
               "copying much data can take that long; otherwise see the logs of %s, and 'distric doctor --namespace %s'"
                   .formatted(wanted, name)));
-    } else if (state.equals("ready") && !silent.isEmpty() && namespace.containsKey("not_voting")) {
+    } else if (state.equals("ready") && !silent.isEmpty()) {
       findings.add(
           new Finding(
               false,

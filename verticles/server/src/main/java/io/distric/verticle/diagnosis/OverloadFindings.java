@@ -15,11 +15,7 @@ import java.util.stream.Collectors;
 
 /**
  * Finds coordinators that refuse clients because of an overload, full partitions, hosts that do not
- * answer, and tasks that have waited for long. Older releases lack these metrics, and so cause no
- * finding.
- *
- * <p>No finding begins with the name of a namespace. An older command would take it from a
- * coordinator too, with other figures, and print both.
+ * answer, and tasks that have waited for long.
  */
 final class OverloadFindings {
 

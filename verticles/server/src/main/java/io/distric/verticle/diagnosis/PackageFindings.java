@@ -1,6 +1,5 @@
 package io.distric.verticle.diagnosis;
 
-import io.distric.cause.ReleasedTexts;
 import io.distric.packages.PackageFault;
 import io.distric.packages.PackageFaults;
 import io.distric.telemetry.Health;
@@ -8,7 +7,6 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 
 /** Names the optional packages that cannot load their classes. Their health checks stay up. */
@@ -35,17 +33,10 @@ public final class PackageFindings {
     return report.health().getJsonArray("checks", new JsonArray()).stream()
         .map(JsonObject.class::cast)
         .filter(check -> check.getString("name", "").startsWith(PackageFault.CHECK_PREFIX))
-        .flatMap(check -> fault(check).stream())
+        .map(check -> check.getJsonObject("parts"))
+        .map(parts -> new PackageFault(parts.getString(WHAT), parts.getString(ADVICE)))
         .map(
             fault -> new Finding(true, "on " + report.name() + ", " + fault.what(), fault.advice()))
         .toList();
-  }
-
-  private static Optional<PackageFault> fault(JsonObject check) {
-    JsonObject parts = check.getJsonObject("parts");
-    return parts == null
-        ? ReleasedTexts.packageFault(check.getString("detail", ""))
-            .map(it -> new PackageFault(it.first(), it.second()))
-        : Optional.of(new PackageFault(parts.getString(WHAT), parts.getString(ADVICE)));
   }
 }

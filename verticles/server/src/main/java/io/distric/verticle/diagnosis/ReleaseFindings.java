@@ -8,13 +8,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** Finds nodes that run different versions or commits, and workers that are too old. */
-public final class ReleaseFindings {
-
-  /** All previews report this version. */
-  private static final String PREVIEW = "2.0.0-SNAPSHOT";
-
-  private static final String PYTHON_PREVIEW = "2.0.0.dev0";
+/** Finds nodes that run different versions or commits. */
+final class ReleaseFindings {
 
   private static final int NAMES_MAX = 3;
 
@@ -32,7 +27,7 @@ public final class ReleaseFindings {
       return Optional.empty();
     }
     List<String> releases = new ArrayList<>();
-    byVersion.forEach((version, ids) -> releases.add(describe(version, ids)));
+    byVersion.forEach((version, ids) -> releases.add(version + " on " + names(ids)));
     return Optional.of(
         new Finding(
             false,
@@ -40,37 +35,9 @@ public final class ReleaseFindings {
             "upgrade the older ones, see docs/operate/upgrade.md"));
   }
 
-  /** Names the workers whose version does not send {@code Released.progress}. */
-  public static Optional<Finding> ofOldWorkers(List<JsonObject> nodes) {
-    List<String> ids =
-        nodes.stream()
-            .filter(ReleaseFindings::isWorkerOfPreview)
-            .map(node -> node.getString("node_id"))
-            .toList();
-    if (ids.isEmpty()) {
-      return Optional.empty();
-    }
-    return Optional.of(
-        new Finding(
-            false,
-            "these workers run a preview of 2.0.0: "
-                + names(ids)
-                + ". They do not report whether a task that they hand back has begun, so a task"
-                + " that never ran can be undone",
-            "upgrade these workers or their library, see"
-                + " docs/reference/upgrades.md#stopped-workers-and-commands"));
-  }
-
-  private static boolean isWorkerOfPreview(JsonObject node) {
-    String version = node.getString("version");
-    return "worker".equals(node.getString("node_type"))
-        && "active".equals(node.getString("status"))
-        && (PREVIEW.equals(version) || PYTHON_PREVIEW.equals(version));
-  }
-
   /** Applications choose the versions of their libraries, which have no address and no commit. */
   private static boolean canBeLibrary(JsonObject node, String version) {
-    return "".equals(node.getString("address")) && !hasCommit(version) && !version.equals(PREVIEW);
+    return "".equals(node.getString("address")) && !hasCommit(version);
   }
 
   /** A build without git agrees with each commit of its version. */
@@ -81,10 +48,6 @@ public final class ReleaseFindings {
 
   private static boolean hasCommit(String version) {
     return version.contains("+");
-  }
-
-  private static String describe(String version, List<String> ids) {
-    return version + (version.equals(PREVIEW) ? " (a preview)" : "") + " on " + names(ids);
   }
 
   private static String names(List<String> ids) {

@@ -71,18 +71,13 @@ final class TaskDelivery {
    * has another finding, so all of them must miss the labels.
    */
   static List<Finding> missingLabels(List<Diagnosis.Report> reports) {
-    // Coordinators of older releases have neither of the two metrics.
-    List<Diagnosis.Report> counting =
-        reports.stream()
-            .filter(it -> it.metrics().min("distric_workers_stuck").isPresent())
-            .toList();
     List<Set<Map<String, String>>> missed =
-        counting.stream()
+        reports.stream()
             .map(
                 it ->
                     tasksWithoutWorker(it).map(Metrics.Sample::labels).collect(Collectors.toSet()))
             .toList();
-    return counting.stream()
+    return reports.stream()
         .limit(1)
         .flatMap(TaskDelivery::tasksWithoutWorker)
         .filter(tasks -> missed.stream().allMatch(each -> each.contains(tasks.labels())))

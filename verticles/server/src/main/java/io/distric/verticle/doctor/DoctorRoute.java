@@ -150,8 +150,7 @@ record DoctorRoute(
   /** Returns the status with the fields that differ between coordinators. */
   private static JsonObject asSeenBy(String node, JsonMap answer, JsonObject cluster) {
     String field = "refused_certificates";
-    // The answer of an older release does not have the field.
-    String refused = answer.containsKey(field) ? Json.write(answer.get(field)) : "[]";
+    String refused = Json.write(answer.get(field));
     return cluster.copy().put("node_id", node).put(field, new JsonArray(refused));
   }
 
@@ -166,11 +165,8 @@ record DoctorRoute(
     return copies.stream().map(it -> Findings.oldCopy(it.place(), it.advice())).toList();
   }
 
-  /** The answer of an older release lacks the field. */
   private static void addListed(JsonMap answer, String field, Findings findings) {
-    answer
-        .findObject(field)
-        .ifPresent(faults -> faults.objects("findings", OpenPoint::new).forEach(findings::add));
+    answer.object(field).objects("findings", OpenPoint::new).forEach(findings::add);
   }
 
   private static String name(String node) {

@@ -155,10 +155,10 @@ public final class PartitionGateway {
           case CommandResult.Refused refused -> throw new RefusedException(refused.problem());
         };
     PartitionLog log = logs.get(partition);
-    if ((index == 0 || log.applied() < index) && confirm(partition).join().isPresent()) {
+    if (log.applied() < index && confirm(partition).join().isPresent()) {
       throw notShown();
     }
-    return new Position(partition, (index == 0 ? log.applied() : index) + 1, 0);
+    return new Position(partition, index + 1, 0);
   }
 
   private static RefusedException notShown() {

@@ -102,7 +102,6 @@ record OperatorRoutes(
     return answers.json(call, retried);
   }
 
-  /** Has its own path, because an older node ignores a further parameter or a body of a retry. */
   private void previewRetry(Call call) {
     UUID id = PathIds.parse(call.pathParam("id"));
     String from = call.request().getParam("from");
@@ -197,9 +196,8 @@ record OperatorRoutes(
           "\"undo\" undoes the whole instance; leave out the step and its result", "undo");
     }
     Retry undo = new Retry.UndoOnly(false);
-    // The dry run also refuses the command while a member of an older release could misread it.
-    List<MoveEffect> effects = instances.previewOfDeadLetter(id, undo, false, call.client());
     if (dryRun) {
+      List<MoveEffect> effects = instances.previewOfDeadLetter(id, undo, false, call.client());
       AuditedActions.describe(call, List.of("done: dry run of an undo of instance " + id));
       InstanceRecord failed = instances.find(id);
       List<MoveEffect> undos =
@@ -212,7 +210,6 @@ record OperatorRoutes(
     return answers.json(call, changed);
   }
 
-  /** Nodes of older releases ignore an unknown query parameter, but refuse an unknown field. */
   private static boolean flag(JsonBody body, String name) {
     if (body.fields().fields().getOrDefault(name, Value.Bool.of(false))
         instanceof Value.Bool(boolean set)) {

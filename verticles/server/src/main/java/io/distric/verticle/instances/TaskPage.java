@@ -38,10 +38,6 @@ record TaskPage(InstanceJson writer, PageRequest request, String cursor, @Nullab
         return new TaskPage(
             writer, request, parts[0], parts[1].isEmpty() ? null : UUID.fromString(parts[1]));
       }
-      if (parts.length == 3) {
-        // A cursor of the first release: repeats the page of instances.
-        return new TaskPage(writer, request, parts[0], null);
-      }
     } catch (IllegalArgumentException e) {
       // Refused below, like other invalid cursors.
     }

@@ -39,7 +39,7 @@ final class ClientStream<Q, A> {
   private static final Logger LOG = LoggerFactory.getLogger(ClientStream.class);
   private static final long RETRY_MILLIS = 200;
   private static final String NO_NAMESPACES =
-      "the coordinator runs a release without namespaces; upgrade it, or remove cluster.namespace";
+      "the coordinator does not confirm the namespace; let the proxy pass the metadata";
 
   /** Short, because a refused retry shows that the process of the coordinator has stopped. */
   private static final long FIRST_RETRY_MILLIS = 10;
@@ -246,7 +246,7 @@ final class ClientStream<Q, A> {
         });
   }
 
-  /** A release without namespaces would give this worker the tasks of {@code default}. */
+  /** If a proxy drops the name, this worker would get the tasks of {@code default}. */
   private boolean ignoresNamespace(GrpcClientResponse<?, ?> response) {
     String wanted = metadata.getOrDefault(NamespaceStreams.NAME, NamespaceInfo.DEFAULT);
     return !wanted.equals(NamespaceInfo.DEFAULT)

@@ -10,14 +10,14 @@ import java.util.List;
  *
  * @param silent its links to running members that get no answer at the moment
  * @param broken those of them that have been silent for seconds
- * @param heard node ids of the coordinators from which it gets a status; empty for older releases
+ * @param heard node ids of the coordinators from which it gets a status
  * @param relayed the status of each coordinator that it hears, and that another one does not hear,
  *     or whose logs give that one no answer
  */
 public record Contacts(
     List<Link> silent, List<Link> broken, List<String> heard, List<PeerStatus> relayed) {
 
-  /** The report of an older release. All its links count as working. */
+  /** A report in which all links count as working. */
   public static final Contacts NONE = of(List.of(), List.of());
 
   public Contacts {

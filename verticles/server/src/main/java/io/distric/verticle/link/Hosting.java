@@ -22,7 +22,7 @@ public record Hosting(
     boolean lacksHistory,
     List<LogSeat> seats) {
 
-  /** The report of a release without namespaces. */
+  /** A report without ports and namespaces. */
   public static final Hosting NONE = new Hosting(0, 0, Map.of(), false);
 
   public Hosting {

@@ -15,7 +15,6 @@ final class Methods {
 
   private static final String CONNECT = "Connect";
 
-  /** Has a name of its own, because older releases would ignore the metadata. */
   private static final String CONNECT_NAMESPACE = "ConnectNamespace";
 
   private static final ServiceName WORKERS = ServiceName.create("distric.v1.Workers");

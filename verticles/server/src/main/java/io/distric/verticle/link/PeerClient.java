@@ -244,7 +244,7 @@ final class PeerClient implements ClientStream.Listener<PeerRequest, PeerRespons
     }
   }
 
-  /** Sends a question. An older release never answers, so the caller sets a time limit. */
+  /** Sends a question. The answer can fail to come, so the caller sets a time limit. */
   void ask(Question question, CompletableFuture<byte[]> answer) {
     PeerQuestion.Builder asked =
         PeerQuestion.newBuilder()

@@ -11,12 +11,12 @@ import java.util.Map;
  * @param settings settings that should be equal on all coordinators, by their configuration key
  * @param logs its replica of each log that runs, by the name of the log
  * @param fault reason why its logs have stopped within the last minutes; empty if they have not
- * @param zone where its replicas are; empty if it has no zone, or runs an older release
+ * @param zone where its replicas are; empty if it has no zone
  */
 public record ReplicaReport(
     Map<String, String> settings, Map<String, Replica> logs, String fault, String zone) {
 
-  /** The report of a release that sends none. */
+  /** Stands for a coordinator that has sent no report. */
   public static final ReplicaReport NONE = new ReplicaReport(Map.of(), Map.of(), "", "");
 
   public ReplicaReport {

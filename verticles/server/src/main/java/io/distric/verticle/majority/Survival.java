@@ -42,16 +42,14 @@ public final class Survival {
   /**
    * The report of a coordinator about one namespace.
    *
-   * @param seats empty if its logs are not open, or if it runs a release that reports none
+   * @param seats empty if its logs are not open
    * @param works whether it has caught up with all logs since its start
    * @param draining whether it is about to stop, or cannot write
    */
   record Copy(String node, List<LogSeat> seats, boolean works, boolean draining) {
 
     boolean votesIn(String log) {
-      return seats.isEmpty()
-          ? works
-          : seats.stream().anyMatch(seat -> seat.log().equals(log) && seat.votes());
+      return seats.stream().anyMatch(seat -> seat.log().equals(log) && seat.votes());
     }
 
     /** The report about the namespace in which the status was sent. */
@@ -96,7 +94,7 @@ public final class Survival {
       }
     }
     if (logs.isEmpty()) {
-      logs.add(new Log(placed, nodes(copies, copy -> copy.seats().isEmpty() && copy.works())));
+      logs.add(new Log(placed, Set.of()));
     }
     return new Survival(name, logs, copies, broken, silent);
   }

@@ -101,7 +101,6 @@ final class AddressChanges {
         && named.equals(List.of(change.address()));
   }
 
-  /** An older release states no address on its Raft port, so its answer there proves nothing. */
   private static boolean runsTwice(CalledAddress old, List<Claim> claims) {
     return claims.stream().map(Claim::raftAddress).distinct().count() > 1
         || (!old.abandoned() && !old.stated().isEmpty());

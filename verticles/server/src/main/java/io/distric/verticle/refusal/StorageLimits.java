@@ -3,7 +3,6 @@ package io.distric.verticle.refusal;
 import io.distric.api.Problem;
 import io.distric.api.ProblemCode;
 import io.distric.cause.Cause;
-import io.distric.cause.ReleasedTexts;
 import io.distric.command.Hold;
 import io.distric.config.CoordinateConfig;
 import io.distric.telemetry.MessageLimit;
@@ -32,7 +31,10 @@ public final class StorageLimits {
   /** The reply to a {@code message.send} for which the {@link SendReserve} has no room. */
   public static final Problem RESERVE_FULL =
       ProblemCode.OVERLOADED
-          .retry(ReleasedTexts.SEND_RESERVE_FULL, 1)
+          .retry(
+              "open workflow instances fill coordinate.openInstancesMax or coordinate.openBytesMax,"
+                  + " and the reserve for the messages of workflows",
+              1)
           .because(Cause.SEND_RESERVE_FULL);
 
   /** The reply to a message that would start a workflow, see {@link #refusesStarts}. */

@@ -148,16 +148,15 @@ final class DiagnosisTest {
   }
 
   @Test
-  void shouldReportLabelsThatAllCurrentCoordinatorsMiss() {
+  void shouldReportLabelsThatAllCoordinatorsMiss() {
     // given
     String hears = "distric_workers_stuck 0.0\n";
     String misses =
         hears
             + "distric_tasks_labels_missing{locality=\"require(os: \\\"bsd\\\")\",type=\"a\"} 2.0";
-    String older = "";
 
     // when
-    List<String> duringUpgrade = missingLabels(older, misses, misses);
+    List<String> everywhere = missingLabels(misses, misses, misses);
     List<String> withBrokenLink = missingLabels(misses, hears, misses);
 
     // then
@@ -165,7 +164,7 @@ final class DiagnosisTest {
         List.of(
             "2 tasks of type a wait, but no active worker for this type has the labels of"
                 + " require(os: \"bsd\")"),
-        duringUpgrade);
+        everywhere);
     assertEquals(List.of(), withBrokenLink);
   }
 

@@ -25,28 +25,13 @@ final class FindingTopicsTest {
   }
 
   @Test
-  void shouldHaveTextsThatTellOlderCommandsTheTopic() {
-    for (Finding own :
-        List.of(
-            Findings.oldCopy("/old", "delete it"),
-            ClockFindings.late("shop", 7200, 0),
-            LinkFindings.withoutMajority("shop").about(FindingTopic.NAMESPACE))) {
-      JsonObject old =
-          JsonObject.of("kind", own.kind(), "what", own.what(), "advice", own.advice());
-
-      assertEquals(own, Finding.of(new OpenPoint(Json.parseObject(old.encode()))));
-    }
-  }
-
-  @Test
-  void shouldReadAPackageFaultFromItsPartsOrFromAnOlderText() {
+  void shouldReadAPackageFaultFromItsParts() {
     Health.Result check = PackageFindings.check(new PackageFault("a jar is missing", "add it"));
     JsonObject parts = new JsonObject();
     check.parts().forEach(parts::put);
 
     List<Finding> expected = List.of(new Finding(true, "on n1, a jar is missing", "add it"));
     assertEquals(expected, ofPackage(JsonObject.of("detail", "other words", "parts", parts)));
-    assertEquals(expected, ofPackage(JsonObject.of("detail", check.detail())));
   }
 
   @Test

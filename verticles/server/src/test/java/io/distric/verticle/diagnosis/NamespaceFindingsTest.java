@@ -7,13 +7,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 final class NamespaceFindingsTest {
 
   @Test
-  void shouldReportALostMajorityButNotOneLostCoordinator() {
-    assertEquals(List.of(), findings("ready", "", "n1"));
+  void shouldReportALostMajority() {
     assertEquals(
         List.of(
             "namespace 'pay' has no majority: of its coordinators [n1, n2, n3], [n1, n3] do not"
@@ -151,7 +151,8 @@ final class NamespaceFindingsTest {
     JsonObject pay =
         JsonObject.of(
                 "name", "pay", "state", "ready", "coordinators", JsonArray.of("n1", "n2", "n3"))
-            .put("not_voting", JsonArray.of("n3"));
+            .put("not_voting", JsonArray.of("n3"))
+            .put("survives_failures", 0);
     JsonObject log =
         JsonObject.of("id", "catalog", "leader", "n1", "members", JsonArray.of("n1", "n2"));
     JsonObject cluster =
@@ -197,7 +198,9 @@ final class NamespaceFindingsTest {
 
   private static List<String> findingsOfPair(JsonArray unreachable) {
     JsonObject pay =
-        JsonObject.of("name", "pay", "state", "ready", "coordinators", JsonArray.of("n2", "n3"));
+        JsonObject.of("name", "pay", "state", "ready", "coordinators", JsonArray.of("n2", "n3"))
+            .put("not_voting", unreachable)
+            .put("survives_failures", -unreachable.size());
     JsonObject cluster =
         JsonObject.of(
             "namespaces",
@@ -220,9 +223,11 @@ final class NamespaceFindingsTest {
   }
 
   private static List<String> findings(String state, String metrics, String... failed) {
+    List<String> silent = Stream.of("n1", "n2", "n3").filter(List.of(failed)::contains).toList();
     JsonObject pay =
-        JsonObject.of(
-            "name", "pay", "state", state, "coordinators", JsonArray.of("n1", "n2", "n3"));
+        JsonObject.of("name", "pay", "state", state, "coordinators", JsonArray.of("n1", "n2", "n3"))
+            .put("not_voting", new JsonArray(silent))
+            .put("survives_failures", 1 - silent.size());
     JsonArray nodes = new JsonArray();
     for (String node : failed) {
       nodes.add(JsonObject.of("node_id", node, "status", "failed"));

@@ -144,7 +144,9 @@ final class OverloadFindingsTest {
   /** Returns all findings for coordinators with these metrics. */
   private static List<Finding> findings(String... metrics) {
     JsonObject pay =
-        JsonObject.of("name", "pay", "state", "ready", "coordinators", JsonArray.of("n0"));
+        JsonObject.of("name", "pay", "state", "ready", "coordinators", JsonArray.of("n0"))
+            .put("not_voting", JsonArray.of())
+            .put("survives_failures", 0);
     Findings findings = new Findings();
     for (int i = 0; i < metrics.length; i++) {
       findings.add(

@@ -21,7 +21,6 @@ final class ReleaseFindingsTest {
     "oak:8080, 2.0.1, true",
     "oak:8080, '', false",
     "'', 2.0.0+fffffffff, true",
-    "'', 2.0.0-SNAPSHOT, true",
     "'', 0.3.1, false"
   })
   void shouldCompareNodesButNotLibraries(String address, String version, boolean differs) {
@@ -37,7 +36,7 @@ final class ReleaseFindingsTest {
     // given
     List<JsonObject> nodes = new ArrayList<>(List.of(coordinator));
     for (int i = 1; i <= 5; i++) {
-      nodes.add(node("w" + i, "", "2.0.0-SNAPSHOT"));
+      nodes.add(node("w" + i, "", "2.2.0+fffffffff"));
     }
 
     // when
@@ -46,25 +45,8 @@ final class ReleaseFindingsTest {
     // then
     assertEquals(
         "the nodes run different releases: 2.0.0+0a1b2c3d4 on c;"
-            + " 2.0.0-SNAPSHOT (a preview) on w1, w2, w3 and 2 more",
+            + " 2.2.0+fffffffff on w1, w2, w3 and 2 more",
         finding.what());
-  }
-
-  @ParameterizedTest
-  @CsvSource({
-    "2.0.0.dev0, active, true",
-    "2.0.0-SNAPSHOT, active, true",
-    "2.0.0-SNAPSHOT, failed, false",
-    "2.0.0, active, false",
-    "2.1.0.dev0, active, false",
-    "'', active, false"
-  })
-  void shouldNameWorkersThatReportNoProgress(String version, String status, boolean named) {
-    // given
-    JsonObject worker = node("w", "", version).put("node_type", "worker").put("status", status);
-
-    // then
-    assertEquals(named, ReleaseFindings.ofOldWorkers(List.of(coordinator, worker)).isPresent());
   }
 
   private static JsonObject node(String id, String address, String version) {

@@ -94,12 +94,12 @@ class SurvivalTest {
   }
 
   @Test
-  void shouldCountAnOlderReleaseWhenItHasStarted() {
-    Copy started = new Copy("n2", List.of(), true, false);
+  void shouldCountNoCoordinatorWhoseLogsAreClosed() {
+    Copy closed = new Copy("n2", List.of(), true, false);
     Copy starting = new Copy("n3", List.of(), false, false);
 
-    assertEquals(List.of("n3"), of(voter("n1"), started, starting).notVoting());
-    assertEquals(List.of("n1", "n3"), of(started, starting).notVoting());
+    assertEquals(List.of("n2", "n3"), of(voter("n1"), closed, starting).notVoting());
+    assertEquals(List.of("n1", "n2", "n3"), of(closed, starting).notVoting());
   }
 
   @Test

@@ -177,7 +177,7 @@ public final class SharedStarts {
       return new Refused(answer);
     }
     if (!CALLER_ERRORS.contains(status)) {
-      // A node of an older release does not know the route, and a proxy may refuse it.
+      // A proxy may refuse the route.
       limits.lower(
           target, status == TOO_LARGE ? items / 2 : 1, REFUSED_TIME, status, reason(answer));
     }

@@ -19,7 +19,7 @@ public record AuditEntry(JsonMap json) implements View {
     return json.time("created_at");
   }
 
-  /** {@code catalog}, {@code keys} or {@code action}; empty if the node is of an older release. */
+  /** {@code catalog}, {@code keys} or {@code action}. */
   public Optional<String> kind() {
     return json.findText("kind");
   }

@@ -45,7 +45,7 @@ public record ClusterStatus(JsonMap json) implements View {
 
   /**
    * The default idempotency keys of new instances: {@code message}, {@code instance}, or {@code
-   * mixed} if the partitions differ. Empty if the node runs an older release.
+   * mixed} if the partitions differ.
    */
   public Optional<String> defaultKeys() {
     return json.findText("default_keys");
@@ -61,10 +61,7 @@ public record ClusterStatus(JsonMap json) implements View {
     return json.flag("held");
   }
 
-  /**
-   * The number of further coordinators that can fail; -1: a log has no majority. Empty if the node
-   * runs an older release.
-   */
+  /** The number of further coordinators that can fail; -1: a log has no majority. */
   public OptionalLong survivesFailures() {
     return json.findNumber("survives_failures");
   }

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.OptionalLong;
 
 /**
- * The progress of an upgrade. Nodes of old releases send none of these fields.
+ * The progress of an upgrade.
  *
  * @param json the object as the node sent it
  */

@@ -45,7 +45,7 @@ public record Namespace(JsonMap json) implements View {
     return (int) json.number("rate_per_second");
   }
 
-  /** Its number of partitions. Empty if the node runs an older release. */
+  /** Its number of partitions. */
   public OptionalLong partitions() {
     return json.findNumber("partitions");
   }
@@ -63,10 +63,7 @@ public record Namespace(JsonMap json) implements View {
     return json.findTime("created_at");
   }
 
-  /**
-   * The number of further coordinators that can fail; -1: a log has no majority. Empty if the node
-   * runs an older release.
-   */
+  /** The number of further coordinators that can fail; -1: a log has no majority. */
   public OptionalLong survivesFailures() {
     return json.findNumber("survives_failures");
   }

@@ -24,9 +24,7 @@ public record OpenPoint(JsonMap json) implements View {
     return json.text("advice");
   }
 
-  /**
-   * The topic, such as {@code backup} or {@code other}. Empty if the node runs an older release.
-   */
+  /** The topic, such as {@code backup} or {@code other}. */
   public Optional<String> topic() {
     return json.findText("topic");
   }

@@ -4,9 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.distric.api.ProblemCode;
 import io.distric.cause.Cause;
-import io.distric.cause.ReleasedTexts;
 import io.distric.command.Command;
 import io.distric.command.Entry;
 import io.distric.command.MoveOptions;
@@ -137,9 +135,6 @@ final class ConfirmedRetriesTest {
       assertEquals(
           level == 8 ? Cause.UNRECORDED_EFFECTS_BEFORE_UPGRADE : Cause.UNRECORDED_EFFECTS,
           refusal.cause());
-      assertEquals(
-          refusal.cause(),
-          ReleasedTexts.causeOf(ProblemCode.NOT_POSSIBLE.code(), refusal.message()));
     }
   }
 

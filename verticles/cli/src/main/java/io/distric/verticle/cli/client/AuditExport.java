@@ -39,10 +39,6 @@ final class AuditExport {
     long start = last;
     boolean warned = false;
     for (AuditEntry record : access.audit(start, kind).pageSize(PAGE_SIZE)) {
-      // A node of an older release ignores the parameters.
-      if (record.number() <= last) {
-        continue;
-      }
       if (start > 0 && kind == null && record.number() > last + 1 && !warned) {
         warned = true;
         terminal.printError(

@@ -1,7 +1,6 @@
 package io.distric.verticle.cli.client;
 
 import io.distric.client.Cluster;
-import io.distric.client.DistricException;
 import io.distric.client.json.JsonMap;
 import io.distric.client.model.ClusterStatus;
 import io.distric.client.model.EngineLevel;
@@ -20,7 +19,6 @@ import io.distric.verticle.cli.session.Session;
 import io.distric.verticle.cli.session.Terminal;
 import io.distric.verticle.cli.verbs.VerbSpec;
 import io.distric.verticle.cli.verbs.Verbs;
-import io.distric.verticle.diagnosis.ReleaseFindings;
 import io.distric.verticle.diagnosis.ZoneFindings;
 import io.vertx.core.json.JsonArray;
 import java.util.ArrayList;
@@ -175,7 +173,7 @@ public final class ClusterCommand implements CliCommand {
       case resume -> new Recovery(terminal, output).resume(node.data());
       case nodes -> print(terminal, cluster().members());
       case status -> print(terminal, cluster().status());
-      case finishUpgrade -> finishUpgrade(terminal);
+      case finishUpgrade -> print(terminal, cluster().finishUpgrade());
       case release -> print(terminal, cluster().release());
       case add -> change(terminal, Cluster::add);
       case remove -> change(terminal, (cluster, id) -> cluster.remove(id, confirmed));
@@ -186,21 +184,6 @@ public final class ClusterCommand implements CliCommand {
 
   private Cluster cluster() throws CliException {
     return node.client().cluster();
-  }
-
-  private int finishUpgrade(Terminal terminal) throws CliException {
-    int code = print(terminal, cluster().finishUpgrade());
-    try {
-      ReleaseFindings.ofOldWorkers(
-              cluster().members().members().stream().map(AnswerJson::of).toList())
-          .ifPresent(it -> terminal.printError("warning: " + it.what() + "; " + it.advice()));
-    } catch (DistricException e) {
-      terminal.printError(
-          "warning: the versions of the workers cannot be read; run 'distric doctor' to check them:"
-              + " "
-              + e.getMessage());
-    }
-    return code;
   }
 
   private int change(Terminal terminal, BiFunction<Cluster, String, ClusterStatus> change)

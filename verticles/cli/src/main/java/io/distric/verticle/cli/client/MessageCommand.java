@@ -210,7 +210,7 @@ public final class MessageCommand implements CliCommand {
                 since == null ? Instant.EPOCH.toString() : since,
                 PastMessages.Purpose.EXPORT,
                 terminal,
-                (it, _) -> terminal.print(it.json().toString()));
+                it -> terminal.print(it.json().toString()));
         period.notes().forEach(note -> terminal.err().println("note: " + note));
         yield ExitCode.OK;
       }

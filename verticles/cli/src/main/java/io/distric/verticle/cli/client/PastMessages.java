@@ -5,7 +5,6 @@ import io.distric.client.model.StoredMessage;
 import io.distric.client.model.StoredPage;
 import io.distric.task.run.TaskDuration;
 import io.distric.verticle.authoring.StoredPeriod;
-import io.distric.verticle.authoring.UnmergedMessages;
 import io.distric.verticle.cli.session.CliException;
 import io.distric.verticle.cli.session.Progress;
 import io.distric.verticle.cli.session.Terminal;
@@ -14,6 +13,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.time.format.DateTimeParseException;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the messages that a node has stored. */
@@ -30,36 +30,26 @@ public final class PastMessages {
     FILL
   }
 
-  /** Takes the messages of a period. */
-  @FunctionalInterface
-  public interface Taker {
-    /** Takes the next message. Nodes of older releases do not send all values of its windows. */
-    void take(StoredMessage message, boolean withValues);
-  }
-
   /**
    * Passes on the messages of a period, and shows the progress.
    *
    * @param since the value of {@code --since}
    */
   public static StoredPeriod read(
-      Client client, String since, Purpose purpose, Terminal terminal, Taker taker)
+      Client client,
+      String since,
+      Purpose purpose,
+      Terminal terminal,
+      Consumer<StoredMessage> taker)
       throws CliException {
     Instant start = time("--since", since);
     Progress progress = new Progress(terminal, "read %d stored messages");
-    StoredPeriod period = new StoredPeriod(it -> taker.take(it, purpose == Purpose.REPLAY));
+    StoredPeriod period = new StoredPeriod(taker);
     long work = 1;
     long count = 0;
     @Nullable String cursor = null;
     do {
       StoredPage page = client.messages().merged(start, purpose == Purpose.REPLAY, cursor);
-      if (!page.json().containsKey("left")) {
-        if (cursor == null) {
-          return readUnmerged(client, start, purpose, progress, taker);
-        }
-        throw CliException.usage(
-            "nodes of different releases have answered; give the address of one node with --url");
-      }
       period.note(page);
       if (purpose == Purpose.FILL && period.hasGap()) {
         return period;
@@ -74,33 +64,6 @@ public final class PastMessages {
       cursor = page.next().orElse(null);
     } while (cursor != null);
     period.finish();
-    return period;
-  }
-
-  private static StoredPeriod readUnmerged(
-      Client client, Instant start, Purpose purpose, Progress progress, Taker taker)
-      throws CliException {
-    StoredPeriod period = new StoredPeriod(it -> taker.take(it, false));
-    UnmergedMessages all = new UnmergedMessages();
-    long count = 0;
-    @Nullable String cursor = null;
-    do {
-      StoredPage page = client.messages().stored(start, cursor);
-      period.note(page);
-      page.items().forEach(all::add);
-      if (all.bytes() > Runtime.getRuntime().maxMemory() / 3) {
-        throw CliException.usage(
-            "the messages since %s do not fit into memory; give a shorter --since, or Java a larger -Xmx"
-                .formatted(start));
-      }
-      count += page.items().size();
-      progress.show(count);
-      cursor = page.next().orElse(null);
-    } while (cursor != null);
-    if (purpose != Purpose.FILL || !period.hasGap()) {
-      all.forEach(period::add);
-      period.finish();
-    }
     return period;
   }
 

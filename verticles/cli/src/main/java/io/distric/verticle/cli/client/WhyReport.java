@@ -170,7 +170,7 @@ record WhyReport(Terminal terminal, OutputOption output, Client client) {
         .orElse("check this, unless it only reads or was undone");
   }
 
-  /** The report also works without a leader, and with a node of an older release. */
+  /** The report also works without a leader. */
   private Optional<String> lateTimers() {
     try {
       Cluster.EngineTime clock = client.cluster().clock();

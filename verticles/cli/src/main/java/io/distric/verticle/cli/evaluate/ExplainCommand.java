@@ -282,13 +282,10 @@ public final class ExplainCommand implements CliCommand {
           "note: %d more %s did not match; --all explains every rule"
               .formatted(omitted, omitted == 1 ? "rule" : "rules"));
     }
-    // Nodes of earlier releases do not say how far back they see.
-    if (explained.containsKey("complete_since")) {
-      String since = explained.getString("complete_since");
-      terminal.print(
-          since == null
-              ? "note: no message has been deleted for its age or for space"
-              : "note: this node has all stored messages since " + since);
-    }
+    String since = explained.getString("complete_since");
+    terminal.print(
+        since == null
+            ? "note: no message has been deleted for its age or for space"
+            : "note: this node has all stored messages since " + since);
   }
 }

@@ -228,7 +228,7 @@ public final class ReplayCommand implements CliCommand {
             start,
             PastMessages.Purpose.REPLAY,
             terminal,
-            (it, withValues) -> replay.add(StoredPeriod.input(it, version, withValues)));
+            it -> replay.add(StoredPeriod.input(it, version, true)));
     notes.addAll(period.notes());
     return period.completeSince();
   }

@@ -56,7 +56,7 @@ final class WindowFill {
             start.toString(),
             PastMessages.Purpose.FILL,
             terminal,
-            (message, _) -> {
+            message -> {
               fill.addStored(message);
               sent++;
             });

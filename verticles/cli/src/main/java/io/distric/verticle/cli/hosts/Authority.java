@@ -116,7 +116,7 @@ record Authority(X509Certificate certificate, PrivateKey key) {
         new GeneralName(
             host.isAddress() ? GeneralName.iPAddress : GeneralName.dNSName, host.name());
     GeneralName uri = new GeneralName(GeneralName.uniformResourceIdentifier, host.uri());
-    // An older coordinator could take an agent with a host name for a worker without limits.
+    // With a host name, an agent could pass for a worker without limits.
     GeneralName[] names =
         host.agent() == null ? new GeneralName[] {address, uri} : new GeneralName[] {uri};
     extensions.addExtension(Extension.subjectAlternativeName, false, new GeneralNames(names));

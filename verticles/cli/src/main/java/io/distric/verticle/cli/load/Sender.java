@@ -29,15 +29,14 @@ record Sender(@Nullable String key, @Nullable String namespace) {
     return headers;
   }
 
-  /** Whether a node must repeat the namespace. Older releases would send to the default one. */
+  /** Whether a node must repeat the namespace. A proxy can drop it from the request. */
   boolean needsConfirmation() {
     return namespace != null && !namespace.equals(Namespace.DEFAULT);
   }
 
   IOException notConfirmed() {
     return new IOException(
-        "the node does not confirm the namespace '%s'; upgrade it, or leave out --namespace"
-            .formatted(namespace));
+        "the node does not confirm the namespace '%s'; let the proxy pass it".formatted(namespace));
   }
 
   /** Leaves out the key, so that logs do not get it. */

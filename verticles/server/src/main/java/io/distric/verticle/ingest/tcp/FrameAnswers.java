@@ -29,7 +29,7 @@ final class FrameAnswers {
     append(out, id, OK);
   }
 
-  /** Writes the answer to a client that has named its namespace. Older releases ignore the name. */
+  /** Writes the answer to a client that has named its namespace. */
   void okIn(Buffer out, int id, String namespace) {
     byte[] header = ("namespace: " + namespace).getBytes(StandardCharsets.UTF_8);
     out.appendInt(FrameReader.HEAD_BYTES_COUNTED + header.length)

@@ -3,13 +3,11 @@ package io.distric.verticle.link.wire;
 import com.google.protobuf.UnsafeByteOperations;
 import io.distric.api.InputViolation;
 import io.distric.api.Problem;
-import io.distric.api.ProblemCode;
 import io.distric.api.Receipt;
 import io.distric.api.Reply;
 import io.distric.api.SignalReceipt;
 import io.distric.api.StartReceipt;
 import io.distric.cause.Cause;
-import io.distric.cause.ReleasedTexts;
 import io.distric.codec.WireReader;
 import io.distric.codec.WireWriter;
 import io.distric.command.Command;
@@ -75,6 +73,7 @@ public final class PeerMessages {
     List<Command.AcceptMessage> messages = new ArrayList<>(entry.commands().size());
     entry.commands().forEach(command -> messages.add((Command.AcceptMessage) command));
     long[] hashes = batch.getByteHashesList().stream().mapToLong(Long::longValue).toArray();
+    int[] connections = batch.getConnectionsList().stream().mapToInt(Integer::intValue).toArray();
     return new EvaluatedBatch(
         replyTo,
         batch.getPartition(),
@@ -83,16 +82,7 @@ public final class PeerMessages {
         messages,
         batch.getReceivedAt(),
         List.of(),
-        new EvaluatedBatch.Relayed(entry.definitions(), hashes, connections(batch, replyTo)));
-  }
-
-  /** All messages from a coordinator of an older release count as those of one connection. */
-  private static int[] connections(MessageBatch batch, String replyTo) {
-    int[] connections = new int[batch.getByteHashesCount()];
-    boolean known = batch.getConnectionsCount() == connections.length;
-    int common = replyTo.hashCode() | Integer.MIN_VALUE;
-    Arrays.setAll(connections, i -> known ? batch.getConnections(i) : common);
-    return connections;
+        new EvaluatedBatch.Relayed(entry.definitions(), hashes, connections));
   }
 
   public static io.distric.grpc.v1.Reply encode(Reply reply) {
@@ -184,9 +174,7 @@ public final class PeerMessages {
         problem.getRetryAfterSeconds(),
         problem.getOutcomeUnknown(),
         List.of(),
-        problem.getCause().isEmpty()
-            ? ReleasedTexts.causeOf(problem.getCode(), problem.getDetail())
-            : Cause.named(problem.getCause()));
+        Cause.named(problem.getCause()));
   }
 
   public static LogEntry encode(RelayedEntry entry) {
@@ -290,8 +278,6 @@ public final class PeerMessages {
       case CommandResult.Refused(Problem problem) ->
           Submitted.newBuilder()
               .setResult(Submitted.Result.UNKNOWN)
-              .setReason(problem.detail())
-              .setRefusedStatus(problem.status())
               .setProblem(encodeProblem(problem))
               .build();
     };
@@ -302,22 +288,7 @@ public final class PeerMessages {
     if (submitted.getResult() == Submitted.Result.STORED) {
       return new CommandResult.Stored(submitted.getIndex());
     }
-    return new CommandResult.Refused(
-        submitted.hasProblem() ? decode(submitted.getProblem()) : ofOlderRelease(submitted));
-  }
-
-  /** Older releases send only the HTTP status and the detail of a problem. */
-  private static Problem ofOlderRelease(Submitted submitted) {
-    String detail = submitted.getReason();
-    Problem problem =
-        switch (submitted.getRefusedStatus()) {
-          case 404 -> ProblemCode.INSTANCE_NOT_FOUND.problem(detail);
-          case 409 -> ProblemCode.NOT_POSSIBLE.problem(detail);
-          case 429 -> ProblemCode.OVERLOADED.retry(detail, 1);
-          case 500 -> ProblemCode.INTERNAL.problem(detail);
-          default -> ProblemCode.OUTCOME_UNKNOWN.unknown(detail, 1);
-        };
-    return problem.because(ReleasedTexts.causeOf(problem.code(), detail));
+    return new CommandResult.Refused(decode(submitted.getProblem()));
   }
 
   /** The failure that another coordinator reports, or null. */

@@ -25,8 +25,7 @@ final class ReleaseMessages {
   /**
    * Reads the progress.
    *
-   * @param alone whether its batch hands back no other attempt. Older workers give all of them the
-   *     reason of the last one
+   * @param alone whether its batch hands back no other attempt; only then does the reason count
    */
   static AttemptProgress decode(Released report, boolean alone) {
     return switch (report.getProgress()) {

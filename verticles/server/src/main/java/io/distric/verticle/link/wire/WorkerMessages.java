@@ -7,7 +7,6 @@ import io.distric.api.NodeResources;
 import io.distric.api.WorkerFeature;
 import io.distric.command.Command;
 import io.distric.command.Entry.Delivery;
-import io.distric.command.TaskOwners;
 import io.distric.command.TraceContext;
 import io.distric.dsl.task.TaskDescriptions;
 import io.distric.grpc.v1.Assignments;
@@ -32,7 +31,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
-import java.util.regex.Pattern;
 
 /** Converts messages between workers and coordinators to and from Protocol Buffers. */
 public final class WorkerMessages {
@@ -41,9 +39,6 @@ public final class WorkerMessages {
 
   private static final int ID_BYTES = 16;
   private static final int VERSION_CHARS_MAX = 64;
-
-  /** The beginning of a version from 2.1 on. */
-  private static final Pattern FROM_2_1 = Pattern.compile("2\\.[1-9]|([3-9]|[1-9][0-9]+)\\.");
 
   /** The last time that a certificate can have. */
   private static final long CERTIFICATE_END_MAX =
@@ -74,7 +69,7 @@ public final class WorkerMessages {
     for (WorkerHello.Slots slots : hello.tasks()) {
       encoded.addTaskTypes(
           TaskType.newBuilder()
-              .setName(offeredName(slots))
+              .setName(slots.type())
               .setSlots(slots.capacity())
               .setRunning(slots.running())
               .setStuck(slots.stuck())
@@ -89,17 +84,7 @@ public final class WorkerMessages {
     return encoded.build();
   }
 
-  /**
-   * A leader of release 2.0.0 does not know that users can own a newer built-in type. While their
-   * worker is away, it would give their tasks to the built-in one. The prefix prevents this.
-   */
-  private static String offeredName(WorkerHello.Slots slots) {
-    return slots.hideable() && TaskDescriptions.isAddition(slots.type())
-        ? BUILT_IN + slots.type()
-        : slots.type();
-  }
-
-  /** Returns the name that workflows use for an offered type. */
+  /** Returns the name that workflows use for an offered type, to which 2.2.0 can add a prefix. */
   public static String typeName(TaskType offered) {
     String name = offered.getName();
     String rest = name.startsWith(BUILT_IN) ? name.substring(BUILT_IN.length()) : name;
@@ -166,16 +151,10 @@ public final class WorkerMessages {
     if (type.getDetached()) {
       features.add(WorkerFeature.DETACHED);
     }
-    if (HttpNeeds.concerns(type.getName())
-        && (isOwnType(type) || FROM_2_1.matcher(hello.getVersion()).lookingAt())) {
+    if (HttpNeeds.concerns(type.getName())) {
       features.addAll(HttpNeeds.FEATURES);
     }
     return features;
-  }
-
-  /** A user's type with the name of a built-in one has its own parameters and results. */
-  private static boolean isOwnType(TaskType type) {
-    return !type.getHideable() && TaskOwners.ALL.contains(type.getName());
   }
 
   public static Resources encode(NodeResources resources) {

@@ -54,10 +54,8 @@ final class PeerMessagesTest {
     // when
     List<Submitted> sent = results.stream().map(PeerMessages::submitted).toList();
 
-    // then: older releases read only the status
+    // then
     assertEquals(results, sent.stream().map(PeerMessages::result).toList());
-    assertEquals(
-        List.of(0, 409, 503, 503), sent.stream().map(Submitted::getRefusedStatus).toList());
   }
 
   @Test
@@ -69,24 +67,5 @@ final class PeerMessagesTest {
     // then
     assertEquals(Submitted.Result.NOT_LEADING, sent.getResult());
     assertEquals("why", sent.getReason());
-  }
-
-  @Test
-  void shouldReadTheResultsOfOlderReleases() {
-    // given
-    Submitted.Builder refused =
-        Submitted.newBuilder().setResult(Submitted.Result.UNKNOWN).setReason("why");
-
-    // when
-    CommandResult stored =
-        PeerMessages.result(Submitted.newBuilder().setResult(Submitted.Result.STORED).build());
-    CommandResult missing = PeerMessages.result(refused.setRefusedStatus(404).build());
-    CommandResult unavailable = PeerMessages.result(refused.setRefusedStatus(503).build());
-
-    // then
-    assertEquals(new CommandResult.Stored(0), stored);
-    assertEquals(new CommandResult.Refused(ProblemCode.INSTANCE_NOT_FOUND.problem("why")), missing);
-    assertEquals(
-        new CommandResult.Refused(ProblemCode.OUTCOME_UNKNOWN.unknown("why", 1)), unavailable);
   }
 }

@@ -29,7 +29,7 @@ final class ReleaseMessagesTest {
     "the worker stops, 1, UNKNOWN",
     "'', 1, UNKNOWN"
   })
-  void shouldAssumeAnEffectUnlessAnOlderWorkerNamesOneRefusal(
+  void shouldAssumeAnEffectWithoutAProgressUnlessTheOnlyReasonIsARefusal(
       String reason, int count, AttemptProgress expected) {
     // given
     UUID task = new UUID(1, 1);
