@@ -38,7 +38,7 @@ def test_should_give_each_caller_its_own_result_or_error(node):
         (answer(202, []), 0),
         (answer(202, LIMITED), 0),
     ],
-    ids=["older node", "proxy", "lost answer", "missing items", "limit"],
+    ids=["no such route", "proxy", "lost answer", "missing items", "limit"],
 )
 def test_should_repeat_the_starts_of_a_list_alone(failure, seconds_alone):
     with proxy(lambda _: failure) as burst:

@@ -233,7 +233,7 @@ test("a change whose answer lacks the namespace is an error", async (t) => {
 
 const LIMITED = [0, 1].map((index) => ({ index, error: { status: 429, code: "DC-1234", detail: "not now" } }));
 const LIST_FAILURES = {
-  "an older node": problem(404),
+  "an unknown route": problem(404),
   "a lost answer": hangUp,
   "missing items": json(202, []),
   "a limit": json(202, LIMITED),

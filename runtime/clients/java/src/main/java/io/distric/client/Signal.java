@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param name the name for which a step waits
  * @param payload the result of this step
  * @param id idempotency key, or null. Only a signal with a key is repeated if a node may have
- *     accepted it. Clusters below engine level 6 ignore the key, and can then deliver it twice
+ *     accepted it
  * @param step the only wait that the signal can complete, or null; see {@link #step(String)}
  */
 public record Signal(
