@@ -3,7 +3,7 @@ package io.distric.dsl.read;
 import io.distric.dsl.print.FileFormat;
 import io.distric.dsl.read.yaml.EventReader;
 import io.distric.dsl.read.yaml.EventReader.Event;
-import io.distric.dsl.read.yaml.FastYamlReader;
+import io.distric.dsl.read.yaml.YamlReader;
 import io.distric.dsl.read.yaml.JsonReader;
 import io.distric.dsl.read.yaml.MalformedSource;
 import io.distric.dsl.source.DiagnosticCode;
@@ -56,7 +56,7 @@ public final class NamedIds {
     }
     NamedIds ids =
         new NamedIds(
-            format == FileFormat.JSON ? new JsonReader(source) : new FastYamlReader(source));
+            format == FileFormat.JSON ? new JsonReader(source) : new YamlReader(source));
     try {
       ids.value(ids.source.next(), "", 0);
     } catch (MalformedSource e) {

@@ -1,5 +1,7 @@
 package io.distric.dsl.read.yaml;
 
+import org.snakeyaml.engine.v2.tokens.CommentToken;
+import org.snakeyaml.engine.v2.comments.CommentType;
 import java.util.regex.Pattern;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.exceptions.ScannerException;
@@ -10,7 +12,7 @@ import org.snakeyaml.engine.v2.tokens.Token;
 
 /**
  * Skips tabs between the tokens of a line, and before comments. YAML allows them everywhere except
- * in an indent, but the scanner of the library stops at them. Confined to one thread.
+ * in an indent, but the scanner of the library stops at them. Also skips the tokens for empty lines, which the parser refuses inside brackets. Confined to one thread.
  */
 public final class TabScanner implements Scanner {
 
@@ -44,14 +46,16 @@ public final class TabScanner implements Scanner {
    * all open blocks before it stops at them.
    */
   static String withSpacesBeforeComments(String text) {
-    return BEFORE_NOTHING.matcher(text).replaceAll(tabs -> " ".repeat(tabs.group().length()));
+    return text.indexOf('\t') < 0 ? text : BEFORE_NOTHING.matcher(text).replaceAll(tabs -> " ".repeat(tabs.group().length()));
   }
 
   /** Lets the scanner find its next token. */
   private Scanner ready() {
     while (true) {
       try {
-        var _ = scanner.hasNext();
+        while (scanner.hasNext() && isBlankLine(scanner.peekToken())) {
+          scanner.next();
+        }
         return scanner;
       } catch (ScannerException e) {
         if (!String.valueOf(e.getProblem()).contains("cannot start any token")
@@ -64,6 +68,10 @@ public final class TabScanner implements Scanner {
         }
       }
     }
+  }
+
+  private static boolean isBlankLine(Token token) {
+    return token instanceof CommentToken it && it.getCommentType() == CommentType.BLANK_LINE;
   }
 
   /** Whether the current tab is before the first token of a line. */

@@ -12,7 +12,7 @@ import java.util.List;
  */
 public final class YamlFormatter {
 
-  private final FullYamlReader source;
+  private final YamlReader source;
   private final List<String> lines;
   private final StringBuilder out = new StringBuilder();
 
@@ -20,7 +20,7 @@ public final class YamlFormatter {
   private int column;
 
   private YamlFormatter(SourceText text) {
-    this.source = new FullYamlReader(text);
+    this.source = new YamlReader(text);
     this.lines = text.text().lines().toList();
   }
 

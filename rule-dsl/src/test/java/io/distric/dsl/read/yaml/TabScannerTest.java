@@ -41,6 +41,23 @@ final class TabScannerTest {
         read.model().constants());
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "# note\nconstants: {\n\n  A: [\n\n  1,\n\n  2\n\n  ]\n\n  }\n",
+        "constants: {A:\n\n  [1, 2,\n\n  ],\n\n  } # note\n"
+      })
+  void shouldReadEmptyLinesInsideBracketsOfAFileWithComments(String yaml) {
+    // when
+    ReadResult read = read(yaml);
+
+    // then
+    assertEquals(List.of(), read.diagnostics());
+    assertEquals(
+        read("constants: {A: [1, 2]}").model().constants().getFirst().value(),
+        read.model().constants().getFirst().value());
+  }
+
   private static ReadResult read(String yaml) {
     return new SourceReader().read(new SourceText("a.yaml", yaml));
   }

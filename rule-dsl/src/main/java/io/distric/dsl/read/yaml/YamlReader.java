@@ -26,7 +26,7 @@ import org.snakeyaml.engine.v2.scanner.ScannerImpl;
 import org.snakeyaml.engine.v2.scanner.StreamReader;
 
 /** Reads YAML as parse events with the library SnakeYAML Engine. Confined to one thread. */
-final class FullYamlReader implements EventReader {
+public final class YamlReader implements EventReader {
 
   private static final String TEXT = "tag:yaml.org,2002:str";
   private static final Set<String> TAGS =
@@ -48,10 +48,10 @@ final class FullYamlReader implements EventReader {
   private final SourceText source;
   private final StreamReader reader;
   private final ParserImpl parser;
-  private YamlComments comments = new YamlComments();
+  private final YamlComments comments = new YamlComments();
   private org.snakeyaml.engine.v2.events.@Nullable Event event;
 
-  FullYamlReader(SourceText source) {
+  public YamlReader(SourceText source) {
     this.source = source;
     LoadSettings settings =
         LoadSettings.builder()
@@ -60,31 +60,10 @@ final class FullYamlReader implements EventReader {
             .setBufferSize(Math.clamp(source.text().length(), BUFFER_MIN, BUFFER_MAX))
             .setParseComments(source.text().indexOf('#') >= 0)
             .build();
-    boolean tabs = source.text().indexOf('\t') >= 0;
-    FlowColons colons =
-        new FlowColons(tabs ? TabScanner.withSpacesBeforeComments(source.text()) : source.text());
+    FlowColons colons = new FlowColons(TabScanner.withSpacesBeforeComments(source.text()));
     this.reader = new StreamReader(settings, new StringReader(colons.masked()));
-    Scanner scanner =
-        tabs
-            ? new TabScanner(settings, reader, colons.masked())
-            : new ScannerImpl(settings, reader);
+    Scanner scanner = new TabScanner(settings, reader, colons.masked());
     this.parser = new ParserImpl(settings, colons.restore(scanner));
-  }
-
-  /**
-   * Creates a reader that continues where a faster one stopped.
-   *
-   * @param source the whole source
-   * @param eventsBefore number of events that the faster reader has returned
-   * @param comments comments that the faster reader has found but not returned
-   */
-  FullYamlReader(SourceText source, int eventsBefore, YamlComments comments)
-      throws MalformedSource {
-    this(source);
-    for (int i = 0; i < eventsBefore; i++) {
-      next();
-    }
-    this.comments = comments;
   }
 
   @Override
