@@ -179,7 +179,7 @@
                   </excludes>
                 </filter>
                 <filter>
-                  <!-- Only the encoding of certificates, which is a tenth of the library. -->
+                  <!-- Only PEM and the encoding of certificates, which is a tenth of the library. -->
                   <artifact>org.bouncycastle:bcprov-jdk18on</artifact>
                   <includes>
                     <include>org/bouncycastle/LICENSE.class</include>

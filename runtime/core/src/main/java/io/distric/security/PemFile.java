@@ -1,11 +1,11 @@
 package io.distric.security;
 
 import io.distric.config.UnreadableFile;
+import io.distric.dsl.source.TextFiles;
 import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
+import java.io.StringReader;
+import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -16,10 +16,16 @@ import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.List;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.bouncycastle.asn1.ASN1Sequence;
+import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
+import org.bouncycastle.asn1.x509.AlgorithmIdentifier;
+import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
+import org.bouncycastle.util.encoders.DecoderException;
+import org.bouncycastle.util.io.pem.PemObject;
+import org.bouncycastle.util.io.pem.PemReader;
+import org.bouncycastle.util.io.pem.PemWriter;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,9 +34,10 @@ import org.jspecify.annotations.Nullable;
  * @param setting key of the configuration that names the file, for error messages
  * @param content the text if it is not in a file; else null
  */
-record PemFile(String setting, Path path, @Nullable String content) {
+public record PemFile(String setting, Path path, @Nullable String content) {
 
-  PemFile(String setting, Path path) {
+  /** Creates a reader of a file. */
+  public PemFile(String setting, Path path) {
     this(setting, path, null);
   }
 
@@ -39,21 +46,25 @@ record PemFile(String setting, Path path, @Nullable String content) {
     return new PemFile(setting, Path.of(""), content);
   }
 
-  private static final Pattern BLOCK =
-      Pattern.compile("-----BEGIN ([A-Z0-9 ]+)-----([^-]*)-----END \\1-----");
+  private static final Pattern BOUNDARY = Pattern.compile("-----(BEGIN|END) [A-Z0-9 ]+-----");
 
-  private static final byte SEQUENCE = 0x30;
-  private static final byte OCTET_STRING = 0x04;
-  private static final byte[] VERSION_0 = {0x02, 0x01, 0x00};
-  private static final int SHORT_LENGTH_MAX = 0x7f;
+  /** Returns the text of a block, such as {@code CERTIFICATE} or {@code PRIVATE KEY}. */
+  public static String text(String type, byte[] der) {
+    StringWriter text = new StringWriter();
+    try (PemWriter writer = new PemWriter(text)) {
+      writer.writeObject(new PemObject(type, der));
+    } catch (IOException e) {
+      throw new IllegalStateException("a StringWriter does not fail", e);
+    }
+    return text.toString();
+  }
 
   /** Reads all certificates. There is at least one. */
-  List<X509Certificate> certificates() throws IOException {
+  public List<X509Certificate> certificates() throws IOException {
     List<X509Certificate> certificates = new ArrayList<>();
-    Matcher block = BLOCK.matcher(text());
-    while (block.find()) {
-      if (block.group(1).equals("CERTIFICATE")) {
-        certificates.add(certificate(decode(block.group(2))));
+    for (PemObject block : blocks()) {
+      if (block.getType().equals("CERTIFICATE")) {
+        certificates.add(certificate(block.getContent()));
       }
     }
     if (certificates.isEmpty()) {
@@ -77,97 +88,59 @@ record PemFile(String setting, Path path, @Nullable String content) {
    *
    * @param certified public key in the certificate, which has the same algorithm
    */
-  PrivateKey privateKey(PublicKey certified) throws IOException {
-    Matcher block = BLOCK.matcher(text());
-    while (block.find()) {
-      switch (block.group(1)) {
-        case "PRIVATE KEY" -> {
-          return privateKey(certified, decode(block.group(2)));
-        }
-        case "RSA PRIVATE KEY", "EC PRIVATE KEY" -> {
-          return privateKey(certified, pkcs8(certified, decode(block.group(2))));
-        }
-        case "ENCRYPTED PRIVATE KEY" ->
-            throw wrong(
-                "is encrypted; remove the password with: openssl pkey -in FILE -out NEW_FILE",
-                null);
-        default -> {
-          // For example "EC PARAMETERS", which OpenSSL writes before the key.
-        }
+  public PrivateKey privateKey(PublicKey certified) throws IOException {
+    for (PemObject block : blocks()) {
+      // OpenSSL writes other blocks, such as "EC PARAMETERS", before the key.
+      if (block.getType().endsWith("PRIVATE KEY")) {
+        return privateKey(certified, block);
       }
     }
     throw wrong("contains no private key (-----BEGIN PRIVATE KEY-----)", null);
   }
 
-  private PrivateKey privateKey(PublicKey certified, byte[] pkcs8) throws IOException {
+  private PrivateKey privateKey(PublicKey certified, PemObject block) throws IOException {
+    // Only encrypted keys in the older formats have headers.
+    if (block.getType().startsWith("ENCRYPTED") || !block.getHeaders().isEmpty()) {
+      throw wrong(
+          "is encrypted; remove the password with: openssl pkey -in FILE -out NEW_FILE", null);
+    }
     try {
+      byte[] key = block.getContent();
+      byte[] pkcs8 = block.getType().equals("PRIVATE KEY") ? key : pkcs8(certified, key);
       return KeyFactory.getInstance(certified.getAlgorithm())
           .generatePrivate(new PKCS8EncodedKeySpec(pkcs8));
-    } catch (GeneralSecurityException other) {
-      throw wrong(
-          "is not the "
-              + certified.getAlgorithm()
-              + " key of "
-              + (content == null ? "tls.certificateFile" : "the certificate"),
-          other);
+    } catch (GeneralSecurityException | IOException | IllegalArgumentException other) {
+      throw wrong("is not the " + certified.getAlgorithm() + " key of the certificate", other);
     }
   }
 
-  /** Converts an OpenSSL key to PKCS #8. Its algorithm is copied from the public key. */
-  private static byte[] pkcs8(PublicKey certified, byte[] key) {
-    ByteBuffer encoded = ByteBuffer.wrap(certified.getEncoded());
-    skipHeader(encoded);
-    int start = encoded.position();
-    // The algorithm is the first element: a type, a length below 128, and the content.
-    int end = start + 2 + encoded.get(start + 1);
-    byte[] algorithm = new byte[end - start];
-    encoded.get(algorithm);
-    return element(SEQUENCE, VERSION_0, algorithm, element(OCTET_STRING, key));
+  private static byte[] pkcs8(PublicKey certified, byte[] key) throws IOException {
+    AlgorithmIdentifier algorithm =
+        SubjectPublicKeyInfo.getInstance(certified.getEncoded()).getAlgorithm();
+    return new PrivateKeyInfo(algorithm, ASN1Sequence.getInstance(key)).getEncoded();
   }
 
-  /** Skips the type and the length of a DER element. */
-  private static void skipHeader(ByteBuffer element) {
-    element.get();
-    int length = element.get();
-    if (length < 0) {
-      element.position(element.position() + (length & SHORT_LENGTH_MAX));
-    }
-  }
-
-  /** Encodes a DER element. */
-  private static byte[] element(byte type, byte[]... parts) {
-    ByteArrayOutputStream content = new ByteArrayOutputStream();
-    for (byte[] part : parts) {
-      content.writeBytes(part);
-    }
-    int length = content.size();
-    ByteArrayOutputStream element = new ByteArrayOutputStream();
-    element.write(type);
-    if (length > SHORT_LENGTH_MAX) {
-      int bytes = length > 0xff ? 2 : 1;
-      element.write(0x80 | bytes);
-      if (bytes == 2) {
-        element.write(length >> 8);
+  private List<PemObject> blocks() throws IOException {
+    // Line ends get lost in variables, and between joined files. The reader would skip such blocks.
+    String lines = BOUNDARY.matcher(read()).replaceAll("\n$0\n");
+    List<PemObject> blocks = new ArrayList<>();
+    try (PemReader reader = new PemReader(new StringReader(lines))) {
+      for (PemObject next = reader.readPemObject(); next != null; next = reader.readPemObject()) {
+        blocks.add(next);
       }
+    } catch (IOException | DecoderException damaged) {
+      throw wrong("is damaged: " + damaged.getMessage(), damaged);
     }
-    element.write(length);
-    element.writeBytes(content.toByteArray());
-    return element.toByteArray();
+    return blocks;
   }
 
-  private String text() throws IOException {
+  private String read() throws IOException {
     try {
-      return content != null ? content : Files.readString(path, StandardCharsets.ISO_8859_1);
+      return content != null
+          ? content
+          : TextFiles.decode(Files.readAllBytes(path), path.toString());
     } catch (IOException unreadable) {
       throw wrong(UnreadableFile.reason(unreadable), unreadable);
-    }
-  }
-
-  private byte[] decode(String base64) throws IOException {
-    try {
-      return Base64.getMimeDecoder().decode(base64);
-    } catch (IllegalArgumentException damaged) {
-      throw wrong("is damaged: " + damaged.getMessage(), damaged);
     }
   }
 

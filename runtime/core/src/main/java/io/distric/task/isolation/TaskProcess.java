@@ -28,6 +28,7 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import org.bouncycastle.util.io.pem.PemReader;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -83,7 +84,11 @@ final class TaskProcess {
     List<String> classes =
         jar
             ? SandboxJvm.classes(
-                JarHost.class, TaskPlugin.class, JsonFactory.class, JsonIndex.class)
+                JarHost.class,
+                TaskPlugin.class,
+                JsonFactory.class,
+                JsonIndex.class,
+                PemReader.class)
             : SandboxJvm.classes(TaskHost.class);
     File folder = file.resolveSibling(".").normalize().toFile();
     List<String> java =

@@ -1,12 +1,12 @@
 package io.distric.verticle.cli.demo;
 
+import io.distric.security.PemFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 
@@ -25,8 +25,10 @@ final class TrainingCertificate {
     KeyStore keys = KeyStore.getInstance(store.toFile(), NAME.toCharArray());
     Path certificate = folder.resolve("node.pem");
     Path key = folder.resolve("node.key");
-    Files.writeString(certificate, pem("CERTIFICATE", keys.getCertificate(NAME).getEncoded()));
-    Files.writeString(key, pem("PRIVATE KEY", keys.getKey(NAME, NAME.toCharArray()).getEncoded()));
+    Files.writeString(
+        certificate, PemFile.text("CERTIFICATE", keys.getCertificate(NAME).getEncoded()));
+    Files.writeString(
+        key, PemFile.text("PRIVATE KEY", keys.getKey(NAME, NAME.toCharArray()).getEncoded()));
     return Map.of(
         "tls.certificateFile", certificate.toString(),
         "tls.keyFile", key.toString(),
@@ -47,10 +49,5 @@ final class TrainingCertificate {
     if (keytool.waitFor() != 0) {
       throw new IOException("keytool cannot create a certificate for the training: " + output);
     }
-  }
-
-  private static String pem(String type, byte[] content) {
-    return "-----BEGIN %s-----\n%s\n-----END %s-----\n"
-        .formatted(type, Base64.getMimeEncoder().encodeToString(content), type);
   }
 }

@@ -1,6 +1,7 @@
 package io.distric.verticle.cli.hosts;
 
 import io.distric.security.WorkerCertificates;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.security.GeneralSecurityException;
@@ -12,6 +13,7 @@ import java.security.PrivateKey;
 import java.security.PublicKey;
 import java.security.SecureRandom;
 import java.security.Signature;
+import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.security.spec.ECGenParameterSpec;
 import java.time.Duration;
@@ -189,7 +191,10 @@ record Authority(X509Certificate certificate, PrivateKey key) {
     signature.initSign(signer);
     signature.update(unsigned.getEncoded(ASN1Encoding.DER));
     ASN1Encodable[] parts = {unsigned, unsigned.getSignature(), new DERBitString(signature.sign())};
-    return Pem.certificate(new DERSequence(parts).getEncoded(ASN1Encoding.DER));
+    byte[] signed = new DERSequence(parts).getEncoded(ASN1Encoding.DER);
+    return (X509Certificate)
+        CertificateFactory.getInstance("X.509")
+            .generateCertificate(new ByteArrayInputStream(signed));
   }
 
   private static byte[] keyId(PublicKey key) throws GeneralSecurityException {

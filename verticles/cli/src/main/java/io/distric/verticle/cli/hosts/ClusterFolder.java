@@ -2,12 +2,14 @@ package io.distric.verticle.cli.hosts;
 
 import io.distric.membership.packet.KeyRing;
 import io.distric.security.AgentIdentity;
+import io.distric.security.PemFile;
 import io.distric.verticle.cli.session.CliException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.security.PrivateKey;
 import java.security.SecureRandom;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
@@ -32,6 +34,7 @@ import org.jspecify.annotations.Nullable;
 final class ClusterFolder {
 
   private static final String AUTHORITY_KEY = "authority.key";
+  private static final String DAMAGED = "the folder is damaged; restore it from your backup";
   private static final String ADMIN_KEY = "admin.key";
   private static final Set<String> OWN_FILES =
       Set.of(AUTHORITY_KEY, ADMIN_KEY, HostFiles.AUTHORITIES, HostFiles.GOSSIP_KEYS);
@@ -76,8 +79,9 @@ final class ClusterFolder {
             .orElseGet(() -> "dk_" + HexFormat.of().formatHex(random(ADMIN_KEY_BYTES)));
     String gossipKeys = Base64.getEncoder().encodeToString(random(KeyRing.KEY_BYTES)) + "\n";
     Map<String, String> files = new TreeMap<>();
-    files.put(AUTHORITY_KEY, Pem.of(authority.key()));
-    files.put(HostFiles.AUTHORITIES, Pem.of(authority.certificate()));
+    files.put(AUTHORITY_KEY, PemFile.text("PRIVATE KEY", authority.key().getEncoded()));
+    files.put(
+        HostFiles.AUTHORITIES, PemFile.text("CERTIFICATE", authority.certificate().getEncoded()));
     files.put(ADMIN_KEY, adminKey + "\n");
     files.put(HostFiles.GOSSIP_KEYS, gossipKeys);
     HostFiles templates = new HostFiles(authority, adminKey, gossipKeys, hosts, grown);
@@ -105,10 +109,10 @@ final class ClusterFolder {
           "'%s' has no file %s; give as --dir the folder that distric cluster init has written"
               .formatted(dir, AUTHORITY_KEY));
     }
-    Authority authority =
-        new Authority(
-            Pem.certificate(dir.resolve(HostFiles.AUTHORITIES)),
-            Pem.privateKey(dir.resolve(AUTHORITY_KEY)));
+    X509Certificate certificate = certificate(dir.resolve(HostFiles.AUTHORITIES));
+    PrivateKey key =
+        new PemFile(DAMAGED, dir.resolve(AUTHORITY_KEY)).privateKey(certificate.getPublicKey());
+    Authority authority = new Authority(certificate, key);
     if (!authority.end().isAfter(now)) {
       throw CliException.usage(
           "the authority in '%s' expired at %s; create a new one, see docs/reference/hosts.md"
@@ -207,8 +211,10 @@ final class ClusterFolder {
     try (Draft draft = new Draft(dir)) {
       for (Host host : renewed) {
         Path file = dir.resolve(host.name()).resolve(HostFiles.CERTIFICATE);
-        X509Certificate old = Pem.certificate(file);
-        draft.replace(file, Pem.of(authority.renew(host, old, now, validity)));
+        X509Certificate old = certificate(file);
+        draft.replace(
+            file,
+            PemFile.text("CERTIFICATE", authority.renew(host, old, now, validity).getEncoded()));
       }
       draft.publish();
     }
@@ -217,7 +223,7 @@ final class ClusterFolder {
 
   /** Finds the host of a folder. Its certificate must agree, because a folder can be a copy. */
   private Host host(Path folder) throws CliException, IOException, GeneralSecurityException {
-    X509Certificate certificate = Pem.certificate(folder.resolve(HostFiles.CERTIFICATE));
+    X509Certificate certificate = certificate(folder.resolve(HostFiles.CERTIFICATE));
     Collection<List<?>> names =
         Objects.requireNonNullElse(certificate.getSubjectAlternativeNames(), List.of());
     String hostName = String.valueOf(folder.getFileName());
@@ -268,5 +274,9 @@ final class ClusterFolder {
     byte[] bytes = new byte[count];
     RANDOM.nextBytes(bytes);
     return bytes;
+  }
+
+  private static X509Certificate certificate(Path file) throws IOException {
+    return new PemFile(DAMAGED, file).certificates().getFirst();
   }
 }

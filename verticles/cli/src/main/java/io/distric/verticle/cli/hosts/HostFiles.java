@@ -1,5 +1,6 @@
 package io.distric.verticle.cli.hosts;
 
+import io.distric.security.PemFile;
 import io.vertx.core.json.Json;
 import java.io.IOException;
 import java.io.InputStream;
@@ -65,9 +66,12 @@ final class HostFiles {
       throws GeneralSecurityException, IOException {
     KeyPair keys = Authority.newKeys();
     Map<String, String> files = new TreeMap<>();
-    files.put("node.key", Pem.of(keys.getPrivate()));
-    files.put(CERTIFICATE, Pem.of(authority.issue(host, keys.getPublic(), now, validity)));
-    files.put(AUTHORITIES, Pem.of(authority.certificate()));
+    files.put("node.key", PemFile.text("PRIVATE KEY", keys.getPrivate().getEncoded()));
+    files.put(
+        CERTIFICATE,
+        PemFile.text(
+            "CERTIFICATE", authority.issue(host, keys.getPublic(), now, validity).getEncoded()));
+    files.put(AUTHORITIES, PemFile.text("CERTIFICATE", authority.certificate().getEncoded()));
     files.put("install", resource("install"));
     if (host.isCoordinator() || host.kind() == Host.Kind.WORKER) {
       files.put(GOSSIP_KEYS, gossipKeys);
