@@ -5,6 +5,7 @@ import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.dataformat.csv.CsvFactory;
 import com.fasterxml.jackson.dataformat.csv.CsvParser;
 import com.fasterxml.jackson.dataformat.csv.CsvSchema;
+import io.distric.dsl.source.TextDecoder;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -60,7 +61,7 @@ final class CsvRows implements FileRows {
    *     the first line counts as the header
    */
   static CsvRows open(String csv, List<String> keys) throws IOException {
-    String text = csv.startsWith("\uFEFF") ? csv.substring(1) : csv;
+    String text = TextDecoder.withoutMark(csv);
     Header header = new Header(keys);
     // The exact spelling comes first, because a title can be the key in capitals.
     for (UnaryOperator<List<String>> names :
@@ -81,7 +82,7 @@ final class CsvRows implements FileRows {
 
   /** As {@link #open}, for a file in which the spaces around a cell count. */
   static CsvRows withSpaces(String csv, Predicate<List<String>> isHeader) throws IOException {
-    String text = csv.startsWith("\uFEFF") ? csv.substring(1) : csv;
+    String text = TextDecoder.withoutMark(csv);
     for (char separator : SEPARATORS) {
       CsvRows rows = new CsvRows(text, separator, WITH_SPACES);
       if (rows.find(isHeader)) {
@@ -96,7 +97,7 @@ final class CsvRows implements FileRows {
 
   /** Opens a file whose header the caller reads as a row. */
   static CsvRows withoutHeader(String csv, char separator) throws IOException {
-    return new CsvRows(csv.startsWith("\uFEFF") ? csv.substring(1) : csv, separator);
+    return new CsvRows(TextDecoder.withoutMark(csv), separator);
   }
 
   /** Returns the separator that the first line has most often, or a comma. */

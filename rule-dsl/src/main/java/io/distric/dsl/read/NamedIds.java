@@ -3,9 +3,9 @@ package io.distric.dsl.read;
 import io.distric.dsl.print.FileFormat;
 import io.distric.dsl.read.yaml.EventReader;
 import io.distric.dsl.read.yaml.EventReader.Event;
-import io.distric.dsl.read.yaml.YamlReader;
 import io.distric.dsl.read.yaml.JsonReader;
 import io.distric.dsl.read.yaml.MalformedSource;
+import io.distric.dsl.read.yaml.YamlReader;
 import io.distric.dsl.source.DiagnosticCode;
 import io.distric.dsl.source.SourceText;
 import io.distric.dsl.source.Span;
@@ -55,8 +55,7 @@ public final class NamedIds {
       return List.of();
     }
     NamedIds ids =
-        new NamedIds(
-            format == FileFormat.JSON ? new JsonReader(source) : new YamlReader(source));
+        new NamedIds(format == FileFormat.JSON ? new JsonReader(source) : new YamlReader(source));
     try {
       ids.value(ids.source.next(), "", 0);
     } catch (MalformedSource e) {

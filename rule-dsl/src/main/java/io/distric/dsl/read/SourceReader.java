@@ -5,10 +5,10 @@ import io.distric.dsl.print.FileFormat;
 import io.distric.dsl.print.JsonText;
 import io.distric.dsl.read.language.LanguageReader;
 import io.distric.dsl.read.mapping.ModelReader;
-import io.distric.dsl.read.yaml.YamlReader;
 import io.distric.dsl.read.yaml.JsonReader;
 import io.distric.dsl.read.yaml.MalformedSource;
 import io.distric.dsl.read.yaml.YamlFormatter;
+import io.distric.dsl.read.yaml.YamlReader;
 import io.distric.dsl.source.DiagnosticCode;
 import io.distric.dsl.source.Diagnostics;
 import io.distric.dsl.source.SourceText;
@@ -118,8 +118,7 @@ public final class SourceReader {
     }
     return switch (format.get()) {
       case DSL -> new LanguageReader(source, limits.forParsers(), diagnostics).read();
-      case YAML ->
-          new ModelReader(new YamlReader(source), limits.forParsers(), diagnostics).read();
+      case YAML -> new ModelReader(new YamlReader(source), limits.forParsers(), diagnostics).read();
       case JSON -> new ModelReader(new JsonReader(source), limits.forParsers(), diagnostics).read();
     };
   }

@@ -11,12 +11,9 @@ import java.util.Map;
  */
 public record SourceText(String name, String text, Map<String, String> beside) {
 
-  /** Some editors write this character at the beginning of a file. It is not part of the text. */
-  private static final String BYTE_ORDER_MARK = "\uFEFF";
-
   /** Copies the map and removes the byte-order mark. */
   public SourceText {
-    text = text.startsWith(BYTE_ORDER_MARK) ? text.substring(1) : text;
+    text = TextDecoder.withoutMark(text);
     beside = Map.copyOf(beside);
   }
 

@@ -1,5 +1,6 @@
 package io.distric.dsl.trees;
 
+import io.distric.dsl.source.TextDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
@@ -73,7 +74,7 @@ public final class TreeModel {
   }
 
   private static TreeModel readText(String text, ModelSettings settings) {
-    String content = (text.startsWith("\uFEFF") ? text.substring(1) : text).stripLeading();
+    String content = TextDecoder.withoutMark(text).stripLeading();
     if (content.startsWith("tree")) {
       return LightGbmFile.read(content, settings);
     }

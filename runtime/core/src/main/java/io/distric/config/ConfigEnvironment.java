@@ -1,6 +1,7 @@
 package io.distric.config;
 
 import io.distric.dsl.source.Suggestion;
+import io.distric.dsl.source.TextFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -150,7 +151,7 @@ final class ConfigEnvironment {
 
   private void file(ConfigKey key, String path, Origin origin) {
     try {
-      String value = Files.readString(Path.of(path)).strip();
+      String value = TextFiles.decode(Files.readAllBytes(Path.of(path)), path).strip();
       if (value.isEmpty() && KEYS.contains(key.dotted())) {
         String sentence =
             "file '%s' is empty; write the key into it, or remove the variable".formatted(path);

@@ -3,7 +3,6 @@ package io.distric.config;
 import io.distric.dsl.read.yaml.TabScanner;
 import io.distric.dsl.source.TextFiles;
 import java.io.IOException;
-import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
@@ -50,13 +49,7 @@ final class ConfigFile {
   }
 
   private String text() throws IOException {
-    byte[] bytes = Files.readAllBytes(file);
-    try {
-      return TextFiles.decode(bytes, name);
-    } catch (IOException e) {
-      // The fault already names the file, so that only the kind of error is needed.
-      throw e.getCause() instanceof CharacterCodingException coding ? coding : e;
-    }
+    return TextFiles.decode(Files.readAllBytes(file), name);
   }
 
   private void sections(Node root) {

@@ -1,15 +1,24 @@
 package io.distric.endpoint;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.distric.dsl.ast.Endpoint;
 import io.distric.dsl.json.LazyJson;
+import io.distric.dsl.source.TextDecoder;
 import io.distric.dsl.value.Json;
 import io.distric.dsl.value.MalformedJson;
 import io.distric.dsl.value.Paths;
 import io.distric.dsl.value.Value;
+import java.io.IOException;
+import java.net.URLDecoder;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.SequencedMap;
 
 /**
  * The body of a verified request.
@@ -48,8 +57,7 @@ public record EndpointBody(byte[] json, Value value, Answer answer) {
   public static EndpointBody read(
       Endpoint endpoint, RequestHeaders headers, byte[] body, int length) throws EndpointRefusal {
     boolean form = isForm(headers, body, length);
-    byte[] json =
-        form ? formAsJson(endpoint, FormBody.read(body, length)) : Arrays.copyOf(body, length);
+    byte[] json = form ? formAsJson(endpoint, form(body, length)) : Arrays.copyOf(body, length);
     try {
       Value value = LazyJson.parse(json, Json.DEPTH_MAX);
       return new EndpointBody(json, value, answer(endpoint, value, form));
@@ -62,7 +70,7 @@ public record EndpointBody(byte[] json, Value value, Answer answer) {
   /** Returns whether a body is the check of the certificate, which Slack sends unsigned. */
   public static boolean isCertificateCheck(RequestHeaders headers, byte[] body, int length) {
     try {
-      return isForm(headers, body, length) && checksCertificate(FormBody.read(body, length));
+      return isForm(headers, body, length) && checksCertificate(form(body, length));
     } catch (EndpointRefusal unreadable) {
       return false;
     }
@@ -101,6 +109,43 @@ public record EndpointBody(byte[] json, Value value, Answer answer) {
       first++;
     }
     return first == length || (body[first] != '{' && body[first] != '[');
+  }
+
+  /** Returns the fields as texts. A name that occurs several times has a list of texts. */
+  private static Value.Fields form(byte[] body, int length) throws EndpointRefusal {
+    Map<String, List<Value>> values = new LinkedHashMap<>();
+    int at = 0;
+    for (String field : new String(body, 0, length, ISO_8859_1).split("&", -1)) {
+      if (!field.isEmpty()) {
+        String[] parts = field.split("=", 2);
+        String value = parts.length == 1 ? "" : unescaped(parts[1], at + parts[0].length() + 1);
+        values
+            .computeIfAbsent(unescaped(parts[0], at), _ -> new ArrayList<>())
+            .add(new Value.Text(value));
+      }
+      at += field.length() + 1;
+    }
+    SequencedMap<String, Value> fields = new LinkedHashMap<>();
+    values.forEach(
+        (name, all) -> fields.put(name, all.size() == 1 ? all.getFirst() : new Value.Items(all)));
+    return new Value.Fields(fields);
+  }
+
+  /** A charset in Content-Type does not count, because it is not signed. */
+  private static String unescaped(String text, int at) throws EndpointRefusal {
+    try {
+      // ISO-8859-1 keeps each byte. With UTF-8, URLDecoder would replace invalid ones.
+      byte[] bytes = URLDecoder.decode(text, ISO_8859_1).getBytes(ISO_8859_1);
+      return TextDecoder.content(bytes, null, true);
+    } catch (IllegalArgumentException _) {
+      throw EndpointRefusal.ofPayload(
+          "the text at byte "
+              + at
+              + " of the form has a % without two hex digits; write it as %25");
+    } catch (IOException _) {
+      throw EndpointRefusal.ofPayload(
+          "the text at byte " + at + " of the form is not UTF-8; encode the form in UTF-8");
+    }
   }
 
   private static byte[] formAsJson(Endpoint endpoint, Value.Fields form) {

@@ -99,7 +99,7 @@ final class EndpointRequestsTest {
       delimiter = '|',
       textBlock =
           """
-          stripe | a=1&b=x+%2B%c3%a4&c&a=%&d=%4 | {"a":["1","%"],"b":"x +ä","c":"","d":"%4"}
+          stripe | a=1&b=x+%2B%c3%a4&c&a=%25&d== | {"a":["1","%"],"b":"x +ä","c":"","d":"="}
           stripe | {"note":"&type=paid&"}       | {"note":"&type=paid&"}
           github | payload=%7B%22a%22%3A1%7D    | {"a":1}
           """)
@@ -134,6 +134,8 @@ final class EndpointRequestsTest {
           a=1        | needs a text or number in the field ref
           ref=LONG   | has 129 characters
           ref=%ff    | byte 4 of the form is not UTF-8
+          ref=5%     | byte 4 of the form has a % without
+          ref=%4x    | write it as %25
           [{"ref":1}] | takes no lists
           {"ref":    | neither valid JSON nor a form
           """)

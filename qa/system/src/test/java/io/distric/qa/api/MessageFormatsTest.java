@@ -78,13 +78,24 @@ final class MessageFormatsTest {
       for (String mark : List.of("", "\uFEFF")) {
         // when
         byte[] body = (mark + "{\"amount\": 1500, \"name\": \"é\"}").getBytes(charset);
-        HttpResponse<String> response = node.post(PATH, "application/json", body);
+        String type = "application/json" + (mark.isEmpty() ? "; charset=" + charset : "");
+        HttpResponse<String> response = node.post(PATH, type, body);
 
         // then
         assertEquals(202, response.statusCode(), charset + response.body());
         assertEquals(new JsonArray().add("large"), object(response).getJsonArray("matched"));
       }
     }
+  }
+
+  @Test
+  void shouldRefuseUtf16WithoutAMarkOrACharset() throws Exception {
+    // when
+    HttpResponse<String> response =
+        node.post(PATH, "application/json", "{\"amount\": 1}".getBytes(UTF_16LE));
+
+    // then
+    assertEquals("DC-1002", object(response).getString("code"), response.body());
   }
 
   @Test

@@ -8,6 +8,7 @@ import io.distric.dsl.feel.DmnEngine;
 import io.distric.dsl.source.DiagnosticCode;
 import io.distric.dsl.source.Diagnostics;
 import io.distric.dsl.source.Span;
+import io.distric.dsl.source.TextDecoder;
 import io.distric.dsl.value.Value;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -276,8 +277,7 @@ public final class DmnFile {
   }
 
   private static XmlElement root(String content) throws DmnRefusal {
-    XmlElement root =
-        XmlElement.read(content.startsWith("\uFEFF") ? content.substring(1) : content);
+    XmlElement root = XmlElement.read(TextDecoder.withoutMark(content));
     root.requireFeel();
     Optional<XmlElement> imported = root.first("import");
     if (imported.isPresent()) {

@@ -12,7 +12,7 @@ public final class InvisibleCharacters {
   static int indexIn(String text) {
     for (int at = 0; at < text.length(); at++) {
       char c = text.charAt(at);
-      boolean hidden = c == '\u200B' || c == '\uFEFF' || c == '\u2060';
+      boolean hidden = Character.getType(c) == Character.FORMAT;
       if (hidden || (c != ' ' && Character.isSpaceChar(c))) {
         return at;
       }

@@ -1,18 +1,19 @@
 package io.distric.dsl.read.yaml;
 
-import org.snakeyaml.engine.v2.tokens.CommentToken;
-import org.snakeyaml.engine.v2.comments.CommentType;
 import java.util.regex.Pattern;
 import org.snakeyaml.engine.v2.api.LoadSettings;
+import org.snakeyaml.engine.v2.comments.CommentType;
 import org.snakeyaml.engine.v2.exceptions.ScannerException;
 import org.snakeyaml.engine.v2.scanner.Scanner;
 import org.snakeyaml.engine.v2.scanner.ScannerImpl;
 import org.snakeyaml.engine.v2.scanner.StreamReader;
+import org.snakeyaml.engine.v2.tokens.CommentToken;
 import org.snakeyaml.engine.v2.tokens.Token;
 
 /**
  * Skips tabs between the tokens of a line, and before comments. YAML allows them everywhere except
- * in an indent, but the scanner of the library stops at them. Also skips the tokens for empty lines, which the parser refuses inside brackets. Confined to one thread.
+ * in an indent, but the scanner of the library stops at them. Also skips the tokens for empty
+ * lines, which the parser refuses inside brackets. Confined to one thread.
  */
 public final class TabScanner implements Scanner {
 
@@ -46,7 +47,9 @@ public final class TabScanner implements Scanner {
    * all open blocks before it stops at them.
    */
   static String withSpacesBeforeComments(String text) {
-    return text.indexOf('\t') < 0 ? text : BEFORE_NOTHING.matcher(text).replaceAll(tabs -> " ".repeat(tabs.group().length()));
+    return text.indexOf('\t') < 0
+        ? text
+        : BEFORE_NOTHING.matcher(text).replaceAll(tabs -> " ".repeat(tabs.group().length()));
   }
 
   /** Lets the scanner find its next token. */

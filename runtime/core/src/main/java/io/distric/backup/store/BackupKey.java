@@ -7,6 +7,7 @@ import com.google.crypto.tink.StreamingAead;
 import com.google.crypto.tink.TinkJsonProtoKeysetFormat;
 import com.google.crypto.tink.streamingaead.AesGcmHkdfStreamingParameters;
 import com.google.crypto.tink.streamingaead.StreamingAeadConfig2026;
+import io.distric.dsl.source.TextFiles;
 import io.distric.storage.DurableFile;
 import java.io.IOException;
 import java.io.InputStream;
@@ -90,9 +91,9 @@ public final class BackupKey {
    * @throws IOException if it has no key; the message is for the operator
    */
   public static BackupKey read(Path file) throws IOException {
-    String text;
+    byte[] bytes;
     try (InputStream in = Files.newInputStream(file)) {
-      text = text(in.readNBytes(FILE_BYTES_MAX));
+      bytes = in.readNBytes(FILE_BYTES_MAX);
     } catch (IOException failed) {
       throw new IOException(
           ("cannot read the key file '%s' (%s). Check its path and its owner. 'distric backup key"
@@ -100,6 +101,8 @@ public final class BackupKey {
               .formatted(file, failed.getClass().getSimpleName()),
           failed);
     }
+    // People keep a copy in a password manager or on paper, where its lines are wrapped.
+    String text = TextFiles.decode(bytes, file.toString()).replaceAll("(?U)\\s", "");
     try {
       return new BackupKey(
           file, TinkJsonProtoKeysetFormat.parseKeyset(text, TINK, InsecureSecretKeyAccess.get()));
@@ -109,12 +112,6 @@ public final class BackupKey {
           "'%s' is not a key for backups; use the file that 'distric backup key' has written"
               .formatted(file));
     }
-  }
-
-  /** People keep a copy in a password manager, and save it again with any editor. */
-  private static String text(byte[] bytes) {
-    // The key is ASCII. This drops byte order marks, and the zeros of UTF-16.
-    return new String(bytes, StandardCharsets.ISO_8859_1).replaceAll("[^!-~]", "");
   }
 
   /** Returns a number that tells keys apart, and is no secret. */

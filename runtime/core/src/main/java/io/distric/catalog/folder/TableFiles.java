@@ -108,7 +108,7 @@ public final class TableFiles {
     }
   }
 
-  /** Reads a text file in UTF-8 or UTF-16, without its byte-order mark. */
+  /** Reads a text file without its byte-order mark. */
   public static String text(Path file) throws IOException {
     return TextFiles.decode(Files.readAllBytes(file), file.toString());
   }

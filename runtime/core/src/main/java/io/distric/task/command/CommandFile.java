@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.distric.access.VisibleText;
+import io.distric.dsl.source.TextDecoder;
 import java.io.File;
 import java.io.FileInputStream;
 import java.io.IOException;
@@ -30,8 +31,6 @@ final class CommandFile {
   /** The first bytes of programs for Linux and macOS. */
   private static final List<String> BINARY =
       List.of("\177ELF", "\317\372\355\376", "\312\376\272\276");
-
-  private static final String BYTE_ORDER_MARK = "\357\273\277";
 
   /** Linux reads no more of the first line. */
   private static final int HEAD_BYTES = 256;
@@ -70,7 +69,7 @@ final class CommandFile {
     }
     // An interrupt would close the stream of Files.newInputStream.
     try (InputStream in = new FileInputStream(file.toFile())) {
-      return faultOfContent(new String(in.readNBytes(HEAD_BYTES), ISO_8859_1));
+      return faultOfContent(in.readNBytes(HEAD_BYTES));
     } catch (IOException e) {
       return Optional.of("the worker's user cannot read it; check its permissions");
     }
@@ -92,11 +91,12 @@ final class CommandFile {
     }
   }
 
-  private static Optional<String> faultOfContent(String head) {
+  private static Optional<String> faultOfContent(byte[] bytes) {
+    String head = new String(bytes, ISO_8859_1);
     if (BINARY.stream().anyMatch(head::startsWith)) {
       return Optional.empty();
     }
-    if (head.startsWith(BYTE_ORDER_MARK)) {
+    if (TextDecoder.hasMark(bytes)) {
       return Optional.of("it begins with a byte order mark; save it as UTF-8 without one");
     }
     String line = head.split("\n", 2)[0];

@@ -1,20 +1,17 @@
 package io.distric.task.http;
 
 import io.distric.command.Command.FailTask;
+import io.distric.dsl.source.TextDecoder;
 import io.distric.task.PlainJson;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.UnaryOperator;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.InflaterInputStream;
@@ -24,14 +21,13 @@ import java.util.zip.InflaterInputStream;
  *
  * @param contentType header {@code Content-Type} in lower case; empty if there is none
  * @param bytes the unpacked content; of one that is too large, only a byte more than the limit
+ * @param whole false if the content is too large
  * @param fault why the content cannot be unpacked; empty if it can
  */
-public record HttpBody(String contentType, byte[] bytes, String fault) {
+public record HttpBody(String contentType, byte[] bytes, boolean whole, String fault) {
 
   /** The only key of a body that is no text. Its value is the content in Base64. */
   static final String BYTES = "response_bytes";
-
-  private static final Pattern CHARSET = Pattern.compile("charset\\s*=\\s*\"?([^\\s;\"]+)");
 
   private static final Pattern CODING = Pattern.compile("[^\\s,]+");
   private static final int CODINGS_MAX = 4;
@@ -44,10 +40,11 @@ public record HttpBody(String contentType, byte[] bytes, String fault) {
     String type = header(response, "content-type");
     String codings = header(response, "content-encoding");
     try {
-      return new HttpBody(type, codings.isEmpty() ? bytes : unpack(bytes, codings, bytesMax), "");
+      byte[] content = codings.isEmpty() ? bytes : unpack(bytes, codings, bytesMax);
+      return new HttpBody(type, content, content.length <= bytesMax, "");
     } catch (IOException e) {
       String fault = "its body cannot be unpacked: " + e.getMessage();
-      return new HttpBody(type, new byte[0], fault);
+      return new HttpBody(type, new byte[0], true, fault);
     }
   }
 
@@ -88,59 +85,63 @@ public record HttpBody(String contentType, byte[] bytes, String fault) {
   Map<String, Object> result(int status) {
     Map<String, Object> result = new LinkedHashMap<>();
     result.put("status", status);
-    if (bytes.length == 0 || (contentType.contains("json") && addJson(result))) {
+    if (bytes.length == 0) {
       return result;
     }
     try {
-      result.put("body", charset().newDecoder().decode(ByteBuffer.wrap(bytes)).toString());
-    } catch (CharacterCodingException e) {
+      addBody(result, text());
+    } catch (IOException e) {
       result.put("body", Map.of(BYTES, bytes));
-      String cause = "the body contains bytes that are not " + charset();
-      if (contentType.contains("json")) {
-        boolean isDeclared = CHARSET.matcher(contentType).find();
-        result.put("body_error", cause + (isDeclared ? "" : ", and no charset is declared"));
-      } else if (contentType.startsWith("text/")) {
-        result.put("body_error", cause);
+      if (isJson() || contentType.startsWith("text/")) {
+        result.put("body_error", String.valueOf(e.getMessage()));
       }
     }
     return result;
   }
 
-  /** Adds the parsed body, or the reason why it is no JSON. Returns whether it is JSON. */
-  private boolean addJson(Map<String, Object> result) {
+  private void addBody(Map<String, Object> result, String text) {
     try {
-      Object value = HttpJson.read(bytes, charset());
+      Object value = isJson() ? HttpJson.read(text) : text;
       if (value != null) {
         result.put("body", value);
       }
-      return true;
     } catch (IOException | NumberFormatException e) {
       result.put("body_error", String.valueOf(e.getMessage()));
-      return false;
+      result.put("body", text);
     }
   }
 
   /**
-   * Returns a colon and the beginning of the body for an error message; empty without a body.
+   * Returns a colon and the beginning of the body for an error message, or why it is no text. Empty
+   * without a body.
    *
    * @param hide removes credentials, because error pages often repeat the request
    */
   String excerpt(UnaryOperator<String> hide) {
-    String text = hide.apply(new String(bytes, charset())).strip();
-    return text.isEmpty() ? "" : ": " + beginning(text, EXCERPT_CHARS);
+    try {
+      String text = bytes.length == 0 ? "" : hide.apply(text()).strip();
+      return text.isEmpty() ? "" : ": " + beginning(text, EXCERPT_CHARS);
+    } catch (IOException e) {
+      return ", and " + beginning(hide.apply(String.valueOf(e.getMessage())), EXCERPT_CHARS);
+    }
   }
 
   /**
    * Returns the fields {@code status} and {@code body} of an error, as JSON. The body is the parsed
-   * value of a short JSON text, or else the beginning of the text.
+   * value of a short JSON text, or else the beginning of the text. It is missing if it is no text.
    *
    * @param hide removes credentials, because error pages often repeat the request
    */
   String details(int status, UnaryOperator<String> hide) {
     Map<String, Object> details = new LinkedHashMap<>();
     details.put("status", status);
-    String text = hide.apply(new String(bytes, charset()));
-    boolean json = contentType.contains("json") && text.length() <= DETAIL_CHARS;
+    String text;
+    try {
+      text = hide.apply(text());
+    } catch (IOException _) {
+      return details(status);
+    }
+    boolean json = isJson() && text.length() <= DETAIL_CHARS;
     if (!text.isEmpty()) {
       details.put("body", json ? parsed(text) : beginning(text, DETAIL_CHARS));
     }
@@ -157,7 +158,7 @@ public record HttpBody(String contentType, byte[] bytes, String fault) {
 
   private static Object parsed(String text) {
     try {
-      Object value = HttpJson.read(text.getBytes(StandardCharsets.UTF_8));
+      Object value = HttpJson.read(text);
       return value == null ? text : value;
     } catch (IOException | NumberFormatException e) {
       return text;
@@ -172,10 +173,14 @@ public record HttpBody(String contentType, byte[] bytes, String fault) {
     return text.substring(0, end) + (end < text.length() ? "…" : "");
   }
 
-  private Charset charset() {
-    Matcher named = CHARSET.matcher(contentType);
-    return named.find()
-        ? Charset.forName(named.group(1), StandardCharsets.UTF_8)
-        : StandardCharsets.UTF_8;
+  /** Decodes the body, in the same way for each status. */
+  private String text() throws IOException {
+    return isJson() && whole
+        ? TextDecoder.document(bytes, contentType)
+        : TextDecoder.content(bytes, contentType, whole);
+  }
+
+  private boolean isJson() {
+    return contentType.contains("json");
   }
 }

@@ -328,7 +328,7 @@ public final class HttpCall {
     if (deliversEvent()) {
       return TaskOutcome.completed();
     }
-    if (body.bytes().length > bytesMax) {
+    if (!body.whole()) {
       return TaskOutcome.rejected(
           "too_large",
           "%s answered with more than %d bytes (execute.resultBytesMax)"
@@ -366,7 +366,8 @@ public final class HttpCall {
 
   private HttpBody withoutLogin(HttpBody body) {
     String hidden = connections.hideLogin(new String(body.bytes(), ISO_8859_1));
-    return new HttpBody(body.contentType(), hidden.getBytes(ISO_8859_1), body.fault());
+    return new HttpBody(
+        body.contentType(), hidden.getBytes(ISO_8859_1), body.whole(), body.fault());
   }
 
   /** Removes credentials from a text that others have written, before it is shortened. */

@@ -4,9 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.distric.task.PlainJson;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.Charset;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -20,49 +17,11 @@ final class HttpJson {
 
   private HttpJson() {}
 
-  /**
-   * Parses a body. Valid UTF-8 comes before the declared charset, because many servers declare
-   * ISO-8859-1 whatever they send.
-   */
-  static @Nullable Object read(byte[] body, Charset declared) throws IOException {
-    String text = declared.equals(UTF_8) ? null : decode(body, declared);
-    if (text == null) {
-      return read(body);
-    }
-    byte[] converted = text.getBytes(UTF_8);
-    boolean isUtf8 = decode(body, UTF_8) != null;
-    try {
-      return read(isUtf8 ? body : converted);
-    } catch (IOException e) {
-      return read(isUtf8 ? converted : body);
-    }
-  }
-
-  /** Parses JSON in UTF-8, UTF-16 or UTF-32. Half a surrogate pair becomes U+FFFD. */
-  static @Nullable Object read(byte[] json) throws IOException {
-    Object value = PlainJson.readValue(json);
-    return mayHaveSurrogates(json) && hasHalfPair(value) ? mended(value) : value;
-  }
-
-  private static @Nullable String decode(byte[] bytes, Charset charset) {
-    try {
-      return charset.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
-    } catch (CharacterCodingException e) {
-      return null;
-    }
-  }
-
-  /** Finds an escape from D000 on, such a character in UTF-8, or a zero of UTF-16 or UTF-32. */
-  private static boolean mayHaveSurrogates(byte[] json) {
-    for (int i = 0; i + 2 < json.length; i++) {
-      byte next = json[i];
-      if (next == 0
-          || next == (byte) 0xED
-          || (next == '\\' && json[i + 1] == 'u' && (json[i + 2] | 0x20) == 'd')) {
-        return true;
-      }
-    }
-    return false;
+  /** Parses JSON. Half a surrogate pair, which only an escape can give, becomes U+FFFD. */
+  static @Nullable Object read(String json) throws IOException {
+    Object value = PlainJson.readValue(json.getBytes(UTF_8));
+    boolean mayHaveHalf = json.contains("\\ud") || json.contains("\\uD");
+    return mayHaveHalf && hasHalfPair(value) ? mended(value) : value;
   }
 
   private static boolean hasHalfPair(@Nullable Object value) {

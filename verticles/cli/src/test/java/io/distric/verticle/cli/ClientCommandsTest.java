@@ -206,7 +206,7 @@ final class ClientCommandsTest {
   void shouldReadUtf16FromStandardInput() {
     // given
     node.answers("POST /api/v1/workflows/w/run", "{\"instances\":[\"i1\"]}");
-    console.input("{\"name\":\"Zoë\"}".getBytes(StandardCharsets.UTF_16LE));
+    console.input("\uFEFF{\"name\":\"Zoë\"}".getBytes(StandardCharsets.UTF_16LE));
 
     // when
     int exit = run("workflow run w --file -");

@@ -4,6 +4,7 @@ import io.distric.api.Problem;
 import io.distric.api.ProblemCode;
 import io.distric.config.CatalogConfig;
 import io.distric.dsl.source.SourceText;
+import io.distric.dsl.source.TextDecoder;
 import io.distric.verticle.http.BodyPieces;
 import io.distric.verticle.http.HttpResponses;
 import io.distric.verticle.refusal.RefusedException;
@@ -11,9 +12,7 @@ import io.distric.verticle.route.Call;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
+import java.io.IOException;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.function.Consumer;
@@ -159,7 +158,7 @@ final class CatalogBody {
   }
 
   private static SourceText source(@Nullable String type, byte[] all) {
-    String text = text(all);
+    String text = text(type, all);
     String format = format(type, text);
     if (format.isEmpty()) {
       throw new RefusedException(
@@ -169,17 +168,11 @@ final class CatalogBody {
     return new SourceText("body." + format, text);
   }
 
-  private static String text(byte[] bytes) {
-    String text = new String(bytes, StandardCharsets.UTF_8);
-    if (text.indexOf('\uFFFD') < 0) {
-      return text;
-    }
-    // This character is either in the body or replaces invalid bytes. Only this decoder
-    // distinguishes them.
+  private static String text(@Nullable String type, byte[] bytes) {
     try {
-      return StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
-    } catch (CharacterCodingException e) {
-      throw new RefusedException(ProblemCode.NOT_UTF8.problem("the body is not UTF-8"));
+      return TextDecoder.document(bytes, type);
+    } catch (IOException e) {
+      throw new RefusedException(ProblemCode.NOT_UTF8.problem(String.valueOf(e.getMessage())));
     }
   }
 

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.command.Command.FailTask;
 import io.distric.task.http.ScriptedServer.Answer;
@@ -49,16 +50,46 @@ final class HttpContentTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"'', ', and no charset is declared'", "; charset=utf-8, ''"})
-  void shouldSayThatJsonIsNotUtf8(String charset, String end) {
+  @CsvSource({
+    "'', column 4 of the body is not UTF-8: the byte 0xEB",
+    "; charset=utf-8, column 4 of the body is not UTF-8: the byte 0xEB",
+    "; charset=elvish, the body has the unknown charset 'elvish'"
+  })
+  void shouldKeepTheStatusOfAnAnswerThatIsNoText(String charset, String cause) {
     // given
     byte[] latin1 = {'"', 'Z', 'o', (byte) 0xeb, '"'};
-    server.answer(new Answer(200, Map.of("Content-Type", "application/json" + charset), latin1));
+    Map<String, String> type = Map.of("Content-Type", "application/json" + charset);
+
+    // when
+    server.answer(new Answer(201, type, latin1));
+    Map<String, Object> result = server.complete("http.post", Map.of());
+    server.answer(new Answer(422, type, latin1));
+    var failed = server.fail("http.post", Map.of());
 
     // then
-    assertEquals(
-        "the body contains bytes that are not UTF-8" + end,
-        server.complete("http.get", Map.of()).get("body_error"));
+    assertEquals("201", String.valueOf(result.get("status")));
+    assertTrue(String.valueOf(result.get("body_error")).contains(cause), result::toString);
+    assertEquals("http_4xx", failed.code());
+    assertTrue(failed.message().contains("answered 422"), failed.message());
+    assertTrue(failed.message().contains(cause), failed.message());
+    assertEquals(2, server.requests().size());
+  }
+
+  @Test
+  void shouldObeyTheDeclaredCharsetWithEachStatus() {
+    // given
+    Map<String, String> type = Map.of("Content-Type", "application/json; charset=ISO-8859-1");
+    byte[] utf8 = "\"Zoë\"".getBytes(UTF_8);
+
+    // when
+    server.answer(new Answer(200, type, utf8));
+    Object body = server.complete("http.post", Map.of()).get("body");
+    server.answer(new Answer(422, type, utf8));
+    String error = server.fail("http.post", Map.of()).message();
+
+    // then
+    assertEquals("ZoÃ«", body);
+    assertTrue(error.endsWith("\"ZoÃ«\""), error);
   }
 
   @ParameterizedTest

@@ -7,6 +7,7 @@ import io.distric.client.Receipts;
 import io.distric.client.Subscription;
 import io.distric.client.Trial;
 import io.distric.client.json.Json;
+import io.distric.dsl.source.TextDecoder;
 import io.distric.dsl.source.TextFiles;
 import io.distric.verticle.authoring.StoredPeriod;
 import io.distric.verticle.cli.session.CliCommand;
@@ -17,7 +18,6 @@ import io.distric.verticle.cli.session.Terminal;
 import io.distric.verticle.cli.verbs.VerbSpec;
 import io.distric.verticle.cli.verbs.Verbs;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -269,10 +269,9 @@ public final class MessageCommand implements CliCommand {
     return utf8(terminal.in().readAllBytes(), "standard input");
   }
 
-  /** Converts UTF-16, which PowerShell writes. The node reports other faults for each message. */
-  private static byte[] utf8(byte[] bytes, String name) throws IOException {
-    int mark = bytes.length < 2 ? 0 : ByteBuffer.wrap(bytes).getChar();
-    return mark == 0xFEFF || mark == 0xFFFE
+  /** Converts JSON in UTF-16, which PowerShell writes. The node checks the other bodies. */
+  private byte[] utf8(byte[] bytes, String name) throws IOException {
+    return type.equals("application/json") && !TextDecoder.isUtf8(bytes, bytes.length, null)
         ? TextFiles.decode(bytes, name).getBytes(StandardCharsets.UTF_8)
         : bytes;
   }

@@ -1,5 +1,6 @@
 package io.distric.verticle.cli.evaluate;
 
+import io.distric.dsl.source.TextDecoder;
 import io.distric.dsl.source.TextFiles;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -175,25 +176,12 @@ final class MessageLines {
     chunkEnd = Math.max(0, in.read(chunk));
     chunkAt = 0;
     boolean isFirst = lines == 0 && length == 0;
-    boolean utf16 =
-        isFirst
-            && chunkEnd > 1
-            && ((chunk[0] == (byte) 0xff && chunk[1] == (byte) 0xfe)
-                || (chunk[0] == (byte) 0xfe && chunk[1] == (byte) 0xff));
-    if (utf16) {
+    if (isFirst && !TextDecoder.isUtf8(chunk, chunkEnd, null)) {
       String text = TextFiles.decode(readAll(), "the file of messages");
       in = new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8));
       return fill();
     }
-    boolean hasByteOrderMark =
-        isFirst
-            && chunkEnd > 2
-            && chunk[0] == (byte) 0xef
-            && chunk[1] == (byte) 0xbb
-            && chunk[2] == (byte) 0xbf;
-    if (hasByteOrderMark) {
-      chunkAt = 3;
-    }
+    chunkAt = isFirst ? TextDecoder.utf8MarkBytes(chunk, chunkEnd) : 0;
     if (lines == 0 && !split && beginsWithFilledArray()) {
       split = true;
       byte[] all = readAll();

@@ -2,6 +2,7 @@ package io.distric.verticle.cli.node;
 
 import io.distric.api.ProblemCode;
 import io.distric.dsl.read.yaml.TabScanner;
+import io.distric.dsl.source.TextFiles;
 import io.distric.verticle.cli.session.CliException;
 import io.distric.verticle.cli.session.ExitCode;
 import io.vertx.core.json.JsonObject;
@@ -68,7 +69,8 @@ final class ConfOption {
               .setAllowNonScalarKeys(true)
               .setSchema(new PlainNumbers())
               .build();
-      Parser parser = new ParserImpl(settings, TabScanner.of(settings, Files.readString(file)));
+      String text = TextFiles.decode(Files.readAllBytes(file), file.toString());
+      Parser parser = new ParserImpl(settings, TabScanner.of(settings, text));
       Object content =
           new StandardConstructor(settings)
               .constructSingleDocument(new Composer(settings, parser).getSingleNode());

@@ -3,6 +3,7 @@ package io.distric.verticle.ingest.batch;
 import io.distric.api.ProblemCode;
 import io.distric.config.IngestConfig;
 import io.distric.dsl.match.message.MessagePackType;
+import io.distric.dsl.source.TextDecoder;
 import io.distric.verticle.http.Refused;
 import io.distric.verticle.ingest.body.CloudEvent;
 import io.distric.verticle.ingest.body.Envelope;
@@ -11,7 +12,6 @@ import io.distric.verticle.ingest.body.EventData;
 import io.distric.verticle.ingest.body.MediaTypes;
 import io.distric.verticle.ingest.body.MessageHeaders;
 import io.distric.verticle.ingest.body.MessageSplitter;
-import io.distric.verticle.ingest.body.Utf16Body;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
@@ -60,11 +60,12 @@ public record MessageBody(
       Refused.ifPresent(headers.problem());
       return readBinary(binary, headers.in(binary.format(), contentType), bytes, length, config);
     }
-    if (!Utf16Body.is(bytes, length)) {
+    if (TextDecoder.isUtf8(bytes, length, contentType)) {
       MessageSplitter.blankByteOrderMark(bytes, length);
       return readUtf8(contentType, encoding, headers, bytes, length, config);
     }
-    byte[] utf8 = Utf16Body.read(bytes, length);
+    checkEncoding(encoding);
+    byte[] utf8 = MediaTypes.toUtf8(contentType, bytes, length);
     return readUtf8(contentType, encoding, headers, utf8, utf8.length, config);
   }
 

@@ -3,6 +3,7 @@ package io.distric.verticle.ingest.body;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import io.distric.api.ProblemCode;
+import io.distric.dsl.source.TextDecoder;
 import io.distric.protocol.InboundMessage.Format;
 import io.distric.verticle.http.Refused;
 import java.io.IOException;
@@ -62,7 +63,7 @@ public final class EventData {
       return json(headers, bytes, 0, 0);
     }
     if (undeclared ? looksLikeJson(bytes, length) : isJson(contentType)) {
-      return jsonText(headers, bytes, length);
+      return jsonText(headers, contentType, bytes, length);
     }
     Format format = binary == null ? Format.BYTES : binary.format();
     String type = Objects.requireNonNullElse(contentType, ANY_BYTES);
@@ -87,10 +88,12 @@ public final class EventData {
     return new EnvelopedMessage(headers, object, 0, object.length);
   }
 
-  private static EnvelopedMessage jsonText(MessageHeaders headers, byte[] bytes, int length)
+  private static EnvelopedMessage jsonText(
+      MessageHeaders headers, @Nullable String contentType, byte[] bytes, int length)
       throws Refused {
-    byte[] text = Utf16Body.is(bytes, length) ? Utf16Body.read(bytes, length) : bytes;
-    int end = Utf16Body.is(bytes, length) ? text.length : length;
+    boolean isUtf8 = TextDecoder.isUtf8(bytes, length, contentType);
+    byte[] text = isUtf8 ? bytes : MediaTypes.toUtf8(contentType, bytes, length);
+    int end = isUtf8 ? length : text.length;
     MessageSplitter.blankByteOrderMark(text, end);
     int first = MessageSplitter.firstByte(text, end);
     // The evaluator checks objects.

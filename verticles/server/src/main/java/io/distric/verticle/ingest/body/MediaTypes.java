@@ -1,9 +1,12 @@
 package io.distric.verticle.ingest.body;
 
 import io.distric.api.ProblemCode;
+import io.distric.dsl.source.TextDecoder;
 import io.distric.protocol.InboundMessage.Format;
 import io.distric.verticle.http.Refused;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -66,15 +69,6 @@ public enum MediaTypes {
 
   private static final Pattern NAME = Pattern.compile("[^/\\s]+/[^/\\s]+");
 
-  /** Bodies in UTF-16 are recognised by their first bytes. */
-  private static final Set<String> CHARSETS =
-      Set.of(
-          "charset=utf-8",
-          "charset=us-ascii",
-          "charset=utf-16",
-          "charset=utf-16le",
-          "charset=utf-16be");
-
   /**
    * Returns the format of a body.
    *
@@ -98,9 +92,6 @@ public enum MediaTypes {
     if (!isText(type)) {
       // A form with files has several parts, which nobody expects as one message.
       return NAME.matcher(type).matches() && !type.startsWith("multipart/") ? BYTES : null;
-    }
-    if (parameters.stream().anyMatch(p -> p.startsWith("charset=") && !CHARSETS.contains(p))) {
-      return null;
     }
     if (type.equals(ENVELOPE_TYPE)) {
       return ENVELOPE;
@@ -131,6 +122,17 @@ public enum MediaTypes {
     }
     MediaTypes type = of(contentType, NOTHING, 0);
     return type != null && type.format() != Format.JSON ? type : null;
+  }
+
+  /** Converts a text body to UTF-8, in which messages are parsed and stored. */
+  public static byte[] toUtf8(@Nullable String contentType, byte[] bytes, int length)
+      throws Refused {
+    try {
+      return TextDecoder.document(Arrays.copyOf(bytes, length), contentType)
+          .getBytes(StandardCharsets.UTF_8);
+    } catch (IOException e) {
+      throw new Refused(ProblemCode.NOT_UTF8.problem(String.valueOf(e.getMessage())));
+    }
   }
 
   /** Returns the format of each message. */

@@ -2,6 +2,7 @@ package io.distric.verticle.ingest.body;
 
 import io.distric.api.ProblemCode;
 import io.distric.dsl.match.message.MessagePackType;
+import io.distric.dsl.source.TextDecoder;
 import io.distric.verticle.http.Refused;
 import java.util.Arrays;
 
@@ -109,12 +110,7 @@ public final class MessageSplitter {
 
   /** Replaces a byte-order mark with white space. */
   public static void blankByteOrderMark(byte[] bytes, int length) {
-    if (length >= 3
-        && bytes[0] == (byte) 0xEF
-        && bytes[1] == (byte) 0xBB
-        && bytes[2] == (byte) 0xBF) {
-      Arrays.fill(bytes, 0, 3, (byte) ' ');
-    }
+    Arrays.fill(bytes, 0, TextDecoder.utf8MarkBytes(bytes, length), (byte) ' ');
   }
 
   /** Returns the index after the first object or list, or {@code length} if it does not end. */

@@ -5,6 +5,7 @@ import io.distric.api.Problem;
 import io.distric.api.ProblemCode;
 import io.distric.api.Receipt;
 import io.distric.api.Reply;
+import io.distric.dsl.source.TextDecoder;
 import io.distric.verticle.http.HttpResponses;
 import io.distric.verticle.http.Refused;
 import io.distric.verticle.http.Warnings;
@@ -128,7 +129,10 @@ public final class MessageResource implements Upload.Receiver {
       PendingTable.Answer answer, PlainRequest request, int connection, byte[] bytes, int length) {
     MessageSplitter.blankByteOrderMark(bytes, length);
     int first = MessageSplitter.firstByte(bytes, length);
-    if (first == length || bytes[first] != '{' || request.headers().problem() != null) {
+    if (first == length
+        || bytes[first] != '{'
+        || !TextDecoder.isUtf8(bytes, length, null)
+        || request.headers().problem() != null) {
       return false;
     }
     Client client = request.client();

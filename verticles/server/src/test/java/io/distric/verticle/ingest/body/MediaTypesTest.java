@@ -45,7 +45,6 @@ final class MediaTypesTest {
     assertNull(of("", "{}"));
     assertNull(of("multipart/form-data; boundary=x", "{}"));
     assertNull(of("application/cloudevents+avro", "{}"));
-    assertNull(of("application/json; charset=latin1", "{}"));
   }
 
   @Test
