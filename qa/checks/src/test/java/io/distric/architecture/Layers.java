@@ -122,7 +122,6 @@ record Layers(String parent, List<Set<String>> layers) {
             Set.of("folder", "runs"),
             Set.of(""),
             Set.of("keys"),
-            Set.of("upgrade"),
             Set.of("change"),
             Set.of("log", "tasks"),
             Set.of("item")));

@@ -30,8 +30,8 @@ public final class TreeModel {
    *
    * @param missing the value that counts as missing; NaN if there is no other
    */
-  record Training(float missing, boolean hasRoundsAfterBest, boolean binary) {
-    static final Training PLAIN = new Training(Float.NaN, false, false);
+  record Training(float missing, boolean hasRoundsAfterBest) {
+    static final Training PLAIN = new Training(Float.NaN, false);
   }
 
   private final ModelInputs inputs;
@@ -64,7 +64,7 @@ public final class TreeModel {
   public static TreeModel read(byte[] file, ModelSettings settings) {
     try {
       return BinaryJson.begins(file)
-          ? XgBoostFile.read(BinaryJson.parse(file), settings, true)
+          ? XgBoostFile.read(BinaryJson.parse(file), settings)
           : readText(new String(file, StandardCharsets.UTF_8), settings);
     } catch (NumberFormatException e) {
       throw ModelException.damaged("a number cannot be read (" + e.getMessage() + ")");
@@ -79,7 +79,7 @@ public final class TreeModel {
       return LightGbmFile.read(content, settings);
     }
     if (content.startsWith("{")) {
-      return XgBoostFile.read(JsonPart.parse(content), settings, false);
+      return XgBoostFile.read(JsonPart.parse(content), settings);
     }
     throw ModelException.of(
         kindOf(content)
@@ -115,16 +115,6 @@ public final class TreeModel {
   /** Whether the trees include rounds after the best one of early stopping. */
   public boolean hasRoundsAfterBest() {
     return training.hasRoundsAfterBest();
-  }
-
-  /** Whether the file is UBJSON. */
-  public boolean isBinary() {
-    return training.binary();
-  }
-
-  /** Whether a file of LightGBM has ordered categories, or has both names and plain codes. */
-  public boolean hasMixedCategories() {
-    return inputs.mixed;
   }
 
   /** Returns the kind of the result. */

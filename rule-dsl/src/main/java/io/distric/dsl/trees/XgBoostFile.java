@@ -18,7 +18,7 @@ final class XgBoostFile {
 
   private XgBoostFile() {}
 
-  static TreeModel read(JsonPart file, ModelSettings settings, boolean binary) {
+  static TreeModel read(JsonPart file, ModelSettings settings) {
     if (!file.has("learner")) {
       throw ModelException.of(
           file.has("tree_info")
@@ -54,7 +54,7 @@ final class XgBoostFile {
         inputs,
         new Forest(trees, inputs.count, true),
         objective(objective, base),
-        new TreeModel.Training(missing(learner, settings), used > best, binary));
+        new TreeModel.Training(missing(learner, settings), used > best));
   }
 
   private static Objective objective(String name, float base) {

@@ -58,7 +58,6 @@ public enum ProblemCode implements ProblemKind {
   CATALOG_OUTCOME_UNKNOWN(2012, 503, "Outcome of the catalog change unknown"),
   CATALOG_UNAVAILABLE(2013, 503, "Catalog unavailable"),
   BAD_CATALOG_REQUEST(2014, 400, "Bad catalog request"),
-  UPGRADE_UNFINISHED(2015, 409, "Upgrade not finished"),
   PROPOSAL_NOT_FOUND(2021, 404, "No such proposal"),
   PROPOSAL_CLOSED(2022, 409, "Proposal closed"),
   SECOND_PERSON(2023, 403, "Second person needed"),

@@ -142,7 +142,10 @@ public record RestoredNamespace(
       return;
     }
     try (RestoredState state = new RestoredState(restored)) {
-      int needed = Math.max(state.openFirst().gauges().level(), EngineFeature.LEVEL_WORKING);
+      int needed =
+          present < EngineFeature.LEVEL_WORKING
+              ? EngineFeature.LEVEL_WORKING
+              : state.openFirst().gauges().level();
       if (needed > present) {
         throw new IOException(
             ("the namespace needs engine level %d, but the cluster of '%s' has level %d. Nothing"

@@ -15,8 +15,6 @@ import io.distric.catalog.log.CatalogMachine;
 import io.distric.catalog.log.CatalogProposer;
 import io.distric.catalog.log.LogFreshness;
 import io.distric.catalog.tasks.TaskTypes;
-import io.distric.catalog.upgrade.UpgradeGate;
-import io.distric.command.EngineFeature;
 import io.distric.config.NodeConfig;
 import io.distric.dsl.ast.Dialects;
 import io.distric.dsl.ast.Model;
@@ -37,8 +35,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -82,7 +80,7 @@ public final class CatalogService implements AutoCloseable {
    * @param machine applies the entries of the log
    * @param group Raft group of the log
    * @param types task plugins, which check constant parameters
-   * @param available whether the cluster has a feature, or gets it without an operator
+   * @param takesWork false while the engine level of the namespace is too low for any change
    * @param meaning empty while it is unknown; call {@link #followMeaning} when it is known
    * @param clock clock for the time of versions
    * @param news receives an event for each activated version
@@ -91,7 +89,7 @@ public final class CatalogService implements AutoCloseable {
       CatalogMachine machine,
       ReplicaGroup group,
       TaskTypes types,
-      Predicate<EngineFeature> available,
+      BooleanSupplier takesWork,
       Supplier<Optional<InheritedMeaning>> meaning,
       NodeConfig config,
       InstantSource clock,
@@ -101,7 +99,7 @@ public final class CatalogService implements AutoCloseable {
         machine,
         group,
         types,
-        available,
+        takesWork,
         meaning,
         config,
         clock,
@@ -114,7 +112,7 @@ public final class CatalogService implements AutoCloseable {
       CatalogMachine machine,
       ReplicaGroup group,
       TaskTypes types,
-      Predicate<EngineFeature> available,
+      BooleanSupplier takesWork,
       Supplier<Optional<InheritedMeaning>> meaning,
       NodeConfig config,
       InstantSource clock,
@@ -142,8 +140,7 @@ public final class CatalogService implements AutoCloseable {
             clock,
             event -> onActivated(() -> news.accept(event)));
     this.merger = new LayerMerger(language, reference, loader, registry);
-    this.proposer = new CatalogProposer(group, config.catalog());
-    UpgradeGate upgrade = new UpgradeGate(available, types);
+    this.proposer = new CatalogProposer(group, config.catalog(), takesWork);
     this.writer =
         new CatalogWriter(
             machine,
@@ -153,12 +150,11 @@ public final class CatalogService implements AutoCloseable {
             proposer,
             config,
             types,
-            upgrade,
             clock,
             () -> partitionFields.get());
     this.freshness = new LogFreshness(group, System::nanoTime);
     reference.setBehind(() -> !freshness.isComplete() || !isActive());
-    this.access = new AccessService(machine, group, proposer, upgrade, clock, freshness);
+    this.access = new AccessService(machine, group, proposer, clock, freshness);
     this.writing = QueueThreads.bounded("catalog-write", config.catalog().writesQueuedMax());
     this.loading = QueueThreads.repeating("catalog-load");
     this.writes = registry.timer(Metrics.CATALOG_WRITE);

@@ -30,7 +30,6 @@ import io.distric.catalog.log.ChunkEditor;
 import io.distric.catalog.log.ItemNotes;
 import io.distric.catalog.log.Manifest;
 import io.distric.catalog.tasks.TaskTypes;
-import io.distric.catalog.upgrade.UpgradeGate;
 import io.distric.config.CatalogConfig;
 import io.distric.config.NodeConfig;
 import io.distric.dsl.ast.Model;
@@ -68,7 +67,6 @@ final class CatalogWriter {
   private final CatalogLoader loader;
   private final ReplicaGroup group;
   private final CatalogProposer proposer;
-  private final UpgradeGate upgrade;
   private final CatalogConfig config;
   private final int partitions;
   private final Supplier<PartitionFields> partitionFields;
@@ -89,7 +87,6 @@ final class CatalogWriter {
       CatalogProposer proposer,
       NodeConfig config,
       TaskTypes types,
-      UpgradeGate upgrade,
       InstantSource clock,
       Supplier<PartitionFields> partitionFields) {
     this.partitionFields = partitionFields;
@@ -101,10 +98,9 @@ final class CatalogWriter {
     this.config = config.catalog();
     this.partitions = config.coordinate().partitions();
     this.types = types;
-    this.upgrade = upgrade;
     this.clock = clock;
     this.itemClock = () -> clock.instant().plusMillis(config.scope().clock().skippedMillis());
-    this.proposals = new ProposalWriter(machine, proposer, config.catalog(), upgrade, clock);
+    this.proposals = new ProposalWriter(machine, proposer, config.catalog(), clock);
   }
 
   /**
@@ -170,7 +166,7 @@ final class CatalogWriter {
             || (outcome instanceof Done done
                 && (done.catalogVersion() > view.current()
                     || change instanceof CatalogChange.Approve));
-    // A watched folder repeats such a change several times a second, for example during an upgrade.
+    // A watched folder repeats such a change several times a second.
     // Each check for a newer version would add an entry to the log.
     boolean isRepeated =
         change instanceof CatalogChange.Folder
@@ -216,9 +212,6 @@ final class CatalogWriter {
         proposals.withdraw(change, author);
       }
       return done(view.current(), plan, dryRun);
-    }
-    if (!(change instanceof CatalogChange.Adopt)) {
-      upgrade.check(plan);
     }
     long version = view.current() + 1;
     ChunkEditor.Edited edited =
@@ -300,8 +293,7 @@ final class CatalogWriter {
         types,
         itemClock.millis(),
         memory,
-        approvals,
-        upgrade.allowsModelSettings());
+        approvals);
   }
 
   private void remember(CatalogChange change, ChangePlan plan, long version, boolean dryRun) {
@@ -349,7 +341,7 @@ final class CatalogWriter {
         author.from(),
         plan.model().rules().size(),
         plan.model().workflows().size(),
-        upgrade.allowsAudit());
+        true);
   }
 
   private static Refused refused(ProblemCode code, String detail) {

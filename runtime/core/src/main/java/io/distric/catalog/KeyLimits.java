@@ -4,7 +4,6 @@ import io.distric.catalog.change.ChangePlan;
 import io.distric.catalog.item.CatalogFault;
 import io.distric.catalog.item.ItemKey;
 import io.distric.catalog.item.ItemKind;
-import io.distric.catalog.upgrade.Construct;
 import io.distric.dsl.ast.Effect;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Model;
@@ -32,6 +31,13 @@ import java.util.stream.Collectors;
  * does so only for its own instances.
  */
 final class KeyLimits {
+
+  private static final Set<String> LIMITING_OPTIONS =
+      Set.of(
+          StartOptions.ON_RUNNING,
+          StartOptions.PARALLEL,
+          StartOptions.BATCH,
+          StartOptions.COOLDOWN);
 
   private static final String OR_FIELD = ", or the same value in a field of coordinate.partitionBy";
 
@@ -110,7 +116,7 @@ final class KeyLimits {
       }
       boolean cancels = rule.effects().stream().anyMatch(Effect.Cancel.class::isInstance);
       if (plan.edits().containsKey(key)
-          && (cancels || Construct.sendsSignal(rule))
+          && (cancels || sendsSignal(rule))
           && !keys.coverSignals(rule)) {
         warnings.add(
             CatalogFault.SIGNAL_PER_PARTITION.at(
@@ -291,9 +297,15 @@ final class KeyLimits {
 
   private static boolean hasLimit(Rule rule, Set<String> limited) {
     return runsAny(rule, limited)
-        || Construct.hasRunOption(rule, StartOptions.ON_RUNNING)
-        || Construct.hasRunOption(rule, StartOptions.PARALLEL)
-        || Construct.hasRunOption(rule, StartOptions.BATCH)
-        || Construct.hasRunOption(rule, StartOptions.COOLDOWN);
+        || rule.effects().stream()
+            .anyMatch(
+                effect ->
+                    effect instanceof Effect.Run run
+                        && run.options().more().stream()
+                            .anyMatch(it -> LIMITING_OPTIONS.contains(it.key())));
+  }
+
+  private static boolean sendsSignal(Rule rule) {
+    return Effect.parts(rule.effects()).stream().anyMatch(Effect.Signal.class::isInstance);
   }
 }

@@ -25,7 +25,6 @@ import io.distric.catalog.log.CatalogEntry.Review;
 import io.distric.catalog.log.CatalogItems;
 import io.distric.catalog.log.CatalogMachine;
 import io.distric.catalog.log.CatalogProposer;
-import io.distric.catalog.upgrade.UpgradeGate;
 import io.distric.config.CatalogConfig;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -43,19 +42,13 @@ final class ProposalWriter {
   private final CatalogMachine machine;
   private final CatalogProposer proposer;
   private final CatalogConfig config;
-  private final UpgradeGate upgrade;
   private final InstantSource clock;
 
   ProposalWriter(
-      CatalogMachine machine,
-      CatalogProposer proposer,
-      CatalogConfig config,
-      UpgradeGate upgrade,
-      InstantSource clock) {
+      CatalogMachine machine, CatalogProposer proposer, CatalogConfig config, InstantSource clock) {
     this.machine = machine;
     this.proposer = proposer;
     this.config = config;
-    this.upgrade = upgrade;
     this.clock = clock;
   }
 
@@ -147,7 +140,7 @@ final class ProposalWriter {
     Kind kind = rollback ? Kind.ROLLBACK : Kind.EDIT;
     boolean replace = change instanceof CatalogChange.Folder;
     // The text of a watched folder is in its files.
-    boolean kept = !replace && upgrade.allowsKeptProposals();
+    boolean kept = !replace;
     ReviewStep step =
         new ReviewStep.Propose(
             kind,

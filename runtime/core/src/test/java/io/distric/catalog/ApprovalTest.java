@@ -349,19 +349,6 @@ final class ApprovalTest {
   }
 
   @Test
-  void shouldNotRequireApprovalDuringAnUpgrade() throws Exception {
-    // given
-    harness.level = 4;
-
-    // when
-    Problem problem = harness.service.access().review(BOB, new ReviewStep.Require()).orElseThrow();
-
-    // then
-    assertEquals(ProblemCode.UPGRADE_UNFINISHED.code(), problem.code());
-    assertEquals(Approvals.NONE, approvals());
-  }
-
-  @Test
   void shouldRejectTheChangeOfACoordinatorThatDoesNotKnowTheRule() throws Exception {
     // given: the rule becomes active while a change is on its way
     harness.done(bundle("rule a 1"));

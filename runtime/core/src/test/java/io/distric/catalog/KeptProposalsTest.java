@@ -65,12 +65,10 @@ final class KeptProposalsTest {
   }
 
   @Test
-  void shouldDropATextThatWasProposedDuringAnUpgrade() throws Exception {
+  void shouldDropTheTextOfAWatchedFolder() throws Exception {
     // given
-    harness.level = 9;
-    apply(bundle("rule a 1"), ANNA);
-    harness.level = 10;
-    apply(bundle("rule b 1"), ANNA);
+    apply(CatalogHarness.folder("rule a 1"), ANNA);
+    apply(bundle("rule b 1"), BOB);
 
     // when
     decide(1, Status.REJECTED, BOB);

@@ -16,8 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Upgrades a cluster of an earlier release under load, with TLS and a namespace. One coordinator
- * returns to that release in between. If the release has today's engine level, only this rollback
- * shows that it can read today's files.
+ * returns to that release in between, and opens a namespace that the new release has created.
  */
 @Tag("all")
 final class UpgradeIT {
@@ -83,6 +82,10 @@ final class UpgradeIT {
         awaitMore(loads);
         payAtAll(payments);
       }
+      home.post("namespaces", JSON, "{\"name\": \"late\"}");
+      ClusterRequests late = new ClusterRequests(cluster, "late");
+      late.post("catalog", "text/x-distric", RULES_OF_NAMESPACE);
+      LocalCluster.await("the level of its cluster", () -> level(late, "used") == released);
       cluster.rollBack(0);
       cluster.awaitNamespaces(0);
       awaitMore(loads);
@@ -95,6 +98,7 @@ final class UpgradeIT {
 
       // then
       LocalCluster.await("the newest level", () -> level(home, "used") == level(home, "newest"));
+      LocalCluster.await("it follows", () -> level(late, "used") == level(home, "newest"));
       homeLoad.stop();
       shopLoad.stop();
       for (String url : cluster.urls()) {

@@ -5,16 +5,13 @@ import io.distric.catalog.item.CatalogLanguage;
 import io.distric.catalog.item.Declaration;
 import io.distric.catalog.item.DeclaredItems;
 import io.distric.catalog.item.ItemKey;
-import io.distric.catalog.item.ItemKind;
 import io.distric.catalog.item.RefusedException;
 import io.distric.catalog.tasks.IsolationSupport;
 import io.distric.catalog.tasks.TaskChecker;
 import io.distric.catalog.tasks.TaskTypes;
-import io.distric.dsl.ast.DeclarationKind;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.Rule;
 import io.distric.dsl.ast.Workflow;
-import io.distric.dsl.expand.WrongResult;
 import io.distric.dsl.source.Diagnostic;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -38,8 +35,7 @@ record ChangeCheck(
     TaskTypes types) {
 
   /** Returns all items of the new catalog, and adds the warnings about them to a list. */
-  Model checked(CatalogChange change, boolean allowsModelSettings, List<Diagnostic> diagnostics)
-      throws RefusedException {
+  Model checked(CatalogChange change, List<Diagnostic> diagnostics) throws RefusedException {
     // Unchanged items are replaced too, because their positions in the files may have changed.
     Model model = patched(declared.declarations());
     List<Diagnostic> found = new ArrayList<>();
@@ -47,8 +43,7 @@ record ChangeCheck(
       if (!CatalogFault.isWrongResult(fault)) {
         found.add(fault);
       } else {
-        boolean refused = isUpload(change) && (allowsModelSettings || isOfEdited(fault, model));
-        diagnostics.add(refused ? fault : CatalogFault.asWarning(fault));
+        diagnostics.add(isUpload(change) ? fault : CatalogFault.asWarning(fault));
       }
     }
     diagnostics.addAll(CatalogFault.anyError(found) ? withoutOldErrors(found) : found);
@@ -68,18 +63,6 @@ record ChangeCheck(
     diagnostics.addAll(KeyEdits.warnings(baseModel, model, files));
     checkWindows(change, model, diagnostics);
     return model;
-  }
-
-  /** Until the upgrade is finished, the correction of an unchanged item may be refused. */
-  private boolean isOfEdited(Diagnostic fault, Model model) {
-    return WrongResult.in(model).stream()
-        .filter(wrong -> wrong.message().equals(fault.message()))
-        .map(
-            wrong ->
-                new ItemKey(
-                    wrong.kind() == DeclarationKind.MODEL ? ItemKind.MODEL : ItemKind.DECISION,
-                    wrong.name()))
-        .anyMatch(key -> edits.byKey().containsKey(key));
   }
 
   /** Other changes bring files that an earlier release may have accepted, and must still load. */

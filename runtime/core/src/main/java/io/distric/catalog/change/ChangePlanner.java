@@ -46,7 +46,6 @@ public final class ChangePlanner {
   private final TaskTypes types;
   private final FolderMemory memory;
   private final Approvals approvals;
-  private final boolean allowsModelSettings;
 
   private final List<Diagnostic> diagnostics = new ArrayList<>();
 
@@ -63,8 +62,7 @@ public final class ChangePlanner {
       TaskTypes types,
       long now,
       FolderMemory memory,
-      Approvals approvals,
-      boolean allowsModelSettings) {
+      Approvals approvals) {
     this.view = view;
     this.base = meanings.base();
     this.notes = meanings.notes();
@@ -75,14 +73,12 @@ public final class ChangePlanner {
     this.types = types;
     this.memory = memory;
     this.approvals = approvals;
-    this.allowsModelSettings = allowsModelSettings;
   }
 
   public ChangePlan plan(CatalogChange change) throws RefusedException {
     add(change);
     RefusedException.ifErrors(diagnostics);
-    Model model =
-        edits.isEmpty() ? baseModel : check().checked(change, allowsModelSettings, diagnostics);
+    Model model = edits.isEmpty() ? baseModel : check().checked(change, diagnostics);
     if (change instanceof CatalogChange.Bundle && !files.isEmpty()) {
       // The stored items have no positions in the files.
       Model placed = edits.isEmpty() ? check().patched(declared.declarations()) : model;

@@ -2,7 +2,6 @@ package io.distric.catalog.folder;
 
 import io.distric.access.Proposal;
 import io.distric.api.Problem;
-import io.distric.api.ProblemCode;
 import io.distric.catalog.CatalogReference;
 import io.distric.catalog.CatalogService;
 import io.distric.catalog.change.CatalogChange;
@@ -330,8 +329,7 @@ public final class CatalogFolder implements AutoCloseable {
 
   private void refused(Problem problem) {
     retry = problem.retryAfterSeconds() > 0;
-    // Most temporary problems need no warning, but an upgrade needs the operator.
-    if (retry && !problem.code().equals(ProblemCode.UPGRADE_UNFINISHED.code())) {
+    if (retry) {
       status.delayed(problem.detail());
       return;
     }

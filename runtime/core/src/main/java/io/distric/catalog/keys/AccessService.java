@@ -5,9 +5,7 @@ import io.distric.access.AuditDetails;
 import io.distric.access.AuditText;
 import io.distric.access.Client;
 import io.distric.access.Logins;
-import io.distric.access.NamespaceInfo;
 import io.distric.access.ReviewStep;
-import io.distric.access.Role;
 import io.distric.access.Sha256;
 import io.distric.access.Token;
 import io.distric.access.TokenChange;
@@ -18,11 +16,9 @@ import io.distric.catalog.log.CatalogApplied;
 import io.distric.catalog.log.CatalogEntry;
 import io.distric.catalog.log.CatalogEntry.Administer;
 import io.distric.catalog.log.CatalogEntry.Review;
-import io.distric.catalog.log.CatalogEntryCodec;
 import io.distric.catalog.log.CatalogMachine;
 import io.distric.catalog.log.CatalogProposer;
 import io.distric.catalog.log.LogFreshness;
-import io.distric.catalog.upgrade.UpgradeGate;
 import io.distric.replica.ReplicaGroup;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -49,7 +45,6 @@ public final class AccessService {
   private final CatalogMachine machine;
   private final ReplicaGroup group;
   private final CatalogProposer proposer;
-  private final UpgradeGate upgrade;
   private final InstantSource clock;
   private final LogFreshness freshness;
   private final SecureRandom salts = new SecureRandom();
@@ -65,13 +60,11 @@ public final class AccessService {
       CatalogMachine machine,
       ReplicaGroup group,
       CatalogProposer proposer,
-      UpgradeGate upgrade,
       InstantSource clock,
       LogFreshness freshness) {
     this.machine = machine;
     this.group = group;
     this.proposer = proposer;
-    this.upgrade = upgrade;
     this.clock = clock;
     this.freshness = freshness;
   }
@@ -97,25 +90,22 @@ public final class AccessService {
   }
 
   /**
-   * Records an action that does not change the catalog. Returns when the record is stored. Has no
-   * effect during an upgrade from a release without the audit log.
+   * Records an action that does not change the catalog. Returns when the record is stored.
    *
    * @param what description of the action in one line
    * @return the error if the record was not stored; empty after a success
    */
   public Optional<Problem> record(Author author, String what) throws InterruptedException {
-    return isAvailable() ? write(author, what, new TokenChange.None()) : Optional.empty();
+    return change(author, what, new TokenChange.None());
   }
 
   /** Does the same for an action with values that can be erased. */
   public Optional<Problem> recordText(Author author, AuditText text) throws InterruptedException {
-    boolean allowed =
-        text.rest() == null ? upgrade.allowsAuditDetails() : upgrade.allowsSealedTexts();
-    if (text.details().isEmpty() || !allowed) {
+    if (text.details().isEmpty()) {
       return record(author, text.joined());
     }
     AuditDetails details = AuditDetails.of(text.details(), salts);
-    return write(author, text.sealedWith(details), new TokenChange.Detailed(details));
+    return change(author, text.sealedWith(details), new TokenChange.Detailed(details));
   }
 
   /**
@@ -135,58 +125,15 @@ public final class AccessService {
    */
   public Optional<Problem> change(Author author, String what, TokenChange change)
       throws InterruptedException {
-    if (!isAvailable()) {
-      return Optional.of(upgradeUnfinished("access keys"));
+    if (!state().archive().open()) {
+      // An entry of the log opens the archive, so that all replicas begin at the same record.
+      Optional<Problem> problem =
+          write(new Administer(clock.millis(), "", "", "", new TokenChange.OpenArchive()));
+      if (problem.isPresent()) {
+        return problem;
+      }
     }
-    if (change instanceof TokenChange.Create(Token token)
-        && (!token.namedRoles().isEmpty() || token.roles().contains(Role.DATA))
-        && !upgrade.allowsNamedRoles()) {
-      return Optional.of(upgradeUnfinished("keys with named roles or the role data"));
-    }
-    if (change instanceof TokenChange.Create(Token token)
-        && token.scope().hidesData()
-        && !upgrade.allowsHiddenData()) {
-      return Optional.of(upgradeUnfinished("keys that hide data"));
-    }
-    if (change instanceof TokenChange.Create(Token token)
-        && token.scope().isLimited()
-        && !upgrade.allowsKeyScopes()) {
-      return Optional.of(upgradeUnfinished("keys with a scope"));
-    }
-    if (change instanceof TokenChange.Create(Token token)
-        && token.roles().contains(Role.ERASER)
-        && !upgrade.allowsErasure()) {
-      return Optional.of(upgradeUnfinished("keys with the role " + Role.ERASER.word()));
-    }
-    if (change instanceof TokenChange.RevokeCertificates && !allowsAgents()) {
-      return Optional.of(upgradeUnfinished("revoked certificates"));
-    }
-    // All other changes of namespaces, and their keys, need a namespace that exists.
-    if (change instanceof TokenChange.CreateNamespace && !allowsNamespaces()) {
-      return Optional.of(upgradeUnfinished("namespaces"));
-    }
-    if (change instanceof TokenChange.CreateNamespace create
-        && !create.info().partitionBy().isEmpty()
-        && !upgrade.allowsPartitionFields()) {
-      return Optional.of(upgradeUnfinished("partition fields"));
-    }
-    if (change instanceof TokenChange.CreateNamespace create
-        && create.info().partitions() != NamespaceInfo.AS_CLUSTER
-        && !upgrade.allowsNamespacePartitions()) {
-      return Optional.of(upgradeUnfinished("namespaces with their own number of partitions"));
-    }
-    Problem refusal = allowsNamespaces() ? null : state().refusal(change);
-    return refusal == null ? write(author, what, change) : Optional.of(refusal);
-  }
-
-  /** Returns whether all coordinators know the certificates of agents, and revocations. */
-  public boolean allowsAgents() {
-    return upgrade.allowsAgents();
-  }
-
-  /** Returns whether all coordinators know namespaces. */
-  public boolean allowsNamespaces() {
-    return state().namespaceList().isUsed() || upgrade.allowsNamespaces();
+    return write(new Administer(clock.millis(), author.who(), what, author.from(), change));
   }
 
   /**
@@ -196,9 +143,6 @@ public final class AccessService {
    * @return the error if the step was refused or its outcome is unknown; empty after a success
    */
   public Optional<Problem> review(Author author, ReviewStep step) throws InterruptedException {
-    if (!isAvailable()) {
-      return Optional.of(upgradeUnfinished("the approval of catalog changes"));
-    }
     return write(new Review(clock.millis(), author.who(), author.from(), step));
   }
 
@@ -221,22 +165,14 @@ public final class AccessService {
     return group.status().leads();
   }
 
-  /** Returns whether all coordinators know logouts and people. */
-  public boolean allowsLogins() {
-    return !state().logins().equals(Logins.NONE) || upgrade.allowsLogins();
-  }
-
   /**
-   * Ends a login at all coordinators. Returns when this node knows the logout. Has no effect during
-   * an upgrade from a release without logins.
+   * Ends a login at all coordinators. Returns when this node knows the logout.
    *
    * @return the error if the logout was not stored; empty after a success
    */
   public Optional<Problem> logOut(Logins.Logout logout) throws InterruptedException {
     long now = clock.millis();
-    return allowsLogins()
-        ? write(new Administer(now, "", "", "", new TokenChange.EndLogin(logout, now)))
-        : Optional.empty();
+    return write(new Administer(now, "", "", "", new TokenChange.EndLogin(logout, now)));
   }
 
   /**
@@ -246,8 +182,7 @@ public final class AccessService {
   public void noteName(Client person) {
     long now = clock.millis();
     if (person.displayName().equals(state().logins().names().get(person.name()))
-        || now - namesSent.getOrDefault(person.name(), 0L) < NAME_INTERVAL_MILLIS
-        || !allowsLogins()) {
+        || now - namesSent.getOrDefault(person.name(), 0L) < NAME_INTERVAL_MILLIS) {
       return;
     }
     if (namesSent.size() >= Logins.NAMES_MAX) {
@@ -255,35 +190,6 @@ public final class AccessService {
     }
     namesSent.put(person.name(), now);
     submit(now, new TokenChange.NamePerson(person.name(), person.displayName()));
-  }
-
-  /**
-   * Returns whether all coordinators know the audit log. Its first record proves this, also to a
-   * node that starts and does not know the releases of the others yet.
-   */
-  private boolean isAvailable() {
-    return upgrade.allowsAudit() || !state().audit().isEmpty();
-  }
-
-  private static Problem upgradeUnfinished(String feature) {
-    return ProblemCode.UPGRADE_UNFINISHED.retry(
-        ("coordinators of the previous release do not know %s; first upgrade all coordinators and"
-                + " run 'distric cluster finish-upgrade'")
-            .formatted(feature),
-        1);
-  }
-
-  private Optional<Problem> write(Author author, String what, TokenChange change)
-      throws InterruptedException {
-    if (!state().archive().open() && upgrade.allowsAuditArchive()) {
-      // An entry of the log opens the archive, so that all replicas begin at the same record.
-      Optional<Problem> problem =
-          write(new Administer(clock.millis(), "", "", "", new TokenChange.OpenArchive()));
-      if (problem.isPresent()) {
-        return problem;
-      }
-    }
-    return write(new Administer(clock.millis(), author.who(), what, author.from(), change));
   }
 
   private Optional<Problem> write(CatalogEntry entry) throws InterruptedException {
@@ -356,7 +262,6 @@ public final class AccessService {
   }
 
   private void submit(long now, TokenChange change) {
-    CompletableFuture<Object> _ =
-        group.submitToLeader(CatalogEntryCodec.encode(new Administer(now, "", "", "", change)));
+    CompletableFuture<Object> _ = proposer.submit(new Administer(now, "", "", "", change));
   }
 }

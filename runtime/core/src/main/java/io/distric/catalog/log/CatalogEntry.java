@@ -20,7 +20,7 @@ public sealed interface CatalogEntry {
    * @param when time of the change in milliseconds since the epoch
    * @param what description of the change in one line
    * @param from network address or path of the author
-   * @param audited whether all coordinators know the audit log
+   * @param audited false in entries from before the audit log
    */
   record Activate(
       long version,
@@ -37,8 +37,7 @@ public sealed interface CatalogEntry {
       implements CatalogEntry {}
 
   /**
-   * Change the access keys, or record the change of something outside the catalog. Written only if
-   * all coordinators know the audit log.
+   * Change the access keys, or record the change of something outside the catalog.
    *
    * @param when time of the change in milliseconds since the epoch
    * @param what description of the change in one line

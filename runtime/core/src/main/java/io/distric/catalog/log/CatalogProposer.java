@@ -12,6 +12,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
 
 /**
  * Writes entries to the replicated log of the catalog. The blobs of a version or proposal come
@@ -22,13 +23,21 @@ public final class CatalogProposer {
   private static final int RESENDS_MAX = 3;
   private static final long ELECTION_NANOS_MAX = TimeUnit.SECONDS.toNanos(10);
   private static final long RETRY_MILLIS = 20;
+  private static final CatalogEntry NOTHING = new PutBlobs(List.of());
 
   private final ReplicaGroup group;
   private final CatalogConfig config;
+  private final BooleanSupplier takesWork;
 
-  public CatalogProposer(ReplicaGroup group, CatalogConfig config) {
+  /**
+   * Creates the writer of a node.
+   *
+   * @param takesWork false while the engine level of the namespace is too low for any change
+   */
+  public CatalogProposer(ReplicaGroup group, CatalogConfig config, BooleanSupplier takesWork) {
     this.group = group;
     this.config = config;
+    this.takesWork = takesWork;
   }
 
   /**
@@ -86,7 +95,7 @@ public final class CatalogProposer {
    */
   public void awaitEarlierEntries() throws InterruptedException {
     try {
-      propose(new PutBlobs(List.of()));
+      propose(NOTHING);
     } catch (ReplicaGroup.OutcomeUnknownException e) {
       throw new ReplicaGroup.NotLeadingException(
           "this node did not get the newest catalog from the leader");
@@ -111,7 +120,12 @@ public final class CatalogProposer {
         : submit(new PutBlobs(batch));
   }
 
-  private CompletableFuture<Object> submit(CatalogEntry entry) {
+  /** Sends an entry once, without waiting. Fails as {@link ReplicaGroup#submit} does. */
+  public CompletableFuture<Object> submit(CatalogEntry entry) {
+    if (!takesWork.getAsBoolean() && !entry.equals(NOTHING)) {
+      return CompletableFuture.failedFuture(
+          new ReplicaGroup.NotLeadingException("the cluster has not raised its engine level yet"));
+    }
     return group.submitToLeader(CatalogEntryCodec.encode(entry));
   }
 

@@ -26,15 +26,10 @@ public enum StoredMeaning {
     this.key = key;
   }
 
-  /** Whether a partition has stored the meaning of its workflows, which then never changes. */
-  public static boolean isFinal(int level) {
-    return EngineFeature.STORED_MEANINGS.isIn(level);
-  }
-
   /** Returns the meaning of the versions of workflows that have none of their own. */
   public static Meaning ofWorkflows(int level, Map<String, byte[]> values) {
-    // A new cluster works at the lowest level until all its coordinators have started.
-    return isFinal(level) || level == EngineFeature.LEVEL_MIN
+    // New clusters of older releases worked at the lowest level until all members had started.
+    return EngineFeature.STORED_MEANINGS.isIn(level) || level == EngineFeature.LEVEL_MIN
         ? OF_WORKFLOWS.in(values).orElse(Meaning.LEVEL_9)
         : Meaning.ofLevel(level);
   }

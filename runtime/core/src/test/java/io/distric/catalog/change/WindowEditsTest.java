@@ -6,13 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.api.Problem;
-import io.distric.api.ProblemCode;
 import io.distric.catalog.CatalogHarness;
 import io.distric.catalog.change.CatalogOutcome.Done;
 import io.distric.catalog.item.DslLanguage;
 import io.distric.catalog.item.ItemKey;
 import io.distric.catalog.item.ItemKind;
-import io.distric.command.EngineFeature;
 import io.distric.config.NodeConfig;
 import io.distric.dsl.ast.Dialects;
 import io.distric.dsl.window.WindowShape;
@@ -20,8 +18,6 @@ import java.util.List;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 final class WindowEditsTest {
 
@@ -99,13 +95,6 @@ final class WindowEditsTest {
     assertTrue(table.toString().contains("removes 't', but rule 'r' reads it"), table::toString);
     assertEquals(
         List.of("R357 window 'w' is removed, with all that it has counted"), warnings(removed));
-  }
-
-  @ParameterizedTest
-  @ValueSource(strings = {WINDOW, TABLE})
-  void shouldRefuseThemUntilTheUpgradeIsFinished(String item) {
-    harness.level = EngineFeature.FACTS_LOG.level() - 1;
-    assertEquals(ProblemCode.UPGRADE_UNFINISHED.code(), harness.refused(bundle(item)).code());
   }
 
   private List<WindowShape> shapes() {

@@ -5,20 +5,20 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.api.Problem;
-import io.distric.api.ProblemCode;
+import io.distric.catalog.ActiveCatalog;
 import io.distric.catalog.CatalogHarness;
 import io.distric.catalog.item.DslLanguage;
+import io.distric.command.ChildWorkflows;
 import io.distric.command.Entry;
 import io.distric.config.NodeConfig;
 import io.distric.dsl.ast.Dialects;
 import io.distric.dsl.print.ExpressionPrinter;
 import io.distric.partition.DefinitionReader;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 final class WorkflowDefinitionsTest {
   private static final String CATALOG =
@@ -30,6 +30,10 @@ final class WorkflowDefinitionsTest {
         - {id: reads, tasks: [{id: t, task: core.noop, if: input.n > LIMIT and input.land in LANDS}]}
         - {id: plain, tasks: [{id: t, task: core.noop}]}
       """;
+
+  private static final String PARENT =
+      "workflows: [{id: parent, tasks: [{id: inner, workflow: child}]}";
+  private static final String CHILD = "{id: child, tasks: [{id: t, task: core.noop}]}";
 
   private final CatalogHarness harness =
       new CatalogHarness(new DslLanguage(NodeConfig.defaults().ingest(), Dialects.NONE));
@@ -73,27 +77,26 @@ final class WorkflowDefinitionsTest {
     assertTrue(problem.detail().contains("at most 262144"), problem.detail());
   }
 
-  @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "fail: refused",
-        "wait: {for: 1s}, if: input.slow",
-        "wait: {signal: s}, roles: [finance]",
-        "wait: {signal: s}, payload: {ok: boolean}",
-        "task: core.noop, if: input.n > BASE"
-      })
-  void shouldRefuseNewStepsUntilTheUpgradeIsFinished(String step) {
-    // given
-    String text = "constants: {BASE: 1}\nworkflows: [{id: w, tasks: [{id: t, " + step + "}]}]";
-    harness.level = 5;
-
+  @Test
+  void shouldKnowTheVersionsOfChildWorkflows() {
     // when
-    Problem problem = harness.refused(bundle(text));
-    harness.level = 6;
-    harness.done(bundle(text));
+    harness.done(bundle(PARENT + ", " + CHILD + "]"));
 
     // then
-    assertEquals(ProblemCode.UPGRADE_UNFINISHED.code(), problem.code());
+    ActiveCatalog catalog = harness.service.reference().get();
+    long version = catalog.workflows().get("child").version();
+    assertEquals(Map.of("parent", ChildWorkflows.of(Map.of("child", version))), catalog.children());
+  }
+
+  @Test
+  void shouldRefuseAMissingChildWorkflow() {
+    // when
+    Problem problem = harness.refused(bundle(PARENT + "]"));
+
+    // then
+    assertTrue(
+        problem.detail().contains("'inner' starts workflow 'child', which does not exist"),
+        problem.detail());
   }
 
   private Entry.Definition definition(String workflow) {

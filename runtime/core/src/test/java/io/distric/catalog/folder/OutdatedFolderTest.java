@@ -6,14 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.api.Problem;
-import io.distric.api.ProblemCode;
 import io.distric.catalog.CatalogHarness;
 import io.distric.catalog.change.CatalogOutcome.Done;
 import io.distric.catalog.item.DslLanguage;
 import io.distric.config.NodeConfig;
 import io.distric.dsl.ast.Dialects;
 import io.distric.replica.ReplicaGroup;
-import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -80,19 +78,5 @@ final class OutdatedFolderTest {
 
     // then
     assertTrue(refused.retryAfterSeconds() > 0, refused::detail);
-  }
-
-  @Test
-  void shouldWriteNoEntriesWhileTheFilesWaitForAnUpgrade() {
-    // given
-    follower.level = 4;
-
-    // when
-    Problem refused =
-        follower.refused(folder(FIRST, "workflows: [{id: b, tasks: [{id: t, workflow: a}]}]"));
-
-    // then
-    assertEquals(ProblemCode.UPGRADE_UNFINISHED.code(), refused.code());
-    assertEquals(List.of(), follower.group.entries);
   }
 }

@@ -19,9 +19,6 @@ final class ItemKindTest {
     Stream.of(ItemKind.values()).forEach(kind -> kind.declaration().ifPresent(missing::remove));
 
     // then
-    assertEquals(
-        Set.of(DeclarationKind.TEST),
-        missing,
-        "append a constant to ItemKind, and add it to Construct.ALL");
+    assertEquals(Set.of(DeclarationKind.TEST), missing, "append a constant to ItemKind");
   }
 }

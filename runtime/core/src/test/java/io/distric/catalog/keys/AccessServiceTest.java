@@ -4,6 +4,7 @@ import static io.distric.catalog.CatalogHarness.AUTHOR;
 import static io.distric.catalog.CatalogHarness.bundle;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -24,10 +25,10 @@ import io.distric.access.Sha256;
 import io.distric.access.Token;
 import io.distric.access.TokenChange;
 import io.distric.api.Problem;
-import io.distric.api.ProblemCode;
 import io.distric.catalog.CatalogHarness;
 import io.distric.catalog.CatalogService;
 import io.distric.catalog.FakeLanguage;
+import io.distric.catalog.change.CatalogOutcome;
 import io.distric.catalog.log.Author;
 import io.distric.catalog.log.CatalogMachine;
 import java.time.Duration;
@@ -114,18 +115,22 @@ final class AccessServiceTest {
   }
 
   @Test
-  void shouldStoreNothingAboutLoginsBeforeTheUpgradeIsFinished() throws Exception {
+  void shouldStoreNothingWhileTheEngineLevelIsTooLow() {
     // given
-    harness.level = 5;
+    harness.takesWork = false;
     harness.now.set(60_000);
-    int entries = harness.group.entries.size();
+    Client maria = Client.person(People.id("issuer", "m"), "Maria", List.of("viewer"), "");
 
     // when
-    access.logOut(new Logout("anna", "login-1", 1, Long.MAX_VALUE));
-    access.noteName(Client.person(People.id("issuer", "m"), "Maria", List.of("viewer"), ""));
+    access.noteName(maria);
+    CatalogOutcome early = harness.apply(bundle("rule a 1"), false);
+    List<byte[]> entries = List.copyOf(harness.group.entries);
+    harness.takesWork = true;
 
     // then
-    assertEquals(entries, harness.group.entries.size());
+    assertInstanceOf(CatalogOutcome.Refused.class, early);
+    assertEquals(List.of(), entries);
+    assertEquals(1, harness.done(bundle("rule a 1")).catalogVersion());
   }
 
   @Test
@@ -149,12 +154,12 @@ final class AccessServiceTest {
   @Test
   void shouldContinueTheHashChainOfOlderCatalogVersions() throws Exception {
     // given: versions that a release without the audit log has written
-    harness.level = 4;
-    harness.done(bundle("rule a 1"));
-    harness.done(bundle("rule a 2"));
-    Optional<Problem> unrecorded = access.record(AUTHOR, "cancel instance 1");
+    try (CatalogHarness older = new CatalogHarness(new FakeLanguage())) {
+      older.done(bundle("rule a 1"));
+      older.done(bundle("rule a 2"));
+      older.group.entries.forEach(entry -> harness.group.submit(withoutAudit(entry)).join());
+    }
     boolean empty = access.state().isEmpty();
-    harness.level = 5;
 
     // when
     access.record(AUTHOR, "cancel instance 2");
@@ -163,7 +168,6 @@ final class AccessServiceTest {
 
     // then
     List<AuditRecord> audit = access.state().audit();
-    assertEquals(Optional.empty(), unrecorded);
     assertTrue(empty);
     assertEquals(List.of(1L, 2L, 0L, 3L, 4L), audit.stream().map(AuditRecord::version).toList());
     assertEquals(List.of(1L, 2L, 3L, 4L, 5L), audit.stream().map(AuditRecord::number).toList());
@@ -176,20 +180,11 @@ final class AccessServiceTest {
     assertEquals(2, harness.service.queries().versions().size());
   }
 
-  @Test
-  void shouldRecordAllChangesIfANodeDoesNotKnowTheOtherReleases() throws Exception {
-    // given
-    access.record(AUTHOR, "cancel instance 1");
-    harness.level = 4;
-
-    // when
-    access.record(AUTHOR, "cancel instance 2");
-    harness.done(bundle("rule a 1"));
-
-    // then
-    List<AuditRecord> audit = access.state().audit();
-    assertEquals(List.of(0L, 0L, 1L), audit.stream().map(AuditRecord::version).toList());
-    assertEquals(audit.get(1).hash(), audit.get(2).previous());
+  /** The second byte is the kind of an entry: 3 activates a version with a record, 2 without. */
+  private static byte[] withoutAudit(byte[] entry) {
+    byte[] older = entry.clone();
+    older[1] = entry[1] == 3 ? 2 : entry[1];
+    return older;
   }
 
   @Test
@@ -214,9 +209,8 @@ final class AccessServiceTest {
   }
 
   @Test
-  void shouldArchiveNothingUntilTheUpgradeIsFinished() throws Exception {
+  void shouldArchiveNothingInALogThatHasNotOpenedItsArchive() throws Exception {
     // given
-    harness.level = 6;
     access.change(AUTHOR, "revoke key 1 of client 'orders'", new TokenChange.Revoke("1"));
     AccessState state = access.state();
     List<AuditRecord> full = Collections.nCopies(AccessState.AUDIT_MAX, state.audit().getFirst());
@@ -228,7 +222,7 @@ final class AccessServiceTest {
                 full,
                 state.approvals(),
                 state.logins(),
-                state.archive(),
+                AuditArchive.CLOSED,
                 NamespaceList.NONE,
                 state.revocations())
             .recorded(1, "anna", "requested: drain coordinator n1", "");
@@ -271,27 +265,7 @@ final class AccessServiceTest {
   }
 
   @Test
-  void shouldWriteSnapshotsThatOlderReleasesCanReadDuringAnUpgrade() throws Exception {
-    // given
-    harness.level = 4;
-    harness.done(bundle("rule a 1"));
-
-    // when
-    Problem refused = create("k1", "orders", 0).orElseThrow();
-    byte[] snapshot = CatalogHarness.snapshot(harness.machine);
-
-    // then
-    assertEquals(ProblemCode.UPGRADE_UNFINISHED.code(), refused.code());
-    assertEquals(1, snapshot[0]);
-  }
-
-  @Test
-  void shouldKeepRevocationsInSnapshotsWhenTheUpgradeIsFinished() throws Exception {
-    // given
-    harness.level = 9;
-    assertEquals(ProblemCode.UPGRADE_UNFINISHED.code(), revokeUntil(9).orElseThrow().code());
-    harness.level = 10;
-
+  void shouldKeepRevocationsInSnapshots() throws Exception {
     // when
     assertEquals(Optional.empty(), revokeUntil(5));
     assertEquals(Optional.empty(), revokeUntil(3));
@@ -308,7 +282,7 @@ final class AccessServiceTest {
   }
 
   @Test
-  void shouldStoreNamedRolesWhenTheUpgradeIsFinished() throws Exception {
+  void shouldStoreNamedRoles() throws Exception {
     // given
     Token token =
         new Token(
@@ -325,21 +299,17 @@ final class AccessServiceTest {
             "");
     Author author = new Author("test", "");
     AccessService access = harness.service.access();
-    harness.level = 5;
 
     // when
-    Optional<Problem> refused = access.change(author, "create", new TokenChange.Create(token));
-    harness.level = 6;
     Optional<Problem> stored = access.change(author, "create", new TokenChange.Create(token));
 
     // then
-    assertEquals(ProblemCode.UPGRADE_UNFINISHED.code(), refused.orElseThrow().code());
     assertEquals(Optional.empty(), stored);
     assertEquals(Optional.of(token), access.state().token("id"));
   }
 
   @Test
-  void shouldStoreAScopeOnlyWhenAllCoordinatorsObeyIt() throws Exception {
+  void shouldStoreAScope() throws Exception {
     // given
     KeyScope scope =
         new KeyScope(
@@ -351,15 +321,11 @@ final class AccessServiceTest {
     Token token =
         new Token(
             "id", "shop", Set.of(Role.CLIENT), Sha256.hex("k"), 1, "", 0, 0, Set.of(), scope, "");
-    harness.level = 6;
 
     // when
-    Optional<Problem> refused = access.change(AUTHOR, "create", new TokenChange.Create(token));
-    harness.level = 7;
     Optional<Problem> stored = access.change(AUTHOR, "create", new TokenChange.Create(token));
 
     // then
-    assertEquals(ProblemCode.UPGRADE_UNFINISHED.code(), refused.orElseThrow().code());
     assertEquals(Optional.empty(), stored);
     assertEquals(Optional.of(token), access.state().token("id"));
     assertEquals(
@@ -370,21 +336,17 @@ final class AccessServiceTest {
   }
 
   @Test
-  void shouldStoreAKeyWithoutDataOnlyWhenAllCoordinatorsHideIt() throws Exception {
+  void shouldStoreAKeyWithoutData() throws Exception {
     // given
     KeyScope scope = KeyScope.NONE.hidingData(true);
     Token token =
         new Token(
             "id", "help", Set.of(Role.VIEWER), Sha256.hex("k"), 1, "", 0, 0, Set.of(), scope, "");
-    harness.level = 7;
 
     // when
-    Optional<Problem> refused = access.change(AUTHOR, "create", new TokenChange.Create(token));
-    harness.level = 8;
     Optional<Problem> stored = access.change(AUTHOR, "create", new TokenChange.Create(token));
 
     // then
-    assertEquals(ProblemCode.UPGRADE_UNFINISHED.code(), refused.orElseThrow().code());
     assertEquals(Optional.empty(), stored);
     assertEquals(Optional.of(token), access.state().token("id"));
   }

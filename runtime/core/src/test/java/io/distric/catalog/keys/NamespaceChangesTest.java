@@ -18,7 +18,6 @@ import io.distric.access.TokenChange.LimitNamespace;
 import io.distric.access.TokenChange.PlaceNamespace;
 import io.distric.access.TokenChange.SettleNamespace;
 import io.distric.api.Problem;
-import io.distric.api.ProblemCode;
 import io.distric.catalog.CatalogHarness;
 import io.distric.catalog.FakeLanguage;
 import io.distric.catalog.log.CatalogMachine;
@@ -37,22 +36,6 @@ final class NamespaceChangesTest {
   @AfterEach
   void close() {
     harness.close();
-  }
-
-  @Test
-  void shouldStoreNothingOfNamespacesBeforeTheUpgradeIsFinished() throws Exception {
-    // given
-    harness.level = 6;
-    byte[] before = CatalogHarness.snapshot(harness.machine);
-
-    // when
-    List<String> codes =
-        List.of(
-            create("pay", "1", 4, "n1"), change(key("k", "1")), change(new DeleteNamespace("1")));
-
-    // then
-    assertEquals(List.of(ProblemCode.UPGRADE_UNFINISHED.code(), "DC-5460", "DC-5460"), codes);
-    assertArrayEquals(before, CatalogHarness.snapshot(harness.machine));
   }
 
   @Test
@@ -157,9 +140,6 @@ final class NamespaceChangesTest {
     NamespaceInfo plain =
         new NamespaceInfo("pay", "1", List.of("n1"), List.of(), NamespaceInfo.State.READY, 4, 0, 7);
     TokenChange creation = new CreateNamespace(plain.partitioned(List.of("id"), 4, 1));
-    harness.level = 11;
-    assertEquals(ProblemCode.UPGRADE_UNFINISHED.code(), change(creation));
-    harness.level = 12;
 
     // when
     change(creation);

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.api.Problem;
-import io.distric.api.ProblemCode;
 import io.distric.catalog.CatalogHarness;
 import io.distric.catalog.change.CatalogChange;
 import io.distric.catalog.item.CatalogItem;
@@ -14,7 +13,6 @@ import io.distric.catalog.item.InheritedMeaning;
 import io.distric.catalog.item.ItemKey;
 import io.distric.catalog.item.ItemKind;
 import io.distric.catalog.item.ItemLimits;
-import io.distric.command.EngineFeature;
 import io.distric.config.NodeConfig;
 import io.distric.dsl.ast.Dialects;
 import io.distric.dsl.ast.Expr;
@@ -126,22 +124,6 @@ final class LargeItemsTest {
     assertEquals(List.of("A", "Z"), without.lists().stream().map(Expr.Entry::key).toList());
     List<CatalogItem> lists = harness.service.queries().page(ItemKind.LIST, "", 10);
     assertEquals(List.of("[1]", list, "[2]"), lists.stream().map(CatalogItem::content).toList());
-  }
-
-  @Test
-  void shouldRefuseALargeTableUntilTheUpgradeIsFinished() {
-    // given
-    harness.level = EngineFeature.LARGE_CATALOG_ITEMS.level() - 1;
-    harness.done(folder(List.of("1")));
-
-    // when
-    Problem problem = harness.refused(folder(cards()));
-
-    // then
-    assertEquals(ProblemCode.UPGRADE_UNFINISHED.code(), problem.code());
-    assertTrue(
-        problem.detail().startsWith(TABLE + " has more than 2097152 characters"), problem.detail());
-    assertTrue(problem.detail().contains("distric cluster finish-upgrade"), problem.detail());
   }
 
   static Stream<Arguments> unstorable() {

@@ -173,16 +173,6 @@ public final class ClusterUpgrade implements Upgrade {
     return refusal(highestLevel(), partitions.engineLevelMax(), cluster.link().peers());
   }
 
-  /** Returns whether the data of all partitions has a feature, or gets it without an operator. */
-  public boolean reaches(EngineFeature feature) {
-    for (int p = 0; p < partitions.size(); p++) {
-      if (!feature.isIn(level(p)) && !feature.isIn(levelToRaiseTo(p))) {
-        return false;
-      }
-    }
-    return true;
-  }
-
   /** Returns the engine level of the data, and which members do not support the newest one. */
   public ClusterStatus.EngineLevel status() {
     Map<String, Integer> levels = new TreeMap<>();

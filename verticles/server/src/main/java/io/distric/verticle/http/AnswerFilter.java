@@ -35,7 +35,6 @@ public record AnswerFilter(Vertx vertx, VisibleFields fields) {
               ProblemCode.ITEM_NOT_FOUND,
               ProblemCode.VERSION_NOT_FOUND,
               ProblemCode.CATALOG_UNAVAILABLE,
-              ProblemCode.UPGRADE_UNFINISHED,
               ProblemCode.INSTANCE_NOT_FOUND,
               ProblemCode.TASK_NOT_FOUND,
               ProblemCode.BULK_ACTION_NOT_FOUND,

@@ -2,6 +2,7 @@ package io.distric.verticle.running;
 
 import io.distric.catalog.CatalogService;
 import io.distric.catalog.item.InheritedMeaning;
+import io.distric.command.EngineFeature;
 import io.distric.dsl.meaning.Meaning;
 import io.distric.job.Jobs;
 import io.distric.job.NextRound;
@@ -47,7 +48,7 @@ final class DataMeaning {
       int level = partition.gauges().level();
       Map<String, byte[]> values = table.values();
       // A replay can have replaced the values in between.
-      boolean isFinal = StoredMeaning.isFinal(Math.min(level, partition.gauges().level()));
+      boolean isFinal = Math.min(level, partition.gauges().level()) >= EngineFeature.LEVEL_WORKING;
       if (isFinal && !isInDoubt(level, values)) {
         known =
             Optional.of(
@@ -84,7 +85,7 @@ final class DataMeaning {
   private void decide() throws InterruptedException {
     int level = partition.gauges().level();
     Map<String, byte[]> values = table.values();
-    if (StoredMeaning.isFinal(level) && isInDoubt(level, values)) {
+    if (level >= EngineFeature.LEVEL_WORKING && isInDoubt(level, values)) {
       Meaning rules = hasRunLevel8 ? Meaning.LEVEL_8 : StoredMeaning.ofWorkflows(level, values);
       var _ = table.put(List.of(StoredMeaning.OF_RULES.set(rules)));
     }

@@ -60,7 +60,7 @@ public final class CatalogServer implements AutoCloseable {
             machine,
             new MemoryGroup(machine),
             _ -> null,
-            _ -> true,
+            () -> true,
             () -> Optional.of(InheritedMeaning.NONE),
             config,
             InstantSource.system(),
