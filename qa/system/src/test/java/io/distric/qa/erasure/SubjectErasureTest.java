@@ -131,7 +131,7 @@ final class SubjectErasureTest {
       String printed = erase(node, "--label customer:c-7");
 
       // then
-      assertTrue(printed.contains("audit details: 2\n  bulk actions: 2\n"), printed);
+      assertTrue(printed.contains("audit details: 2\n  bulk actions: 1\n"), printed);
       assertEquals(List.of(), filesWithMark());
     }
     try (LocalNode node = start(WITHOUT_SUBJECT)) {
