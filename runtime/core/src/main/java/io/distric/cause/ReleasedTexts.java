@@ -1,10 +1,8 @@
 package io.distric.cause;
 
-import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -16,22 +14,16 @@ import java.util.stream.Stream;
  */
 public final class ReleasedTexts {
 
-  // Details of problems.
-  public static final String NO_ROOM_FOR_SIGNAL =
-      " signals that no step has used; send this one later";
+  // Stored receipts of signals.
   public static final String REPEATED_ANSWER = "a repetition does not answer an approval: ";
-  public static final String UNRECORDED_EFFECTS = "and has no record of its effects, so ";
-  public static final String CONFIRMATION =
-      "--accept-unrecorded-effects (the parameter accept_unrecorded_effects)";
 
   // Refusals of workers.
   public static final String CERTIFICATE_REVOKED =
       "the certificate was revoked, and renewing it does not help";
 
-  // Findings and health checks.
+  // The stored state of backups.
   public static final String LAST_BACKUP = "the last backup ";
   public static final String BACKUP_CHECK = LAST_BACKUP + "check ";
-  public static final String EARLIER_RESULTS = " keeps the results of release ";
 
   // Stored failures of instances.
   public static final String EARLIER_FAILURE = "; it had failed by: ";
@@ -68,17 +60,6 @@ public final class ReleasedTexts {
   /** Returns whether the reason of a report without a progress says that the task has not begun. */
   public static boolean isRefusedTask(String reason) {
     return reason.startsWith("no free slot");
-  }
-
-  /** Splits an older node's health check of the catalog into its state and the earlier results. */
-  public static Parts catalogCheck(String detail) {
-    Map<Boolean, String> lines =
-        detail
-            .lines()
-            .collect(
-                Collectors.partitioningBy(
-                    line -> line.contains(EARLIER_RESULTS), Collectors.joining("\n")));
-    return new Parts(lines.getOrDefault(false, ""), lines.getOrDefault(true, ""));
   }
 
   /** Returns the report of a check at the end of the stored failure of a backup; can be empty. */

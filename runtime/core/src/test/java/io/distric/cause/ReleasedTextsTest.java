@@ -28,13 +28,6 @@ final class ReleasedTextsTest {
   }
 
   @Test
-  void shouldSplitHealthChecks() {
-    String item = "  rule r keeps the results of release a4f23fec; with today's meaning, it fails";
-
-    assertEquals(new Parts("version 3", item), ReleasedTexts.catalogCheck("version 3\n" + item));
-  }
-
-  @Test
   void shouldReadStoredFailures() {
     Parts undo =
         ReleasedTexts.undoFailure(

@@ -5,7 +5,6 @@ import io.distric.catalog.item.Declaration;
 import io.distric.catalog.item.DeclaredItems;
 import io.distric.catalog.item.ItemKey;
 import io.distric.catalog.item.ItemKind;
-import io.distric.cause.ReleasedTexts;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.meaning.Meaning;
 import io.distric.dsl.source.Diagnostic;
@@ -94,7 +93,7 @@ public record EarlierResult(ItemKey key, Meaning meaning, List<String> differenc
   /** Returns a sentence for an item that keeps its meaning. */
   public String message() {
     return key
-        + ReleasedTexts.EARLIER_RESULTS
+        + " keeps the results of release "
         + meaning.release()
         + "; with today's meaning, "
         + change();

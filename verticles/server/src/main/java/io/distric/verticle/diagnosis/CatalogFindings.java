@@ -3,7 +3,6 @@ package io.distric.verticle.diagnosis;
 import io.distric.catalog.CatalogService;
 import io.distric.catalog.change.EarlierResult;
 import io.distric.catalog.folder.CatalogFolder;
-import io.distric.cause.ReleasedTexts;
 import io.distric.verticle.diagnosis.Diagnosis.Report;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -74,8 +73,9 @@ final class CatalogFindings {
   private static List<Finding> ofItems(Report report) {
     List<Finding> findings = new ArrayList<>();
     Metrics metrics = report.metrics();
-    ReleasedTexts.Parts parts = parts(check(report.health(), CatalogService.CHECK));
-    String doubts = parts.first();
+    JsonObject check = check(report.health(), CatalogService.CHECK);
+    JsonObject parts = check.getJsonObject("parts", new JsonObject());
+    String doubts = parts.getString(EarlierResult.STATE_PART, check.getString("detail", ""));
     if (metrics.sum("distric_catalog_wrong_results") > 0) {
       findings.add(
           new Finding(
@@ -97,19 +97,10 @@ final class CatalogFindings {
           new Finding(
               false,
               "%s has items whose results would differ with today's meaning (%d):\n%s"
-                  .formatted(report.name(), earlier, parts.second()),
+                  .formatted(report.name(), earlier, parts.getString(EarlierResult.ITEMS_PART, "")),
               EarlierResult.HINT));
     }
     return findings;
-  }
-
-  /** Returns the state of the catalog, and the items that keep earlier results. */
-  private static ReleasedTexts.Parts parts(JsonObject check) {
-    JsonObject parts = check.getJsonObject("parts");
-    return parts == null
-        ? ReleasedTexts.catalogCheck(check.getString("detail", ""))
-        : new ReleasedTexts.Parts(
-            parts.getString(EarlierResult.STATE_PART), parts.getString(EarlierResult.ITEMS_PART));
   }
 
   static boolean isFolderCheck(JsonObject check) {

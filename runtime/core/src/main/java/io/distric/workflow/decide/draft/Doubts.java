@@ -1,7 +1,6 @@
 package io.distric.workflow.decide.draft;
 
 import io.distric.cause.Cause;
-import io.distric.cause.ReleasedTexts;
 import io.distric.command.EngineFeature;
 import io.distric.workflow.outcome.MoveEffect;
 import java.util.LinkedHashSet;
@@ -19,7 +18,7 @@ public final class Doubts {
   private static final String NO_WAY_AROUND = "check its effects, then restart or discard it";
 
   private static final String BEGINNING =
-      "it has started before engine level 8, " + ReleasedTexts.UNRECORDED_EFFECTS;
+      "it has started before engine level 8, and has no record of its effects, so ";
 
   /** Maximum number of doubts in a refusal. A confirmed dry run lists all. */
   private static final int NAMED_MAX = 3;
@@ -88,6 +87,6 @@ public final class Doubts {
         + (found.size() > NAMED_MAX ? " (and " + (found.size() - NAMED_MAX) + " more)" : "")
         + (avoidable ? "; " + found.getFirst().advice + ". Or check" : "; check")
         + " its effects in the other systems, and confirm with "
-        + ReleasedTexts.CONFIRMATION;
+        + "--accept-unrecorded-effects (the parameter accept_unrecorded_effects)";
   }
 }

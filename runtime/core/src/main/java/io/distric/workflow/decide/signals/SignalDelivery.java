@@ -1,7 +1,6 @@
 package io.distric.workflow.decide.signals;
 
 import io.distric.cause.Cause;
-import io.distric.cause.ReleasedTexts;
 import io.distric.command.EngineFeature;
 import io.distric.workflow.decide.draft.Decision;
 import io.distric.workflow.decide.draft.InstanceDraft;
@@ -147,7 +146,7 @@ public final class SignalDelivery {
             + receiver.header.id()
             + "' already keeps "
             + receiver.signals.size()
-            + ReleasedTexts.NO_ROOM_FOR_SIGNAL,
+            + " signals that no step has used; send this one later",
         Cause.NO_ROOM_FOR_SIGNAL);
   }
 
