@@ -4,8 +4,8 @@ import java.nio.ByteBuffer;
 import java.util.Map;
 
 /**
- * The ages at which the engine removes data from its state, see {@link EngineFeature#AGE_LIMITS}.
- * The leader stores them among the values of the partition. 0 means no limit.
+ * The ages at which the engine removes data from its state. The leader stores them among the values
+ * of the partition. 0 means no limit.
  *
  * @param deadLetterMillis counts from the failure of an instance
  * @param refusedMillis for the notes about refused records, which can quote their values
@@ -13,7 +13,7 @@ import java.util.Map;
 public record AgeLimits(long deadLetterMillis, long refusedMillis) {
 
   /** The limits until a leader stores others. */
-  public static final AgeLimits NONE = new AgeLimits(0, 0);
+  private static final AgeLimits NONE = new AgeLimits(0, 0);
 
   private static final String KEY = "ages";
 

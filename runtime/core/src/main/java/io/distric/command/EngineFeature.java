@@ -1,12 +1,15 @@
 package io.distric.command;
 
 /**
- * A behaviour of the workflow engine, or a kind of stored data, that begins with an engine level.
+ * A decision of the engine, or a part of its stored data, that begins with an engine level.
  *
  * <p>An engine level is a version of the rules by which commands are processed. A log entry raises
  * it after an upgrade, see {@link Command.RaiseLevel}, so that all replicas change their behaviour
- * at the same point. Below the level of a feature, all nodes keep the behaviour of the older
- * release.
+ * at the same point. A start decides the stored entries again, each at its own level.
+ *
+ * <p>So the features up to {@link #LEVEL_WORKING} serve only stored logs and snapshots, and no code
+ * outside the state machines asks for them. A construct or command that nodes refuse below its
+ * level needs no feature here, because no such entry exists.
  *
  * <p>Only levels are stored and sent, so the names and the order of the constants can change. The
  * level of a released feature never changes.
@@ -21,9 +24,6 @@ public enum EngineFeature {
 
   /** If a task cannot be undone, the other tasks are undone nevertheless. */
   UNDO_AFTER_FAILED_UNDO(2),
-
-  /** The error of an instance that ends at once also names its earlier failure. */
-  EARLIER_FAILURE_IN_ERROR(2),
 
   /**
    * Compensation waits for running tasks, and undoes tasks that may have had an effect although
@@ -73,14 +73,8 @@ public enum EngineFeature {
    */
   REPEATED_CANCELLATION(4),
 
-  /** The error of an instance that ends at once names the tasks that were not undone. */
-  REMAINING_EFFECTS_IN_ERROR(4),
-
   /** Workflows can contain {@code foreach}, {@code repeat}, {@code wait} and other workflows. */
   ALL_STEPS(5),
-
-  /** A workflow continues after the failure of an {@code optional} step. */
-  OPTIONAL_STEPS(5),
 
   /** Instances store their client, and clients share the worker slots. */
   CLIENT_SHARES(5),
@@ -97,66 +91,8 @@ public enum EngineFeature {
   /** Failed instances are kept as dead letters, so that an operator can retry them. */
   DEAD_LETTERS(5),
 
-  /**
-   * A dead letter counts for its limit as one on disk. At the limit, those that a step {@code fail}
-   * has ended are removed first, and each removal is an event.
-   */
-  DEAD_LETTERS_ON_DISK(8),
-
-  /** A signal that an instance holds and never uses becomes an event. */
-  UNUSED_SIGNALS(8),
-
   /** Instances keep the earlier attempts of their tasks. */
   PAST_ATTEMPTS(5),
-
-  /**
-   * A task that is skipped after a retry keeps the number of its attempts. Workers ignore an
-   * attempt with a number that they have run before.
-   */
-  ATTEMPTS_AFTER_SKIP(8),
-
-  /** Operators can signal, retry, move and discard instances, and limit the tasks of a type. */
-  OPERATOR_COMMANDS(5),
-
-  /** Operators can pause task types, connections, schedules, workflows and instances. */
-  PAUSES(7),
-
-  /** An instance that waits for the business key of a paused one waits for that pause too. */
-  PAUSED_QUEUES(8),
-
-  /** Connections can have the settings {@code rate} and {@code running}. */
-  CONNECTION_LIMITS(7),
-  /** A schedule can have {@code L} for the last day of the month. */
-  LAST_DAY_OF_MONTH(7),
-  /** The start of an instance can wait for a time. */
-  DELAYED_STARTS(5),
-
-  /** Instances with the same business key wait for, skip or replace each other. */
-  BUSINESS_KEYS(5),
-
-  /**
-   * A retry waits for its business key instead of being refused, and a bulk action retries the
-   * oldest dead letter first.
-   */
-  QUEUED_RETRIES(8),
-
-  /** A restart can be checked without a start, and a dead letter can undo its effects before it. */
-  RESTARTS_AFTER_UNDO(8),
-
-  /** The engine accepts each {@link PlannedTime} of a schedule once. */
-  SCHEDULES(5),
-
-  /** The engine counts the planned times of a schedule that started no instance. */
-  SKIPPED_RUNS(8),
-
-  /** The engine stores the positions of sources, and accepts each of their records once. */
-  SOURCE_POSITIONS(5),
-
-  /** Readers of Kafka store the leader epoch beside the position, to notice replaced records. */
-  SOURCE_EPOCHS(6),
-
-  /** The first partition stores values of the whole cluster, such as webhooks. */
-  CLUSTER_VALUES(5),
 
   /** Values in the URL of {@code http.request} are encoded. */
   URL_ENCODING_OF_REQUESTS(5),
@@ -164,17 +100,8 @@ public enum EngineFeature {
   /** Expressions read messages and results with more than 512 levels, instead of missing values. */
   DEEP_VALUES(6),
 
-  /** The cluster can have the replicated log {@code facts}. */
-  FACTS_LOG(6),
-
-  /** The catalog stores large tables and lists in several parts. */
-  LARGE_CATALOG_ITEMS(6),
-
   /** Compensation undoes tasks that fail with the code {@code effect_unknown}. */
   EFFECT_UNKNOWN_CODE(6),
-
-  /** Cursors and ids of events name their cluster, see {@code ClusterCursors}. */
-  CLUSTER_IN_CURSORS(6),
 
   /**
    * An instance is {@code compensated} if tasks of its loops or child workflows were undone and it
@@ -188,15 +115,6 @@ public enum EngineFeature {
    */
   NESTED_RETRIES(6),
 
-  /** In a nested instance that was undone only in part, the undone tasks get new keys. */
-  KEYS_AFTER_PARTIAL_UNDOS(7),
-
-  /**
-   * A step remembers that nested instances had effects, also if a cancellation or a retry drops
-   * their state. Its instance then needs {@code compensate} to end as {@code compensated}.
-   */
-  DROPPED_EFFECTS(7),
-
   /** After a retry from a step, tasks and elements with other data get other idempotency keys. */
   KEYS_FOLLOW_DATA(6),
 
@@ -205,9 +123,6 @@ public enum EngineFeature {
 
   /** Tasks of a schedule get their idempotency keys from the schedule and the planned time. */
   KEYS_OF_SCHEDULES(6),
-
-  /** Tasks can get their idempotency keys from the message, if its sender has chosen its id. */
-  KEYS_OF_MESSAGES(8),
 
   /** The deadline of an instance ends it before a running task reports a time-out. */
   DEADLINE_BEFORE_TIMEOUT(6),
@@ -224,29 +139,8 @@ public enum EngineFeature {
   /** A child workflow stores how its input violates the declared types. */
   CHILD_INPUT_VIOLATIONS(6),
 
-  /** Parameters of tasks can contain {@code secret("name")}. */
-  SECRETS(6),
-
   /** The catalog can have connections, and HTTP tasks can use them. */
   CONNECTIONS(6),
-
-  /** Isolated tasks wait in queues of their own, for workers that can isolate them. */
-  TASK_ISOLATION(6),
-
-  /** The catalog can have endpoints. */
-  ENDPOINTS(6),
-
-  /**
-   * Endpoints have roles, and rules ask about the roles of senders. The event of a message has the
-   * roles of its sender.
-   */
-  SENDER_ROLES(7),
-
-  /** Expressions can use list expressions, {@code %}, IP networks and further functions. */
-  MORE_EXPRESSIONS(6),
-
-  /** The catalog can have a lookup table without rows. */
-  EMPTY_TABLES(6),
 
   /** The error of a task keeps the fields that its worker reports, such as an HTTP status. */
   ERROR_DETAILS(6),
@@ -257,59 +151,17 @@ public enum EngineFeature {
   /** A task fails if expressions use its result, but cannot read it and would see it as missing. */
   READABLE_RESULTS(6),
 
-  /** Rules can add to scores and reply. The engine stores the reply with the message id. */
-  REPLIES(6),
-
-  /** {@code notify.webhook} can have the options {@code sign} and {@code ok}. */
-  TASK_SETTINGS(6),
-
   /** The built-in tasks of {@link TaskOwners#TYPES} run, unless their names belong to users. */
   TASK_OWNERS(6),
 
   /** A wait can need roles of the sender and declare a payload. Keys can have named roles. */
   APPROVALS(6),
 
-  /** Each step can have a condition, and a step can fail its workflow. */
-  CONDITIONS_AND_FAIL(6),
-
-  /** The catalog can contain decision tables. */
-  DECISION_TABLES(6),
-
-  /** A decision can come from a DMN file. */
-  DMN_FILES(7),
-
-  /** DMN files can have contexts, dates, lists, and the notations of their engines. */
-  MORE_DMN(8),
-
-  /** A column of a decision table can have the type {@code ip}. */
-  IP_COLUMNS(7),
-
-  /** A version of a workflow contains the constants that it reads. */
-  WORKFLOW_CONSTANTS(6),
-
   /** A signal with an idempotency key has its effect once. */
   SIGNAL_KEYS(6),
 
-  /** Rules send signals, which can be kept until their instance starts. */
-  RULE_SIGNALS(6),
-
-  /** A workflow can declare labels. Rules can signal by labels, and cancel instances. */
-  LABELS(7),
-
-  /**
-   * Workflows can have {@code state} and {@code allow.read}. An instance notes which signals its
-   * steps still work on, and its record has its last state.
-   */
-  SHOWN_STATE(8),
-
   /** A workflow can declare its business key. */
   WORKFLOW_KEYS(6),
-
-  /**
-   * Labels that are declared as times or durations, and business keys that are declared as numbers,
-   * get their standard spelling, and each other spelling finds them.
-   */
-  TYPED_KEYS(8),
 
   /** A wait can have several signals and a condition, and stores the name of its signal. */
   SIGNAL_CHOICE(6),
@@ -317,14 +169,29 @@ public enum EngineFeature {
   /** {@code wait} accepts timestamps and durations as text, which is their form in inputs. */
   WAIT_FOR_TEXT(6),
 
-  /** Error messages write durations as the rule language does: {@code 12s}, not {@code PT12S}. */
-  DURATIONS_AS_IN_RULES(6),
-
   /** A temporary error does not rule out the effect that an earlier attempt may have had. */
   UNDO_OF_EARLIER_ATTEMPTS(6),
 
-  /** The log of the catalog stores logouts, and knows people who use single sign-on. */
-  LOGINS(6),
+  /** A value in the URL of an HTTP task cannot change the rest of the path. */
+  URL_PATH_PROTECTION(6),
+
+  /** Connections can have the settings {@code rate} and {@code running}. */
+  CONNECTION_LIMITS(7),
+
+  /** In a nested instance that was undone only in part, the undone tasks get new keys. */
+  KEYS_AFTER_PARTIAL_UNDOS(7),
+
+  /**
+   * A step remembers that nested instances had effects, also if a cancellation or a retry drops
+   * their state. Its instance then needs {@code compensate} to end as {@code compensated}.
+   */
+  DROPPED_EFFECTS(7),
+
+  /**
+   * Endpoints have roles, and rules ask about the roles of senders. The event of a message has the
+   * roles of its sender.
+   */
+  SENDER_ROLES(7),
 
   /**
    * If {@code retry.on} names {@code worker_lost}, it repeats a task that has lost many workers.
@@ -333,39 +200,12 @@ public enum EngineFeature {
 
   /** The time-out of an optional wait has an event of its own. */
   TIMED_OUT_EVENTS(7),
-  /** A wait can have steps that run while it is open. */
-  WHILE_BLOCKS(7),
-  /** Expressions can give the times and durations in options, and a wait can have {@code until}. */
-  COMPUTED_TIMES(7),
-  /** A value in the URL of an HTTP task cannot change the rest of the path. */
-  URL_PATH_PROTECTION(6),
-
-  /** The {@code oauth2} of a connection can have {@code parameters}. */
-  TOKEN_PARAMETERS(7),
 
   /** A value in a URL cannot add a dot segment that appears only when a server decodes the path. */
   DECODED_PATH_PROTECTION(7),
 
-  /** The audit log keeps changes of the catalog and of keys beyond its newest records. */
-  AUDIT_ARCHIVE(7),
-
   /** Each instance stores how its input violates the declared types, and receipts list this. */
   INPUT_VIOLATIONS(7),
-
-  /** The catalog can have declarations {@code message}, and nodes refuse their violations. */
-  ENFORCED_MESSAGES(11),
-
-  /** With the option {@code strict_input}, an instance with an invalid input fails at once. */
-  STRICT_INPUT(7),
-
-  /**
-   * Instances record the missing values and wrong types that their conditions read. With the option
-   * {@code strict_values}, these fail the step.
-   */
-  CONDITION_FAULTS(8),
-
-  /** Runs can have {@code batch}, {@code cooldown} and {@code on_running: "postpone"}. */
-  COMBINED_STARTS(7),
 
   /** Windows take only a message of the node itself for the repetition of a generated id. */
   PRIVATE_GENERATED_IDS(7),
@@ -376,37 +216,8 @@ public enum EngineFeature {
   /** Rules can have {@code uncount}, and the log {@code facts} takes messages out of windows. */
   UNCOUNT(7),
 
-  /** Windows can have {@code time} and {@code late}. */
-  EVENT_TIME(7),
-
-  /**
-   * Windows have {@code stddev}, {@code min} and {@code max} of times, {@code now}, and values such
-   * as {@code count_before}.
-   */
-  MORE_WINDOW_VALUES(7),
-  /** Windows can ask about the sender of a message. */
-  WINDOW_SENDERS(9),
-
-  /** The log {@code facts} checks the condition of a change of a row. */
-  CONDITIONAL_ROWS(7),
-
-  /** Tables can be searched by prefix, network or range, and live ranges cannot overlap. */
-  SEARCHED_TABLES(7),
-
   /** A load that lacks memory replaces the unfinished loads of its table. */
   LOADS_REPLACE_LOADS(7),
-
-  /** With the default limit, a load does not count the rows that it will replace. */
-  ROOM_FOR_RELOADS(8),
-
-  /** The log of the catalog stores namespaces, their keys, and copies of their audit records. */
-  NAMESPACES(7),
-
-  /** An access key can be limited to workflows, task types, tables and a rate. */
-  KEY_SCOPES(7),
-
-  /** An access key can lack the right to read data. */
-  HIDDEN_DATA(8),
 
   /**
    * Declared times and durations count in the operators of workflows, durations in ISO 8601 are
@@ -426,77 +237,14 @@ public enum EngineFeature {
    */
   SAFE_MOVES(7),
 
-  /** A move can change the type of a task that has had no attempt, or remove it. */
-  MOVES_BEFORE_ATTEMPTS(8),
-
-  /**
-   * A retry can have a {@link Retry.Repair}, and an ended instance can start with a changed input.
-   */
-  REPAIRS(7),
-
   /** The record of an ended instance has the inputs that its tasks were sent. */
   SENT_INPUTS(7),
 
-  /** Workflows can have the step {@code finish}. */
-  FINISH(8),
-
-  /** A step can start a workflow that lives on its own. */
-  DETACHED_STARTS(8),
-
-  /** Workflows can call {@code clock()}, and all expressions {@code add_months()}. */
-  CLOCK(8),
-
-  /** A {@code repeat} needs no {@code every}, and errors count its rounds as addresses do. */
-  ROUNDS(8),
-
-  /** Expressions can have {@code **} and {@code sqrt}. */
-  POWERS(7),
-  /** Expressions can have {@code chunk} and {@code flatten}. */
-  CHUNKS(9),
-
-  /** The cells of decision tables can have expressions. */
-  COMPUTED_CELLS(7),
-
   /** The task {@code decision.evaluate} is built in, see {@link TaskOwners}. */
   DECISION_TASKS(7),
-  /** The tasks {@code table.get} and {@code workers.list} are built in, see {@link TaskOwners}. */
-  READING_TASKS(9),
-  /** The values of the first partition have the connected and the lost workers. */
-  WORKER_ROSTER(9),
 
   /** The log {@code facts} records when each window began, and takes fills and resets of keys. */
   WINDOW_FILLS(7),
-
-  /** Endpoints can have the schemes {@code svix}, {@code slack} and {@code shopify}. */
-  MORE_SCHEMES(7),
-
-  /** Endpoints can have {@code bearer}, {@code basic}, {@code each}, and an id of several parts. */
-  UNSIGNED_WEBHOOKS(9),
-
-  /** The catalog can have trained models. */
-  MODELS(7),
-
-  /** A model can have settings and scores that verify it, UBJSON, and ordered categories. */
-  MODEL_SETTINGS(8),
-
-  /**
-   * The values of the cluster can have bulk actions, which the leader of the first partition runs.
-   */
-  BULK_ACTIONS(7),
-
-  /** The leader that runs a bulk action applies the conditions that are {@code false}. */
-  EXCLUDING_FILTERS(8),
-  /** Instances and messages can be erased, and keys can have the right to do so. */
-  ERASURE(8),
-
-  /** A schema can name its subject, and the log {@code facts} forgets erased messages. */
-  SUBJECTS(8),
-
-  /** The hash by which a repeated message is recognized covers no removed or replaced value. */
-  HASHES_OF_STORED_FIELDS(8),
-
-  /** Audit records keep values that can be erased outside of their hashes. */
-  AUDIT_DETAILS(8),
 
   /**
    * Workflows can have {@code allow}, waits {@code separate}, and expressions can read {@code
@@ -505,17 +253,83 @@ public enum EngineFeature {
   GUARDS(7),
 
   /**
-   * Guards follow an answer through the steps that read it, and cover the parameters of the tasks
-   * behind it. The sender of a result counts as a starter, and a retry drops held answers.
-   */
-  APPROVED_VALUES(8),
-
-  /**
    * Waiting instances leave the heap. No result depends on where they are, but a leader then admits
    * more instances than a replica of an older release can hold. The timers, broadcasts and pauses
    * of one entry reach instances of a limited total size.
    */
   INSTANCES_ON_DISK(7),
+
+  /**
+   * A dead letter counts for its limit as one on disk. At the limit, those that a step {@code fail}
+   * has ended are removed first, and each removal is an event.
+   */
+  DEAD_LETTERS_ON_DISK(8),
+
+  /** A signal that an instance holds and never uses becomes an event. */
+  UNUSED_SIGNALS(8),
+
+  /**
+   * A task that is skipped after a retry keeps the number of its attempts. Workers ignore an
+   * attempt with a number that they have run before.
+   */
+  ATTEMPTS_AFTER_SKIP(8),
+
+  /** An instance that waits for the business key of a paused one waits for that pause too. */
+  PAUSED_QUEUES(8),
+
+  /**
+   * A retry waits for its business key instead of being refused, and a bulk action retries the
+   * oldest dead letter first.
+   */
+  QUEUED_RETRIES(8),
+
+  /** A restart can be checked without a start, and a dead letter can undo its effects before it. */
+  RESTARTS_AFTER_UNDO(8),
+
+  /** The engine counts the planned times of a schedule that started no instance. */
+  SKIPPED_RUNS(8),
+
+  /** Tasks can get their idempotency keys from the message, if its sender has chosen its id. */
+  KEYS_OF_MESSAGES(8),
+
+  /**
+   * Workflows can have {@code state} and {@code allow.read}. An instance notes which signals its
+   * steps still work on, and its record has its last state.
+   */
+  SHOWN_STATE(8),
+
+  /**
+   * Labels that are declared as times or durations, and business keys that are declared as numbers,
+   * get their standard spelling, and each other spelling finds them.
+   */
+  TYPED_KEYS(8),
+
+  /**
+   * Instances record the missing values and wrong types that their conditions read. With the option
+   * {@code strict_values}, these fail the step.
+   */
+  CONDITION_FAULTS(8),
+
+  /** With the default limit, a load does not count the rows that it will replace. */
+  ROOM_FOR_RELOADS(8),
+
+  /** A move can change the type of a task that has had no attempt, or remove it. */
+  MOVES_BEFORE_ATTEMPTS(8),
+
+  /** A step can start a workflow that lives on its own. */
+  DETACHED_STARTS(8),
+
+  /** A {@code repeat} needs no {@code every}, and errors count its rounds as addresses do. */
+  ROUNDS(8),
+
+  /** The hash by which a repeated message is recognized covers no removed or replaced value. */
+  HASHES_OF_STORED_FIELDS(8),
+
+  /**
+   * Guards follow an answer through the steps that read it, and cover the parameters of the tasks
+   * behind it. The sender of a result counts as a starter, and a retry drops held answers.
+   */
+  APPROVED_VALUES(8),
 
   /**
    * The values of a step have a budget, and nested instances wait for the {@link Room} of their
@@ -526,20 +340,11 @@ public enum EngineFeature {
   /** The snapshot files of a partition can have only the changes since an earlier file. */
   INCREMENTAL_SNAPSHOTS(8),
 
-  /** The values of a partition have the limits of its journal and of the history database. */
-  STORED_RETENTION(8),
-
-  /** Workflows can have the option {@code retention}, see {@link WorkflowRetention}. */
-  WORKFLOW_RETENTION(8),
-
-  /**
-   * Dead letters and notes about refused records expire by {@link AgeLimits}, and late logs with
-   * their instance.
-   */
-  AGE_LIMITS(8),
-
   /** New instances keep a record of their effects, which undos, retries, moves and keys read. */
   EFFECT_RECORD(8),
+
+  /** The tasks {@code table.get} and {@code workers.list} are built in, see {@link TaskOwners}. */
+  READING_TASKS(9),
 
   /**
    * The labels of {@code locality} are computed for each task. Tasks can have {@code
@@ -547,20 +352,11 @@ public enum EngineFeature {
    */
   COMPUTED_SCHEDULING(9),
 
-  /** An attempt that was given up counts for limits until its worker confirms its end. */
-  CONFIRMED_ENDS(9),
-
   /** Tasks that lose a worker again take turns, and only a single suspect fails. */
   DIVIDED_SUSPECTS(9),
 
-  /** The leader can reserve slots for the tasks with certain parameters. */
-  PARAMETER_DEMANDS(9),
-
   /** Snapshots say since when the ready tasks have waited. */
   READY_TIMES(9),
-
-  /** The leader stores the log lines of an attempt whose worker was lost. */
-  KEPT_LIVE_LOGS(9),
 
   /**
    * A repeated signal reaches the restart of its instance. The receipt of a message follows its
@@ -568,19 +364,11 @@ public enum EngineFeature {
    */
   SIGNAL_ADVICE(9),
 
-  /** Each leader keeps signals behind the starts that an evaluator has refused for lack of room. */
-  ORDERED_REFUSALS(9),
-
   /** A move cannot complete the replacement of an approved task that an earlier move has begun. */
   REPLACED_TASKS(9),
+
   /** A record of effects keeps the keys of the effects that it only counts, and their elements. */
   COUNTED_KEYS(9),
-
-  /** The limit of a record of effects is at least {@link Room#recordBytes}. */
-  LARGE_RECORDS(9),
-
-  /** A {@code repeat} can carry values, and a move can give them. */
-  CARRIED_VALUES(9),
 
   /**
    * After {@code repeat_max}, a retry also continues a loop with effects, or with a waiting child.
@@ -593,29 +381,14 @@ public enum EngineFeature {
    */
   PARAMETER_FAULTS(9),
 
-  /** A detached start can have {@code on_running}. */
-  DETACHED_ON_RUNNING(9),
-
   /** Items of the catalog and versions of workflows store the release whose results they give. */
   STORED_MEANINGS(9),
-
-  /** The declaration of a DMN file can name the engine that it follows. */
-  NAMED_DMN_ENGINES(9),
 
   /** The values of a partition say which default idempotency keys new instances get. */
   CHOSEN_KEYS(9),
 
   /** An operator can confirm a retry or a move that is in doubt because effects have no record. */
   CONFIRMED_RETRIES(9),
-
-  /** The list of erasures in a backup target has what each erasure has found. */
-  ERASED_IDS(9),
-
-  /** The free texts in audit records and bulk actions are erased with their customer. */
-  ERASED_REASONS(9),
-
-  /** Coordinators obey the certificates of agents, and the catalog's log stores revocations. */
-  HOST_AGENTS(10),
 
   /** Kept messages have the keys of their windows, and move from the state to a journal. */
   STORED_DECISIONS(10),
@@ -628,21 +401,6 @@ public enum EngineFeature {
    * instances ignore the computed options whose values they lack.
    */
   RENEWED_PLANS(10),
-
-  /** Fields of a message can select its partition, and instances then store this partition. */
-  PARTITION_FIELDS(10),
-
-  /** Commands can outlive their agent, accept exit codes, and keep their undos on their host. */
-  AGENT_COMMANDS(10),
-
-  /** A proposal that is not approved keeps its content. */
-  KEPT_PROPOSALS(10),
-
-  /** An endpoint can name the header and the prefix of its token. */
-  TOKEN_HEADERS(10),
-
-  /** A bulk action can store the counts of its dry run as a limit. */
-  CONFIRMED_DRY_RUNS(10),
 
   /**
    * Coordinators store counts over time, and a bulk action can select by the end of an instance.
@@ -661,32 +419,14 @@ public enum EngineFeature {
   /** After a restart, a repeated signal does not repeat an effect that stands. */
   WITHHELD_SIGNALS(10),
 
-  /** A round can reply to its signal, and the state has the newest values of inner loops. */
-  ROUND_REPLIES(10),
-
   /** A child workflow names the instances around it, so that a stream can select its events. */
   CHILD_EVENTS(10),
 
   /** The receipt of a signal that a restart has refused stores the cause. */
   STORED_CAUSES(10),
 
-  /** The leader stores logs of attempts that exceed {@link LogLines#BYTES_MAX}. */
-  LONG_LOGS(10),
-
   /** A signal with {@code start} waits for the retry of a failed child workflow with its key. */
   FAILED_CHILDREN(11),
-
-  /** The dry run of a retry, and the refusal of a withheld signal, name the repeated tasks. */
-  NAMED_REPEATS(11),
-
-  /** Expressions can build lists and maps, and a round with a task needs no pause. */
-  COLLECTION_FUNCTIONS(10),
-
-  /** The key of a workflow can have {@code once} or {@code on_running}. */
-  KEY_OPTIONS(11),
-
-  /** Expressions can call {@code add_days()} and {@code add_working_days()}. */
-  DAY_FUNCTIONS(11),
 
   /** The task {@code smtp.send} is built in, see {@link TaskOwners}. */
   MAIL_TASK(11),
@@ -711,17 +451,8 @@ public enum EngineFeature {
   /** A {@code switch} in a stopped run keeps its case if a move changes the order of the cases. */
   MOVED_CASES(11),
 
-  /** Workflows can have the block {@code steps}. */
-  WRITTEN_ORDER(11),
-
   /** For rules and new instances, a text with only a date is that day in each time zone. */
   DATES_AS_DAYS(12),
-
-  /** A coordinator with a certificate accepts TLS on its HTTP port, also without http.tls. */
-  TLS_ON_HTTP_PORT(12),
-
-  /** The key of a workflow can have {@code other_input}. */
-  OTHER_INPUT(12),
 
   /** A leader looks up the keys of {@code once} in the other partitions, and marks used ones. */
   KEYS_OF_OTHER_PARTITIONS(12),
@@ -734,9 +465,6 @@ public enum EngineFeature {
 
   /** A record of effects notes which rounds were undone, so the rounds behind them get new keys. */
   UNDONE_ROUNDS(12),
-
-  /** A namespace can have another number of partitions than its cluster. */
-  NAMESPACE_PARTITIONS(12),
 
   /** A {@code foreach} can have {@code keep_going}. */
   KEEP_GOING(12),

@@ -30,9 +30,7 @@ public record Entry(
    * @param session id of one run of the worker process
    * @param types task types, or keys of {@code TaskDemand}s, for which the slots can be used;
    *     empty: all task types
-   * @param leaseMillis the lease of the worker if it confirms the ends of attempts, see {@link
-   *     EngineFeature#CONFIRMED_ENDS}; else 0
-   * @param offer needs {@link EngineFeature#AGENT_COMMANDS}
+   * @param leaseMillis the lease of the worker if it confirms the ends of attempts; else 0
    */
   public record SlotReservation(
       String worker, String session, List<String> types, int slots, long leaseMillis, Offer offer) {

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  * @param retry whether the instance is a dead letter that continues after the move. If it cannot be
  *     retried, it is not moved either
  * @param carry an expression for each value that the move adds to a loop, by {@code LOOP.NAME}; and
- *     {@code null} for each one that it drops. Needs {@link EngineFeature#CARRIED_VALUES}
+ *     {@code null} for each one that it drops
  * @param acceptsUnrecorded confirms the move and its retry, see {@link
  *     EngineFeature#CONFIRMED_RETRIES}
  */

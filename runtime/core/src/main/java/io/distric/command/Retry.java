@@ -12,7 +12,7 @@ public sealed interface Retry {
   record From(String step) implements Retry {}
 
   /**
-   * Replaces the failure of a step, and continues. See {@link EngineFeature#REPAIRS}.
+   * Replaces the failure of a step, and continues.
    *
    * @param step id of the step, or its place such as {@code each[3].charge}
    * @param result the result of the step as JSON; null: the step is skipped

@@ -1,6 +1,5 @@
 package io.distric.facts;
 
-import io.distric.command.EngineFeature;
 import io.distric.config.FactsConfig;
 import io.distric.config.NodeConfig;
 import io.distric.config.RetentionSetting;
@@ -63,12 +62,10 @@ public final class FactsSettings {
    * Returns the limits for a state. Followers call this too.
    *
    * @param rows the rows of the live tables in this state
-   * @param level engine level of the cluster
    */
-  public FactsLimits limits(FactsGauges state, LiveTables rows, int level) {
+  public FactsLimits limits(FactsGauges state, LiveTables rows) {
     Duration late = config.kafka().enabled() ? config.facts().latenessMax() : Duration.ZERO;
-    boolean reloads =
-        EngineFeature.ROOM_FOR_RELOADS.isIn(level) && !config.facts().tableBytesMax().set();
+    boolean reloads = !config.facts().tableBytesMax().set();
     return new FactsLimits(
         windows.update(state.windowBytes()),
         ids.update(state.idBytes()),
@@ -78,9 +75,7 @@ public final class FactsSettings {
         RetentionSetting.JOURNAL_AGE.choose(config, state.limits().keptMillis()),
         tables.update(tableBytes(state, rows, reloads)),
         reloads,
-        EngineFeature.STORED_DECISIONS.isIn(level)
-            ? RetentionSetting.DECISION_BYTES.choose(config, state.limits().decisionBytes())
-            : 0);
+        RetentionSetting.DECISION_BYTES.choose(config, state.limits().decisionBytes()));
   }
 
   /**

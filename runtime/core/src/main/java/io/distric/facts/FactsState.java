@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 final class FactsState {
 
   /** The engine level until a command of the leader raises it. */
-  static final int LEVEL_MIN = EngineFeature.FACTS_LOG.level();
+  static final int LEVEL_MIN = 6;
 
   private static final int END = 0;
   private static final int SETTINGS = 1;

@@ -87,7 +87,7 @@ final class TableStore {
     SortedRows rows = tables.rows(command.table());
     FactsOutcome outcome =
         switch (command) {
-          case Put put -> put(put, at, bytesMax, level);
+          case Put put -> put(put, at, bytesMax);
           case Delete(String table, String key) -> replace(table, rows.without(key));
           case ChangeIf(RowCondition condition, long time, RowChange change) ->
               condition
@@ -102,22 +102,22 @@ final class TableStore {
   }
 
   /** A new range replaces the ranges that overlap it and have expired. */
-  private FactsOutcome put(Put put, long time, long bytesMax, int level) {
+  private FactsOutcome put(Put put, long time, long bytesMax) {
     SortedRows rows = tables.rows(put.table());
     SortedRows next = rows.with(List.of(put.row()));
-    LiveRow other = overlapping(put.row(), next, level);
+    LiveRow other = overlapping(put.row(), next);
     while (other != null) {
       if (other.isAliveAt(time)) {
         return new FactsOutcome.Overlap(put.key(), other.key());
       }
       next = next.without(other.key());
-      other = overlapping(put.row(), next, level);
+      other = overlapping(put.row(), next);
     }
     return fits(rows, next, bytesMax) ? replace(put.table(), next) : full();
   }
 
-  private static @Nullable LiveRow overlapping(LiveRow row, SortedRows rows, int level) {
-    if (!EngineFeature.SEARCHED_TABLES.isIn(level) || !RangeKeys.isRange(row.key())) {
+  private static @Nullable LiveRow overlapping(LiveRow row, SortedRows rows) {
+    if (!RangeKeys.isRange(row.key())) {
       return null;
     }
     String other = RangeKeys.overlapping(row.key(), rows::keyBefore);
@@ -143,7 +143,7 @@ final class TableStore {
     }
     SortedRows next = load.rows.with(part.rows());
     for (LiveRow row : part.rows()) {
-      LiveRow other = overlapping(row, next, level);
+      LiveRow other = overlapping(row, next);
       if (other != null) {
         return new FactsOutcome.Overlap(row.key(), other.key());
       }

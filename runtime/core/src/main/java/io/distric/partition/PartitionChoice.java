@@ -81,8 +81,7 @@ public final class PartitionChoice {
       return isReplayed && !awaitsList && found.isEmpty() ? found : null;
     }
     if (found.isEmpty()
-        || machines.stream()
-            .allMatch(it -> EngineFeature.PARTITION_FIELDS.isIn(it.gauges().level()))) {
+        || machines.stream().allMatch(it -> it.gauges().level() >= EngineFeature.LEVEL_WORKING)) {
       stored = found;
     }
     return stored;

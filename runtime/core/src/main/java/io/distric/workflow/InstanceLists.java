@@ -83,7 +83,7 @@ public final class InstanceLists {
             .map(id -> Objects.requireNonNull(state.instances.get(id)))
             .map(open -> Lineage.of(open, state.instances::get))
             .toList();
-    return found.stream().map(open -> InstanceRecords.ofOpen(open, null, state.level));
+    return found.stream().map(open -> InstanceRecords.ofOpen(open, null));
   }
 
   /**

@@ -82,7 +82,7 @@ public final class OnceKeys {
               () -> {
                 byte[] input = plan.inputDefaults.complete(run.input(), language);
                 var start = new DeclaredKey.Start(input, message.payload(), message.receivedAt());
-                return Optional.ofNullable(DeclaredKey.of(plan, state.level, language, start));
+                return Optional.ofNullable(DeclaredKey.of(plan, language, start));
               })
           .orElse(null);
     } catch (RuntimeException _) {

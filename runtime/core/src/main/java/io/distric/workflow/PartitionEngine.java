@@ -270,8 +270,7 @@ public final class PartitionEngine {
   /** Returns the open instance or dead letter with an id, if there is one. */
   public Optional<InstanceRecord> find(UUID instance) {
     InstanceState failed = state.deadLetters.get(instance);
-    return InstanceRecords.found(
-        instance, state.instances::get, failed, state.limitReasons(), state.level);
+    return InstanceRecords.found(instance, state.instances::get, failed, state.limitReasons());
   }
 
   /** Returns the {@link WorkflowRetention} of an open instance or dead letter. */

@@ -52,7 +52,7 @@ public final class StartPreview {
               plan.inputDefaults.complete(given.input(), language),
               given.message(),
               given.receivedAt());
-      String key = DeclaredKey.of(plan, level, language, start);
+      String key = DeclaredKey.of(plan, language, start);
       return DeclaredLabels.replace(TaggedFields.NONE, plan, level, language, start)
           .with(
               TaggedFields.Field.BUSINESS_KEY,

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.codec.WireWriter;
+import io.distric.command.EngineFeature;
 import io.distric.config.ConfigLoader;
 import io.distric.config.NamespaceSettings;
 import io.distric.config.NodeConfig;
@@ -15,8 +16,6 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Loads of live tables after a new leader has chosen its limit. */
 final class FactsSettingsTest {
@@ -26,16 +25,15 @@ final class FactsSettingsTest {
   private final FactsMachine machine = new FactsMachine();
   private long index;
 
-  @ParameterizedTest
-  @ValueSource(ints = {7, 8})
-  void shouldLoadATableAgainWithALowerDefault(int level) throws IOException {
+  @Test
+  void shouldLoadATableAgainWithALowerDefault() throws IOException {
     // given
-    lead(30, false, level);
+    lead(30, false);
     assertTrue(load(10));
 
     for (int start = 0; start < 3; start++) {
       // when
-      lead(4, false, level);
+      lead(4, false);
 
       // then
       assertTrue(load(10));
@@ -46,18 +44,18 @@ final class FactsSettingsTest {
 
   @Test
   void shouldLoadATableThatFillsTheDefault() throws IOException {
-    lead(11, false, 8);
+    lead(11, false);
 
     assertEquals(List.of(true, true, true, false), List.of(load(9), load(10), load(10), load(12)));
   }
 
   @Test
   void shouldNotRaiseTheLimitForAnUnfinishedLoad() throws IOException {
-    lead(11, false, 8);
+    lead(11, false);
     assertTrue(load(10));
     assertTrue(addRows("unfinished", 10));
 
-    lead(11, false, 8);
+    lead(11, false);
 
     assertEquals(11 * ROW_BYTES, machine.gauges().limits().tableBytes());
     assertTrue(load(10));
@@ -65,22 +63,24 @@ final class FactsSettingsTest {
 
   @Test
   void shouldCountLoadsWithALimitThatIsSet() throws IOException {
-    lead(11, true, 8);
+    lead(11, true);
 
     assertEquals(List.of(true, false), List.of(load(10), load(10)));
   }
 
   /** Sets the limits of a new leader, with a setting for some rows, and restores a snapshot. */
-  private void lead(int rows, boolean set, int level) throws IOException {
+  private void lead(int rows, boolean set) throws IOException {
     int bytes = rows * ROW_BYTES;
     double part = (bytes + 0.5) / NodeConfig.defaults().facts().tableBytesMax().bytes();
     NodeConfig config =
         set
             ? ConfigLoader.with(Map.of("facts.tableBytesMax", String.valueOf(bytes)))
             : NamespaceSettings.withMemory(NodeConfig.defaults(), () -> part);
-    FactsLimits limits =
-        new FactsSettings(config).limits(machine.gauges(), machine.tables(), level);
-    var _ = apply(new FactsCommand.Maintain(1, new byte[16], limits, 1, List.of(), level, 1));
+    FactsLimits limits = new FactsSettings(config).limits(machine.gauges(), machine.tables());
+    var _ =
+        apply(
+            new FactsCommand.Maintain(
+                1, new byte[16], limits, 1, List.of(), EngineFeature.LEVEL_MAX, 1));
     ByteArrayOutputStream snapshot = new ByteArrayOutputStream();
     machine.snapshot().writeTo(snapshot);
     machine.restore(index, new ByteArrayInputStream(snapshot.toByteArray()));

@@ -126,8 +126,7 @@ final class AcceptMessageProcessor {
   }
 
   private void decideNew(Decision decision) {
-    PlannedTime planned =
-        state.has(EngineFeature.SCHEDULES) ? PlannedTime.of(message.fields()) : null;
+    PlannedTime planned = PlannedTime.of(message.fields());
     if (planned != null && isLeftOut(planned)) {
       return;
     }
@@ -138,7 +137,7 @@ final class AcceptMessageProcessor {
       return;
     }
     List<UUID> ids = ids(decision.context());
-    if (Restarts.isTrial(decision.context(), message)) {
+    if (Restarts.isTrial(message)) {
       decision.answer(tryOut(Decision.trial(decision.context(), state.instances), ids, plans));
       return;
     }
@@ -203,8 +202,7 @@ final class AcceptMessageProcessor {
   }
 
   private Outcome.Accepted receipt(List<UUID> ids, MessageStarts starts) {
-    String reply =
-        state.has(EngineFeature.REPLIES) ? message.fields().text(TaggedFields.Field.REPLY) : null;
+    String reply = message.fields().text(TaggedFields.Field.REPLY);
     return new Outcome.Accepted(
         message.catalogVersion(),
         message.matched(),
@@ -220,7 +218,7 @@ final class AcceptMessageProcessor {
 
   /** Returns the record of a broker from which the message comes, or null. */
   private @Nullable SourceOffset source() {
-    return state.has(EngineFeature.SOURCE_POSITIONS) ? SourceOffset.of(message.fields()) : null;
+    return SourceOffset.of(message.fields());
   }
 
   /**
@@ -243,7 +241,7 @@ final class AcceptMessageProcessor {
         new DedupRecord(
             message.client(), message.messageId(), message.bodyHash(), decision.now(), receipt);
     String days = message.fields().text(TaggedFields.Field.ID_DAYS);
-    if (days == null || !decision.has(EngineFeature.ENDPOINT_IDS)) {
+    if (days == null) {
       decision.change(state.dedup, id);
     } else {
       decision.change(state.lastingIds, new LastingIds.Added(Integer.parseInt(days), id));

@@ -1,7 +1,6 @@
 package io.distric.workflow.decide;
 
 import io.distric.command.Command;
-import io.distric.command.EngineFeature;
 import io.distric.command.ErasureTarget;
 import io.distric.command.ErasureTarget.Kind;
 import io.distric.workflow.decide.draft.Decider;
@@ -37,11 +36,7 @@ final class ErasureProcessor {
   }
 
   Outcome erase(Command.Erase erase) {
-    if (!state.has(EngineFeature.ERASURE)) {
-      return new Outcome.Rejection(
-          Outcome.Reason.NOT_POSSIBLE,
-          "an erasure needs a finished upgrade; run 'distric cluster finish-upgrade'");
-    }
+
     // The end of one instance can end others, so each has a decision of its own.
     for (UUID id : ids(erase, Kind.OPEN_INSTANCE)) {
       var _ = decider.decide(decision -> end(decision, id));

@@ -2,9 +2,7 @@ package io.distric.workflow.decide;
 
 import io.distric.command.ChildWorkflows;
 import io.distric.command.Command;
-import io.distric.command.EngineFeature;
 import io.distric.command.Entry;
-import io.distric.command.MoveOptions;
 import io.distric.command.Pause;
 import io.distric.workflow.decide.draft.EntryContext;
 import io.distric.workflow.decide.draft.Families;
@@ -73,11 +71,7 @@ final class MovePreviews {
     if (failed == null) {
       return new MovePreview(Retries.notFound(retry.instance()), List.of());
     }
-    String old = "a repair needs a finished upgrade; run 'distric cluster finish-upgrade'";
-    Outcome refusal =
-        state.has(EngineFeature.REPAIRS)
-            ? new Retries(state).keyInUse(context, failed)
-            : new Outcome.Rejection(Outcome.Reason.NOT_POSSIBLE, old);
+    Outcome refusal = new Retries(state).keyInUse(context, failed);
     List<InstanceState> family = Families.of(failed, state.instances);
     return refusal == null
         ? tryOut(retry, family, definitions(family))
@@ -121,10 +115,7 @@ final class MovePreviews {
   /** Returns a rejection that depends on more than the instance and its nested ones, or null. */
   private @Nullable Outcome refusal(
       Command.MoveInstance move, InstanceState instance, boolean open) {
-    if (!move.options().equals(MoveOptions.NONE) && !state.has(EngineFeature.SAFE_MOVES)) {
-      String why = "these options need a finished upgrade; run 'distric cluster finish-upgrade'";
-      return Moves.refused(instance, move, why);
-    }
+
     if (instance.header.nesting != null) {
       return Moves.refused(instance, move, MoveObstacles.belongsTo(instance.header.nesting));
     }

@@ -76,9 +76,7 @@ final class ResultChecks {
   /** Returns how a result fails the running attempt of a task, or null if it completes the task. */
   static Attempts.@Nullable Fault fault(InstanceDraft instance, int ordinal, byte[] json) {
     PlanNode node = instance.node(ordinal);
-    if (!instance.has(EngineFeature.RESULT_CONDITIONS)
-        || !(node.work() instanceof PlanNode.RunTask task)
-        || FailIf.isOff(task.options())) {
+    if (!(node.work() instanceof PlanNode.RunTask task) || FailIf.isOff(task.options())) {
       return null;
     }
     boolean isHttp = UrlTemplate.isHttp(task.type()) && instance.context().isBuiltIn(task.type());

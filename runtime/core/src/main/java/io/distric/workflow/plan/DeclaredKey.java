@@ -1,6 +1,5 @@
 package io.distric.workflow.plan;
 
-import io.distric.command.EngineFeature;
 import io.distric.command.KeyLimit;
 import io.distric.command.KeyText;
 import io.distric.command.Spellings;
@@ -41,9 +40,8 @@ public final class DeclaredKey implements Scope {
   }
 
   /** Returns the key of a new instance, or null. The input must contain its defaults. */
-  public static @Nullable String of(
-      WorkflowPlan plan, int level, WorkflowLanguage language, Start start) {
-    return plan.key == null || !EngineFeature.WORKFLOW_KEYS.isIn(level)
+  public static @Nullable String of(WorkflowPlan plan, WorkflowLanguage language, Start start) {
+    return plan.key == null
         ? null
         : KeyText.of(plan.key.evaluate(new DeclaredKey(plan, language, start)));
   }

@@ -468,7 +468,7 @@ public final class EngineState {
     }
     // Older releases accept a parameter named connection and the option isolation, and give the
     // task to any worker.
-    return has(EngineFeature.CONNECTIONS) && has(EngineFeature.TASK_ISOLATION)
+    return has(EngineFeature.CONNECTIONS)
         ? demand
         : new TaskDemand(demand.type(), demand.locality(), demand.failedOn(), demand.affinity());
   }

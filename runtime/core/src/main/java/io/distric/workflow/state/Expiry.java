@@ -1,7 +1,6 @@
 package io.distric.workflow.state;
 
 import io.distric.command.AgeLimits;
-import io.distric.command.EngineFeature;
 import io.distric.workflow.state.messages.RefusedRecords;
 import java.util.List;
 import java.util.UUID;
@@ -14,8 +13,7 @@ public final class Expiry {
 
   public Expiry(EngineState state) {
     this.state = state;
-    this.limits =
-        state.has(EngineFeature.AGE_LIMITS) ? AgeLimits.of(state.values.all()) : AgeLimits.NONE;
+    this.limits = AgeLimits.of(state.values.all());
   }
 
   /** Returns the engine time at which the next data expires; {@link Long#MAX_VALUE}: never. */

@@ -114,7 +114,7 @@ public final class StateView {
 
   /** Returns the open instance or dead letter with an id, if there is one. */
   public Optional<InstanceRecord> find(UUID instance) {
-    return InstanceRecords.found(instance, open::get, failed.get(instance), limits, gauges.level());
+    return InstanceRecords.found(instance, open::get, failed.get(instance), limits);
   }
 
   /** Returns the dead letters in the order of their creation. */

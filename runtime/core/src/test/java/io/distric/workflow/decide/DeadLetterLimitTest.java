@@ -147,25 +147,23 @@ final class DeadLetterLimitTest {
   }
 
   @Test
-  void shouldRemoveEachKindAtItsAgeButNotAtLevel7() {
-    for (int level : List.of(7, EngineFeature.LEVEL_MAX)) {
-      // given
-      TestWorld world = world(level);
-      EngineRig rig = world.rig;
-      List<UUID> ids = start(world, NOT_UNDONE, DECLINED, BROKEN, DECLINED);
-      long first = rig.now - 3;
-      rig.apply(new AgeLimits(1000, 0).toCommand());
-      rig.engine = rig.restored();
-      assertEquals(level == 7 ? Long.MAX_VALUE : first + 1000, rig.engine.gauges().nextTimer());
+  void shouldRemoveEachKindAtItsAge() {
+    // given
+    TestWorld world = world(EngineFeature.LEVEL_MAX);
+    EngineRig rig = world.rig;
+    List<UUID> ids = start(world, NOT_UNDONE, DECLINED, BROKEN, DECLINED);
+    long first = rig.now - 3;
+    rig.apply(new AgeLimits(1000, 0).toCommand());
+    rig.engine = rig.restored();
+    assertEquals(first + 1000, rig.engine.gauges().nextTimer());
 
-      // when
-      rig.now = first + 1002;
-      rig.apply(new Command.Advance());
+    // when
+    rig.now = first + 1002;
+    rig.apply(new Command.Advance());
 
-      // then
-      List<UUID> left = ids.stream().filter(id -> rig.engine.find(id).isPresent()).toList();
-      assertEquals(level == 7 ? ids : List.of(ids.getLast()), left);
-    }
+    // then
+    List<UUID> left = ids.stream().filter(id -> rig.engine.find(id).isPresent()).toList();
+    assertEquals(List.of(ids.getLast()), left);
   }
 
   private static TestWorld world(int level) {

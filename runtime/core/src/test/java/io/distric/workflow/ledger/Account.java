@@ -1,6 +1,5 @@
 package io.distric.workflow.ledger;
 
-import io.distric.command.EngineFeature;
 import io.distric.command.Entry;
 import io.distric.dsl.ast.Workflow;
 import io.distric.workflow.EngineRig;
@@ -88,7 +87,7 @@ final class Account implements Plot {
     roundsMax = random.nextInt(3) == 0 ? 5000 : limits.firstRuns() + 1 + random.nextInt(3);
     pauses = source == Source.QUEUE || random.nextBoolean();
     splits = random.nextBoolean();
-    boolean canCarry = EngineFeature.CARRIED_VALUES.isIn(level);
+    boolean canCarry = level >= 9;
     boolean carries = canCarry && random.nextInt(4) > 0;
     for (int i = 0; i < VERSIONS; i++) {
       versions.add(

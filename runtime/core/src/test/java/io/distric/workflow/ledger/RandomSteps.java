@@ -1,6 +1,5 @@
 package io.distric.workflow.ledger;
 
-import io.distric.command.EngineFeature;
 import io.distric.workflow.ledger.Step.Kind;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -35,7 +34,7 @@ final class RandomSteps {
     Step main = new Step(Catalog.MAIN, Kind.WORKFLOW);
     steps.all.put(main.id, main);
     steps.fillWorkflow(main, steps.alternates ? 2 : 1 + random.nextInt(3));
-    if (EngineFeature.FINISH.isIn(level) && steps.oneIn(2)) {
+    if (level >= 8 && steps.oneIn(2)) {
       steps.addBoundaries(main, main);
     }
     return steps.all;

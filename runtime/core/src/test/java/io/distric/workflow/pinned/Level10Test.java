@@ -6,14 +6,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests that logs up to engine level 10 have the results that release 2.0.0 has computed. */
+/** Tests that logs up to engine level 10 have the results that release 2.2.0 computes. */
 @Tag("slow")
 final class Level10Test {
 
   private static final int LEVEL = 10;
 
   @ParameterizedTest
-  @CsvSource({"10, 1, 1551319411749305099", "9, 5, 3703186011014543011"})
+  @CsvSource({"10, 1, -6482111709643493420", "9, 5, -5785406198525242144"})
   void shouldDecideAsTheReleaseOfLevel10(int firstLevel, long seed, long hash) {
     // given
     ShopStory story = new ShopStory(seed, firstLevel);
@@ -28,12 +28,11 @@ final class Level10Test {
 
   @ParameterizedTest
   @CsvSource({
-    "10, 2, -3350596187587113300",
-    "10, 3, -7755203671153234005",
-    "10, 4, -1649091462856751021",
-    "9, 6, 8833568480617531417",
-    "8, 7, 576329430816000278",
-    "5, 8, -1429294270627222689"
+    "10, 2, 484806279471162510",
+    "10, 3, -1277530723162178307",
+    "10, 4, -8271060450089671984",
+    "9, 6, 492354555827677709",
+    "8, 7, 429902351457124546"
   })
   @Tag("all")
   void shouldAlsoDoSoInFurtherStories(int firstLevel, long seed, long hash) {

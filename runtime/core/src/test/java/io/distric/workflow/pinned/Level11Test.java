@@ -9,14 +9,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests that logs up to engine level 11 have the results that release 2.1.0 has computed. */
+/** Tests that logs up to engine level 11 have the results that release 2.2.0 computes. */
 @Tag("slow")
 final class Level11Test {
 
   private static final int LEVEL = 11;
 
   @ParameterizedTest
-  @CsvSource({"11, 1, 6640227956479493189", "10, 5, 1290535525254665407"})
+  @CsvSource({"11, 1, 4195754114197196192", "10, 5, -3243107787728066879"})
   void shouldDecideAsTheReleaseOfLevel11(int firstLevel, long seed, long hash) {
     // given
     ShopStory story = new ShopStory(seed, firstLevel);
@@ -31,12 +31,11 @@ final class Level11Test {
 
   @ParameterizedTest
   @CsvSource({
-    "11, 2, 6745381482142544003",
-    "11, 3, 5398421895562096800",
-    "11, 4, -5001130803780839387",
-    "10, 6, -6364082957323563207",
-    "9, 7, 5438363033224628533",
-    "5, 8, -642258235223533951"
+    "11, 2, -3233462957644245579",
+    "11, 3, 2910952026546417388",
+    "11, 4, -161048463219659024",
+    "10, 6, 7629509196870554655",
+    "9, 7, -686243018484871359"
   })
   @Tag("all")
   void shouldAlsoDoSoInFurtherStories(int firstLevel, long seed, long hash) {

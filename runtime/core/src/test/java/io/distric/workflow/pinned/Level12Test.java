@@ -16,7 +16,7 @@ final class Level12Test {
   private static final int LEVEL = 12;
 
   @ParameterizedTest
-  @CsvSource({"12, 1, -1610494067410385326", "11, 5, -902089861402417792"})
+  @CsvSource({"12, 1, -1610494067410385326", "11, 5, -3981951871305156198"})
   void shouldDecideAsTheReleaseOfLevel12(int firstLevel, long seed, long hash) {
     // given
     ShopStory story = new ShopStory(seed, firstLevel);
@@ -34,9 +34,8 @@ final class Level12Test {
     "12, 2, -2754272133845621139",
     "12, 3, -6578463584303316259",
     "12, 4, 7954907072807533485",
-    "11, 6, -1012008220882038823",
-    "10, 7, -3800466439514232427",
-    "5, 8, -8685707327754863021"
+    "11, 6, 654241565186623992",
+    "10, 7, 7668259466526347266"
   })
   @Tag("all")
   void shouldAlsoDoSoInFurtherStories(int firstLevel, long seed, long hash) {

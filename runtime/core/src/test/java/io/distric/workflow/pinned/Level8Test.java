@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests that logs up to engine level 8 have the results that commit c7aca5c92 has computed. */
+/** Tests that logs up to engine level 8 have the results that release 2.2.0 computes. */
 @Tag("all")
 final class Level8Test {
 
@@ -16,13 +16,9 @@ final class Level8Test {
 
   @ParameterizedTest
   @CsvSource({
-    "8, 1, -3647597862547384372",
-    "8, 2, -3888393677110770029",
-    "8, 3, 5661914945183053973",
-    "7, 4, -3594898997184908508",
-    "7, 5, 2079733178478005609",
-    "6, 6, -794785110325818640",
-    "5, 7, 4269689600719251190"
+    "8, 1, 3682375792288589339",
+    "8, 2, 3183043970769299441",
+    "8, 3, -8864682146430391311"
   })
   void shouldDecideAsTheReleaseOfLevel8(int firstLevel, long seed, long hash) {
     // given

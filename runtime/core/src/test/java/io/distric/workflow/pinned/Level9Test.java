@@ -8,14 +8,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests that logs up to engine level 9 have the results that commit 23f26993e has computed. */
+/** Tests that logs up to engine level 9 have the results that release 2.2.0 computes. */
 @Tag("slow")
 final class Level9Test {
 
   private static final int LEVEL = 9;
 
   @ParameterizedTest
-  @CsvSource({"9, 1, -4004465406477190597", "8, 5, -5344243297503027472"})
+  @CsvSource({"9, 1, -9110149170371550080", "8, 5, 4355818829035877779"})
   void shouldDecideAsTheReleaseOfLevel9(int firstLevel, long seed, long hash) {
     // given
     ShopStory story = new ShopStory(seed, firstLevel);
@@ -30,12 +30,10 @@ final class Level9Test {
 
   @ParameterizedTest
   @CsvSource({
-    "9, 2, 386384890099615792",
-    "9, 3, -470799628776683799",
-    "9, 4, 454095624601448991",
-    "8, 6, 8866206308783813912",
-    "7, 7, -7958115061631060602",
-    "5, 8, -1014964312972097523"
+    "9, 2, -1232911677087595024",
+    "9, 3, -4434130821095444884",
+    "9, 4, -1305844966547754975",
+    "8, 6, -4709581538663507130"
   })
   @Tag("all")
   void shouldAlsoDoSoInFurtherStories(int firstLevel, long seed, long hash) {

@@ -4,6 +4,7 @@ import io.distric.api.InstanceRecord;
 import io.distric.api.Status;
 import io.distric.api.TaskDemand;
 import io.distric.command.Command;
+import io.distric.command.EngineFeature;
 import io.distric.command.Entry;
 import io.distric.command.EntryCodec;
 import io.distric.command.LogLines;
@@ -87,13 +88,32 @@ final class ShopStory {
       if (level >= 12) {
         command = operator.withOptionsOfLevel12(command);
       }
-      preview(command);
+      if (takesWork()) {
+        preview(command);
+      }
       apply(command);
       if (i % ENTRIES_PER_SNAPSHOT == 0) {
         fingerprint.add(EngineRig.snapshot(engine));
+      }
+      if (i % ENTRIES_PER_SNAPSHOT == 0 && takesWork()) {
         fingerprint.add(EngineRig.open(engine));
       }
     }
+  }
+
+  /** Below this level, a node only replays entries. It serves no reads and no dry runs. */
+  private boolean takesWork() {
+    return engine.gauges().level() >= EngineFeature.LEVEL_WORKING;
+  }
+
+  private static List<Object> decided(Applied applied) {
+    return List.of(
+        applied.outcomes(),
+        applied.events(),
+        applied.assignments(),
+        applied.cancellations(),
+        applied.awaited(),
+        applied.finished());
   }
 
   private Command nextAtLevel9() {
@@ -188,7 +208,7 @@ final class ShopStory {
     byte[] bytes = EntryCodec.encode(entry, EntryCodec.FORMAT_2);
     Applied applied = engine.apply(++index, EntryCodec.decode(ByteBuffer.wrap(bytes)));
     fingerprint.add(bytes);
-    fingerprint.add(applied);
+    fingerprint.add(takesWork() ? applied : decided(applied));
     if (!(applied.outcomes().getFirst() instanceof Outcome.Rejection)) {
       accepted.add(command.getClass().getSimpleName());
     }

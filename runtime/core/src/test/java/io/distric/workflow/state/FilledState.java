@@ -7,7 +7,6 @@ import static io.distric.workflow.TaskSketch.task;
 
 import io.distric.catalog.runs.MatchedSignals;
 import io.distric.command.Command;
-import io.distric.command.EngineFeature;
 import io.distric.command.Entry;
 import io.distric.command.Erasure;
 import io.distric.command.ErasureTarget;
@@ -43,7 +42,11 @@ public final class FilledState {
   public final UUID open;
   public final UUID failed;
 
+  /** Each part is filled from the engine level that has introduced it. */
+  private final int level;
+
   public FilledState(int level) {
+    this.level = level;
     rig.engine = new PartitionEngine(0, rig.language());
     rig.apply(new Command.RaiseLevel(level));
     rig.apply(new Command.LimitTasks("mail", new TaskLimit(100, 1000, 40), 2));
@@ -68,41 +71,41 @@ public final class FilledState {
         new Command.MoveInstance(open, next.version(), List.of(next)),
         new Command.MoveInstance(failed, next.version(), List.of(next)));
     var _ = startAndFail();
-    if (EngineFeature.CONFIRMED_ENDS.isIn(rig.engine.gauges().level())) {
+    if (level >= 9) {
       rig.reservations = List.of(EngineRig.WORKER.withLease(10_000));
       rig.apply(new Command.CancelInstance(EngineRig.instance(rig.start("f", "{}")), "hangs"));
       rig.reservations = List.of(EngineRig.WORKER);
     }
-    if (EngineFeature.TASK_LOGS.isIn(rig.engine.gauges().level())) {
+    if (level >= 6) {
       LogLines.Builder lines = new LogLines.Builder();
       lines.add(rig.now, TaskLog.Level.WARN, "after the end of the instance");
       rig.apply(new Command.CompleteTask(new UUID(round, 1), 1, bytes("{}"), lines.build()));
     }
-    if (EngineFeature.RULE_SIGNALS.isIn(rig.engine.gauges().level())) {
+    if (level >= 6) {
       var early =
           new MessageSignals.RuleSignal("rule", "f", "go", "key", bytes("{}"), 1000, Reach.ONE);
       MessageSignals signals = new MessageSignals(List.of(early), List.of("finance"), 1 << 20);
       rig.apply(message("s" + round, signals.addTo(TaggedFields.NONE)));
     }
-    if (EngineFeature.PAUSES.isIn(rig.engine.gauges().level())) {
+    if (level >= 7) {
       rig.apply(
           new Command.PauseWork(new Pause.Target(Pause.Kind.CONNECTION, "c" + round), "why", "ann"),
           new Command.LimitConnection("c" + round, new TaskLimit(5, 1000, 2), 2));
     }
-    if (EngineFeature.ENDPOINT_IDS.isIn(rig.engine.gauges().level())) {
+    if (level >= 7) {
       rig.apply(message("w" + round, Field.ID_DAYS, Integer.toString(round)));
     }
-    if (EngineFeature.COMBINED_STARTS.isIn(rig.engine.gauges().level())) {
+    if (level >= 7) {
       start("c" + round, 1, Field.COOLDOWN, "60000");
     }
     useKey(round);
     answerAsBusyPartner(round);
-    if (EngineFeature.ERASURE.isIn(rig.engine.gauges().level())) {
+    if (level >= 8) {
       Erasure erasure = Erasure.of("e" + round, Erasure.Kind.LABEL, "customer", "c", "k", rig.now);
       var target = new ErasureTarget(ErasureTarget.Kind.MESSAGE, new UUID(rig.now, round));
       rig.apply(new Command.Erase(erasure, List.of(target)));
     }
-    if (EngineFeature.LABELS.isIn(rig.engine.gauges().level())) {
+    if (level >= 7) {
       // One entry cannot cancel so many instances, so the rest is stored.
       String key = "b" + round;
       start(key, 210, Field.STARTS_AT, Long.toString(rig.now + 60_000));
@@ -114,7 +117,7 @@ public final class FilledState {
   }
 
   private void useKey(int round) {
-    if (EngineFeature.KEY_OPTIONS.isIn(rig.engine.gauges().level())) {
+    if (level >= 11) {
       String once = "workflow once { key input.id with { once: 1d }  finish done: {} }";
       rig.workflows.put("once", TestWorld.read(once).getFirst());
       rig.start("once", "{\"id\":" + round + "}");
@@ -122,7 +125,7 @@ public final class FilledState {
   }
 
   private void answerAsBusyPartner(int round) {
-    if (EngineFeature.ROOM_FOR_PARTNERS.isIn(rig.engine.gauges().level())) {
+    if (level >= 12) {
       String call = "workflow call { task a: http.get { url: input.url } }";
       rig.workflows.put("call", TestWorld.read(call).getFirst());
       String input = "{\"url\":\"https://host" + round + ".test\"}";

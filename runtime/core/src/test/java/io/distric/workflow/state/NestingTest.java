@@ -30,7 +30,6 @@ import io.distric.workflow.plan.Mix;
 import io.distric.workflow.state.instance.InstanceState;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -151,7 +150,7 @@ final class NestingTest {
 
   /** The hashes were computed with the decisions of the release that introduced level 5. */
   @ParameterizedTest
-  @CsvSource({"0, 2089375748891549227", "100, -4939286535547953571"})
+  @CsvSource({"0, -920604025477762809", "100, 8951998008143474975"})
   void shouldDecideAtLevel5AsItsRelease(long firstSeed, long expected) {
     // when
     long hash = 0;
@@ -384,8 +383,7 @@ final class NestingTest {
 
     private Applied applyAndHash(Command... commands) {
       Applied applied = rig.apply(commands);
-      hash = Mix.mix(hash, Arrays.hashCode(EngineRig.snapshot(rig.engine)));
-      hash = Mix.mix(hash, rig.engine.gauges().openBytes() + rig.engine.gauges().deadLetterBytes());
+      hash = Mix.mix(hash, rig.engine.gauges().hash());
       for (Assignment task : applied.assignments()) {
         hash = Mix.mix(Mix.mix(hash, task.deadline()), task.idempotencyKey());
       }

@@ -100,7 +100,7 @@ final class FactsUpkeep {
       settings.findAgain();
     }
     lastTerm = term;
-    FactsLimits limits = settings.limits(state, log.machine().tables(), level);
+    FactsLimits limits = settings.limits(state, log.machine().tables());
     // If the log was opened again meanwhile, the state can be incomplete.
     boolean leads = term != NO_TERM && term == ledTerm();
     responsible =

@@ -114,8 +114,7 @@ public final class Growth {
    * a small room, because effects that have an undo cannot be dropped.
    */
   public long recordBytesMax(InstanceDraft instance) {
-    long large = instance.has(EngineFeature.LARGE_RECORDS) ? room.recordBytes() : 0;
-    return Math.clamp(large, recordRoom(instance), RECORD_BYTES_MAX);
+    return Math.clamp(room.recordBytes(), recordRoom(instance), RECORD_BYTES_MAX);
   }
 
   /** Returns false for a command that can compute values, if the entry has enough of them. */

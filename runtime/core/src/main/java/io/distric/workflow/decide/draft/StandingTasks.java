@@ -1,6 +1,5 @@
 package io.distric.workflow.decide.draft;
 
-import io.distric.command.EngineFeature;
 import io.distric.dsl.expand.WorkflowConstants;
 import io.distric.dsl.value.Value;
 import io.distric.workflow.plan.PlanNode;
@@ -27,7 +26,7 @@ final class StandingTasks {
   static Value addTo(Value step, InstanceDraft instance, String name) {
     PlanNode node =
         instance.plan().askedEffects.contains(name) ? instance.plan().named(name) : null;
-    if (node == null || !instance.has(EngineFeature.CUT_ROUNDS)) {
+    if (node == null) {
       return step;
     }
     SequencedMap<String, Value> fields =

@@ -88,7 +88,7 @@ public final class PointsOfNoReturn {
     if (later == null && points.automatic) {
       later = points.beside(instance, !Causes.isCancelled(instance));
     }
-    if (later == null && instance.has(EngineFeature.REFUSAL_BLOCKS)) {
+    if (later == null) {
       record = Refusals.withoutSettledLimits(record);
     }
     return later == null

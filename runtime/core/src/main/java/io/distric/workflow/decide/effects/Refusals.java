@@ -2,7 +2,6 @@ package io.distric.workflow.decide.effects;
 
 import io.distric.api.Event;
 import io.distric.api.ends.ErrorParts;
-import io.distric.command.EngineFeature;
 import io.distric.command.Retry;
 import io.distric.dsl.ast.TaskError;
 import io.distric.dsl.order.Unnamed;
@@ -142,9 +141,7 @@ public final class Refusals {
 
   /** Returns whether an open run, at any depth, is going to fail with a contested effect. */
   public static boolean hasContestedOpenRun(InstanceDraft instance) {
-    if (!instance.has(EngineFeature.REFUSAL_BLOCKS)) {
-      return false;
-    }
+
     Decision decision = instance.decision();
     return Arrays.stream(instance.plan().nodes)
         .map(node -> NestedRuns.of(instance.find(node.ordinal())))
@@ -265,8 +262,7 @@ public final class Refusals {
 
   /** Returns whether an ending instance, or one inside it, can be waiting for such an attempt. */
   public static boolean mayAwaitAnswer(InstanceDraft instance) {
-    return instance.has(EngineFeature.REFUSAL_BLOCKS)
-        && instance.phase() == Phase.SETTLING
+    return instance.phase() == Phase.SETTLING
         && !Causes.isStopping(instance)
         && areHandledIn(instance);
   }

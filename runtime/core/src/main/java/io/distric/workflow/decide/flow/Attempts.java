@@ -116,9 +116,7 @@ public final class Attempts {
 
   private static boolean isDetached(InstanceDraft instance, int ordinal) {
     WorkerRef worker = instance.task(ordinal).worker();
-    return instance.has(EngineFeature.AGENT_COMMANDS)
-        && worker != null
-        && HostSession.is(worker.session());
+    return worker != null && HostSession.is(worker.session());
   }
 
   /** Interrupts an attempt that has not ended in time. */

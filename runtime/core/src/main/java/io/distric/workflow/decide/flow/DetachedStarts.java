@@ -172,7 +172,7 @@ public final class DetachedStarts {
       return own.get();
     }
     String id = earlier.find(identity);
-    Step.OnRunning onRunning = onRunning(outer, node, header.plan);
+    Step.OnRunning onRunning = onRunning(node, header.plan);
     if (id == null && onRunning != null) {
       KeyOwner owner = KeyOwner.find(state, header, lineage.outermost().header);
       if (owner.inputDiffers()) {
@@ -194,10 +194,9 @@ public final class DetachedStarts {
   }
 
   /** Returns the option of the step, or else whether the workflow's key skips a second start. */
-  private static Step.@Nullable OnRunning onRunning(
-      InstanceDraft outer, PlanNode node, WorkflowPlan plan) {
+  private static Step.@Nullable OnRunning onRunning(PlanNode node, WorkflowPlan plan) {
     Step.OnRunning own = ((PlanNode.Detach) node.work()).onRunning();
-    if (own != null && outer.has(EngineFeature.DETACHED_ON_RUNNING)) {
+    if (own != null) {
       return own;
     }
     return DeclaredKey.isOnce(plan) || ONLY_ONE.equals(DeclaredKey.limit(plan))
@@ -211,7 +210,7 @@ public final class DetachedStarts {
    * values.
    */
   private static boolean ownsKey(InstanceDraft outer, PlanNode node, WorkflowPlan plan) {
-    if (onRunning(outer, node, plan) == null || DeclaredKey.isOnce(plan)) {
+    if (onRunning(node, plan) == null || DeclaredKey.isOnce(plan)) {
       return false;
     }
     return ((PlanNode.Detach) node.work()).onRunning() != null
@@ -259,7 +258,7 @@ public final class DetachedStarts {
     DeclaredKey.Start start = new DeclaredKey.Start(input, message, from.receivedAt);
     TaggedFields fields = InputChecks.withViolations(inherited(outer, plan), context, plan, input);
     long limit = plan.deadlineMillis(Options.NONE, start);
-    String key = DeclaredKey.of(plan, context.level(), context.language(), start);
+    String key = DeclaredKey.of(plan, context.language(), start);
     UUID id = NestedSteps.newId(outer, node.ordinal(), 0);
     boolean isOwner = ownsKey(outer, node, plan);
     KeyLimit ofKey = isOwner ? ONLY_ONE : DeclaredKey.limit(plan);

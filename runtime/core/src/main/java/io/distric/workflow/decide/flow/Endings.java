@@ -118,8 +118,7 @@ public final class Endings {
 
   /** Ends an instance at once, without compensation. Its error names the effects that remain. */
   public static void abort(InstanceDraft instance, Status status, Event.Failure cause) {
-    Event.Failure earlier =
-        instance.has(EngineFeature.EARLIER_FAILURE_IN_ERROR) ? instance.error() : null;
+    Event.Failure earlier = instance.error();
     String message =
         earlier == null || Causes.isCancelled(instance)
             ? cause.message()

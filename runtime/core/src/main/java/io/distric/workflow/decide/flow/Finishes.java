@@ -1,7 +1,6 @@
 package io.distric.workflow.decide.flow;
 
 import io.distric.api.Event;
-import io.distric.command.EngineFeature;
 import io.distric.workflow.decide.draft.Causes;
 import io.distric.workflow.decide.draft.Decision;
 import io.distric.workflow.decide.draft.FollowUp;
@@ -27,7 +26,7 @@ public final class Finishes {
 
   /** Starts the step. It ends the workflow when the other steps of this moment have started. */
   static void start(InstanceDraft instance, PlanNode node, PlanNode.Finish work) {
-    if (instance.has(EngineFeature.KEEP_GOING) && new CatchUps(instance).holdsFinish()) {
+    if (new CatchUps(instance).holdsFinish()) {
       return;
     }
     byte[] output = instance.counted(work.output().bind(instance.scope()));

@@ -157,8 +157,7 @@ public final class Flow {
   }
 
   private static boolean isOptional(InstanceDraft instance, int ordinal) {
-    return instance.has(EngineFeature.OPTIONAL_STEPS)
-        && instance.task(ordinal).isTolerated(instance.node(ordinal));
+    return instance.task(ordinal).isTolerated(instance.node(ordinal));
   }
 
   /** Starts the steps of {@code on_failure}, after compensation. */

@@ -36,8 +36,7 @@ public final class Starts {
     if (InputChecks.refusal(instance.context(), instance.header()) != null) {
       // It fails at once, and so replaces no other instance with its business key.
       start(instance);
-    } else if (instance.has(EngineFeature.DELAYED_STARTS)
-        && instance.header().start.notBefore() > instance.now()) {
+    } else if (instance.header().start.notBefore() > instance.now()) {
       instance.take(Transition.DELAY);
       instance.follow(new FollowUp.Queue(instance.id()));
     } else {
@@ -67,7 +66,7 @@ public final class Starts {
   }
 
   private static void queue(InstanceDraft instance) {
-    if (!instance.has(EngineFeature.BUSINESS_KEYS) || instance.header().start.limit() == null) {
+    if (instance.header().start.limit() == null) {
       start(instance);
       return;
     }
@@ -153,7 +152,7 @@ public final class Starts {
   /** Starts the next instance with the same key, after this one has been applied. */
   static void startNext(InstanceDraft instance) {
     String key = instance.header().start.key();
-    if (key != null && instance.has(EngineFeature.BUSINESS_KEYS)) {
+    if (key != null) {
       instance.follow(new FollowUp.StartNext(instance.id(), instance.plan().workflow, key));
     }
   }

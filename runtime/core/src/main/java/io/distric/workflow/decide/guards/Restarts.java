@@ -24,9 +24,8 @@ public final class Restarts {
   private Restarts() {}
 
   /** Returns whether a message only asks if its start would be allowed. */
-  public static boolean isTrial(EntryContext context, Command.AcceptMessage message) {
-    return context.has(EngineFeature.RESTARTS_AFTER_UNDO)
-        && message.runs().size() == 1
+  public static boolean isTrial(Command.AcceptMessage message) {
+    return message.runs().size() == 1
         && message.runs().getFirst().fields().text(Field.TRIAL_START) != null;
   }
 
@@ -79,7 +78,7 @@ public final class Restarts {
     }
     DeclaredKey.Start start =
         new DeclaredKey.Start(earlier, message.payload(), message.receivedAt());
-    String declared = DeclaredKey.of(plan, context.level(), context.language(), start);
+    String declared = DeclaredKey.of(plan, context.language(), start);
     Requester sender = sender(message, run);
     TaggedFields rest =
         Starter.joined(fields.without(Field.EARLIER_INPUT), sender.name(), sender.isUnidentified());

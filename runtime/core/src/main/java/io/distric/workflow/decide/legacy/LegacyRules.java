@@ -65,10 +65,7 @@ public final class LegacyRules implements EffectRules {
 
   @Override
   public List<String> abort(InstanceDraft instance, Event.Failure cause) {
-    boolean undoes =
-        instance.has(EngineFeature.REMAINING_EFFECTS_IN_ERROR)
-            ? Causes.compensates(instance) || instance.header().isInBlock()
-            : instance.has(EngineFeature.UNDO_AFTER_CANCELLATION) && instance.isCompensating();
+    boolean undoes = Causes.compensates(instance) || instance.header().isInBlock();
     List<String> notUndone = undoes ? LegacyCompensation.notUndone(instance) : List.of();
 
     LegacyNestedUndos.collectFromOpen(instance);

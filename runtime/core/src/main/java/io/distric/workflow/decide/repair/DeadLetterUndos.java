@@ -30,9 +30,7 @@ final class DeadLetterUndos {
   private DeadLetterUndos() {}
 
   static void decide(Decision decision, UUID id, @Nullable InstanceState failed, boolean restarts) {
-    if (!decision.has(restarts ? EngineFeature.RESTARTS_AFTER_UNDO : EngineFeature.SAFE_DEFAULTS)) {
-      refuse(decision, id, "this needs a finished upgrade; run 'distric cluster finish-upgrade'");
-    } else if (failed == null) {
+    if (failed == null) {
       refuse(decision, id, "it is not in the list of dead letters");
     } else if (OtherInputs.isMarked(failed.header.fields)) {
       // As a cancelled instance, it could be retried after its key has expired.

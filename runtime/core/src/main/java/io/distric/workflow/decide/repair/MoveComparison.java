@@ -5,7 +5,6 @@ import io.distric.api.InstanceRecord;
 import io.distric.api.InstanceRecord.TaskRecord;
 import io.distric.api.StandingEffects;
 import io.distric.api.Status;
-import io.distric.command.EngineFeature;
 import io.distric.command.PauseMark;
 import io.distric.command.TaggedFields;
 import io.distric.command.ViolationText;
@@ -119,7 +118,7 @@ public final class MoveComparison {
         timers(old, open);
       }
       if (moved != null) {
-        key(old.header, moved.header, trial.level);
+        key(old.header, moved.header);
         skippedInStoppedRuns(old, moved, trial);
       }
     }
@@ -178,13 +177,12 @@ public final class MoveComparison {
   }
 
   /** Senders know an instance by its key, and its partition depends on it, so the key stays. */
-  private void key(InstanceHeader old, InstanceHeader moved, int level) {
-    String declared = DeclaredKey.of(moved.plan, level, language, moved.startValues());
+  private void key(InstanceHeader old, InstanceHeader moved) {
+    String declared = DeclaredKey.of(moved.plan, language, moved.startValues());
     boolean differs =
-        !Objects.equals(declared, DeclaredKey.of(old.plan, level, language, old.startValues()))
+        !Objects.equals(declared, DeclaredKey.of(old.plan, language, old.startValues()))
             && !Objects.equals(declared, old.start.key())
             && !(declared != null
-                && EngineFeature.TYPED_KEYS.isIn(level)
                 && DeclaredKey.standard(moved.plan, declared).equals(old.start.key()));
     if (differs && old.plan.body == null) {
       String place = place(Objects.requireNonNull(before.get(old.id())));

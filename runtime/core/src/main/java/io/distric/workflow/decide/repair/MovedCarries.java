@@ -1,6 +1,5 @@
 package io.distric.workflow.decide.repair;
 
-import io.distric.command.EngineFeature;
 import io.distric.command.MoveOptions;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Step;
@@ -155,9 +154,7 @@ final class MovedCarries {
     }
     if (runs.carried() != null && runs.carried().afterFinish() != null) {
       refuse(
-          "a finish"
-              + (old.has(EngineFeature.CUT_ROUNDS) ? " or a wait" : "")
-              + " has ended the loop '"
+          "a finish or a wait has ended the loop '"
               + node.id()
               + "'; retry the instance before a move changes its carried values");
     }

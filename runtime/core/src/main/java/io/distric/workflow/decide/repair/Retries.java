@@ -153,7 +153,7 @@ public final class Retries {
     if (next.effects != null && !rules.retriesOnlyUndos(failed)) {
       next = next.with(Refusals.retried(next.effects, retry.way()));
     }
-    if (retry.way() instanceof Retry.Repair repair && state.has(EngineFeature.REPAIRS)) {
+    if (retry.way() instanceof Retry.Repair repair) {
       next = new Repairs(decision, rules, repair, retry.requester()).apply(next, state.values);
     }
     if (next != null) {
@@ -164,9 +164,8 @@ public final class Retries {
               ? rules.resetUndos(decision.context(), next)
               : rules.resetSteps(decision.context(), next, anew);
       decision.consequences.addAll(ForgottenProgress.of(next, reset, decision.view(next).scope()));
-      if (state.isTrial()
-          && state.has(EngineFeature.NAMED_REPEATS)
-          && !rules.retriesOnlyUndos(failed)) {
+      if (state.isTrial() && !rules.retriesOnlyUndos(failed)) {
+
         decision.consequences.addAll(RepeatedEffects.of(reset, decision.view(next).scope()));
         decision.consequences.addAll(RetryProspects.of(next, decision.view(reset)));
       }

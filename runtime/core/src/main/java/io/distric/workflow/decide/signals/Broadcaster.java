@@ -5,7 +5,6 @@ import static io.distric.workflow.decide.draft.EntryBudget.Work.STORED_BROADCAST
 
 import io.distric.api.SignalReceipt;
 import io.distric.api.SignalStatus;
-import io.distric.command.EngineFeature;
 import io.distric.workflow.decide.draft.Decider;
 import io.distric.workflow.decide.draft.Decision;
 import io.distric.workflow.decide.draft.EntryBudget;
@@ -73,10 +72,7 @@ public final class Broadcaster {
 
   /** Returns why a message with a broadcast must be sent again, or null. */
   static @Nullable String noRoom(EngineState state) {
-    if (!state.has(EngineFeature.LABELS)) {
-      return "the partition cannot signal by labels or cancel until its upgrade has ended; send the"
-          + " message later";
-    }
+
     return state.broadcasts.size() < QUEUE_MAX
         ? null
         : QUEUE_MAX

@@ -83,7 +83,7 @@ public final class RuleSignals {
   public static @Nullable RuleSignals of(
       EngineState state, AcceptMessage message, StartingSignals.Headers headers) {
     MessageSignals sent = MessageSignals.of(message.fields());
-    return sent.isEmpty() || !state.has(EngineFeature.RULE_SIGNALS)
+    return sent.isEmpty()
         ? null
         : new RuleSignals(new StartingSignals(state, headers), message, sent);
   }
@@ -96,7 +96,7 @@ public final class RuleSignals {
   private RoutedSignal routed(AcceptMessage message, RuleSignal sent, List<String> roles) {
     Signal signal = new Signal(sent.name(), sent.payload(), message.client(), roles);
     Run run = sent.start();
-    if (run != null && sent.key() != null && state.has(EngineFeature.STARTING_SIGNALS)) {
+    if (run != null && sent.key() != null) {
       SignalStart start = SignalStart.of(message, run, actions.size());
       signal = signal.withId(Signal.idOfMessage(message.client(), message.messageId())).with(start);
     }

@@ -1,6 +1,5 @@
 package io.distric.workflow.decide.signals;
 
-import io.distric.command.EngineFeature;
 import io.distric.workflow.decide.draft.Decision;
 import io.distric.workflow.decide.draft.Failures;
 import io.distric.workflow.decide.guards.Senders;
@@ -164,8 +163,7 @@ record WaitChoice(
   }
 
   private boolean hasApproval() {
-    return decision.has(EngineFeature.NAMED_WAITS)
-        && WaitCount.of(decision, receiver, it -> it.rule().exact() && hasName(it)) > 0;
+    return WaitCount.of(decision, receiver, it -> it.rule().exact() && hasName(it)) > 0;
   }
 
   private boolean hasName(PlanNode.Wait wait) {

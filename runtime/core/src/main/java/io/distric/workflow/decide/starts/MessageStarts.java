@@ -192,7 +192,7 @@ public final class MessageStarts {
 
   /** A retry has no rule. It keeps the limit of its first start, but must not postpone another. */
   private boolean looksAtOthers(InstanceHeader run) {
-    if (!decision.has(EngineFeature.COMBINED_STARTS) || run.ruleId.isEmpty()) {
+    if (run.ruleId.isEmpty()) {
       return false;
     }
     KeyLimit limit = KeyLimit.of(run.fields);
@@ -220,10 +220,7 @@ public final class MessageStarts {
   }
 
   private UUID startOrSkip(InstanceHeader run, ApprovalHistory approvals) {
-    UUID open =
-        run.start.limit() != null && decision.has(EngineFeature.BUSINESS_KEYS)
-            ? state.keys.skippedFor(run, created())
-            : null;
+    UUID open = run.start.limit() != null ? state.keys.skippedFor(run, created()) : null;
     return open == null ? create(run, approvals).header.id() : open;
   }
 

@@ -5,7 +5,6 @@ import io.distric.api.StartReceipt;
 import io.distric.api.StartReceipt.Effect;
 import io.distric.command.Command.AcceptMessage;
 import io.distric.command.Command.Run;
-import io.distric.command.EngineFeature;
 import io.distric.command.KeyLimit;
 import io.distric.command.Starter;
 import io.distric.command.TaggedFields.Field;
@@ -103,9 +102,7 @@ record OnceStarts(EngineState state, EntryContext context, AcceptMessage message
   /** Returns the use of a key in this partition, or else the one that the leader has found. */
   private @Nullable UsedKey usedKey(Run run, InstanceHeader header, UUID ignored) {
     UsedKey own = state.usedKey(header, ignored);
-    return own == null && state.has(EngineFeature.KEYS_OF_OTHER_PARTITIONS)
-        ? UsedKey.elsewhere(run, header)
-        : own;
+    return own == null ? UsedKey.elsewhere(run, header) : own;
   }
 
   /** Returns the ended instance that the message starts again, or null. */
@@ -124,7 +121,7 @@ record OnceStarts(EngineState state, EntryContext context, AcceptMessage message
   private @Nullable String faultOfStart(InstanceHeader header) {
     DeclaredKey.Start start =
         new DeclaredKey.Start(header.input, message.payload(), message.receivedAt());
-    String declared = DeclaredKey.of(header.plan, context.level(), context.language(), start);
+    String declared = DeclaredKey.of(header.plan, context.language(), start);
     if (declared == null) {
       return NO_KEY;
     }

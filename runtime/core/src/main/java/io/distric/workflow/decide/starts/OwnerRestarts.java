@@ -1,7 +1,6 @@
 package io.distric.workflow.decide.starts;
 
 import io.distric.command.Command;
-import io.distric.command.EngineFeature;
 import io.distric.command.KeyLimit;
 import io.distric.command.Starter;
 import io.distric.command.TaggedFields.Field;
@@ -29,7 +28,7 @@ final class OwnerRestarts {
           + " workflow by a new message instead";
     }
     UUID ended =
-        run.fields().text(Field.KEY_OWNER) == null || !state.has(EngineFeature.DETACHED_ON_RUNNING)
+        run.fields().text(Field.KEY_OWNER) == null
             ? null
             : Starter.repeatedBy(message.messageId(), run.fields()).orElse(null);
     String key = started.start.key();

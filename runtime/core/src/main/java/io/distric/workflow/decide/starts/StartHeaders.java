@@ -58,8 +58,7 @@ public record StartHeaders(EngineState state, EntryContext context, AcceptMessag
     if (!plan.labels.isEmpty()) {
       fields = DeclaredLabels.replace(fields, plan, context.level(), context.language(), start);
     }
-    long notBefore =
-        context.has(EngineFeature.DELAYED_STARTS) ? StartRule.of(fields).notBefore() : 0;
+    long notBefore = StartRule.of(fields).notBefore();
     String key = idempotencyKey(run.options());
     return new InstanceHeader(
         id,
@@ -128,7 +127,7 @@ public record StartHeaders(EngineState state, EntryContext context, AcceptMessag
   private TaggedFields withKeys(TaggedFields fields, WorkflowPlan plan, DeclaredKey.Start start) {
     String key = fields.text(TaggedFields.Field.BUSINESS_KEY);
     if (key == null && plan.key != null) {
-      key = DeclaredKey.of(plan, context.level(), context.language(), start);
+      key = DeclaredKey.of(plan, context.language(), start);
     }
     // A workflow that the instance starts can have a business key of its own.
     boolean passesOn =

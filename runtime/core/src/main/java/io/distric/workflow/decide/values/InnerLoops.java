@@ -1,6 +1,5 @@
 package io.distric.workflow.decide.values;
 
-import io.distric.command.EngineFeature;
 import io.distric.dsl.value.Value;
 import io.distric.workflow.decide.draft.InstanceDraft;
 import io.distric.workflow.decide.draft.InstanceScope;
@@ -26,7 +25,7 @@ record InnerLoops(InstanceDraft instance, String name) {
   /** Returns the newest value of the name, given the one from the last finished outer round. */
   Value update(Value finished) {
     PlanNode node = instance.plan().named(name);
-    if (node == null || node.id().equals(name) || !instance.has(EngineFeature.ROUND_REPLIES)) {
+    if (node == null || node.id().equals(name)) {
       return finished;
     }
     return inside(node, instance.find(node.ordinal()), finished);

@@ -3,7 +3,6 @@ package io.distric.workflow.decide.values;
 import io.distric.api.Event;
 import io.distric.api.InputViolation;
 import io.distric.cause.ReleasedTexts;
-import io.distric.command.EngineFeature;
 import io.distric.command.TaggedFields;
 import io.distric.command.TaggedFields.Field;
 import io.distric.command.ViolationText;
@@ -90,9 +89,7 @@ public final class InputChecks {
 
   /** Returns why an instance must not run its steps, or null if it can. */
   public static Event.@Nullable Failure refusal(EntryContext context, InstanceHeader instance) {
-    if (!context.has(EngineFeature.STRICT_INPUT)
-        || !instance.plan.defaults.isSet(Options.STRICT_INPUT)
-        || !isFlagged(instance)) {
+    if (!instance.plan.defaults.isSet(Options.STRICT_INPUT) || !isFlagged(instance)) {
       return null;
     }
     // The stored violations can be those of the version from which the instance has moved.

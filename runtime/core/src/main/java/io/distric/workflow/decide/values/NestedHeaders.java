@@ -155,7 +155,7 @@ public final class NestedHeaders {
             message(outer.decision(), outer.header()),
             outer.header().receivedAt,
             outer.header().age());
-    String key = DeclaredKey.of(child, outer.context().level(), outer.language(), start);
+    String key = DeclaredKey.of(child, outer.language(), start);
     if (key != null && outer.has(EngineFeature.TYPED_KEYS)) {
       key = DeclaredKey.standard(child, key);
     }

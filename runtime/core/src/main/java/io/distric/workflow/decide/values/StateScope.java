@@ -2,7 +2,6 @@ package io.distric.workflow.decide.values;
 
 import io.distric.api.InstanceRecord;
 import io.distric.api.ShownState;
-import io.distric.command.EngineFeature;
 import io.distric.command.TaggedFields;
 import io.distric.dsl.value.Scope;
 import io.distric.dsl.value.Value;
@@ -60,7 +59,7 @@ public record StateScope(InstanceDraft instance) implements Scope, ChildPlans {
             || (plan.body != null
                 && !instance.toState().signals.isEmpty()
                 && plan.source.replies());
-    if (!instance.has(EngineFeature.SHOWN_STATE) || !tracks) {
+    if (!tracks) {
       return ended;
     }
     TaggedFields fields = SignalFate.addTo(ended.fields(), instance.toState(), ended.status());

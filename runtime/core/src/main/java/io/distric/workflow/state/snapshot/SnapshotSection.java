@@ -19,23 +19,23 @@ public enum SnapshotSection {
   DEDUP,
   CLIENTS(2 * 1 + 1, EngineFeature.CLIENT_SHARES),
   READY_TIMES(2 * 75 + 1, EngineFeature.READY_TIMES),
-  SCHEDULES(2 * 2 + 1, EngineFeature.TAGGED_FIELDS),
-  TASK_LIMITS(2 * 10 + 1, EngineFeature.TAGGED_FIELDS),
-  PAUSES(2 * 170 + 1, EngineFeature.PAUSES),
-  CONNECTION_LIMITS(2 * 171 + 1, EngineFeature.CONNECTION_LIMITS),
-  VALUES(2 * 16 + 1, EngineFeature.TAGGED_FIELDS),
-  SOURCES(2 * 24 + 1, EngineFeature.TAGGED_FIELDS),
-  REFUSED_RECORDS(2 * 25 + 1, EngineFeature.TAGGED_FIELDS),
-  KEPT_SIGNALS(2 * 30 + 1, EngineFeature.RULE_SIGNALS),
-  COOLDOWNS(2 * 150 + 1, EngineFeature.COMBINED_STARTS),
-  USED_KEYS(2 * 151 + 1, EngineFeature.KEY_OPTIONS),
-  BROADCASTS(2 * 140 + 1, EngineFeature.LABELS),
-  LASTING_IDS(2 * 109 + 1, EngineFeature.ENDPOINT_IDS),
-  LATE_LOGS(2 * 40 + 1, EngineFeature.TASK_LOGS),
-  ERASURES(2 * 240 + 1, EngineFeature.ERASURE),
-  UNENDED_ATTEMPTS(2 * 41 + 1, EngineFeature.CONFIRMED_ENDS),
-  PARTNER_ANSWERS(2 * 172 + 1, EngineFeature.ROOM_FOR_PARTNERS),
-  DEAD_LETTERS(2 * 4 + 1, EngineFeature.TAGGED_FIELDS);
+  SCHEDULES(2 * 2 + 1),
+  TASK_LIMITS(2 * 10 + 1),
+  PAUSES(2 * 170 + 1),
+  CONNECTION_LIMITS(2 * 171 + 1),
+  VALUES(2 * 16 + 1),
+  SOURCES(2 * 24 + 1),
+  REFUSED_RECORDS(2 * 25 + 1),
+  KEPT_SIGNALS(2 * 30 + 1),
+  COOLDOWNS(2 * 150 + 1),
+  USED_KEYS(2 * 151 + 1),
+  BROADCASTS(2 * 140 + 1),
+  LASTING_IDS(2 * 109 + 1),
+  LATE_LOGS(2 * 40 + 1),
+  ERASURES(2 * 240 + 1),
+  UNENDED_ATTEMPTS(2 * 41 + 1),
+  PARTNER_ANSWERS(2 * 172 + 1),
+  DEAD_LETTERS(2 * 4 + 1);
 
   /** The sections that follow the header. The header ends with the numbers of their elements. */
   public static final List<SnapshotSection> COUNTED = List.of(DEFINITIONS, INSTANCES, DEDUP);
@@ -57,10 +57,15 @@ public enum SnapshotSection {
   public record Unknown(long key, List<byte[]> records) {}
 
   SnapshotSection() {
-    this.key = 0;
+    this(0);
+  }
+
+  SnapshotSection(long key) {
+    this.key = key;
     this.levelMin = EngineFeature.LEVEL_MIN;
   }
 
+  /** Creates a section whose part has elements also below the level that stores them. */
   SnapshotSection(long key, EngineFeature since) {
     this.key = key;
     this.levelMin = since.level();

@@ -4,7 +4,6 @@ import io.distric.api.ConditionFault;
 import io.distric.api.InstanceRecord;
 import io.distric.api.InstanceRecord.TaskRecord;
 import io.distric.api.Status;
-import io.distric.command.EngineFeature;
 import io.distric.command.TaggedFields;
 import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.state.instance.Finishing;
@@ -37,19 +36,17 @@ public final class InstanceRecords {
    * @param instances returns the open instance with an id, or null
    * @param failed the dead letter, or null
    * @param limits the limits for which tasks wait
-   * @param level the engine level
    */
   public static Optional<InstanceRecord> found(
       UUID id,
       Function<UUID, @Nullable InstanceState> instances,
       @Nullable InstanceState failed,
-      LimitReasons limits,
-      int level) {
+      LimitReasons limits) {
     InstanceState open = instances.apply(id);
     if (open != null) {
       return Optional.of(open)
           .filter(it -> it.phase != Phase.HELD)
-          .map(it -> ofOpen(Lineage.of(it, instances), limits, level))
+          .map(it -> ofOpen(Lineage.of(it, instances), limits))
           .map(record -> EffectLists.addTo(record, open, instances));
     }
     if (failed == null) {
@@ -60,12 +57,10 @@ public final class InstanceRecords {
     return Optional.of(EffectLists.addTo(record, failed, _ -> null));
   }
 
-  /** Converts an open instance. Its waits have ids if the engine level lets signals name them. */
-  public static InstanceRecord ofOpen(Lineage lineage, @Nullable LimitReasons limits, int level) {
+  /** Converts an open instance. */
+  public static InstanceRecord ofOpen(Lineage lineage, @Nullable LimitReasons limits) {
     InstanceState open = lineage.instance();
-    return EffectLists.addStranded(
-        of(lineage, open.status(), null, 0, limits, EngineFeature.NAMED_WAITS.isIn(level)),
-        open.effects);
+    return EffectLists.addStranded(of(lineage, open.status(), null, 0, limits, true), open.effects);
   }
 
   /**

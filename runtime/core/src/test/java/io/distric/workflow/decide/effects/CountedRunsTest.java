@@ -281,14 +281,14 @@ final class CountedRunsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"8, compensated", "9, completed"})
-  void shouldRunTenThousandElementsWithUndosInASmallRoom(int level, String expected) {
+  @CsvSource({"0, compensated", "100, completed"})
+  void shouldRunTenThousandElementsWithUndosInASmallRoom(long recordMegabytes, String expected) {
     // given
     wages = numbers(1, 10_000);
-    Room small = new Room(8 << 20, ValueBudget.BYTES_MIN, 0, 0, 100 << 20);
+    Room small = new Room(8 << 20, ValueBudget.BYTES_MIN, 0, 0, recordMegabytes << 20);
 
     // when
-    start(SAGA, level, small.toCommand());
+    start(SAGA, EngineFeature.LEVEL_MAX, small.toCommand());
 
     // then
     assertEquals(expected, status);

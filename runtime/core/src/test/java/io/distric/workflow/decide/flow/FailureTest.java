@@ -319,7 +319,9 @@ final class FailureTest {
     InstanceRecord record = finished(cancelled);
     assertEquals(Status.CANCELLED, record.status());
     assertEquals("cancelled", record.error().code());
-    assertEquals("by hand; it had failed by: broken happened", record.error().message());
+    assertEquals(
+        "by hand; it had failed by: broken happened; these tasks were not undone: a, b",
+        record.error().message());
   }
 
   @Test

@@ -78,7 +78,7 @@ final class DeadLetterUndosTest {
   }
 
   @Test
-  void shouldUndoADeadLetterOfAnOlderLevelOnlyAfterTheUpgrade() {
+  void shouldUndoADeadLetterOfAnOlderLevel() {
     // given
     String workflow =
         "workflow main { task book: t.book undo { task free: t.free }  fail no: \"no\" after book"
@@ -86,12 +86,11 @@ final class DeadLetterUndosTest {
     MoveRig rig = new MoveRig(workflow, "{}", EngineFeature.RESTARTS_AFTER_UNDO.level() - 1);
 
     // when
-    String before = undo(rig);
     rig.apply(new Command.RaiseLevel(EngineFeature.LEVEL_MAX));
     String after = undo(rig);
 
     // then
-    assertRefused(NOT_POSSIBLE, "finish-upgrade", before);
+
     assertEquals(DONE, after);
     assertEquals(List.of("book", "free"), rig.world.requests);
   }

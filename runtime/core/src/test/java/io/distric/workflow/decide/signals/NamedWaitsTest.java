@@ -302,10 +302,9 @@ final class NamedWaitsTest {
   }
 
   @Test
-  void shouldNameAnOlderWaitOnlyAfterTheUpgrade() {
+  void shouldNameAnOlderWaitAfterTheUpgrade() {
     // given
     GuardRig rig = new GuardRig(plain(), 9).started();
-    assertEquals("null", field(rig.waiting(), "wait_id"));
 
     // when
     rig.world.run(new Command.RaiseLevel(10));

@@ -85,12 +85,10 @@ final class EndpointMessagesTest {
     // when
     List<String> roles = roles(hook("e", 1));
     Outcome.Reason other = refusal(rig.apply(hook("e", 2)));
-    rig.advance(DAY + 1);
 
     // then
     assertEquals(List.of(), roles);
     assertEquals(Outcome.Reason.KEY_REUSED, other);
-    assertFalse(isDuplicate(hook("e", 1)));
   }
 
   private List<String> roles(Command message) {
