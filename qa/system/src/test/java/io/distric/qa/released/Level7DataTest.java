@@ -129,6 +129,22 @@ final class Level7DataTest {
   }
 
   @Test
+  void shouldHoldARestoredClusterAndKeepItsKeys() throws Exception {
+    // given
+    run(0, "backup restore " + BACKUP + " --hold --data " + dir.resolve("data"));
+
+    // when
+    try (LocalNode node = LocalNode.start(dir, EMPTY)) {
+
+      // then
+      JsonObject status = status(node, "default");
+      assertTrue(status.getBoolean("held"));
+      assertEquals(EngineFeature.LEVEL_MAX, used(status));
+      assertEquals("instance", status.getString("default_keys"));
+    }
+  }
+
+  @Test
   void shouldKeepTheKeysOfTheFirstRelease() throws Exception {
     // given
     ReleasedDataIT.unpack("data.zip", dir);

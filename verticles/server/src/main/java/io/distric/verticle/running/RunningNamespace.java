@@ -162,10 +162,7 @@ public final class RunningNamespace {
             configured);
     registry.gauge(Metrics.PARTITION_BY_IGNORED, opened, it -> it.ignoresSetting() ? 1 : 0);
     if (!configured.isEmpty()) {
-      Health.Result waits =
-          Health.Result.down(
-              "the partition fields are not stored or read yet; a new cluster stores them when all"
-                  + " its coordinators have answered");
+      Health.Result waits = Health.Result.down("the partition fields are not stored or read yet");
       health.register("partition-fields", () -> opened.isKnown() ? Health.Result.ok() : waits);
     }
     return opened;
