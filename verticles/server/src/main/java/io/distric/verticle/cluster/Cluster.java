@@ -147,7 +147,8 @@ public final class Cluster {
     this.host = host;
     this.bus = loops.vertx().eventBus();
     this.tls = host.tls;
-    this.member = new ClusterMember(config, folder, disk, host.member.engineLevelMax(), () -> {});
+    this.member =
+        new ClusterMember(config, folder, disk, host.member.status().engineLevel(), () -> {});
     member.placeBy(placement, host.member);
     this.link =
         host.link.guest(

@@ -201,10 +201,6 @@ final class ClusterMember implements LocalCoordinator {
     hadLogs = false;
   }
 
-  int engineLevelMax() {
-    return engineLevelMax;
-  }
-
   Newcomers newcomers() {
     return newcomers;
   }

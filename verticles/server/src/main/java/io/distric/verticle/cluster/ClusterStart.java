@@ -208,7 +208,7 @@ final class ClusterStart {
 
   private void refuseOlderCluster(int level, List<PeerStatus> peers) throws IOException {
     if (host == null) {
-      refuse(ClusterUpgrade.refusal(level, member.engineLevelMax(), peers));
+      refuse(ClusterUpgrade.refusal(level, member.status().engineLevel(), peers));
     }
   }
 
