@@ -230,7 +230,7 @@ public sealed interface Command {
 
   /**
    * Reports that an attempt which the engine has given up does not run any longer. Its worker sends
-   * this, or an operator. It can be repeated without further effect. Needs engine level 9.
+   * this, or an operator. It can be repeated without further effect.
    */
   record ConfirmEnd(UUID task, int attempt, LogLines log) implements EndAttempt {
 
@@ -247,7 +247,7 @@ public sealed interface Command {
 
   /**
    * Stores the lines that an attempt had sent to the leader, if its worker cannot report them. It
-   * changes nothing else. Needs engine level 9.
+   * changes nothing else.
    */
   record KeepLog(UUID task, int attempt, LogLines log) implements EndAttempt {
 
@@ -286,7 +286,7 @@ public sealed interface Command {
 
   /**
    * Sends a signal to a workflow instance. The step that has waited longest for it completes, also
-   * in nested instances. If no step waits, the instance keeps the signal. Needs engine level 5.
+   * in nested instances. If no step waits, the instance keeps the signal.
    *
    * @param payload JSON, which becomes the result of the step
    * @param sender name of the client that sends it
@@ -351,8 +351,7 @@ public sealed interface Command {
   }
 
   /**
-   * Continues a workflow instance that has failed. Its completed steps keep their results. Needs
-   * engine level 5.
+   * Continues a workflow instance that has failed. Its completed steps keep their results.
    *
    * @param acceptsUnrecorded see {@link EngineFeature#CONFIRMED_RETRIES}
    */
@@ -371,8 +370,7 @@ public sealed interface Command {
   }
 
   /**
-   * Moves an open or failed workflow instance to another version of its workflow. Needs engine
-   * level 5.
+   * Moves an open or failed workflow instance to another version of its workflow.
    *
    * @param definitions definitions that the partition may not know
    */
@@ -394,18 +392,18 @@ public sealed interface Command {
     }
   }
 
-  /** Removes a dead letter, so that it cannot be retried. Needs engine level 5. */
+  /** Removes a dead letter, so that it cannot be retried. */
   record DiscardDeadLetter(UUID instance) implements Command {}
 
   /**
    * Removes dead letters until the others count at most this many bytes. From engine level 8 on,
-   * one command removes a limited number. Needs engine level 5.
+   * one command removes a limited number.
    */
   record LimitDeadLetters(long bytesMax) implements Command {}
 
   /**
    * Removes data from the state, hides its events, and adds an entry to the list of erasures. It
-   * can be repeated without further effect. Needs engine level 8.
+   * can be repeated without further effect.
    */
   record Erase(Erasure erasure, List<ErasureTarget> targets) implements Command {
 
@@ -414,10 +412,10 @@ public sealed interface Command {
     }
   }
 
-  /** Drops the ids that an erasure hides, when no coordinator has their data. Needs level 8. */
+  /** Drops the ids that an erasure hides, when no coordinator has their data. */
   record ForgetErased(String erasure) implements Command {}
 
-  /** Removes the log lines that arrived after the end of instances. Needs engine level 8. */
+  /** Removes the log lines that arrived after the end of instances. */
   record ForgetLogs(List<UUID> instances) implements Command {
 
     public ForgetLogs {
@@ -426,7 +424,7 @@ public sealed interface Command {
   }
 
   /**
-   * Limits the tasks of a type. Needs engine level 5.
+   * Limits the tasks of a type.
    *
    * @param limit limit for the whole cluster; {@link TaskLimit#NONE} removes it
    * @param partitions number of partitions, which share the limit
@@ -435,25 +433,21 @@ public sealed interface Command {
 
   /**
    * Limits the tasks that use a connection. The leader sends this command if the catalog has
-   * another limit than the state. Needs engine level 7.
+   * another limit than the state.
    *
    * @param limit limit for the whole cluster; {@link TaskLimit#NONE} removes it
    * @param partitions number of partitions, which share the limit
    */
   record LimitConnection(String connection, TaskLimit limit, int partitions) implements Command {}
 
-  /**
-   * Pauses some work. A repetition replaces the reason and the client, and keeps the time. Needs
-   * engine level 7.
-   */
+  /** Pauses some work. A repetition replaces the reason and the client, and keeps the time. */
   record PauseWork(Pause.Target target, String reason, String who) implements Command {}
 
-  /** Ends a pause. It can be repeated without further effect. Needs engine level 7. */
+  /** Ends a pause. It can be repeated without further effect. */
   record ResumeWork(Pause.Target target) implements Command {}
 
   /**
    * Sets a value of the cluster, such as a webhook. If the value changes, an event is published.
-   * Needs engine level 5.
    *
    * @param key name of the value
    * @param value the new value; null: remove it
@@ -472,7 +466,7 @@ public sealed interface Command {
   record Notice(String type, String subject, byte[] data) {}
 
   /**
-   * Stores the offset up to which a part of a source was processed. Needs engine level 5.
+   * Stores the offset up to which a part of a source was processed.
    *
    * @param part part of the source, see {@link SourceOffset}
    * @param next offset of the first record that is still to be processed

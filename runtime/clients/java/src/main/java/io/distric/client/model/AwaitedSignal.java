@@ -21,7 +21,7 @@ public record AwaitedSignal(JsonMap json) implements View {
     return json.text("task_definition_id");
   }
 
-  /** Names this opening of the wait in a signal; empty below engine level 10. */
+  /** Names this opening of the wait in a signal. */
   public Optional<String> waitId() {
     return json.findText("wait_id");
   }
