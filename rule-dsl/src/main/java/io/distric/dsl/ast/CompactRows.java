@@ -151,13 +151,8 @@ public final class CompactRows extends AbstractList<Expr.MapOf> implements Rando
     /**
      * Returns the rows. They are compact if there are many, and if no cell is a list or a map.
      *
-     * @param key name of the column with the keys
+     * @param key names of the columns with the keys
      */
-    public List<Expr.MapOf> build(String key) {
-      return build(List.of(key));
-    }
-
-    /** Does the same for a key of one or more columns. */
     public List<Expr.MapOf> build(List<String> key) {
       if (bytes == null) {
         return List.copyOf(plain);

@@ -55,11 +55,6 @@ public record Configured(
     public String withArticle() {
       return declaration().withArticle();
     }
-
-    /** The key of the list of such declarations in YAML and JSON. */
-    public String section() {
-      return declaration().section();
-    }
   }
 
   /**

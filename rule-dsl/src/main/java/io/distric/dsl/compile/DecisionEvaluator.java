@@ -56,11 +56,6 @@ public final class DecisionEvaluator {
     this.version = version;
   }
 
-  /** The version of the catalog. */
-  public long version() {
-    return version;
-  }
-
   /**
    * Evaluates the decision that the parameters of a task name.
    *

@@ -79,11 +79,6 @@ public record Outcome(String workflow, Ending ending, Map<Label, List<String>> f
     Label(String words) {
       this.words = words;
     }
-
-    /** Returns the text before the colon. */
-    public String words() {
-      return words;
-    }
   }
 
   public Outcome {

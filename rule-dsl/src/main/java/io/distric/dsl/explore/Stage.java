@@ -98,10 +98,6 @@ final class Stage {
     return test;
   }
 
-  Instant begin() {
-    return begin;
-  }
-
   /** Returns the story of the test itself. */
   Story written() {
     return written;

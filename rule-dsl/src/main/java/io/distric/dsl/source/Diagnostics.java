@@ -54,11 +54,6 @@ public final class Diagnostics {
     return false;
   }
 
-  /** Name of the source. */
-  public String file() {
-    return file;
-  }
-
   /** The stored diagnostics. If others were dropped, the last one tells how many. */
   public List<Diagnostic> list() {
     if (dropped == 0) {

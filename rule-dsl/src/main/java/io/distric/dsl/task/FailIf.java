@@ -36,9 +36,6 @@ public record FailIf(Expr when, Optional<Boolean> retry, boolean effect) {
   /** The error code of a case with {@code effect: false}. */
   public static final String REFUSED = "request_refused";
 
-  /** Both error codes. */
-  public static final List<String> CODES = List.of(BAD_RESULT, REFUSED);
-
   /** Returns the cases of a task or undo. */
   public static List<FailIf> of(Options options) {
     return options.find(OPTION).map(FailIf::of).orElse(List.of());

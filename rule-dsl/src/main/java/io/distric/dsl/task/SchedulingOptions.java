@@ -43,11 +43,6 @@ public final class SchedulingOptions {
     return !computed(workflow).isEmpty();
   }
 
-  /** Returns whether a rule has an option to compute. */
-  public static boolean computesAny(Rule rule) {
-    return !computed(rule).isEmpty();
-  }
-
   /** Returns the options to compute in the defaults, tasks and undos of a workflow. */
   public static List<Expr.Entry> computed(Workflow workflow) {
     List<Expr.Entry> all = new ArrayList<>(computed(workflow.taskDefaults()));

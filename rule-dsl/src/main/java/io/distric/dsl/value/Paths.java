@@ -77,13 +77,8 @@ public final class Paths {
 
   /**
    * Returns a field or element by a computed key: a name for objects, a whole number for lists. A
-   * negative position is missing.
+   * negative position counts with the meaning of this thread, see {@link EarlierMeaning}.
    */
-  public static Value at(Value target, Value key) {
-    return at(target, key, Counting.UNSIGNED);
-  }
-
-  /** Does the same with the meaning of this thread, see {@link EarlierMeaning}. */
   public static Value at(Value target, Value key, Counting counting) {
     return switch (key) {
       case Text name -> field(target, name.value());
@@ -94,11 +89,6 @@ public final class Paths {
       case Num _, Value.Bool _, Value.Time _, Value.Length _, Items _, Fields _ -> MISSING;
       case Value.Missing _, Value.Null _ -> MISSING;
     };
-  }
-
-  /** Does the same for a key with a minus sign: the position -1 is the last element. */
-  public static Value fromEnd(Value target, Value key) {
-    return at(target, key, Counting.SIGNED);
   }
 
   /**

@@ -19,12 +19,6 @@ public record NodeResources(
     String hostName,
     long certificateEnd) {
 
-  /** Returns the same values with the end of a certificate. */
-  public NodeResources withCertificateEnd(long end) {
-    return new NodeResources(
-        cores, cpuUsedMillicores, memoryLimitBytes, memoryUsedBytes, hostName, end);
-  }
-
   /** Whether there are figures of CPU or memory. */
   public boolean isMeasured() {
     return cores != 0 || cpuUsedMillicores != 0 || memoryLimitBytes != 0 || memoryUsedBytes != 0;

@@ -18,7 +18,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -75,15 +74,6 @@ public final class HttpNeeds {
   /** Returns whether a task type has the name of an HTTP task. */
   public static boolean concerns(String type) {
     return TaskConnection.isSupportedBy(type) || type.equals("notify.webhook");
-  }
-
-  /** Returns whether a step or its undo passes {@code multipart} to a built-in task. */
-  public static boolean sendsMultipart(Step step, Predicate<String> isBuiltIn) {
-    return step instanceof Step.Task task
-        && ((sendsMultipart(task.type(), task.params()) && isBuiltIn.test(task.type()))
-            || task.undo()
-                .filter(it -> sendsMultipart(it.type(), it.params()) && isBuiltIn.test(it.type()))
-                .isPresent());
   }
 
   private static boolean sendsMultipart(String type, List<Expr.Entry> params) {

@@ -196,13 +196,9 @@ public final class DmnFile {
   /**
    * Translates all decisions of a file, and reports an error for each refused one.
    *
+   * @param engine the engine to follow in place of the one that the file names
    * @return no decisions if the whole file is refused
    */
-  public static Decisions all(String content, Diagnostics diagnostics) {
-    return all(content, Optional.empty(), diagnostics);
-  }
-
-  /** Does the same, and can follow another engine than the one that the file names. */
   public static Decisions all(String content, Optional<DmnEngine> engine, Diagnostics diagnostics) {
     try {
       XmlElement root = root(content);

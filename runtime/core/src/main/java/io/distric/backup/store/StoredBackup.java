@@ -73,10 +73,6 @@ public final class StoredBackup implements BackupSource {
     return afterRestore;
   }
 
-  public BackupName name() {
-    return name;
-  }
-
   public BackupInfo info() {
     return manifest.parts().getFirst().info().without(manifest.skipped());
   }

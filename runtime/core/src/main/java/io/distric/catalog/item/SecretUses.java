@@ -76,11 +76,6 @@ public final class SecretUses {
     return needs.stream().distinct().toList();
   }
 
-  /** Returns the secrets that a step names itself. */
-  public static List<String> of(Step step) {
-    return tasks(step).flatMap(task -> task.secrets().stream()).toList();
-  }
-
   private static List<String> secrets(Configured item) {
     return item.settings().stream().flatMap(it -> SecretCalls.names(it.value()).stream()).toList();
   }

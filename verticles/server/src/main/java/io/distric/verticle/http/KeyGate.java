@@ -104,11 +104,6 @@ public final class KeyGate {
     return new KeyGate(text, tokens, tickets, logins, tls, config, name, id);
   }
 
-  /** Returns the name of the gate's namespace. */
-  public String namespace() {
-    return namespace;
-  }
-
   /**
    * Returns the name of the namespace that a request is for. It may not exist. Without a valid key
    * it is {@code default}, whose gate refuses the request.

@@ -71,11 +71,6 @@ final class SubscriptionIndex {
     }
   }
 
-  /** All subscriptions, oldest first. */
-  List<Subscription> all() {
-    return List.copyOf(all);
-  }
-
   /** Subscriptions that receive live events. */
   List<Subscription> live() {
     return all.stream().filter(Subscription::live).toList();
