@@ -8,7 +8,9 @@ from random import Random
 from stories import parts
 
 FIELDS = ("id", "n", "v", "day", "list", "path", "pause")
+FIRST = 'task first: http.post { url: "$URL", body: { fee: 1 } } undo { task unfirst: $CALL }'
 DEPTH_MAX = 2
+SAGA_SHARE = 0.6
 TRIES_MAX = 40
 
 
@@ -24,11 +26,13 @@ class Catalog:
         self.rules: list[str] = []
         self.known: dict[str, list[str]] = {}
         self.ordered = False
+        self.is_saga = False
 
     def probe(self, accepts: Callable[[str], bool]) -> list[str]:
         """Finds the parts that the release accepts, and returns the others."""
         self.apply(f'connection partner {{ url "{self.partner}" }}')
         self.apply("workflow leaf { task first: core.noop }")
+        self.is_saga = False
         self.known = {"values": ["1"], "steps": ["$TASK"], "graph": [], "ordered": []}
         self.known |= {"options": [], "conditions": []}
         first = "task first: $CALL"
@@ -90,8 +94,12 @@ class Catalog:
         self.ordered = bool(self.known["ordered"]) and self.random.random() < 0.7
         # A workflow has each kind of header once.
         headers = {it.split()[0]: it for it in self.random.choices(self.known["headers"], k=5)}
+        # A saga has mostly loops and children, fails late, and undoes its tasks.
+        self.is_saga = self.random.random() < SAGA_SHARE
+        if self.is_saga:
+            headers["on"] = "on failure { compensate }"
         defaults = self.some("defaults", 2)
-        body = f"task first: $CALL undo {{ task unfirst: $CALL }}\n{self.block(0, 'first')}"
+        body = f"{FIRST}\n{self.block(0, 'first')}"
         lines = [f"defaults {{ {defaults} }}"] if defaults else []
         lines += [*headers.values(), f"steps {{ {body} }}" if self.ordered else body]
         return "\n".join([f"workflow {name} {{", *(self.fill(it, 0, "") for it in lines), "}"])
@@ -99,6 +107,8 @@ class Catalog:
     def block(self, depth: int, previous: str) -> str:
         steps = []
         choices = self.known["steps"] + self.known["ordered" if self.ordered else "graph"] * 2
+        if self.is_saga:
+            choices = ["$TASK", *(it for it in choices if "$STEPS" in it or "$CHILD" in it)]
         if depth >= DEPTH_MAX:
             choices = [it for it in choices if "$STEPS" not in it]
         for _ in range(self.random.randint(1, 2) + (1 if depth == 0 else 0)):
@@ -107,6 +117,9 @@ class Catalog:
             steps.append(self.fill(part, depth, after))
             if not self.ordered and self.random.random() < 0.8:
                 previous = steps[-1].split()[1].rstrip(":")
+        if self.is_saga and (depth == 0 or self.random.random() < 0.3):
+            after = f"after {previous}" if previous and not self.ordered else ""
+            steps.append(self.fill(f"task $ID: $RISK {after}", depth, ""))
         return "\n".join(steps)
 
     def task(self) -> str:
@@ -140,14 +153,17 @@ class Catalog:
         return re.sub(r"\$([A-Z]+)", word, part)
 
     def value(self, word: str) -> str:
-        unusual = self.random.random() < 0.3
+        unusual = not self.is_saga and self.random.random() < 0.3
         match word:
             case "URL":
                 return f"{self.partner}/{self.random.choice(parts.PATHS) if unusual else 'pay'}"
             case "CALL":
-                value = self.random.choice(self.known["values"]) if unusual else "input.n"
+                usual = self.random.choice(["input.n", "first.result.body.n"][: 1 + self.is_saga])
+                value = self.random.choice(self.known["values"]) if unusual else usual
                 url = self.value("URL")
                 return f'http.post {{ url: "{url}", body: {{ v: {value}, fee: 1 }} }}'
+            case "RISK":
+                return f'http.post {{ url: "{self.partner}/risky", body: {{ fee: 1 }} }}'
             case "CHILD":
                 fields = ", ".join(f"{it}: input.{it}" for it in FIELDS)
                 return f"{self.random.choice([*self.workflows][:3] or ['leaf'])} {{ {fields} }}"

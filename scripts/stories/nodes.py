@@ -75,7 +75,8 @@ def start_partner(random: Random) -> ThreadingHTTPServer:
                 return
             time.sleep(random.choice([0, 0, 0.05, 0.4]))
             body = b'{"n": ' if chance < 0.06 else b'{"n": %d}' % random.randrange(8)
-            self.send_response(random.choice(STATUSES) if chance > 0.82 else 200)
+            fails = chance > (0.45 if self.path == "/risky" else 0.92)
+            self.send_response(random.choice(STATUSES) if fails else 200)
             if chance > 0.96:
                 self.send_header("retry-after", "1")
             self.send_header("content-type", "application/json")

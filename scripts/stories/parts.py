@@ -1,8 +1,8 @@
 """The parts of random catalogs. Each release gets those that it accepts.
 
 The words with $ are filled in: $ID is a new name, $AFTER the order of a step, $TASK a task with
-random options, $STEPS a block of further steps, $CALL a call of the partner, $CHILD another
-workflow, and $FLOW the workflow that a rule is for.
+random options, $STEPS a block of further steps, $CALL a call of the partner, $RISK one that
+often fails, $CHILD another workflow, and $FLOW the workflow that a rule is for.
 """
 
 VALUES = [

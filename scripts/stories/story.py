@@ -12,6 +12,7 @@ from stories.nodes import Node
 
 PAUSE_SECONDS = 0.04
 DEEP = json.loads('{"deep":' * 40 + "1" + "}" * 40)
+USUAL = {"n": 2, "v": 2, "day": "2027-03-05T02:00:00Z", "list": [1, 2], "path": "p"}
 VALUES: dict[str, list[Any]] = {
     "id": ["a", "b", "c", "d", "e", "f", "007", "Zoë", "a/b?c#d", "50% &", ".."],
     "n": [0, 1, 1, 2, 2, 2, 2, 3, 3, 2.0, "2"],
@@ -69,6 +70,8 @@ class Story:
 
     def send_message(self) -> None:
         message = {field: self.random.choice(values) for field, values in VALUES.items()}
+        if self.random.random() < 0.5:
+            message |= USUAL
         message["to"] = self.random.choice(self.catalog.rules)
         if self.random.random() < 0.5:
             message["message_id"] = f"m{len(self.messages)}"
@@ -99,6 +102,7 @@ class Story:
         requests: list[tuple[str, Any]] = [
             *[(f"{failed}/retry", None)] * 6,
             *[(f"{failed}/retry?from={self.random.choice(steps)}", None)] * 3,
+            *[(f"{failed}/retry?from=first", None)] * 3,
             (f"{failed}/retry?from=first&accept_unrecorded_effects=true", None),
             (f"{failed}/repair", {"skip": step}),
             (f"{failed}/repair", {"complete": step, "result": {"status": 200}}),
