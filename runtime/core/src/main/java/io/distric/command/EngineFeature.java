@@ -169,6 +169,9 @@ public enum EngineFeature {
   /** {@code wait} accepts timestamps and durations as text, which is their form in inputs. */
   WAIT_FOR_TEXT(6),
 
+  /** Error messages write durations as the rule language does: {@code 12s}, not {@code PT12S}. */
+  DURATIONS_AS_IN_RULES(6),
+
   /** A temporary error does not rule out the effect that an earlier attempt may have had. */
   UNDO_OF_EARLIER_ATTEMPTS(6),
 

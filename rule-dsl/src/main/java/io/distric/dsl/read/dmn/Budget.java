@@ -47,6 +47,10 @@ final class Budget {
     }
   }
 
+  int parts(Expr expr) {
+    return size(expr).parts();
+  }
+
   private Size size(Expr expr) {
     if (expr instanceof Expr.Literal) {
       return new Size(0, 0);

@@ -36,7 +36,6 @@ final class ErasureProcessor {
   }
 
   Outcome erase(Command.Erase erase) {
-
     // The end of one instance can end others, so each has a decision of its own.
     for (UUID id : ids(erase, Kind.OPEN_INSTANCE)) {
       var _ = decider.decide(decision -> end(decision, id));

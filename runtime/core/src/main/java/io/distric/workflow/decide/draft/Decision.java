@@ -108,7 +108,6 @@ public final class Decision {
 
   /** Reports a start whose key an instance with another input has used. */
   public void reportOtherInput(InstanceHeader start) {
-
     String option = start.plan.source.otherInput().orElse(Applied.OtherInput.DEFAULT);
     String key = Objects.requireNonNull(start.start.key());
     otherInputs.add(new Applied.OtherInput(start.plan.workflow, key, option));

@@ -141,7 +141,6 @@ public final class Refusals {
 
   /** Returns whether an open run, at any depth, is going to fail with a contested effect. */
   public static boolean hasContestedOpenRun(InstanceDraft instance) {
-
     Decision decision = instance.decision();
     return Arrays.stream(instance.plan().nodes)
         .map(node -> NestedRuns.of(instance.find(node.ordinal())))

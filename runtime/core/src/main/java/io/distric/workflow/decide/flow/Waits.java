@@ -176,6 +176,8 @@ public final class Waits {
     Duration limit =
         Duration.ofMillis(
             work.timeout() == null ? work.timeoutMillis() : task.mark() - task.startedAt());
-    return "within " + Times.spell(limit);
+    String time =
+        instance.has(EngineFeature.DURATIONS_AS_IN_RULES) ? Times.spell(limit) : limit.toString();
+    return "within " + time;
   }
 }

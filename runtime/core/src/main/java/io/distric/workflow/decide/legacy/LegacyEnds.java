@@ -172,7 +172,7 @@ final class LegacyEnds {
     Event.Failure error = end.error();
     boolean failed = end.status() == Status.FAILED || report.leavesEffects();
     return failed && stopped == null && error != null
-        ? runs.leavingEffects(NestedEnds.at(NestedEnds.place(instance, node, end), error))
+        ? runs.leavingEffects(undoFailure(instance, node, end, error))
         : runs;
   }
 
@@ -195,7 +195,7 @@ final class LegacyEnds {
       error = stopped.cause();
     } else if (error != null
         && (report.leavesEffects() || error.code().equals(Causes.COMPENSATION_FAILED))) {
-      runs = runs.leavingEffects(NestedEnds.at(NestedEnds.place(instance, node, end), error));
+      runs = runs.leavingEffects(undoFailure(instance, node, end, error));
     }
     if (runs.failure() != null) {
       return runs;
@@ -242,5 +242,12 @@ final class LegacyEnds {
     return undo == null
         ? run
         : run.withUndoFailure(NestedEnds.at(NestedEnds.place(instance, node, end), undo));
+  }
+
+  private static Event.Failure undoFailure(
+      InstanceDraft instance, PlanNode node, FollowUp.Ended end, Event.Failure error) {
+    return instance.has(EngineFeature.NESTED_RETRIES)
+        ? NestedEnds.at(NestedEnds.place(instance, node, end), error)
+        : error;
   }
 }

@@ -165,7 +165,6 @@ public final class Retries {
               : rules.resetSteps(decision.context(), next, anew);
       decision.consequences.addAll(ForgottenProgress.of(next, reset, decision.view(next).scope()));
       if (state.isTrial() && !rules.retriesOnlyUndos(failed)) {
-
         decision.consequences.addAll(RepeatedEffects.of(reset, decision.view(next).scope()));
         decision.consequences.addAll(RetryProspects.of(next, decision.view(reset)));
       }

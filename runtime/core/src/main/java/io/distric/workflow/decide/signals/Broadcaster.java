@@ -72,7 +72,6 @@ public final class Broadcaster {
 
   /** Returns why a message with a broadcast must be sent again, or null. */
   static @Nullable String noRoom(EngineState state) {
-
     return state.broadcasts.size() < QUEUE_MAX
         ? null
         : QUEUE_MAX
