@@ -61,6 +61,10 @@ record ClusterCommands(
   public @Nullable Problem run(Action action, String node, Set<String> confirmed)
       throws InterruptedException {
     if (action != Action.ADD && groupsOf(node).isEmpty()) {
+      // Accepting the loss of a member has removed it already.
+      if (action == Action.REMOVE && self.lineage().lostMembers().list().contains(node)) {
+        return null;
+      }
       return ProblemCode.COORDINATOR_NOT_FOUND.problem(
           "'%s' is not a member of the cluster; see 'distric cluster status'".formatted(node));
     }
