@@ -1,11 +1,11 @@
 package io.distric.security;
 
 import io.distric.config.UnreadableFile;
-import io.distric.dsl.source.TextFiles;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.StringReader;
 import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -68,7 +68,7 @@ public record PemFile(String setting, Path path, @Nullable String content) {
       }
     }
     if (certificates.isEmpty()) {
-      throw wrong("contains no certificate (-----BEGIN CERTIFICATE-----)", null);
+      throw wrong("contains no certificate (-----BEGIN CERTIFICATE----- in ASCII)", null);
     }
     return certificates;
   }
@@ -95,7 +95,7 @@ public record PemFile(String setting, Path path, @Nullable String content) {
         return privateKey(certified, block);
       }
     }
-    throw wrong("contains no private key (-----BEGIN PRIVATE KEY-----)", null);
+    throw wrong("contains no private key (-----BEGIN PRIVATE KEY----- in ASCII)", null);
   }
 
   private PrivateKey privateKey(PublicKey certified, PemObject block) throws IOException {
@@ -136,9 +136,8 @@ public record PemFile(String setting, Path path, @Nullable String content) {
 
   private String read() throws IOException {
     try {
-      return content != null
-          ? content
-          : TextFiles.decode(Files.readAllBytes(path), path.toString());
+      // The blocks are ASCII. The comments around them can have any bytes, and are ignored.
+      return content != null ? content : Files.readString(path, StandardCharsets.ISO_8859_1);
     } catch (IOException unreadable) {
       throw wrong(UnreadableFile.reason(unreadable), unreadable);
     }
