@@ -37,12 +37,12 @@ record DmnDeclaration(Decision decision, XmlElement root) {
     return namesEngine()
         ? Optional.empty()
         : ofLevel7()
-            .or(() -> attempt(Reading.of(DmnEngine.STANDARD)))
-            .or(() -> attempt(Reading.mixed(engine())));
+            .or(() -> attempt(Reading.of(DmnEngine.STANDARD)).filter(Translated::fits))
+            .or(() -> attempt(Reading.mixed(engine())).filter(Translated::fits));
   }
 
   private Optional<Translated> ofLevel7() {
-    return attempt(Reading.LEVEL_7).filter(it -> !it.translator().isExtended());
+    return attempt(Reading.LEVEL_7).filter(it -> !it.translator().isExtended() && it.fits());
   }
 
   /** Translates the file. A stored catalog must load, so names such as {@code @type} are read. */

@@ -1,6 +1,7 @@
 package io.distric.dsl.read.dmn;
 
 import io.distric.dsl.ast.Expr;
+import io.distric.dsl.expand.DecisionReads;
 import java.util.List;
 
 /**
@@ -24,5 +25,10 @@ record Translated(Translator translator, Translator.Result result, List<String> 
     return result.faults().isEmpty()
         ? value
         : Exprs.choice(Exprs.anyOf(List.copyOf(result.faults().keySet())), Exprs.MISSING, value);
+  }
+
+  /** Whether the checker accepts its size. */
+  boolean fits() {
+    return translator.budget().parts(value()) <= DecisionReads.PARTS_MAX;
   }
 }
