@@ -41,7 +41,7 @@ final class JournalRetentionTest {
   @Test
   void shouldKeepTheStoredRetentionUntilTheOperatorSetsAnother() throws Exception {
     // given
-    List<Path> files = restore();
+    List<Path> files = restore(backUp());
     files.forEach(file -> age(file, 45));
 
     // when
@@ -55,8 +55,22 @@ final class JournalRetentionTest {
     runUntilDeleted(files.get(1), AGE, "7d");
   }
 
-  /** Returns the files of the restored journal, oldest first. */
-  private List<Path> restore() throws Exception {
+  @Test
+  void shouldKeepTheTimeSpanOfABackupWithoutAStoredRetention() throws Exception {
+    // given: the files span 35 days
+    List<Path> files = restore(Path.of("../released/a4f23fec/journal.bin"));
+    files.forEach(file -> age(file, 30));
+    age(files.getLast(), 5);
+    age(files.getFirst(), 40);
+
+    // when
+    runUntilDeleted(files.getFirst());
+
+    // then
+    assertTrue(Files.exists(files.get(1)));
+  }
+
+  private Path backUp() throws Exception {
     String[] keys = {AGE, "90d", Limit.JOURNAL_FILES.setting, "64Ki"};
     // No file is older than its records, so the times of the files decide.
     Duration ago = Duration.ofDays(45);
@@ -64,7 +78,12 @@ final class JournalRetentionTest {
       send(node);
       run("backup create " + dir.resolve("backup") + " --url " + node.node().url());
     }
-    run("backup restore " + dir.resolve("backup") + " --data " + dir.resolve("data"));
+    return dir.resolve("backup");
+  }
+
+  /** Returns the files of the restored journal, oldest first. */
+  private List<Path> restore(Path backup) throws Exception {
+    run("backup restore " + backup + " --data " + dir.resolve("data"));
     try (Stream<Path> all = Files.list(dir.resolve("data/journal/tasks-0"))) {
       List<Path> files = all.filter(it -> it.toString().endsWith(".journal")).sorted().toList();
       assertTrue(files.size() > 2, files::toString);
