@@ -2,7 +2,6 @@ package io.distric.dsl.ast;
 
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Set;
@@ -89,12 +88,5 @@ public record RuleDifference(List<Rule> before, List<Rule> after) {
   @SuppressWarnings("ReferenceEquality") // compares identity on purpose
   private static boolean isSame(Rule one, Rule other) {
     return one == other;
-  }
-
-  /** The ids of the rules in {@code before}. Kept for applications that embed the rule engine. */
-  public Set<String> freed() {
-    Set<String> ids = HashSet.newHashSet(before.size());
-    before.forEach(rule -> ids.add(rule.id()));
-    return ids;
   }
 }
