@@ -48,7 +48,7 @@ final class StoredMeaningTest {
        xmlns:camunda='http://camunda.org/schema/1.0/dmn'><decision name='D'><decisionTable>
       <input><inputExpression typeRef='string'><text>country</text></inputExpression></input>
       <output><defaultOutputEntry><text>&quot;deny&quot;</text></defaultOutputEntry></output>
-      <rule><inputEntry><text>&quot;%s&quot;</text></inputEntry>
+      <rule><inputEntry><text>&quot;COUNTRY&quot;</text></inputEntry>
       <outputEntry><text>&quot;allow&quot;</text></outputEntry></rule>
       </decisionTable></decision></definitions>
       """;
@@ -262,7 +262,7 @@ final class StoredMeaningTest {
         }
         rule denied { when verdict == "deny"  emit "t" }
         """
-            .formatted(clause, DMN.formatted(allowed).replace("\n", "")));
+            .formatted(clause, DMN.replace("COUNTRY", allowed).replace("\n", "")));
   }
 
   private static CatalogChange dsl(String text) {

@@ -40,7 +40,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 final class LargeItemsTest {
 
-  private static final ItemKey TABLE = new ItemKey(ItemKind.TABLE, "blocked");
   private static final ItemKey LIST = new ItemKey(ItemKind.LIST, "CARDS");
   private static final String RULES =
       """

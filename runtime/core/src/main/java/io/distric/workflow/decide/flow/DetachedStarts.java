@@ -209,7 +209,7 @@ public final class DetachedStarts {
    * the key, it does only if the workflow has {@code carry}: a second instance would lose these
    * values.
    */
-  private static boolean ownsKey(InstanceDraft outer, PlanNode node, WorkflowPlan plan) {
+  private static boolean ownsKey(PlanNode node, WorkflowPlan plan) {
     if (onRunning(node, plan) == null || DeclaredKey.isOnce(plan)) {
       return false;
     }
@@ -260,7 +260,7 @@ public final class DetachedStarts {
     long limit = plan.deadlineMillis(Options.NONE, start);
     String key = DeclaredKey.of(plan, context.language(), start);
     UUID id = NestedSteps.newId(outer, node.ordinal(), 0);
-    boolean isOwner = ownsKey(outer, node, plan);
+    boolean isOwner = ownsKey(node, plan);
     KeyLimit ofKey = isOwner ? ONLY_ONE : DeclaredKey.limit(plan);
     return new InstanceHeader(
         id,
