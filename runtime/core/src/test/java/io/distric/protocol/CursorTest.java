@@ -31,20 +31,18 @@ final class CursorTest {
   }
 
   @Test
-  void shouldNameTheClusterOnceAllCoordinatorsCanReadThat() {
+  void shouldNameTheCluster() {
     // given
-    ClusterCursors upgrading = new ClusterCursors("a");
-    ClusterCursors upgraded = new ClusterCursors("a");
+    ClusterCursors own = new ClusterCursors("a");
     ClusterCursors other = new ClusterCursors("b");
 
     // when
-    Cursor named = Cursor.parse(upgraded.after(0, 8, 0)).orElseThrow();
+    Cursor named = Cursor.parse(own.after(0, 8, 0)).orElseThrow();
 
     // then
-    assertEquals("AQEACAE", upgrading.after(0, 8, 0));
-    assertEquals(named.text(), upgraded.stored("AQEACAE"));
+    assertEquals(named.text(), own.stored("AQEACAE"));
     assertEquals(Cursor.after(0, 8, 0).positions(), named.positions());
-    assertFalse(upgrading.isForeign(named));
+    assertFalse(own.isForeign(named));
     assertTrue(other.isForeign(named));
     assertFalse(other.isForeign(Cursor.parse("AQEACAE").orElseThrow()));
   }

@@ -87,14 +87,13 @@ final class EntryBuilderTest {
   @Test
   void shouldSendADefinitionAgainAfterANewEngineLevel() {
     // given
+    var _ = builder.next(state(0, 12), false, false, true);
     builder.definitionsApplied(List.of(MAIN));
-    queue.add(new Work.LeaderCommands(List.of(new Command.RaiseLevel(10))));
     queue.add(
         messages(1, new Command.Run("r", "main", 1, new byte[0], Options.NONE, TaggedFields.NONE)));
 
     // when
-    var _ = builder.next(state(0, 9), false, false, true);
-    ProposedEntry start = Objects.requireNonNull(builder.next(state(0, 9), false, false, false));
+    ProposedEntry start = Objects.requireNonNull(builder.next(state(0, 13), false, false, true));
 
     // then
     assertEquals(1, EntryCodec.decode(ByteBuffer.wrap(start.bytes())).definitions().size());
