@@ -40,6 +40,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The replicated state machine of a partition. It applies log entries to the workflow engine, and
@@ -47,6 +49,8 @@ import org.jspecify.annotations.Nullable;
  * thread may read it.
  */
 public final class PartitionMachine implements LogMachine {
+
+  private static final Logger LOG = LoggerFactory.getLogger(PartitionMachine.class);
 
   private final int partition;
   private final PartitionEngine engine;
@@ -135,7 +139,12 @@ public final class PartitionMachine implements LogMachine {
   }
 
   private synchronized Applied apply(long index, Entry entry) {
+    int before = engine.gauges().level();
     Applied applied = engine.apply(index, entry);
+    int level = engine.gauges().level();
+    if (level > before && before > EngineFeature.LEVEL_MIN) {
+      LOG.info("Partition {} has gone from engine level {} to {}", partition, before, level);
+    }
     dropOldView(index);
     journal.hide(engine.erasures().hidden(), index);
     journal.append(
@@ -144,7 +153,7 @@ public final class PartitionMachine implements LogMachine {
         engine::retentionOf);
     if (counts != null
         && !applied.finished().isEmpty()
-        && EngineFeature.COUNTS_OVER_TIME.isIn(engine.gauges().level())) {
+        && EngineFeature.COUNTS_OVER_TIME.isIn(level)) {
       counts.ended(partition, index, applied.finished());
     }
     if (listener != null) {

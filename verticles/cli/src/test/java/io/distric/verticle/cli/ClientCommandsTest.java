@@ -264,6 +264,9 @@ final class ClientCommandsTest {
     assertTrue(console.out().contains("Older release: n1, n2. Not reachable: none."));
     assertEquals(0, run("cluster finish-upgrade"), console.err());
     assertTrue(console.out().contains("run 'distric cluster finish-upgrade'"), console.out());
+    node.answers("POST /api/v1/cluster/finish-upgrade", level.formatted("").replace('3', '4'));
+    assertEquals(0, run("cluster finish-upgrade"), console.err());
+    assertTrue(console.out().contains("is finished: the engine level is 4."), console.out());
   }
 
   @Test

@@ -294,7 +294,14 @@ public final class ClusterCommand implements CliCommand {
    * engine level is a version of the rules by which the workflow engine processes commands.
    */
   private void upgrade(Terminal terminal, EngineLevel level) {
-    if (level.used().orElse(0) == 0 || level.used().equals(level.newest())) {
+    if (level.used().orElse(0) == 0) {
+      return;
+    }
+    if (level.used().equals(level.newest())) {
+      if (verb == Verb.finishUpgrade) {
+        terminal.print(
+            "The upgrade is finished: the engine level is " + level.used().orElse(0) + ".");
+      }
       return;
     }
     List<String> older = level.older();
