@@ -44,7 +44,7 @@ public final class TextDecoder {
     // The zeros of UTF-16 are valid UTF-8, and parsers would not name the cause.
     if (beginsWithZero(bytes, bytes.length) && !charset.name().matches(".*UTF-(16|32).*")) {
       throw new IOException(
-          "%s is not %s: it begins with a zero byte, as UTF-16 without a byte-order mark does; %s"
+          "%s is not %s: its first character has a zero byte, as UTF-16 without a byte-order mark does; %s"
               .formatted(file == null ? "the body" : file, charset, remedy(file)));
     }
     return withoutMark(decode(bytes, charset, true, file));
