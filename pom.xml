@@ -879,6 +879,8 @@
                     <ignoredUnusedDeclaredDependency>org.jspecify:jspecify</ignoredUnusedDeclaredDependency>
                     <!-- The logger of the tests, found at run time. -->
                     <ignoredUnusedDeclaredDependency>ch.qos.logback:logback-classic</ignoredUnusedDeclaredDependency>
+                    <!-- The optional packages name it only to narrow its scope to their tests. -->
+                    <ignoredUnusedDeclaredDependency>org.bouncycastle:bcprov-jdk18on</ignoredUnusedDeclaredDependency>
                     <!-- These only order the build. -->
                     <ignoredUnusedDeclaredDependency>io.distric:*:pom</ignoredUnusedDeclaredDependency>
                   </ignoredUnusedDeclaredDependencies>

@@ -80,6 +80,12 @@
       <artifactId>jspecify</artifactId>
       <scope>provided</scope>
     </dependency>
+    <!-- The jar of the node has only a part of it, so the package must not count on it. -->
+    <dependency>
+      <groupId>org.bouncycastle</groupId>
+      <artifactId>bcprov-jdk18on</artifactId>
+      <scope>test</scope>
+    </dependency>
     <dependency>
       <groupId>io.distric</groupId>
       <artifactId>distric-qa-fixtures</artifactId>
