@@ -431,6 +431,9 @@ public enum EngineFeature {
   /** A signal with {@code start} waits for the retry of a failed child workflow with its key. */
   FAILED_CHILDREN(11),
 
+  /** The stored refusal of a withheld signal names the repeated tasks. */
+  NAMED_REPEATS(11),
+
   /** The task {@code smtp.send} is built in, see {@link TaskOwners}. */
   MAIL_TASK(11),
 

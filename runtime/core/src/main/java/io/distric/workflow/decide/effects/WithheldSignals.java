@@ -215,12 +215,16 @@ public final class WithheldSignals {
                     + name
                     + "' was sent before a restart, and instance "
                     + restart.header.id()
-                    + risk(it))
+                    + risk(decision, it))
         .map(why -> new Outcome.Rejection(Outcome.Reason.NOT_POSSIBLE, why, Cause.WITHHELD_SIGNAL))
         .orElse(null);
   }
 
-  private static String risk(SignalEffects.Task task) {
+  private static String risk(Decision decision, SignalEffects.Task task) {
+    if (!decision.has(EngineFeature.NAMED_REPEATS)) {
+      return " would repeat its effects under other idempotency keys; check them before you send it"
+          + " with a new key or id";
+    }
     String effect =
         task.path().isEmpty()
             ? "effects that an older release has not traced"
