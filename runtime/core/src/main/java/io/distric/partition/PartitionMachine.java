@@ -143,7 +143,7 @@ public final class PartitionMachine implements LogMachine {
     Applied applied = engine.apply(index, entry);
     int level = engine.gauges().level();
     if (level > before && before > EngineFeature.LEVEL_MIN) {
-      LOG.info("Partition {} has gone from engine level {} to {}", partition, before, level);
+      LOG.info("Partition {} has engine level {} from log entry {} on", partition, level, index);
     }
     dropOldView(index);
     journal.hide(engine.erasures().hidden(), index);

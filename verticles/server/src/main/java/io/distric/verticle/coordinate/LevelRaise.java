@@ -56,7 +56,7 @@ final class LevelRaise {
     check();
   }
 
-  /** The leader has been told of an applied entry. */
+  /** Call it after the leader has processed an applied entry. */
   void onApplied() {
     if (!leader.leads()) {
       check();
