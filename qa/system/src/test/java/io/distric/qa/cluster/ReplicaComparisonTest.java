@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.distric.qa.fixtures.LocalCluster;
 import io.distric.qa.fixtures.LocalNode;
 import io.distric.verticle.cli.Console;
+import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
@@ -69,6 +70,11 @@ final class ReplicaComparisonTest {
     try (LocalCluster cluster = LocalCluster.start(dir, CATALOG, "coordinate.partitions", "2")) {
       // given
       LocalNode first = cluster.node(0);
+      // A replica that leaves out the entry with its engine level never becomes ready.
+      long withLevel = appliedIndex(first, "tasks-1");
+      for (int i = 0; i < MESSAGES; i++) {
+        assertEquals("completed", first.result("{}").getString("status"));
+      }
       cluster.stop(2);
       cluster.deleteData(2);
 
@@ -85,7 +91,9 @@ final class ReplicaComparisonTest {
 
       // when: the member has smaller limits, and leaves out entries
       String skipped =
-          LongStream.range(1, 200).mapToObj(i -> "tasks-1:" + i).collect(Collectors.joining(","));
+          LongStream.range(withLevel + 1, withLevel + 200)
+              .mapToObj(i -> "tasks-1:" + i)
+              .collect(Collectors.joining(","));
       var _ =
           cluster.startLater(
               2,
@@ -107,6 +115,15 @@ final class ReplicaComparisonTest {
       assertTrue(large.body().contains("of coordinator 'n2' (replica.entryBytesMax)"), large::body);
       cluster.node(2);
     }
+  }
+
+  private static long appliedIndex(LocalNode node, String log) {
+    return node.json("/api/v1/cluster/status").getJsonArray("groups").stream()
+        .map(JsonObject.class::cast)
+        .filter(it -> it.getString("id").equals(log))
+        .findFirst()
+        .orElseThrow()
+        .getLong("applied");
   }
 
   private static void awaitFinding(LocalNode node, String finding) {
