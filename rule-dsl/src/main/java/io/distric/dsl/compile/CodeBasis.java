@@ -23,7 +23,8 @@ record CodeBasis(Environment environment, SlotTable slots, int slotsWhenCompiled
     return environment.hasDeclarationsOf(model)
         ? this
         : new CodeBasis(
-            new Environment(model, environment.dialects(), environment.validates()),
+            new Environment(
+                model, environment.dialects(), environment.validates(), environment.isUpgraded()),
             slots,
             slotsWhenCompiled,
             facts);

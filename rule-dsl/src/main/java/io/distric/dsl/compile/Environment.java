@@ -36,6 +36,7 @@ final class Environment {
   private final Dialects dialects;
   private final RuleTimes times;
   private final boolean validates;
+  private final boolean upgraded;
   private final Map<String, Value> values = new HashMap<>();
   private final Map<String, CompiledDecision> decisions = new ConcurrentHashMap<>();
   private final Map<String, CompiledModel> models = new HashMap<>();
@@ -47,8 +48,10 @@ final class Environment {
    * Evaluates the declarations of a model whose macros are not expanded yet.
    *
    * @param validates whether messages are checked against their schemas
+   * @param upgraded false for a catalog below engine level 13
    */
-  Environment(Model model, Dialects dialects, boolean validates) {
+  Environment(Model model, Dialects dialects, boolean validates, boolean upgraded) {
+    this.upgraded = upgraded;
     this.dialects = dialects;
     this.validates = validates;
     this.shared = shared(model);
@@ -99,6 +102,10 @@ final class Environment {
 
   Dialects dialects() {
     return dialects;
+  }
+
+  boolean isUpgraded() {
+    return upgraded;
   }
 
   boolean validates() {

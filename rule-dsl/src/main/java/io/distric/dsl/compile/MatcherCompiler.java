@@ -25,6 +25,7 @@ public final class MatcherCompiler {
   private final DecoderLimits limits;
   private final Dialects dialects;
   private final boolean validates;
+  private final boolean upgraded;
 
   /** Creates a compiler for rules without dialects. */
   public MatcherCompiler(DecoderLimits limits) {
@@ -48,9 +49,20 @@ public final class MatcherCompiler {
    *     is always true. A declaration {@code message} is enforced in any case
    */
   public MatcherCompiler(DecoderLimits limits, Dialects dialects, boolean validates) {
+    this(limits, dialects, validates, true);
+  }
+
+  private MatcherCompiler(
+      DecoderLimits limits, Dialects dialects, boolean validates, boolean upgraded) {
+    this.upgraded = upgraded;
     this.limits = limits;
     this.dialects = dialects;
     this.validates = validates;
+  }
+
+  /** Returns the compiler for a catalog whose upgrade to engine level 13 is not finished. */
+  public MatcherCompiler beforeUpgrade() {
+    return new MatcherCompiler(limits, dialects, validates, false);
   }
 
   /**
@@ -61,7 +73,7 @@ public final class MatcherCompiler {
    */
   public Matcher compile(Model model, long catalogVersion) {
     Model expanded = Expansion.of(model);
-    Environment environment = new Environment(model, dialects, validates);
+    Environment environment = new Environment(model, dialects, validates, upgraded);
     SlotTable slots = new SlotTable();
     Scores.of(model.rules()).forEach(slots::addScore);
     environment.messages().forEach(slots::addMessage);

@@ -18,6 +18,12 @@ public enum FixHint {
   CLOSE("close it with ", "", "%s(.)%s"),
   /** Replaces an operator. */
   OPERATOR("write ", "", "%s(==|!=|<=|>=|<|>|and|or|not|in|matches|is present|[a-z]+_[a-z_]+)%s"),
+  /** Replaces the marked text. Other advice can follow. */
+  INSTEAD("write `", "` instead", "%s(.+?)%s.*"),
+  /** Adds {@code name: value} to the options of the marked step or effect. Advice can follow. */
+  OPTION("add the option `", "`", "%s(.+?)%s.*"),
+  /** Adds a line to the declaration around the marked text. Other advice can follow. */
+  CLAUSE("add the clause `", "`", "%s(.+?)%s.*"),
   /** Removes the marked text. Its argument is further advice, and can be empty. */
   REMOVE("remove it", "", "%s(.*)%s");
 

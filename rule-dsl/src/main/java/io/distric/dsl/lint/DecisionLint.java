@@ -102,7 +102,7 @@ final class DecisionLint {
     if (!complete || counts.values().stream().anyMatch(count -> count > SHOWN_MAX)) {
       add(
           DiagnosticCode.DECISION_LINT_LIMIT,
-          Severity.HINT,
+          Severity.WARNING,
           decision.span(),
           complete
               ? "has more findings than the %s of each kind that are shown".formatted(SHOWN_MAX)
@@ -240,7 +240,7 @@ final class DecisionLint {
               .toList();
       add(
           DiagnosticCode.ROWS_OVERLAP,
-          differing.size() == 1 ? Severity.WARNING : Severity.HINT,
+          Severity.WARNING,
           other.span(),
           "has %s and %s, which both match if %s"
               .formatted(

@@ -37,7 +37,7 @@ record ValidityLint(Model model, Findings findings) {
             DeclarationKind.SCHEMA,
             schema.name(),
             DiagnosticCode.VALIDITY_UNTESTED,
-            Severity.HINT,
+            Severity.WARNING,
             schema.span(),
             ("rules compare field '%s' of schema '%s', but none of them finds messages in which it"
                     + " is missing or has another type")

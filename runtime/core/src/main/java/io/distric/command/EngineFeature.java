@@ -491,7 +491,10 @@ public enum EngineFeature {
   ENCODED_KEYS(12),
 
   /** A server that does not answer leaves some slots of a task type to other servers. */
-  ROOM_FOR_PARTNERS(12);
+  ROOM_FOR_PARTNERS(12),
+
+  /** A plan escapes values in requests, and has the safe defaults of workflows and approvals. */
+  SAFE_PLANS(13);
 
   /** The level of a new partition, before its first leader raises it. */
   public static final int LEVEL_MIN = 1;

@@ -72,7 +72,7 @@ public final class Findings {
   /** Adds a hint about the whole model. */
   public void hint(DiagnosticCode code, String message, String hint) {
     if (!onlyInFiles) {
-      found.add(new Diagnostic(code.code(), Severity.HINT, message, "", Span.NONE, "", hint));
+      found.add(new Diagnostic(code.code(), Severity.WARNING, message, "", Span.NONE, "", hint));
     }
   }
 

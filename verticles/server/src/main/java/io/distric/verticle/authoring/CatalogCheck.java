@@ -8,6 +8,7 @@ import io.distric.dsl.check.DeclarationFiles;
 import io.distric.dsl.lint.Linter;
 import io.distric.dsl.read.ReadResult;
 import io.distric.dsl.source.Diagnostic;
+import io.distric.dsl.source.Mistakes;
 import io.distric.dsl.source.Severity;
 import io.distric.dsl.task.TaskDescription;
 import java.util.ArrayList;
@@ -43,12 +44,15 @@ public final class CatalogCheck {
         .noneMatch(it -> it.severity() == Severity.ERROR)) {
       lint(files).forEach(it -> found.computeIfAbsent(it.file(), _ -> new ArrayList<>()).add(it));
     }
+    found.replaceAll((_, diagnostics) -> Mistakes.asErrors(diagnostics));
     return found;
   }
 
   /** Returns the diagnostics of each file. */
   public static Map<String, List<Diagnostic>> of(Map<String, ReadResult> files) {
-    return together(files, List.of());
+    Map<String, List<Diagnostic>> found = together(files, List.of());
+    found.replaceAll((_, diagnostics) -> Mistakes.asErrors(diagnostics));
+    return found;
   }
 
   private static List<Diagnostic> lint(Map<String, ReadResult> files) {

@@ -67,7 +67,7 @@ public record CarryLint(Workflow workflow, Findings findings) {
           DeclarationKind.WORKFLOW,
           workflow.id(),
           DiagnosticCode.CARRY_NOT_STRICT,
-          Severity.HINT,
+          Severity.WARNING,
           loop.values().getFirst().span(),
           "a missing value or a wrong type can change the values of '%s' without a failure"
               .formatted(loop.id()),
@@ -105,7 +105,7 @@ public record CarryLint(Workflow workflow, Findings findings) {
         DeclarationKind.WORKFLOW,
         workflow.id(),
         DiagnosticCode.CARRY_SUGGESTED,
-        Severity.HINT,
+        Severity.WARNING,
         read.span(),
         "if %s is lost, '%s' starts again from %s"
             .formatted(ExpressionPrinter.shown(read), loop.id(), ExpressionPrinter.shown(first)),

@@ -31,7 +31,7 @@ public record RefusalLint(Workflow workflow, Findings findings) {
         DeclarationKind.WORKFLOW,
         workflow.id(),
         CODE,
-        Severity.HINT,
+        Severity.WARNING,
         task.span(),
         "'%s' can run after any failure of '%s', also after an outage or a wrong login"
             .formatted(branch, task.id()),

@@ -59,7 +59,7 @@ public record ReplaceLint(Model model, Findings findings) {
         DeclarationKind.WORKFLOW,
         workflow.id(),
         CODE,
-        Severity.HINT,
+        Severity.WARNING,
         workflow.span(),
         "a start that replaces an instance of '%s' repeats the tasks without an undo: %s"
             .formatted(

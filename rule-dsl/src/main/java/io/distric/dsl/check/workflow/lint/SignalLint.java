@@ -56,7 +56,7 @@ public record SignalLint(Model model, Findings findings) {
             DeclarationKind.RULE,
             rule.id(),
             DiagnosticCode.START_SUGGESTED,
-            Severity.HINT,
+            Severity.WARNING,
             signal.span(),
             "the signal '%s' is lost if it arrives while the instance of '%s' ends"
                 .formatted(signal.name(), run.workflow()),

@@ -26,14 +26,9 @@ public final class CheckCommand implements CliCommand {
   @Mixin private final NodeOption node = new NodeOption();
 
   @Option(
-      names = "--strict",
-      description =
-          "Also exit with 1 if there are warnings, except those from R800 on. New releases add"
-              + " their warnings there.")
+      names = {"--strict", "--pedantic"},
+      description = "Also exit with 1 if there is a warning.")
   private boolean strict;
-
-  @Option(names = "--pedantic", description = "Also exit with 1 if there is any warning.")
-  private boolean pedantic;
 
   @Override
   public int run(Session session) throws IOException {
@@ -49,13 +44,11 @@ public final class CheckCommand implements CliCommand {
             count(all.model().rules().size(), "rule"),
             count(all.model().workflows().size(), "workflow"),
             count(all.errors(), "error"));
-    if (strict || pedantic) {
+    if (strict) {
       counts += ", " + count(all.warnings(), "warning");
     }
-    int tolerated = pedantic ? 0 : all.pedanticWarnings();
-    terminal.print(
-        strict && tolerated > 0 ? counts + " (" + tolerated + " only for --pedantic)" : counts);
-    int faults = all.errors() + (strict || pedantic ? all.warnings() - tolerated : 0);
+    terminal.print(counts);
+    int faults = all.errors() + (strict ? all.warnings() : 0);
     return faults == 0 ? ExitCode.OK : ExitCode.FAILED;
   }
 

@@ -10,13 +10,14 @@ import io.distric.dsl.check.Checker;
 import io.distric.dsl.check.DeclarationFiles;
 import io.distric.dsl.check.Sources;
 import io.distric.dsl.compile.MatcherCompiler;
+import io.distric.dsl.lint.Linter;
 import io.distric.dsl.match.DecoderLimits;
 import io.distric.dsl.match.Matcher;
 import io.distric.dsl.print.DiagnosticPrinter;
 import io.distric.dsl.read.ReadResult;
 import io.distric.dsl.read.SourceReader;
 import io.distric.dsl.source.Diagnostic;
-import io.distric.dsl.source.DiagnosticCode;
+import io.distric.dsl.source.Mistakes;
 import io.distric.dsl.source.Severity;
 import io.distric.dsl.source.SourceText;
 import io.distric.dsl.task.TaskDescription;
@@ -50,7 +51,9 @@ public final class OfflineModel {
   private Model model = Model.EMPTY;
   private int errors;
   private int warnings;
-  private int pedanticWarnings;
+
+  /** Whether an error is more than a mistake, so that further checks could be wrong. */
+  private boolean isBroken;
 
   /** Number of diagnostics by code. */
   private final Map<String, Integer> counts = new TreeMap<>();
@@ -105,7 +108,7 @@ public final class OfflineModel {
 
   private void readAndCheck(List<Path> paths, List<TaskDescription> tasks) throws IOException {
     read(paths);
-    if (errors == 0) {
+    if (!isBroken) {
       check(tasks);
     }
     reportOmitted();
@@ -116,7 +119,7 @@ public final class OfflineModel {
     OfflineModel all = new OfflineModel(terminal, Dialects.NONE);
     all.read(paths);
     all.reportOmitted();
-    return all.errors > 0 ? Optional.empty() : Optional.of(all.model);
+    return all.isBroken ? Optional.empty() : Optional.of(all.model);
   }
 
   public Model model() {
@@ -139,11 +142,6 @@ public final class OfflineModel {
 
   int warnings() {
     return warnings;
-  }
-
-  /** The number of {@link #warnings} that fail only {@code check --pedantic}. */
-  int pedanticWarnings() {
-    return pedanticWarnings;
   }
 
   private void read(List<Path> paths) throws IOException {
@@ -181,6 +179,11 @@ public final class OfflineModel {
       String file = files.file(DeclarationKind.WORKFLOW, workflow.id()).orElse("");
       new OfflineTypes(tasks).check(workflow, file).forEach(this::report);
     }
+    if (!isBroken) {
+      Linter.changes(model, model.rules(), files).stream()
+          .filter(Mistakes::isMistake)
+          .forEach(this::report);
+    }
   }
 
   /** Reports declarations that a node would not store. */
@@ -190,16 +193,15 @@ public final class OfflineModel {
   }
 
   /** Counts and prints a diagnostic, up to a maximum for each code. */
-  private void report(Diagnostic diagnostic) {
+  private void report(Diagnostic found) {
+    isBroken |= found.severity() == Severity.ERROR;
+    Diagnostic diagnostic = Mistakes.asError(found);
     if (diagnostic.severity() != Severity.ERROR
         && onlyWorkflow.filter(id -> !isInWorkflow(diagnostic, id)).isPresent()) {
       return;
     }
     errors += diagnostic.severity() == Severity.ERROR ? 1 : 0;
-    if (diagnostic.severity() == Severity.WARNING) {
-      warnings++;
-      pedanticWarnings += DiagnosticCode.isPedantic(diagnostic.code()) ? 1 : 0;
-    }
+    warnings += diagnostic.severity() == Severity.WARNING ? 1 : 0;
     if (counts.merge(diagnostic.code(), 1, Integer::sum) <= PRINTED_MAX) {
       terminal.err().println(text(diagnostic));
     }

@@ -1,0 +1,208 @@
+package io.distric.dsl.source;
+
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Decides which findings are mistakes. A model with a mistake can be compiled, because a stored
+ * catalog must always run. So the reader, the checker and the linter report it as a warning, and go
+ * on. Whatever accepts files from an author turns it into an error here.
+ */
+public final class Mistakes {
+
+  /** The findings that stay warnings. Each other one is a mistake. */
+  private static final Set<DiagnosticCode> WARNINGS =
+      Set.of(
+          DiagnosticCode.TABLE_NEEDS_LOAD,
+          DiagnosticCode.NO_EFFECT,
+          DiagnosticCode.SIGNAL_PER_PARTITION,
+          DiagnosticCode.SIGNAL_NOT_KEPT,
+          DiagnosticCode.WINDOW_EMPTIED,
+          DiagnosticCode.NOT_AFTER,
+          DiagnosticCode.UNKNOWN_ERROR,
+          DiagnosticCode.SECRET_TO_ANY_HOST,
+          DiagnosticCode.RESULT_CAN_BE_MISSING,
+          DiagnosticCode.KEYS_UNKNOWN,
+          DiagnosticCode.UNKNOWN_TASK_TYPE,
+          DiagnosticCode.ROLLED_BACK,
+          DiagnosticCode.EMPTY_FILE,
+          DiagnosticCode.LIMIT_PER_PARTITION,
+          DiagnosticCode.ISOLATION_UNAVAILABLE,
+          DiagnosticCode.TEST_NOT_STORED,
+          DiagnosticCode.ALWAYS_HOLDS,
+          DiagnosticCode.SAID_ALREADY,
+          DiagnosticCode.TWINS,
+          DiagnosticCode.UNUSED,
+          DiagnosticCode.LINT_BUDGET,
+          DiagnosticCode.ROWS_OVERLAP,
+          DiagnosticCode.DECISION_LINT_LIMIT,
+          DiagnosticCode.CARRY_SUGGESTED,
+          DiagnosticCode.START_SUGGESTED,
+          DiagnosticCode.EARLIER_MEANING,
+          DiagnosticCode.UNDO_GIVES_UP,
+          DiagnosticCode.KEY_IS_NO_LOCK,
+          DiagnosticCode.END_BEHIND_POINT,
+          DiagnosticCode.REFUSAL_SUGGESTED,
+          DiagnosticCode.REPEATED_BY_REPLACE,
+          // To review: values.
+          DiagnosticCode.VALUE_IN_SQL,
+          DiagnosticCode.MISPLACED_SECRET,
+          DiagnosticCode.LITERAL_CREDENTIAL,
+          DiagnosticCode.UNKNOWN_CONNECTION,
+          DiagnosticCode.BAD_PATH,
+          DiagnosticCode.SECRET_ON_COORDINATOR,
+          DiagnosticCode.BAD_READING_TASK,
+          DiagnosticCode.RAW_VALUE_IN_BODY,
+          DiagnosticCode.BODY_FORMAT,
+          DiagnosticCode.BAD_PARAMETERS,
+          //
+          // To review: consent.
+          DiagnosticCode.WAIT_UNANSWERABLE,
+          DiagnosticCode.WRONG_PAYLOAD,
+          DiagnosticCode.ENDPOINT_UNTESTED,
+          DiagnosticCode.ANSWER_KEPT,
+          DiagnosticCode.APPROVAL_OPTIONAL,
+          DiagnosticCode.WORKFLOW_UNGUARDED,
+          DiagnosticCode.APPROVAL_IDLE,
+          DiagnosticCode.ANSWER_UNREAD,
+          DiagnosticCode.OUTCOME_UNREAD,
+          DiagnosticCode.OTHER_ANSWER_UNREAD,
+          DiagnosticCode.ANSWER_OF_ANOTHER,
+          DiagnosticCode.SIGNAL_OF_ANOTHER_ELEMENT,
+          DiagnosticCode.ANSWER_OF_RULE_AMBIGUOUS,
+          DiagnosticCode.UNDO_NOT_AT_SIGNAL,
+          //
+          // To review: limits.
+          DiagnosticCode.VALIDITY_UNTESTED,
+          DiagnosticCode.MIXED_TYPES,
+          //
+          // To review: order.
+          DiagnosticCode.EMPTY_RANGE,
+          DiagnosticCode.ALWAYS_MISSING,
+          DiagnosticCode.NEVER_FITS,
+          DiagnosticCode.TIME_AS_TEXT,
+          DiagnosticCode.INPUT_CAN_BE_MISSING,
+          DiagnosticCode.READ_BEFORE_SET,
+          DiagnosticCode.UNKNOWN_FIELD,
+          DiagnosticCode.MISTAKEN_NAME,
+          DiagnosticCode.SET_CAN_REMOVE,
+          DiagnosticCode.READ_BEFORE_ADD,
+          DiagnosticCode.SHADOW_SCORE,
+          DiagnosticCode.NEVER_HOLDS,
+          DiagnosticCode.UNREACHABLE,
+          DiagnosticCode.SHADOWED,
+          DiagnosticCode.OVERLAPPING,
+          DiagnosticCode.LOOSE_FALLBACK,
+          DiagnosticCode.SUM_CAN_BE_MISSING,
+          DiagnosticCode.UTC_DAY_IN_ZONE,
+          //
+          // To review: graphs.
+          DiagnosticCode.DUPLICATE_STEP,
+          DiagnosticCode.WORKFLOW_CYCLE,
+          DiagnosticCode.UNKNOWN_INPUT,
+          DiagnosticCode.UNKNOWN_STEP,
+          DiagnosticCode.WITHOUT_EFFECT,
+          DiagnosticCode.WRONG_INPUT,
+          DiagnosticCode.UNREADABLE_STEP,
+          DiagnosticCode.UNDO_NEEDS_RESULT,
+          DiagnosticCode.DEADLINE_OF_TASK,
+          DiagnosticCode.LOST_BETWEEN_ROUNDS,
+          DiagnosticCode.CARRY_NOT_STRICT,
+          DiagnosticCode.OPTION_LOST,
+          DiagnosticCode.LATE_ANSWER,
+          DiagnosticCode.LOCALITY_IGNORED,
+          //
+          // To review: flows.
+          DiagnosticCode.BAD_SCHEDULE,
+          DiagnosticCode.BOTH_DAYS,
+          DiagnosticCode.UNKNOWN_SIGNAL,
+          DiagnosticCode.RECEIVER_WITHOUT_KEY,
+          DiagnosticCode.OTHER_KEY_FORM,
+          DiagnosticCode.UNKNOWN_LABEL,
+          DiagnosticCode.CONSTANT_KEY,
+          DiagnosticCode.SHARED_IDEMPOTENCY_KEY,
+          DiagnosticCode.TIME_OF_MESSAGE,
+          DiagnosticCode.UNKNOWN_IN_SCHEDULE,
+          DiagnosticCode.EFFECT_UNTESTED,
+          DiagnosticCode.HOLDS_NOTHING_BACK,
+          DiagnosticCode.CONDITION_WITHOUT_VALUE,
+          DiagnosticCode.STEP_NEVER_RUNS,
+          DiagnosticCode.FINISH_KEEPS_EFFECT,
+          DiagnosticCode.FINISH_IN_FOREACH,
+          DiagnosticCode.STATUS_OF_START,
+          DiagnosticCode.BOOKING_NOT_UNDONE,
+          DiagnosticCode.BOOKING_STOPPED,
+          DiagnosticCode.ID_OF_CHILD,
+          DiagnosticCode.TIME_OF_STARTER,
+          DiagnosticCode.FINISH_CUTS_ROUND,
+          DiagnosticCode.STATUS_OF_UNDONE,
+          DiagnosticCode.ACCOUNT_REVERSED,
+          DiagnosticCode.SECOND_ACCOUNT,
+          DiagnosticCode.MISSED_BOOKINGS,
+          DiagnosticCode.ROW_FROM_ITSELF,
+          //
+          // To review: tables.
+          DiagnosticCode.DMN_OVERLAP,
+          DiagnosticCode.DMN_HIDDEN_DECISION,
+          DiagnosticCode.DMN_DEPARTURE,
+          DiagnosticCode.WRONG_RESULTS,
+          DiagnosticCode.MODEL_ROUNDS,
+          DiagnosticCode.TABLE_FILE,
+          DiagnosticCode.BAD_CELL,
+          DiagnosticCode.DECISION_READ,
+          DiagnosticCode.DECISION_GAP,
+          DiagnosticCode.ROW_UNREACHED,
+          DiagnosticCode.EMPTY_COLUMN,
+          DiagnosticCode.DATE_KEY,
+          //
+          // To review: lead.
+          DiagnosticCode.BAD_VALUE,
+          DiagnosticCode.MISREAD,
+          DiagnosticCode.UNKNOWN_WORKFLOW,
+          DiagnosticCode.UNKNOWN_SCHEMA,
+          DiagnosticCode.BAD_ID,
+          DiagnosticCode.CHAIN_TWICE,
+          DiagnosticCode.STORES_REMOVED_FIELD,
+          DiagnosticCode.NOT_LIVE,
+          DiagnosticCode.STILL_READ,
+          DiagnosticCode.KEY_REMOVED,
+          DiagnosticCode.WINDOW_OF_OTHER_MESSAGES,
+          DiagnosticCode.LATE_BEYOND_WINDOW,
+          DiagnosticCode.SUBJECT_NOT_FOUND,
+          DiagnosticCode.BAD_STORY,
+          DiagnosticCode.UNKNOWN_IN_STORY,
+          //
+          DiagnosticCode.MORE_FAULTS);
+
+  private Mistakes() {}
+
+  /** Whether a finding with this code is only a warning. */
+  public static boolean isWarning(DiagnosticCode code) {
+    return WARNINGS.contains(code);
+  }
+
+  /** Whether a diagnostic is a mistake that has not been turned into an error. */
+  public static boolean isMistake(Diagnostic found) {
+    return found.severity() == Severity.WARNING
+        && DiagnosticCode.ofCode(found.code()).filter(code -> !isWarning(code)).isPresent();
+  }
+
+  /** Returns the same diagnostics, with each mistake as an error. */
+  public static List<Diagnostic> asErrors(List<Diagnostic> diagnostics) {
+    return diagnostics.stream().map(Mistakes::asError).toList();
+  }
+
+  /** Returns an error for a mistake, and any other diagnostic as it is. */
+  public static Diagnostic asError(Diagnostic found) {
+    return isMistake(found)
+        ? new Diagnostic(
+            found.code(),
+            Severity.ERROR,
+            found.message(),
+            found.file(),
+            found.span(),
+            found.pointer(),
+            found.hint())
+        : found;
+  }
+}

@@ -1,0 +1,31 @@
+package io.distric.dsl.upgrade;
+
+import io.distric.dsl.ast.Model;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Lists what the declarations of a catalog do differently from engine level 13 on. */
+public final class BehaviourChanges {
+
+  private BehaviourChanges() {}
+
+  /** Returns the changes of a model that can be compiled. It can have mistakes. */
+  public static List<BehaviourChange> in(Model model) {
+    List<BehaviourChange> changes = new ArrayList<>();
+    // Values in requests.
+
+    // Approvals and guards.
+
+    // Messages and rules.
+
+    // Options of workflows.
+
+    // Schedules and times.
+
+    // Tables.
+
+    // Arithmetic.
+
+    return changes;
+  }
+}
