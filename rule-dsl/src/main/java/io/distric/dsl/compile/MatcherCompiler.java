@@ -113,6 +113,7 @@ public final class MatcherCompiler {
       Model model, long catalogVersion, RuleChange change, @Nullable Matcher previous) {
     Matcher changed =
         previous instanceof CompiledMatcher compiled
+                && CodeBasis.of(compiled).environment().isUpgraded() == upgraded
             ? EditCompiler.compile(model, catalogVersion, change, compiled)
             : null;
     return changed == null ? compile(model, catalogVersion) : changed;

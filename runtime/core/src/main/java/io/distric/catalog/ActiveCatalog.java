@@ -30,6 +30,8 @@ import org.jspecify.annotations.Nullable;
  * the whole batch.
  *
  * @param version version number; 0 before the first version
+ * @param upgraded whether the version has engine level 13. Below it, rules and new instances behave
+ *     as in 2.2.0
  * @param model all declared items
  * @param workflows workflows by id, in the form that partitions receive
  * @param children for each workflow, the child workflows that it can start; workflows that start
@@ -42,6 +44,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record ActiveCatalog(
     long version,
+    boolean upgraded,
     Matcher matcher,
     Model model,
     Map<String, Entry.Definition> workflows,
@@ -60,7 +63,9 @@ public record ActiveCatalog(
     replaced = List.copyOf(replaced);
   }
 
-  /** Creates a catalog without child workflows, schedules and types of Protobuf messages. */
+  /**
+   * Creates an upgraded catalog without child workflows, schedules and types of Protobuf messages.
+   */
   public ActiveCatalog(
       long version,
       Matcher matcher,
@@ -70,6 +75,7 @@ public record ActiveCatalog(
       List<Replaced> replaced) {
     this(
         version,
+        true,
         matcher,
         model,
         workflows,
@@ -131,8 +137,14 @@ public record ActiveCatalog(
 
   /** Returns the catalog with another matcher for the same rules. */
   ActiveCatalog with(Matcher other) {
+    return with(other, upgraded);
+  }
+
+  /** Returns the catalog with a matcher that was compiled for another engine level. */
+  public ActiveCatalog with(Matcher other, boolean otherUpgraded) {
     return new ActiveCatalog(
         version,
+        otherUpgraded,
         other,
         model,
         workflows,

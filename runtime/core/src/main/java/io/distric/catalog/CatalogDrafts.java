@@ -64,8 +64,10 @@ public final class CatalogDrafts {
       Model model = Declaration.patched(base.model(), declared.declarations(), removed);
       diagnostics.addAll(check(model, declared, base.model()));
       RefusedException.ifErrors(diagnostics);
-      Matcher matcher = language.compile(model, base.version(), base.model(), base.matcher());
-      return new CatalogDraft.Compiled(catalog(model, matcher), diagnostics);
+      Matcher matcher =
+          language.at(base.upgraded()).compile(model, base.version(), base.model(), base.matcher());
+      return new CatalogDraft.Compiled(
+          catalog(model, matcher).with(matcher, base.upgraded()), diagnostics);
     } catch (RefusedException e) {
       return new CatalogDraft.Invalid(e.problem());
     }

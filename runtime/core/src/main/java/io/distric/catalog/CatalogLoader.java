@@ -158,15 +158,16 @@ final class CatalogLoader {
   }
 
   /** Compiles a version. Reuses unchanged rules of the active catalog. */
-  Prepared compile(Model model, long version, String root) {
+  Prepared compile(Model model, long version, String root, boolean upgraded) {
     ActiveCatalog active = reference.get();
-    Matcher matcher = language.compile(model, version, active.model(), active.matcher());
+    Matcher matcher =
+        language.at(upgraded).compile(model, version, active.model(), active.matcher());
     return new Prepared(version, root, model, matcher, active);
   }
 
   /** Compiles a model that will not be activated. */
-  Matcher compile(Model model, long version) {
-    return compile(model, version, "").matcher;
+  Matcher compile(Model model, long version, boolean upgraded) {
+    return compile(model, version, "", upgraded).matcher;
   }
 
   /**
@@ -181,7 +182,7 @@ final class CatalogLoader {
     Matcher merged = matcher;
     for (int i = 0; i < ROUNDS_MAX && !isNearlyCurrent(known); i++) {
       ActiveCatalog active = reference.get();
-      merged = language.compile(active.model(), active.version(), known, merged);
+      merged = follow(active, known, merged);
       known = active.model();
     }
     lock.lock();
@@ -189,13 +190,17 @@ final class CatalogLoader {
       ActiveCatalog active = reference.get();
       boolean wanted = language.isMergeDue(active.matcher());
       if (wanted) {
-        Matcher all = language.compile(active.model(), active.version(), known, merged);
-        reference.set(active.with(all));
+        reference.set(active.with(follow(active, known, merged)));
       }
       return wanted;
     } finally {
       lock.unlock();
     }
+  }
+
+  /** Adds the changes since a known model to its matcher. */
+  private Matcher follow(ActiveCatalog active, Model known, Matcher matcher) {
+    return language.at(active.upgraded()).compile(active.model(), active.version(), known, matcher);
   }
 
   private boolean isNearlyCurrent(Model known) {
@@ -216,22 +221,24 @@ final class CatalogLoader {
 
   private void activate(CatalogView view) {
     CatalogVersion version = view.versions().getLast();
+    boolean upgraded = view.manifest().upgraded();
     Prepared ready = prepared;
     prepared = null;
     if (ready == null || !ready.isOf(version)) {
       Model model = read(CatalogItems.current(view));
-      ready = compile(model, version.version(), version.root());
+      ready = compile(model, version.version(), version.root(), upgraded);
     }
     ActiveCatalog old = reference.get();
     if (!ready.follows(old)) {
       // The prepared matcher reuses layers of the old one, which LayerMerger has replaced since.
-      ready = compile(ready.model, version.version(), version.root());
+      ready = compile(ready.model, version.version(), version.root(), upgraded);
     }
     long now = clock.millis();
     Map<String, Entry.Definition> workflows = workflows(view, ready.model, old);
     reference.set(
         new ActiveCatalog(
             version.version(),
+            upgraded,
             ready.matcher,
             ready.model,
             workflows,
@@ -240,8 +247,8 @@ final class CatalogLoader {
                 ready.model,
                 CatalogItems.current(view),
                 version.version(),
-                language,
-                old.schedules()),
+                language.at(upgraded),
+                upgraded == old.upgraded() ? old.schedules() : ActiveSchedules.NONE),
             types(view, old),
             () -> ItemMeanings.of(view, inherited())::of,
             now,

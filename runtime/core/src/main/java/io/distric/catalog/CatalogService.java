@@ -15,6 +15,7 @@ import io.distric.catalog.log.CatalogMachine;
 import io.distric.catalog.log.CatalogProposer;
 import io.distric.catalog.log.LogFreshness;
 import io.distric.catalog.tasks.TaskTypes;
+import io.distric.command.EngineFeature;
 import io.distric.config.NodeConfig;
 import io.distric.dsl.ast.Dialects;
 import io.distric.dsl.ast.Model;
@@ -35,8 +36,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -80,7 +81,7 @@ public final class CatalogService implements AutoCloseable {
    * @param machine applies the entries of the log
    * @param group Raft group of the log
    * @param types task plugins, which check constant parameters
-   * @param takesWork false while the engine level of the namespace is too low for any change
+   * @param level the highest engine level of the namespace's partitions
    * @param meaning empty while it is unknown; call {@link #followMeaning} when it is known
    * @param clock clock for the time of versions
    * @param news receives an event for each activated version
@@ -89,7 +90,7 @@ public final class CatalogService implements AutoCloseable {
       CatalogMachine machine,
       ReplicaGroup group,
       TaskTypes types,
-      BooleanSupplier takesWork,
+      IntSupplier level,
       Supplier<Optional<InheritedMeaning>> meaning,
       NodeConfig config,
       InstantSource clock,
@@ -99,7 +100,7 @@ public final class CatalogService implements AutoCloseable {
         machine,
         group,
         types,
-        takesWork,
+        level,
         meaning,
         config,
         clock,
@@ -112,7 +113,7 @@ public final class CatalogService implements AutoCloseable {
       CatalogMachine machine,
       ReplicaGroup group,
       TaskTypes types,
-      BooleanSupplier takesWork,
+      IntSupplier level,
       Supplier<Optional<InheritedMeaning>> meaning,
       NodeConfig config,
       InstantSource clock,
@@ -140,7 +141,9 @@ public final class CatalogService implements AutoCloseable {
             clock,
             event -> onActivated(() -> news.accept(event)));
     this.merger = new LayerMerger(language, reference, loader, registry);
-    this.proposer = new CatalogProposer(group, config.catalog(), takesWork);
+    this.proposer =
+        new CatalogProposer(
+            group, config.catalog(), () -> level.getAsInt() >= EngineFeature.LEVEL_WORKING);
     this.writer =
         new CatalogWriter(
             machine,
@@ -151,7 +154,8 @@ public final class CatalogService implements AutoCloseable {
             config,
             types,
             clock,
-            () -> partitionFields.get());
+            () -> partitionFields.get(),
+            level);
     this.freshness = new LogFreshness(group, System::nanoTime);
     reference.setBehind(() -> !freshness.isComplete() || !isActive());
     this.access = new AccessService(machine, group, proposer, clock, freshness);

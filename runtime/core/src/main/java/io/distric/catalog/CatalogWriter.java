@@ -30,6 +30,7 @@ import io.distric.catalog.log.ChunkEditor;
 import io.distric.catalog.log.ItemNotes;
 import io.distric.catalog.log.Manifest;
 import io.distric.catalog.tasks.TaskTypes;
+import io.distric.command.EngineFeature;
 import io.distric.config.CatalogConfig;
 import io.distric.config.NodeConfig;
 import io.distric.dsl.ast.Model;
@@ -42,6 +43,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -70,6 +72,7 @@ final class CatalogWriter {
   private final CatalogConfig config;
   private final int partitions;
   private final Supplier<PartitionFields> partitionFields;
+  private final IntSupplier level;
   private final TaskTypes types;
   private final InstantSource clock;
 
@@ -88,7 +91,9 @@ final class CatalogWriter {
       NodeConfig config,
       TaskTypes types,
       InstantSource clock,
-      Supplier<PartitionFields> partitionFields) {
+      Supplier<PartitionFields> partitionFields,
+      IntSupplier level) {
+    this.level = level;
     this.partitionFields = partitionFields;
     this.machine = machine;
     this.language = language;
@@ -215,9 +220,9 @@ final class CatalogWriter {
     }
     long version = view.current() + 1;
     ChunkEditor.Edited edited =
-        new ChunkEditor(base, config.blobBytes()).edit(plan.edits(), plan.notes());
+        new ChunkEditor(base, config.blobBytes()).edit(plan.edits(), plan.notes(), plan.upgraded());
     requireAllowedSize(edited.manifest());
-    Prepared prepared = loader.compile(plan.model(), version, edited.root());
+    Prepared prepared = loader.compile(plan.model(), version, edited.root(), plan.upgraded());
     if (dryRun) {
       return done(view.current(), plan, true);
     }
@@ -293,7 +298,15 @@ final class CatalogWriter {
         types,
         itemClock.millis(),
         memory,
-        approvals);
+        approvals,
+        isUpgraded(view));
+  }
+
+  /** The first version has the engine level of the partitions. */
+  private boolean isUpgraded(CatalogView view) {
+    return view.current() == 0
+        ? EngineFeature.SAFE_PLANS.isIn(level.getAsInt())
+        : view.manifest().upgraded();
   }
 
   private void remember(CatalogChange change, ChangePlan plan, long version, boolean dryRun) {

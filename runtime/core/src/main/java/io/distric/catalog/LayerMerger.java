@@ -75,7 +75,8 @@ final class LayerMerger implements AutoCloseable {
   private void merge(ActiveCatalog from) {
     long began = System.nanoTime();
     boolean used =
-        loader.activateMerged(from.model(), language.merge(from.model(), from.matcher()));
+        loader.activateMerged(
+            from.model(), language.at(from.upgraded()).merge(from.model(), from.matcher()));
     LOG.info(
         "The compiled rules of catalog version {} were optimized in {} ms{}",
         from.version(),

@@ -340,7 +340,8 @@ public final class MessageExplainer {
         .map(
             found -> {
               Model model = loader.read(new CatalogItems(view, view.manifest(found)));
-              return create(version, model, loader.compile(model, version));
+              return create(
+                  version, model, loader.compile(model, version, view.manifest(found).upgraded()));
             });
   }
 

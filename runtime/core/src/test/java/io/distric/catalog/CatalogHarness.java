@@ -18,6 +18,7 @@ import io.distric.catalog.log.Author;
 import io.distric.catalog.log.CatalogMachine;
 import io.distric.catalog.tasks.KnownType;
 import io.distric.catalog.tasks.TaskTypes;
+import io.distric.command.EngineFeature;
 import io.distric.config.CatalogConfig;
 import io.distric.config.ConfigLoader;
 import io.distric.config.NodeConfig;
@@ -79,15 +80,15 @@ public final class CatalogHarness implements AutoCloseable {
   /** Empty while the meaning is unknown. */
   public volatile Optional<InheritedMeaning> meaning = Optional.of(InheritedMeaning.NONE);
 
-  /** False while the engine level is too low. */
-  public volatile boolean takesWork = true;
+  /** The engine level of the partitions. */
+  public volatile int level = EngineFeature.LEVEL_MAX;
 
   public CatalogService service(CatalogMachine over, FakeGroup log, CatalogLanguage with) {
     return new CatalogService(
         over,
         log,
         new Types(),
-        () -> takesWork,
+        () -> level,
         () -> meaning,
         node,
         this::readClock,

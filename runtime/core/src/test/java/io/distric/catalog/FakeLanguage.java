@@ -174,6 +174,11 @@ public final class FakeLanguage implements CatalogLanguage {
   }
 
   @Override
+  public CatalogLanguage at(boolean upgraded) {
+    return this;
+  }
+
+  @Override
   public Matcher compile(Model model, long catalogVersion, Model from, Matcher matcher) {
     basis = matcher;
     FakeMatcher compiled = (FakeMatcher) compile(model, catalogVersion);

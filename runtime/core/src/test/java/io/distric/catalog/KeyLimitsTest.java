@@ -79,6 +79,7 @@ final class KeyLimitsTest {
     assertFalse(read.hasErrors(), () -> read.diagnostics().toString());
     SortedMap<ItemKey, Optional<CatalogItem>> edits = new TreeMap<>();
     edits.put(new ItemKey(ItemKind.WORKFLOW, editedWorkflow), Optional.empty());
-    return new ChangePlan(edits, List.of(), read.model(), List.of(), Map.of(), Optional.empty());
+    return new ChangePlan(
+        edits, List.of(), read.model(), List.of(), Map.of(), Optional.empty(), true);
   }
 }

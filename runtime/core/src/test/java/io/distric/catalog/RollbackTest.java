@@ -206,7 +206,7 @@ class RollbackTest {
     harness.done(put("a", "rule a two"));
     harness.done(delete(rule("a")));
     CatalogView view = harness.machine.view();
-    Manifest old = new Manifest(view.manifest().chunks(), "");
+    Manifest old = new Manifest(view.manifest().chunks(), "", false);
 
     // when
     ItemNotes notes =

@@ -21,6 +21,7 @@ import java.util.SortedMap;
  * @param model all items of the new catalog
  * @param files files that declare the items of a folder
  * @param notes new {@link ItemNotes}; empty if they stay unchanged
+ * @param upgraded whether the new version has engine level 13
  */
 public record ChangePlan(
     SortedMap<ItemKey, Optional<CatalogItem>> edits,
@@ -28,7 +29,8 @@ public record ChangePlan(
     Model model,
     List<Diagnostic> warnings,
     Map<ItemKey, String> files,
-    Optional<Blob> notes) {
+    Optional<Blob> notes,
+    boolean upgraded) {
 
   /** Whether nothing has to change. */
   public boolean isEmpty() {

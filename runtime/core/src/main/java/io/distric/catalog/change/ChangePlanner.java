@@ -21,6 +21,7 @@ import io.distric.catalog.tasks.TaskTypes;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.source.Diagnostic;
 import io.distric.dsl.source.DiagnosticCode;
+import io.distric.dsl.source.Mistakes;
 import io.distric.dsl.source.Span;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -46,6 +47,7 @@ public final class ChangePlanner {
   private final TaskTypes types;
   private final FolderMemory memory;
   private final Approvals approvals;
+  private final boolean upgraded;
 
   private final List<Diagnostic> diagnostics = new ArrayList<>();
 
@@ -62,7 +64,9 @@ public final class ChangePlanner {
       TaskTypes types,
       long now,
       FolderMemory memory,
-      Approvals approvals) {
+      Approvals approvals,
+      boolean upgraded) {
+    this.upgraded = upgraded;
     this.view = view;
     this.base = meanings.base();
     this.notes = meanings.notes();
@@ -85,6 +89,16 @@ public final class ChangePlanner {
       diagnostics.addAll(
           language.lint(placed.withTests(declared.tests()), declared.rules(), files));
     }
+    if (upgraded
+        && !(change instanceof CatalogChange.Reversal
+            || change instanceof CatalogChange.Emergency)) {
+      diagnostics.replaceAll(
+          it ->
+              declared.at(it).filter(edits::changesContent).isPresent()
+                  ? Mistakes.asError(it)
+                  : it);
+      RefusedException.ifErrors(diagnostics);
+    }
     if (change instanceof CatalogChange.Adopt) {
       // The other warnings are as old as the items.
       diagnostics.removeIf(
@@ -95,7 +109,13 @@ public final class ChangePlanner {
     diagnostics.addAll(EarlierResult.warnings(declared, model, meanings, edits));
     WorkflowDefinitions.renewIfConstantsDiffer(baseModel, model, edits);
     return new ChangePlan(
-        edits.byKey(), edits.changes(), model, diagnostics, files, notes.toStore(!edits.isEmpty()));
+        edits.byKey(),
+        edits.changes(),
+        model,
+        diagnostics,
+        files,
+        notes.toStore(!edits.isEmpty()),
+        upgraded);
   }
 
   private void add(CatalogChange change) throws RefusedException {

@@ -43,6 +43,9 @@ public interface CatalogLanguage {
   /** Returns the canonical JSON of each item. */
   Map<ItemKey, String> print(Model model);
 
+  /** Returns the language that compiles a catalog at engine level 13, or one below it. */
+  CatalogLanguage at(boolean upgraded);
+
   /** Compiles all rules. */
   Matcher compile(Model model, long catalogVersion);
 

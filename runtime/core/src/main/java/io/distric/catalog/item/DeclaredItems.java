@@ -13,6 +13,7 @@ import io.distric.dsl.source.DiagnosticCode;
 import io.distric.dsl.source.SourceText;
 import io.distric.dsl.source.Span;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -103,6 +104,13 @@ public final class DeclaredItems {
     diagnostics.add(
         CatalogFault.DECLARED_TWICE.at(
             file, declaration.span(), message, "give one of them another id"));
+  }
+
+  /** Returns the item in whose text a diagnostic is. */
+  public Optional<ItemKey> at(Diagnostic found) {
+    return declarations.keySet().stream()
+        .filter(key -> file(key).equals(found.file()) && span(key).line() <= found.span().line())
+        .max(Comparator.comparingInt(key -> span(key).line()));
   }
 
   public Span span(ItemKey key) {

@@ -56,6 +56,16 @@ public final class DslLanguage implements CatalogLanguage {
             !config.validation().equals("off"));
   }
 
+  private DslLanguage(RepeatedChecker checker, MatcherCompiler compiler) {
+    this.checker = checker;
+    this.compiler = compiler;
+  }
+
+  @Override
+  public CatalogLanguage at(boolean upgraded) {
+    return upgraded ? this : new DslLanguage(checker, compiler.beforeUpgrade());
+  }
+
   @Override
   public ReadResult read(SourceText source) {
     return reader.read(source);

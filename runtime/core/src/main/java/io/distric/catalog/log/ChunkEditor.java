@@ -33,8 +33,10 @@ public final class ChunkEditor {
    *
    * @param edits changed items by key; empty for deleted ones
    * @param notes new {@link ItemNotes}; empty if they stay unchanged
+   * @param upgraded whether the new version has engine level 13
    */
-  public Edited edit(SortedMap<ItemKey, Optional<CatalogItem>> edits, Optional<Blob> notes) {
+  public Edited edit(
+      SortedMap<ItemKey, Optional<CatalogItem>> edits, Optional<Blob> notes, boolean upgraded) {
     List<Chunk> old = base.manifest().chunks();
     if (old.isEmpty()) {
       split(edits.values().stream().flatMap(Optional::stream).toList());
@@ -56,7 +58,8 @@ public final class ChunkEditor {
       }
     }
     notes.ifPresent(blob -> blobs.put(blob.hash(), blob));
-    Manifest manifest = new Manifest(chunks, notes.map(Blob::hash).orElse(base.manifest().notes()));
+    Manifest manifest =
+        new Manifest(chunks, notes.map(Blob::hash).orElse(base.manifest().notes()), upgraded);
     Blob root = manifest.encode();
     blobs.put(root.hash(), root);
     return new Edited(manifest, root.hash(), blobs.values());

@@ -16,10 +16,11 @@ import java.util.Set;
  * @param chunks chunks in ascending order, without overlaps
  * @param notes hash of the blob with the {@link ItemNotes}; empty if an old release wrote the
  *     version
+ * @param upgraded whether the version has engine level 13
  */
-public record Manifest(List<Chunk> chunks, String notes) {
+public record Manifest(List<Chunk> chunks, String notes, boolean upgraded) {
 
-  public static final Manifest EMPTY = new Manifest(List.of(), "");
+  public static final Manifest EMPTY = new Manifest(List.of(), "", false);
 
   private static final int FORMAT = 1;
 
@@ -27,6 +28,9 @@ public record Manifest(List<Chunk> chunks, String notes) {
    * Each chunk also lists its parts. Used only if one has parts, because older releases stop at it.
    */
   private static final int FORMAT_WITH_PARTS = 2;
+
+  /** Has the fields of {@link #FORMAT_WITH_PARTS}, and says that the version is upgraded. */
+  private static final int FORMAT_UPGRADED = 3;
 
   public Manifest {
     chunks = List.copyOf(chunks);
@@ -89,8 +93,9 @@ public record Manifest(List<Chunk> chunks, String notes) {
   }
 
   private void writeTo(DataOutputStream out) throws IOException {
-    boolean withParts = chunks.stream().anyMatch(Chunk::isLarge);
-    out.writeByte(withParts ? FORMAT_WITH_PARTS : FORMAT);
+    boolean withParts = upgraded || chunks.stream().anyMatch(Chunk::isLarge);
+    int earlierFormat = withParts ? FORMAT_WITH_PARTS : FORMAT;
+    out.writeByte(upgraded ? FORMAT_UPGRADED : earlierFormat);
     FieldCodec.writeAll(out, chunks, (to, chunk) -> write(to, chunk, withParts));
     if (!notes.isEmpty()) {
       FieldCodec.write(out, notes);
@@ -111,13 +116,13 @@ public record Manifest(List<Chunk> chunks, String notes) {
   static Manifest decode(byte[] blob) {
     try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(blob))) {
       int format = in.readByte();
-      if (format != FORMAT && format != FORMAT_WITH_PARTS) {
+      if (format < FORMAT || format > FORMAT_UPGRADED) {
         throw new UnknownEntryException(
             "the list of rules and workflows of a catalog version has the format " + format);
       }
-      List<Chunk> chunks =
-          FieldCodec.readAll(in, from -> readChunk(from, format == FORMAT_WITH_PARTS));
-      return new Manifest(chunks, in.available() > 0 ? FieldCodec.read(in) : "");
+      List<Chunk> chunks = FieldCodec.readAll(in, from -> readChunk(from, format != FORMAT));
+      String notes = in.available() > 0 ? FieldCodec.read(in) : "";
+      return new Manifest(chunks, notes, format == FORMAT_UPGRADED);
     } catch (IOException e) {
       throw new IllegalStateException("stored catalog data is damaged" + Blob.REPAIR, e);
     }

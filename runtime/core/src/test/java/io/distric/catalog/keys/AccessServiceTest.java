@@ -117,7 +117,7 @@ final class AccessServiceTest {
   @Test
   void shouldStoreNothingWhileTheEngineLevelIsTooLow() {
     // given
-    harness.takesWork = false;
+    harness.level = 11;
     harness.now.set(60_000);
     Client maria = Client.person(People.id("issuer", "m"), "Maria", List.of("viewer"), "");
 
@@ -125,7 +125,7 @@ final class AccessServiceTest {
     access.noteName(maria);
     CatalogOutcome early = harness.apply(bundle("rule a 1"), false);
     List<byte[]> entries = List.copyOf(harness.group.entries);
-    harness.takesWork = true;
+    harness.level = 12;
 
     // then
     assertInstanceOf(CatalogOutcome.Refused.class, early);

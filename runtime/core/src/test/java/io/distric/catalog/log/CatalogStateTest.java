@@ -306,7 +306,8 @@ class CatalogStateTest {
                 edit instanceof CatalogItem item
                     ? Optional.of(item)
                     : ((Optional<?>) edit).map(CatalogItem.class::cast)));
-    return new ChunkEditor(CatalogItems.current(state.view()), CHUNK).edit(all, Optional.empty());
+    return new ChunkEditor(CatalogItems.current(state.view()), CHUNK)
+        .edit(all, Optional.empty(), false);
   }
 
   private static Map<ItemKey, CatalogItem> items(int count, String content) {

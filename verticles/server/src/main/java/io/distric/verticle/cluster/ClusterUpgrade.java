@@ -112,7 +112,8 @@ public final class ClusterUpgrade implements Upgrade {
     return allNew && 2 * running.size() > members.size() ? EngineFeature.LEVEL_WORKING : 0;
   }
 
-  private int highestLevel() {
+  /** Returns the highest level that a partition of the namespace has had. */
+  public int highestLevel() {
     return highest.accumulateAndGet(
         IntStream.range(0, partitions.size()).map(this::level).max().orElse(0), Math::max);
   }

@@ -31,7 +31,7 @@ record NodeCatalog(Place place, Jobs jobs, EventLoops loops) {
             machine,
             replicas.group("catalog"),
             types,
-            upgrade::takesWork,
+            upgrade::highestLevel,
             meaning::get,
             place.config(),
             InstantSource.system(),

@@ -6,6 +6,7 @@ import io.distric.api.ProblemCode;
 import io.distric.catalog.CatalogService;
 import io.distric.catalog.item.InheritedMeaning;
 import io.distric.catalog.log.CatalogMachine;
+import io.distric.command.EngineFeature;
 import io.distric.config.ConfigLoader;
 import io.distric.config.NodeConfig;
 import io.distric.facts.FactsLog;
@@ -60,7 +61,7 @@ public final class CatalogServer implements AutoCloseable {
             machine,
             new MemoryGroup(machine),
             _ -> null,
-            () -> true,
+            () -> EngineFeature.LEVEL_MAX,
             () -> Optional.of(InheritedMeaning.NONE),
             config,
             InstantSource.system(),

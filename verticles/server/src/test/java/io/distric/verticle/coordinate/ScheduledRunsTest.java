@@ -212,6 +212,7 @@ final class ScheduledRunsTest {
     Matcher matcher = Objects.requireNonNull(schedules.matcher());
     return new ActiveCatalog(
         1,
+        true,
         matcher,
         model,
         Map.of(),
