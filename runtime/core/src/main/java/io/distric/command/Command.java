@@ -106,6 +106,11 @@ public sealed interface Command {
     public Run with(TaggedFields.Field field, String value) {
       return new Run(ruleId, workflow, version, input, options, fields.with(field, value));
     }
+
+    /** Returns a copy with or without the {@link UpgradeMark}. */
+    public Run marked(boolean isMarked) {
+      return new Run(ruleId, workflow, version, input, options, UpgradeMark.set(fields, isMarked));
+    }
   }
 
   /**

@@ -144,6 +144,8 @@ public final class TaggedFields {
     ANCESTORS(219),
     /** Which plans an instance uses if a definition has two, see {@code PlanAge}. */
     PLAN_AGE(420),
+    /** Present if a start comes from an upgraded catalog, see {@link UpgradeMark}. */
+    UPGRADED(700, true),
     /** The inputs of the tasks of an ended instance, see {@code SentInputs}. */
     SENT_INPUTS(165),
     /** The effects of an instance that stand, see {@code StandingEffects}. */

@@ -7,7 +7,6 @@ import io.distric.workflow.decide.DryRuns;
 import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.plan.WorkflowPlan;
 import io.distric.workflow.state.EngineState;
-import io.distric.workflow.state.PlanAge;
 import io.distric.workflow.state.instance.InstanceState;
 import io.distric.workflow.state.steps.NestedRuns;
 import io.distric.workflow.state.steps.TaskState;
@@ -58,7 +57,7 @@ final class InstanceGraph {
       return Optional.of(new InstanceGraph(kept.header.plan, kept, dryRuns, record));
     }
     return Optional.ofNullable(state.definitions.get(record.workflow(), record.version()))
-        .map(use -> use.at(PlanAge.of(record.fields())).plan)
+        .map(use -> use.at(record.fields()).plan)
         .flatMap(workflow -> planOf(record, workflow))
         .map(plan -> new InstanceGraph(plan, null, dryRuns, record));
   }

@@ -72,7 +72,7 @@ public final class OnceKeys {
           .ifPresent(it -> unknown.putAll(state.definitions.planUnknown(List.of(it), state.index)));
     }
     use = use == null ? unknown.get(version) : use;
-    return use == null ? null : use.plan;
+    return use == null ? null : use.at(run.fields()).plan;
   }
 
   private @Nullable String declared(WorkflowPlan plan, AcceptMessage message, Run run) {

@@ -74,7 +74,8 @@ final class CombinedStarts {
     byte[] item = EngineRig.bytes(item(number));
     byte[] input = Kind.of(number) == Kind.BATCH ? BatchInput.of(item) : item;
     Command.Run run =
-        new Command.Run("rule", "flow-" + number % 2 * 4, 1, input, Options.NONE, fields);
+        new Command.Run("rule", "flow-" + number % 2 * 4, 1, input, Options.NONE, fields)
+            .marked(number % 7 < 3);
     return EngineRig.message("client-" + number % 5, PREFIX + number, List.of(run), List.of());
   }
 

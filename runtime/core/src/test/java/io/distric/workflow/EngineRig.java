@@ -31,6 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** An engine with a test log, a test clock and a worker. */
@@ -57,6 +58,9 @@ public final class EngineRig {
    * The language of the {@link DiskReplica}, which must be that of the engine; null: no replica.
    */
   public @Nullable WorkflowLanguage diskLanguage = language();
+
+  /** Whether the runs of messages get the mark of an upgraded catalog. */
+  public boolean marksStarts;
 
   private int messages;
 
@@ -107,7 +111,27 @@ public final class EngineRig {
         definitions.add(new Entry.Definition(id, 1, bytes("{}")));
       }
     }
-    return apply(new Entry(now, log.size() * 7919L, reservations, definitions, List.of(commands)));
+    List<Command> all = Stream.of(commands).map(it -> marksStarts ? marked(it) : it).toList();
+    return apply(new Entry(now, log.size() * 7919L, reservations, definitions, all));
+  }
+
+  private static Command marked(Command command) {
+    return command instanceof Command.AcceptMessage it
+        ? new Command.AcceptMessage(
+            it.client(),
+            it.messageId(),
+            it.bodyHash(),
+            it.key(),
+            it.type(),
+            it.receivedAt(),
+            it.catalogVersion(),
+            it.matched(),
+            it.payload(),
+            it.changes(),
+            it.runs().stream().map(run -> run.marked(true)).toList(),
+            it.emits(),
+            it.fields())
+        : command;
   }
 
   /** Applies an entry that only has definitions. */

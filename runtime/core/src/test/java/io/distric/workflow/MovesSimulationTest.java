@@ -113,7 +113,8 @@ final class MovesSimulationTest {
     byte[] input = EngineRig.bytes("{\"order\":" + number + "}");
     Command.Run run =
         new Command.Run(
-            "rule", RandomVersions.OUTERMOST.get(number % 2), 1, input, Options.NONE, fields);
+                "rule", RandomVersions.OUTERMOST.get(number % 2), 1, input, Options.NONE, fields)
+            .marked(number % 3 == 0);
     // Messages with these numbers have no business key.
     Command message = EngineRig.message("client", "m-" + (3 * number + 1), List.of(run), List.of());
     return new SimulatedRequest(network, cluster, message, _ -> accepted.add(number));

@@ -138,7 +138,8 @@ final class ReplicasAgreeTest {
     Command.Run run =
         new Command.Run(
             "rule", "flow-" + number % (2 * FLOWS), 1, input, Options.NONE, fields(id, number));
-    Command message = EngineRig.message("client", id, List.of(run), List.of());
+    Command message =
+        EngineRig.message("client", id, List.of(run.marked(number % 5 < 2)), List.of());
     return new SimulatedRequest(network, cluster, message, outcome -> accepted(message, outcome));
   }
 

@@ -83,6 +83,13 @@ public final class TestWorld {
     rig.apply(new Command.RaiseLevel(level));
   }
 
+  /** Creates a world whose starts come from an upgraded catalog. */
+  public static TestWorld upgraded(String workflows) {
+    TestWorld world = new TestWorld(workflows);
+    world.rig.marksStarts = true;
+    return world;
+  }
+
   private void define(String workflows) {
     read(workflows).forEach(it -> rig.workflows.put(it.id(), it));
   }

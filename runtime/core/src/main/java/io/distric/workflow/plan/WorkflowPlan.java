@@ -2,6 +2,7 @@ package io.distric.workflow.plan;
 
 import io.distric.command.EngineFeature;
 import io.distric.command.Entry;
+import io.distric.command.UpgradeMark;
 import io.distric.command.WorkflowRetention;
 import io.distric.dsl.ast.Options;
 import io.distric.dsl.ast.Schema;
@@ -40,6 +41,9 @@ public final class WorkflowPlan {
   public final String workflow;
   public final long version;
   public final PlanNode[] nodes;
+
+  /** The engine level at which the plan was built, see {@link UpgradeMark}. */
+  private final int level;
 
   /** The declaration in the graph form. The body of a loop has that of its workflow. */
   public final Workflow source;
@@ -126,6 +130,7 @@ public final class WorkflowPlan {
       Workflow source,
       @Nullable UnnamedSteps unnamed,
       long version,
+      int level,
       PlanNode[] nodes,
       boolean readsMessage,
       @Nullable Binding output,
@@ -145,6 +150,7 @@ public final class WorkflowPlan {
     this.unnamed = unnamed;
     this.isOrdered = written.isOrdered();
     this.version = version;
+    this.level = level;
     this.nodes = nodes;
     this.conditions = new StepConditions(source, nodes);
     this.defaults = source.taskDefaults();
@@ -196,6 +202,7 @@ public final class WorkflowPlan {
         nothing,
         null,
         version,
+        EngineFeature.LEVEL_MIN,
         new PlanNode[0],
         false,
         null,
@@ -276,6 +283,11 @@ public final class WorkflowPlan {
     return body != null && output != null;
   }
 
+  /** Returns whether the plan was built at an engine level that has a feature. */
+  public boolean has(EngineFeature feature) {
+    return feature.isIn(level);
+  }
+
   /** Returns whether the workflow cannot run. */
   public boolean isUnusable() {
     return !fault.isEmpty();
@@ -299,6 +311,21 @@ public final class WorkflowPlan {
                 node.work() instanceof PlanNode.Wait
                     || (node.work() instanceof PlanNode.Repeat loop && loop.body().waits())
                     || (node.work() instanceof PlanNode.Foreach each && each.body().waits()));
+  }
+
+  /** Adds the types of the tasks, also in loops. Child workflows do not count. */
+  public void addTaskTypes(Set<String> all) {
+    for (PlanNode node : nodes) {
+      if (node.work() instanceof PlanNode.RunTask task) {
+        all.add(task.type());
+      } else if (node.work() instanceof PlanNode.Foreach loop) {
+        loop.body().addTaskTypes(all);
+      } else if (node.work() instanceof PlanNode.Block block) {
+        block.body().addTaskTypes(all);
+      } else if (node.work() instanceof PlanNode.Repeat loop) {
+        loop.body().addTaskTypes(all);
+      }
+    }
   }
 
   public PlanNode node(int ordinal) {

@@ -6,9 +6,9 @@ import io.distric.command.Command;
 import io.distric.command.EngineFeature;
 import io.distric.command.Entry;
 import io.distric.command.TaggedFields;
+import io.distric.command.UpgradeMark;
 import io.distric.dsl.task.SchedulingOptions;
 import io.distric.workflow.plan.PlanBuilder;
-import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.plan.WorkflowLanguage;
 import io.distric.workflow.plan.WorkflowPlan;
 import io.distric.workflow.state.instance.InstanceHeader;
@@ -83,15 +83,20 @@ public final class DefinitionTable implements StatePart<DefinitionTable.Use> {
     /** How many of the open instances do not use {@link #renewed}. */
     private int openUnrenewed;
 
+    /** The same source for instances with the {@link UpgradeMark}; null if this is that plan. */
+    private final @Nullable PlanOnDemand upgraded;
+
     int open;
     long lastUsed;
 
-    Use(
+    private Use(
         Entry.Definition definition,
         @Nullable WorkflowPlan plan,
         String fault,
         long lastUsed,
-        int level) {
+        int level,
+        @Nullable PlanOnDemand upgraded) {
+      this.upgraded = upgraded;
       this.hasOldPlan =
           plan != null
               && !EngineFeature.COMPUTED_SCHEDULING.isIn(level)
@@ -102,10 +107,13 @@ public final class DefinitionTable implements StatePart<DefinitionTable.Use> {
       this.lastUsed = lastUsed;
     }
 
-    /** Returns the definition and the plan for instances of an age. */
-    public Use at(PlanAge age) {
+    /** Returns the definition and the plan for an instance with these fields. */
+    public Use at(TaggedFields fields) {
       Use current = renewed;
-      return current != null && age == PlanAge.RENEWED ? current : this;
+      Use use = current != null && PlanAge.of(fields) == PlanAge.RENEWED ? current : this;
+      return use.upgraded != null && !use.hasOldPlan && UpgradeMark.isIn(fields)
+          ? use.upgraded.get()
+          : use;
     }
 
     /** Returns the same plans without open instances. */
@@ -116,7 +124,8 @@ public final class DefinitionTable implements StatePart<DefinitionTable.Use> {
               plan,
               fault,
               lastUsed,
-              hasOldPlan ? OLD_PLAN_LEVEL : EngineFeature.LEVEL_MAX);
+              hasOldPlan ? OLD_PLAN_LEVEL : EngineFeature.LEVEL_MAX,
+              upgraded);
       copy.renewed = renewed;
       return copy;
     }
@@ -147,7 +156,7 @@ public final class DefinitionTable implements StatePart<DefinitionTable.Use> {
   /** Returns the definition with which a run starts, or null. */
   public @Nullable Use forStart(Command.Run run) {
     Use use = get(run.workflow(), run.version());
-    return use == null ? null : use.at(ageOf(run));
+    return use == null ? null : use.at(ageOf(run).mark(run.fields()));
   }
 
   /** Returns the age with which a run starts. */
@@ -208,24 +217,10 @@ public final class DefinitionTable implements StatePart<DefinitionTable.Use> {
     Set<String> types = new TreeSet<>();
     for (Use use : uses.values()) {
       if (use.plan != null) {
-        addTaskTypes(use.plan, types);
+        use.plan.addTaskTypes(types);
       }
     }
     return types;
-  }
-
-  private static void addTaskTypes(WorkflowPlan plan, Set<String> types) {
-    for (PlanNode node : plan.nodes) {
-      if (node.work() instanceof PlanNode.RunTask task) {
-        types.add(task.type());
-      } else if (node.work() instanceof PlanNode.Foreach loop) {
-        addTaskTypes(loop.body(), types);
-      } else if (node.work() instanceof PlanNode.Block block) {
-        addTaskTypes(block.body(), types);
-      } else if (node.work() instanceof PlanNode.Repeat loop) {
-        addTaskTypes(loop.body(), types);
-      }
-    }
   }
 
   public @Nullable Use get(String workflow, long version) {
@@ -236,7 +231,7 @@ public final class DefinitionTable implements StatePart<DefinitionTable.Use> {
   @Nullable WorkflowPlan child(TaggedFields fields, String workflow) {
     Long version = ChildWorkflows.of(fields).versions().get(workflow);
     Use use = version == null ? null : get(workflow, version);
-    return use == null ? null : use.at(PlanAge.of(fields)).plan;
+    return use == null ? null : use.at(fields).plan;
   }
 
   /** Adds a definition, unless it exists. Invalid definitions are added without a plan. */
@@ -461,17 +456,24 @@ public final class DefinitionTable implements StatePart<DefinitionTable.Use> {
   private record Kept(
       Entry.Definition definition, long lastUsed, boolean hasOldPlan, @Nullable Use renewed) {}
 
-  /** Creates the plan of a definition. */
+  /** Creates the plan of a definition for instances without the {@link UpgradeMark}. */
   private Use withPlan(Entry.Definition definition, long index, int atLevel) {
+    PlanOnDemand upgraded =
+        new PlanOnDemand(() -> build(definition, index, UpgradeMark.LEVEL, null));
+    return build(definition, index, Math.min(atLevel, UpgradeMark.LEVEL - 1), upgraded);
+  }
+
+  private Use build(
+      Entry.Definition definition, long index, int atLevel, @Nullable PlanOnDemand upgraded) {
     try {
       WorkflowPlan plan =
           language.plan(
               definition,
               atLevel,
               () -> DeepStack.get(() -> PlanBuilder.build(definition, language, atLevel)));
-      return new Use(definition, plan, "", index, atLevel);
+      return new Use(definition, plan, "", index, atLevel, upgraded);
     } catch (RuntimeException | StackOverflowError e) {
-      return new Use(definition, null, String.valueOf(e.getMessage()), index, atLevel);
+      return new Use(definition, null, String.valueOf(e.getMessage()), index, atLevel, upgraded);
     }
   }
 }

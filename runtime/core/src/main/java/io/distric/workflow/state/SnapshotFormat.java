@@ -302,7 +302,7 @@ public final class SnapshotFormat {
 
   private WorkflowPlan plan(String workflow, long version, TaggedFields fields) {
     DefinitionTable.Use use = state.definitions.get(workflow, version);
-    WorkflowPlan plan = use == null ? null : use.at(PlanAge.of(fields)).plan;
+    WorkflowPlan plan = use == null ? null : use.at(fields).plan;
     if (plan == null) {
       throw in.block.damaged(
           "workflow '" + workflow + "' version " + version + " has no valid definition");

@@ -15,7 +15,9 @@ import java.util.function.Supplier;
 final class TrialLanguage implements WorkflowLanguage {
 
   private final Map<String, Workflow> workflows;
-  private final Map<String, WorkflowPlan> plans = new HashMap<>();
+  private final Map<Key, WorkflowPlan> plans = new HashMap<>();
+
+  private record Key(String workflow, int level) {}
 
   TrialLanguage(Map<String, Workflow> workflows) {
     this.workflows = workflows;
@@ -30,9 +32,9 @@ final class TrialLanguage implements WorkflowLanguage {
     return workflow;
   }
 
-  /** All tests have one version of each workflow, and the highest level. */
+  /** All tests have one version of each workflow. */
   @Override
   public WorkflowPlan plan(Entry.Definition definition, int level, Supplier<WorkflowPlan> build) {
-    return plans.computeIfAbsent(definition.workflow(), _ -> build.get());
+    return plans.computeIfAbsent(new Key(definition.workflow(), level), _ -> build.get());
   }
 }

@@ -56,7 +56,7 @@ final class TrialStarts {
         .forEach(name -> children.put(name, VERSION));
     Matches.Run matched =
         new Matches.Run(start.rule(), start.workflow(), start.input(), start.options());
-    return MatchedRuns.of(matched, VERSION, ChildWorkflows.of(children), now);
+    return MatchedRuns.of(matched, VERSION, ChildWorkflows.of(children), now).marked(true);
   }
 
   /** Returns the definitions that an engine lacks for some runs. */

@@ -5,7 +5,6 @@ import io.distric.command.TaggedFields;
 import io.distric.workflow.plan.ChildPlans;
 import io.distric.workflow.plan.WorkflowPlan;
 import io.distric.workflow.state.DefinitionTable;
-import io.distric.workflow.state.PlanAge;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -24,7 +23,7 @@ public interface Definitions {
     return workflow -> {
       Long version = versions.get(workflow);
       DefinitionTable.Use use = version == null ? null : get(workflow, version);
-      return use == null ? null : use.at(PlanAge.of(fields)).plan;
+      return use == null ? null : use.at(fields).plan;
     };
   }
 

@@ -51,6 +51,7 @@ public final class DetachedStarts {
       List.of(
           Field.SENDER,
           Field.PLAN_AGE,
+          Field.UPGRADED,
           Field.CLIENT,
           Field.STARTER_UNIDENTIFIED,
           Field.BATCH_SENDERS,

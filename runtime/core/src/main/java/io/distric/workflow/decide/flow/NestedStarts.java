@@ -7,7 +7,6 @@ import io.distric.workflow.decide.draft.InstanceDraft;
 import io.distric.workflow.decide.values.NestedHeaders;
 import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.state.DefinitionTable;
-import io.distric.workflow.state.PlanAge;
 import io.distric.workflow.state.instance.InstanceHeader;
 import io.distric.workflow.state.steps.NestedRuns;
 import io.distric.workflow.state.steps.StoppedRun;
@@ -53,7 +52,7 @@ public final class NestedStarts {
     String why =
         use == null
             ? "did not exist in the catalog"
-            : "cannot be run: " + use.at(PlanAge.of(outer.header().fields)).fault;
+            : "cannot be run: " + use.at(outer.header().fields).fault;
     String code = use == null ? "workflow_missing" : "workflow_invalid";
     return new Event.Failure(code, "workflow '" + workflow + "' " + why);
   }

@@ -51,7 +51,7 @@ public final class Moves {
             instance.header, command.version(), Move.children(command), added);
     DefinitionTable.Use known =
         decision.context().definitions().get(instance.header.plan.workflow, command.version());
-    DefinitionTable.Use use = known == null ? null : known.at(age);
+    DefinitionTable.Use use = known == null ? null : known.at(age.mark(instance.header.fields));
     if (use == null || use.plan == null) {
       String why = use == null ? "is unknown" : "cannot be run: " + use.fault;
       decision.answer(refused(instance, command, "this version " + why));

@@ -25,7 +25,6 @@ import io.distric.workflow.state.DeadLetters;
 import io.distric.workflow.state.DefinitionTable;
 import io.distric.workflow.state.EngineState;
 import io.distric.workflow.state.OpenInstances;
-import io.distric.workflow.state.PlanAge;
 import io.distric.workflow.state.instance.InstanceHeader;
 import io.distric.workflow.state.instance.InstanceState;
 import io.distric.workflow.state.instance.Phase;
@@ -104,7 +103,7 @@ final class SafeMoves {
     DefinitionTable.Use use = state.definitions.get(header.plan.workflow, header.plan.version);
     boolean computesOptions =
         state.has(EngineFeature.RENEWED_PLANS)
-            && (use == null || !use.at(PlanAge.of(header.fields)).hasOldPlan);
+            && (use == null || !use.at(header.fields).hasOldPlan);
     TaggedFields fields = header.fields.with(move.children());
     return Stream.concat(
             Stream.of(move.plan()), decision.context().definitions().allChildren(fields))

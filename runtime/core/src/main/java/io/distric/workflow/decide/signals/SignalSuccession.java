@@ -7,6 +7,7 @@ import io.distric.command.ChildWorkflows;
 import io.distric.command.Command;
 import io.distric.command.EngineFeature;
 import io.distric.command.TaggedFields.Field;
+import io.distric.command.UpgradeMark;
 import io.distric.workflow.decide.draft.Decider;
 import io.distric.workflow.decide.draft.Decision;
 import io.distric.workflow.decide.draft.InstanceDraft;
@@ -131,13 +132,15 @@ public record SignalSuccession(
 
   /**
    * The next instance must not lose the correction of a move or a restart. It also gets the version
-   * of the ended one if the partition has removed the unused definition of the signal.
+   * of the ended one if the partition has removed the unused definition of the signal. The {@link
+   * UpgradeMark} goes with the version.
    */
   private Command.Run withVersion(EngineState state, Command.Run run) {
     InstanceHeader last = ended.header;
     Map<String, Long> had = ChildWorkflows.of(last.fields).versions();
     boolean isUsable =
         run.version() >= last.plan.version
+            && (UpgradeMark.isIn(run.fields()) || !UpgradeMark.isIn(last.fields))
             && state.definitions.has(run.workflow(), run.version())
             && ChildWorkflows.of(run.fields()).versions().entrySet().stream()
                 .allMatch(
@@ -147,14 +150,15 @@ public record SignalSuccession(
     return isUsable
         ? run
         : new Command.Run(
-            run.ruleId(),
-            run.workflow(),
-            last.plan.version,
-            run.input(),
-            run.options(),
-            run.fields()
-                .without(Field.CHILD_WORKFLOWS)
-                .with(Field.CHILD_WORKFLOWS, last.fields.text(Field.CHILD_WORKFLOWS)));
+                run.ruleId(),
+                run.workflow(),
+                last.plan.version,
+                run.input(),
+                run.options(),
+                run.fields()
+                    .without(Field.CHILD_WORKFLOWS)
+                    .with(Field.CHILD_WORKFLOWS, last.fields.text(Field.CHILD_WORKFLOWS)))
+            .marked(UpgradeMark.isIn(last.fields));
   }
 
   private RoutedSignal leaving(EngineState state, Signal signal) {

@@ -10,6 +10,7 @@ import io.distric.command.Command.Run;
 import io.distric.command.EngineFeature;
 import io.distric.command.KeyLimit;
 import io.distric.command.TaggedFields.Field;
+import io.distric.command.UpgradeMark;
 import io.distric.workflow.decide.draft.Decision;
 import io.distric.workflow.decide.draft.FollowUp;
 import io.distric.workflow.decide.draft.InstanceDraft;
@@ -359,6 +360,7 @@ public final class MessageStarts {
     return !isDue(open)
         && open.header.plan.version == run.plan.version
         && PlanAge.of(open.header.fields) == PlanAge.of(run.fields)
+        && UpgradeMark.isIn(open.header.fields) == UpgradeMark.isIn(run.fields)
         && Objects.equals(
             open.header.fields.text(Field.CHILD_WORKFLOWS), run.fields.text(Field.CHILD_WORKFLOWS))
         && (open.before == null || new Guards(decision.context()).mayChangeInput(open.before));

@@ -41,7 +41,7 @@ public final class OldValues {
     }
     WorkflowPlan plan = instance.plan();
     DefinitionTable.Use use = instance.context().definitions().get(plan.workflow, plan.version);
-    return use != null && use.at(PlanAge.of(instance.header().fields)).hasOldPlan;
+    return use != null && use.at(instance.header().fields).hasOldPlan;
   }
 
   /** Returns whether the rule of an older release has passed on labels without computing them. */

@@ -5,6 +5,7 @@ import io.distric.codec.Slice;
 import io.distric.codec.WireReader;
 import io.distric.codec.WireWriter;
 import io.distric.command.TaggedFields.Field;
+import io.distric.command.UpgradeMark;
 import io.distric.workflow.plan.Mix;
 import io.distric.workflow.state.instance.InstanceActivity;
 import io.distric.workflow.state.instance.InstanceHeader;
@@ -51,6 +52,7 @@ public record InstanceSummary(long shape, int bytes, long due, int keyHash) {
     shape = Mix.mix(Mix.mix(shape, workflow), header.fields.textOrEmpty(Field.CHILD_WORKFLOWS));
     String age = header.fields.text(Field.PLAN_AGE);
     shape = age == null ? shape : Mix.mix(shape, age);
+    shape = UpgradeMark.isIn(header.fields) ? Mix.mix(shape, "upgraded") : shape;
     // A release with another hash function for keys gets other shapes.
     shape = Mix.mix(shape, StoredKeys.hash(workflow, "key"));
     int keyHash = key == null ? 0 : StoredKeys.hash(workflow, key);
