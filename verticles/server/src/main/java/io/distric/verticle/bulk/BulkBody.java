@@ -6,6 +6,7 @@ import io.distric.command.MoveOptions;
 import io.distric.dsl.source.Suggestion;
 import io.distric.dsl.value.Json;
 import io.distric.dsl.value.Value;
+import io.distric.time.TimeArgument;
 import io.distric.verticle.instances.Conditions;
 import io.distric.verticle.instances.DeadLetterSelection;
 import io.distric.verticle.instances.Exclusions;
@@ -201,6 +202,16 @@ final class BulkBody {
       throw RefusedException.badParameter(
           "unknown filter '%s', so nothing was changed; %s"
               .formatted(name, Suggestion.hint(name, CONDITIONS)),
+          name);
+    }
+    // Nodes read the stored filter again, and must select the same instances.
+    if ((name.endsWith("_from") || name.endsWith("_before"))
+        && value instanceof Value.Text(String time)
+        && !time.isEmpty()
+        && TimeArgument.exact(time).isEmpty()) {
+      throw RefusedException.badParameter(
+          "%s must be a time with an offset such as 2026-01-31T08:00:00Z, not '%s'"
+              .formatted(name, time),
           name);
     }
     if (FLAGS.contains(name)) {

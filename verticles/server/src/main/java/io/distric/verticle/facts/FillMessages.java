@@ -161,7 +161,7 @@ final class FillMessages {
   }
 
   /** Reads a time from 1970 to 9999. */
-  static Optional<Long> millis(String text) {
+  private static Optional<Long> millis(String text) {
     return Times.instant(text)
         .filter(it -> !it.isBefore(Instant.EPOCH))
         .filter(it -> !it.isAfter(TIME_MAX))

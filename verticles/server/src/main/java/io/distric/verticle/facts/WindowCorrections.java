@@ -15,6 +15,7 @@ import io.distric.facts.FactsOutcome;
 import io.distric.facts.WindowCommand;
 import io.distric.verticle.refusal.RefusedException;
 import io.distric.verticle.refusal.StorageLimits;
+import io.distric.verticle.route.Parameters;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -77,14 +78,7 @@ record WindowCorrections(
    */
   FactsOutcome.Filled finishFill(String name, String fill, int parts, String since)
       throws InterruptedException {
-    long start =
-        FillMessages.millis(since)
-            .orElseThrow(
-                () ->
-                    RefusedException.badParameter(
-                        "add the parameter since, with the time from which the fill has all"
-                            + " messages, such as 2026-01-15T12:00:00Z",
-                        "since"));
+    long start = Math.max(0, Parameters.time("since", since).toEpochMilli());
     ActiveCatalog catalog = catalogs.get();
     long window = await(catalog, name).id();
     return submit(

@@ -11,8 +11,6 @@ import io.distric.verticle.refusal.RefusedException;
 import io.distric.verticle.route.Parameters;
 import io.distric.verticle.route.PathIds;
 import io.vertx.core.http.HttpServerRequest;
-import java.time.OffsetDateTime;
-import java.time.format.DateTimeParseException;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.EnumSet;
@@ -146,18 +144,9 @@ public record PageRequest(
   /** Reads a time, in milliseconds since the epoch. */
   public static long time(Conditions given, String parameter, long otherwise) {
     String text = given.get(parameter);
-    if (text == null || text.isEmpty()) {
-      return otherwise;
-    }
-    try {
-      // A '+' that the client did not encode arrives as a space.
-      return OffsetDateTime.parse(text.replace(' ', '+')).toInstant().toEpochMilli();
-    } catch (DateTimeParseException | ArithmeticException invalid) {
-      throw RefusedException.badParameter(
-          "%s must be a time with a time zone such as 2026-01-31T08:00:00Z, not '%s'"
-              .formatted(parameter, text),
-          parameter);
-    }
+    return text == null || text.isEmpty()
+        ? otherwise
+        : Parameters.time(parameter, text).toEpochMilli();
   }
 
   private static Set<Status> statuses(@Nullable String words, Set<Status> known) {

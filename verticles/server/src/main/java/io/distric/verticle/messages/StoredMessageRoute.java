@@ -8,8 +8,6 @@ import io.distric.verticle.route.Handlers;
 import io.distric.verticle.route.Parameters;
 import io.distric.verticle.route.Routes;
 import io.vertx.core.http.HttpServerRequest;
-import java.time.Instant;
-import java.time.format.DateTimeParseException;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -75,11 +73,6 @@ record StoredMessageRoute(StoredMessages messages, CatalogReference catalogs, Bl
   }
 
   static long millis(String time, String name) {
-    try {
-      return Math.max(0, Instant.parse(time).toEpochMilli());
-    } catch (DateTimeParseException | ArithmeticException e) {
-      throw RefusedException.badParameter(
-          name + " must be a time such as 2026-01-15T12:00:00Z", name);
-    }
+    return Math.max(0, Parameters.time(name, time).toEpochMilli());
   }
 }

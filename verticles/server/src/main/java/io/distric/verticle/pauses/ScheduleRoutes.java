@@ -10,12 +10,8 @@ import io.distric.verticle.route.Call;
 import io.distric.verticle.route.Handlers;
 import io.distric.verticle.route.Routes;
 import io.distric.workflow.state.messages.PlannedTimes;
-import java.time.Instant;
-import java.time.OffsetDateTime;
-import java.time.format.DateTimeParseException;
 import java.util.Optional;
 import java.util.UUID;
-import org.jspecify.annotations.Nullable;
 
 /** Runs a schedule at once, and adds its state to the routes of the catalog. Thread-safe. */
 record ScheduleRoutes(Schedules schedules, PausedWork pauses, BlockingReads threads)
@@ -37,27 +33,15 @@ record ScheduleRoutes(Schedules schedules, PausedWork pauses, BlockingReads thre
           "the idempotency key must have 1 to " + KEY_CHARS_MAX + " characters", "Idempotency-Key");
     }
     String messageId = key == null ? UUID.randomUUID().toString() : key;
-    Instant past = plannedAt(call.request().getParam("planned_at"));
+    String plannedAt = call.request().getParam("planned_at");
     threads.run(
         call,
-        () -> schedules.run(id, call.client(), messageId, past),
+        () -> schedules.run(id, call.client(), messageId, plannedAt),
         receipt -> {
           JsonText out = new JsonText(256);
           ReceiptJson.write(out, receipt);
           HttpResponses.json(call.request(), ACCEPTED, out);
         });
-  }
-
-  private static @Nullable Instant plannedAt(@Nullable String text) {
-    try {
-      // A '+' that the client did not encode arrives as a space.
-      return text == null ? null : OffsetDateTime.parse(text.replace(' ', '+')).toInstant();
-    } catch (DateTimeParseException invalid) {
-      throw RefusedException.badParameter(
-          "planned_at must be a time with a time zone such as 2026-01-31T08:00:00Z, not '%s'"
-              .formatted(text),
-          "planned_at");
-    }
   }
 
   /** Writes the fields with the state of a schedule into its open object. */

@@ -12,9 +12,11 @@ import io.distric.protocol.Addresses;
 import io.distric.verticle.coordinate.ScheduledRuns;
 import io.distric.verticle.gateway.PartitionGateway;
 import io.distric.verticle.refusal.RefusedException;
+import io.distric.verticle.route.Parameters;
 import io.distric.workflow.InstanceQueries;
 import io.distric.workflow.state.messages.PlannedTimes;
 import java.time.Instant;
+import java.time.ZoneId;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -46,15 +48,10 @@ final class Schedules {
    * Starts the workflow of a schedule with its parameters and options.
    *
    * @param messageId a repetition with this id starts nothing, and gets the first receipt
-   * @param past the planned time of the run; null: the current time
+   * @param plannedAt the time of the run, or a day in the zone of the schedule; null: the current
+   *     time
    */
-  Receipt run(String id, Client client, String messageId, @Nullable Instant past) {
-    if (past != null && (past.isAfter(gateway.clock().instant()) || past.isBefore(Instant.EPOCH))) {
-      throw RefusedException.badParameter(
-          "schedule '%s' cannot run for %s; planned_at must be between 1970 and the current time"
-              .formatted(id, past),
-          "planned_at");
-    }
+  Receipt run(String id, Client client, String messageId, @Nullable String plannedAt) {
     if (!choice.isKnown()) {
       throw new RefusedException(
           ProblemCode.NOT_READY.retry("the node has not loaded its partitions yet", 1));
@@ -68,10 +65,21 @@ final class Schedules {
                 () ->
                     new RefusedException(
                         ProblemCode.ITEM_NOT_FOUND.problem("there is no schedule '" + id + "'")));
+    Instant now = gateway.clock().instant();
+    Instant past =
+        plannedAt == null
+            ? null
+            : Parameters.time("planned_at", plannedAt, now, ZoneId.of(schedule.zone()));
+    if (past != null && (past.isAfter(now) || past.isBefore(Instant.EPOCH))) {
+      throw RefusedException.badParameter(
+          "schedule '%s' cannot run for %s; planned_at must be between 1970 and the current time"
+              .formatted(id, past),
+          "planned_at");
+    }
     try {
       ScheduledRuns.Manual run =
           ScheduledRuns.manual(
-                  active, schedule, client.requester(), messageId, past, gateway.clock().millis())
+                  active, schedule, client.requester(), messageId, past, now.toEpochMilli())
               .placed(active, choice);
       return gateway.accept(Addresses.coordinate(run.batch().partition()), run::withReplyTo);
     } catch (MalformedMessage | InvalidStartException e) {

@@ -1,9 +1,14 @@
 package io.distric.verticle.route;
 
 import io.distric.api.ProblemCode;
+import io.distric.time.TimeArgument;
 import io.distric.verticle.refusal.RefusedException;
 import io.vertx.core.http.HttpServerRequest;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.Base64;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +32,18 @@ public final class Parameters {
       // Refused below, like a negative number.
     }
     throw bad("%s, not '%s'".formatted(rule, text));
+  }
+
+  /** Reads a time. A date begins in UTC. */
+  public static Instant time(String parameter, String text) {
+    return time(parameter, text, InstantSource.system().instant(), ZoneOffset.UTC);
+  }
+
+  /** Reads a time, a date that begins in a zone, or a duration before {@code now}. */
+  public static Instant time(String parameter, String text, Instant now, ZoneId zone) {
+    return TimeArgument.parse(text, now, zone)
+        .orElseThrow(
+            () -> RefusedException.badParameter(TimeArgument.fault(parameter, text), parameter));
   }
 
   public static boolean flag(HttpServerRequest request, String parameter) {

@@ -102,7 +102,9 @@ final class AdminRoutesTest {
     assertProblem(400, "DC-3003", server.get("/api/v1/tasks?status=done"));
     assertProblem(400, "DC-3003", server.get("/api/v1/instances?status=skipped"));
     assertProblem(400, "DC-5006", server.get("/api/v1/instances?created_from=yesterday"));
-    assertProblem(400, "DC-5006", server.get("/api/v1/tasks?created_before=2026-01-31"));
+    assertProblem(400, "DC-5006", server.get("/api/v1/tasks?created_before=2026-01-31T08:00"));
+    assertEquals(
+        200, server.get("/api/v1/tasks?created_from=24h&created_before=2026-01-31").statusCode());
     assertProblem(400, "DC-3004", server.get("/api/v1/tasks?limit=0"));
     assertProblem(400, "DC-3004", server.get("/api/v1/tasks?limit=many"));
     assertProblem(400, "DC-3004", server.get("/api/v1/tasks?cursor=%21"));

@@ -139,7 +139,7 @@ public final class DeadLetterCommand implements CliCommand {
     };
   }
 
-  private DeadLetters.Filter filter() {
+  private DeadLetters.Filter filter() throws CliException {
     return failure.addTo(
         new DeadLetters.Filter(workflow, null, errorCode).businessKey(businessKey).search(search),
         DeadLetters.Filter::where);

@@ -1,5 +1,6 @@
 package io.distric.verticle.cli.client;
 
+import io.distric.verticle.cli.session.CliException;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -18,7 +19,8 @@ final class FailureOptions {
       names = "--failed-from",
       paramLabel = "TIME",
       description =
-          "Only instances that failed at this time or later, such as 2026-01-31T08:00:00Z.")
+          "Only instances that failed at this time or later: 24h, 2026-01-31, or"
+              + " 2026-01-31T08:00:00Z.")
   private @Nullable String failedFrom;
 
   @Option(
@@ -40,10 +42,12 @@ final class FailureOptions {
   }
 
   /** Returns a filter with the options that were given. */
-  <F> F addTo(F filter, Setter<F> setter) {
+  <F> F addTo(F filter, Setter<F> setter) throws CliException {
     F result = step == null ? filter : setter.set(filter, "step", step);
     result = errorText == null ? result : setter.set(result, "error_text", errorText);
-    result = failedFrom == null ? result : setter.set(result, "failed_from", failedFrom);
-    return failedBefore == null ? result : setter.set(result, "failed_before", failedBefore);
+    String from = PastMessages.fixed("--failed-from", failedFrom);
+    String before = PastMessages.fixed("--failed-before", failedBefore);
+    result = from == null ? result : setter.set(result, "failed_from", from);
+    return before == null ? result : setter.set(result, "failed_before", before);
   }
 }

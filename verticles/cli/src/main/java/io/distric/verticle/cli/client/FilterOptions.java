@@ -42,7 +42,8 @@ final class FilterOptions {
   @Option(
       names = "--created-from",
       paramLabel = "TIME",
-      description = "Only instances created at this time or later, such as 2026-01-31T08:00:00Z.")
+      description =
+          "Only instances created at this time or later: 24h, 2026-01-31, or 2026-01-31T08:00:00Z.")
   private @Nullable String createdFrom;
 
   @Option(
@@ -88,7 +89,7 @@ final class FilterOptions {
               + " the others.")
   private @Nullable Boolean stranded;
 
-  /** Returns the filter. The node checks statuses and times, and explains their errors. */
+  /** Returns the filter. The node checks the statuses, and explains their errors. */
   InstanceFilter filter() throws CliException {
     return labelled()
         .where("status", status)
@@ -97,8 +98,8 @@ final class FilterOptions {
         .message(message)
         .businessKey(businessKey)
         .errorCode(errorCode)
-        .where("created_from", createdFrom)
-        .where("created_before", createdBefore)
+        .where("created_from", PastMessages.fixed("--created-from", createdFrom))
+        .where("created_before", PastMessages.fixed("--created-before", createdBefore))
         .parent(parent)
         .search(search)
         .where("needs_attention", Objects.toString(needsAttention, null))

@@ -3,16 +3,15 @@ package io.distric.verticle.cli.client;
 import io.distric.client.Client;
 import io.distric.client.model.StoredMessage;
 import io.distric.client.model.StoredPage;
-import io.distric.task.run.TaskDuration;
+import io.distric.time.TimeArgument;
 import io.distric.verticle.authoring.StoredPeriod;
 import io.distric.verticle.cli.session.CliException;
 import io.distric.verticle.cli.session.Progress;
 import io.distric.verticle.cli.session.Terminal;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.time.format.DateTimeParseException;
-import java.util.Optional;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -67,16 +66,18 @@ public final class PastMessages {
     return period;
   }
 
-  /** Reads the value of an option: a time, or a duration before now. */
+  /** Reads the value of an option: a time, a date in UTC, or a duration before now. */
   public static Instant time(String option, String text) throws CliException {
-    Optional<Duration> length = TaskDuration.parse(text);
-    try {
-      return length.isPresent()
-          ? InstantSource.system().instant().minus(length.get())
-          : Instant.parse(text);
-    } catch (DateTimeParseException e) {
-      throw CliException.usage(
-          option + " must be a duration such as 24h, or a time such as 2026-01-15T12:00:00Z");
-    }
+    return time(option, text, ZoneOffset.UTC);
+  }
+
+  static Instant time(String option, String text, ZoneId zone) throws CliException {
+    return TimeArgument.parse(text, InstantSource.system().instant(), zone)
+        .orElseThrow(() -> CliException.usage(TimeArgument.fault(option, text)));
+  }
+
+  /** Returns the time of an option for a filter, so that all pages and nodes get the same one. */
+  static @Nullable String fixed(String option, @Nullable String text) throws CliException {
+    return text == null || text.isEmpty() ? text : time(option, text).toString();
   }
 }

@@ -1,6 +1,8 @@
 package io.distric.verticle.cli.client;
 
+import io.distric.client.Client;
 import io.distric.client.model.Receipt;
+import io.distric.time.TimeArgument;
 import io.distric.verticle.cli.session.AnswerJson;
 import io.distric.verticle.cli.session.CliCommand;
 import io.distric.verticle.cli.session.CliException;
@@ -12,8 +14,7 @@ import io.distric.verticle.cli.session.Terminal;
 import io.distric.verticle.cli.verbs.VerbSpec;
 import io.distric.verticle.cli.verbs.Verbs;
 import java.time.Instant;
-import java.time.OffsetDateTime;
-import java.time.format.DateTimeParseException;
+import java.time.ZoneId;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -54,7 +55,7 @@ public final class ScheduleCommand implements CliCommand {
   @Option(
       names = "--planned-at",
       paramLabel = "TIME",
-      description = "A past time to run for, such as 2026-01-31T02:30:00+01:00.")
+      description = "A past time to run for, such as 2026-01-31 or 2026-01-31T02:30:00+01:00.")
   private @Nullable String plannedAt;
 
   private final Verb verb;
@@ -73,7 +74,9 @@ public final class ScheduleCommand implements CliCommand {
     Terminal terminal = session.terminal();
     if (verb == Verb.run) {
       String schedule = CliException.required(id, "give a schedule: distric schedule run ID");
-      Receipt receipt = node.client().instances().runSchedule(schedule, idempotencyKey, past());
+      Client client = node.client();
+      Receipt receipt =
+          client.instances().runSchedule(schedule, idempotencyKey, past(client, schedule));
       terminal.print(
           output.json() ? AnswerJson.of(receipt).encode() : String.join(" ", receipt.instances()));
     } else {
@@ -83,13 +86,16 @@ public final class ScheduleCommand implements CliCommand {
     return ExitCode.OK;
   }
 
-  private @Nullable Instant past() throws CliException {
-    try {
-      return plannedAt == null ? null : OffsetDateTime.parse(plannedAt).toInstant();
-    } catch (DateTimeParseException invalid) {
-      throw CliException.usage(
-          "--planned-at needs a time with a time zone, such as 2026-01-31T08:00:00Z, not '%s'"
-              .formatted(plannedAt));
+  /** A date begins in the zone of the schedule, so that the run gets it as its {@code day}. */
+  private @Nullable Instant past(Client client, String schedule) throws CliException {
+    if (plannedAt == null) {
+      return null;
     }
+    Instant time = PastMessages.time("--planned-at", plannedAt);
+    if (TimeArgument.exact(plannedAt).isPresent()) {
+      return time;
+    }
+    String zone = client.catalog().schedules().get(schedule).json().text("zone");
+    return PastMessages.time("--planned-at", plannedAt, ZoneId.of(zone));
   }
 }

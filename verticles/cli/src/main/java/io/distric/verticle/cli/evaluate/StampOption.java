@@ -2,9 +2,8 @@ package io.distric.verticle.cli.evaluate;
 
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.Sender;
+import io.distric.verticle.cli.client.PastMessages;
 import io.distric.verticle.cli.session.CliException;
-import java.time.Instant;
-import java.time.format.DateTimeParseException;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -29,11 +28,7 @@ final class StampOption {
 
   /** Result of {@code now()} in milliseconds since the epoch. */
   long now() throws CliException {
-    try {
-      return at == null ? System.currentTimeMillis() : Instant.parse(at).toEpochMilli();
-    } catch (DateTimeParseException e) {
-      throw CliException.usage("--at must be an instant such as 2026-01-15T12:00:00Z");
-    }
+    return at == null ? System.currentTimeMillis() : PastMessages.time("--at", at).toEpochMilli();
   }
 
   @Nullable String type() {
