@@ -32,6 +32,7 @@ workflow rounds {
   }
 }
 workflow patch_few {
+  // intended: R529
   wait window: signal("go") with { timeout: 1ms, optional: true }
   foreach each: host in input.hosts { task patch: host.patch { host: host } with { optional: true } }
 }

@@ -134,6 +134,11 @@ public enum OptionWord {
       "After a time without a running node: `\"each\"` runs the workflow for every missed time,"
           + " `\"once\"` only once.",
       Place.SCHEDULE),
+  DAYS(
+      Form.VALUE,
+      "If the cron expression sets the day of the month and of the week: a day must match"
+          + " `\"both\"`, or `\"either\"`.",
+      Place.SCHEDULE),
   SIGNAL_KEY("key", Form.VALUE, "Business key of the instance that gets the signal.", Place.SIGNAL),
   CANCEL_KEY("key", Form.VALUE, "Business key of the instances to cancel.", Place.CANCEL),
   LABELS(
@@ -427,6 +432,7 @@ public enum OptionWord {
       case KEY_ON_RUNNING -> List.of("wait", "skip", "replace");
       case OTHER_INPUT -> List.of("fail", "skip");
       case OVERLAP -> List.of("skip", "wait", "replace");
+      case DAYS -> List.of("both", Schedule.EITHER);
       case MISSED -> List.of("once", Schedule.EACH);
       default -> List.of();
     };

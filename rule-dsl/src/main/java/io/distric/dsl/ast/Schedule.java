@@ -11,8 +11,8 @@ import java.util.List;
  * @param title for people, may be empty
  * @param cron five fields: minute, hour, day of the month, month, day of the week
  * @param zone time zone of the cron expression, such as {@code Europe/Berlin}
- * @param options options of its tasks; {@link Options#more} can contain {@link #OVERLAP} and {@link
- *     #MISSED}
+ * @param options options of its tasks; {@link Options#more} can contain {@link #OVERLAP}, {@link
+ *     #MISSED} and {@link #DAYS}
  */
 public record Schedule(
     String id,
@@ -35,6 +35,12 @@ public record Schedule(
   /** Value of {@link #MISSED}: the workflow runs once for each missed time. */
   public static final String EACH = "each";
 
+  /** Option that says whether a day must match both day fields of the cron expression. */
+  public static final String DAYS = "days";
+
+  /** Value of {@link #DAYS}: one of the fields is enough. */
+  public static final String EITHER = "either";
+
   /** The default time zone. */
   public static final String UTC = "UTC";
 
@@ -44,8 +50,17 @@ public record Schedule(
 
   /** Returns whether the workflow runs for each missed time, and not once for all of them. */
   public boolean runsEachMissedTime() {
-    return options.find(MISSED).orElse(null) instanceof Expr.Literal(Value.Text(String word), _)
-        && word.equals(EACH);
+    return has(MISSED, EACH);
+  }
+
+  /** Returns whether it runs on each day that matches one of the two day fields. */
+  public boolean runsOnEitherDay() {
+    return has(DAYS, EITHER);
+  }
+
+  private boolean has(String option, String value) {
+    return options.find(option).orElse(null) instanceof Expr.Literal(Value.Text(String word), _)
+        && word.equals(value);
   }
 
   @Override

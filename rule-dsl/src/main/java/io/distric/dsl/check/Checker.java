@@ -244,14 +244,6 @@ public final class Checker {
             .forEach(it -> own.warning(it.code(), it.span(), it.message(), it.hint()));
       }
     }
-    for (Schedule schedule : model.schedules()) {
-      ItemDiagnostics own = diagnosticsOf(DeclarationKind.SCHEDULE, schedule.id());
-      if (own.showsWarnings()) {
-        flows
-            .ofSchedule(schedule)
-            .ifPresent(it -> own.warning(it.code(), it.span(), it.message(), it.hint()));
-      }
-    }
   }
 
   private void checkFieldNames(Model model, ChangedRules fresh) {

@@ -89,7 +89,7 @@ public final class ScheduledRule {
               new Expr.Entry(StartOptions.KEY, literal(id(schedule.id()), option.value().span())));
           more.add(new Expr.Entry(StartOptions.ON_RUNNING, option.value()));
         }
-        case Schedule.MISSED -> {
+        case Schedule.MISSED, Schedule.DAYS -> {
           // Applies to the schedule, not to its instances.
         }
         default -> more.add(option);

@@ -50,7 +50,6 @@ public final class Linter {
     Model expanded = Expansion.of(model);
     checkItems(expanded, budget, findings);
     checkUses(model, findings);
-    new LiveRowLint(expanded, findings).check();
     new ValidityLint(expanded, findings).check();
     model.workflows().forEach(workflow -> new CarryLint(workflow, findings).check());
     model.workflows().forEach(workflow -> new RefusalLint(workflow, findings).check());
@@ -95,6 +94,7 @@ public final class Linter {
     AtomReader atoms = new AtomReader(expanded);
     checkAlone(expanded, atoms, budget, findings);
     new OrderLint(expanded, atoms, budget, findings).check();
+    new LiveRowLint(expanded, findings).check();
   }
 
   /** Makes the checks whose findings stay true if more rules are added. */

@@ -111,7 +111,9 @@ final class TestScript implements WorkflowTrials.Script {
         if (given.direct().orElse(null) instanceof Test.Direct.Scheduled(String id)) {
           Instant from = Instant.ofEpochMilli(Math.max(now - 1, planned.getOrDefault(id, now - 1)));
           Optional<Instant> next =
-              new CronTimes(schedule(id).cron(), schedule(id).zone()).after(from);
+              new CronTimes(
+                      schedule(id).cron(), schedule(id).zone(), schedule(id).runsOnEitherDay())
+                  .after(from);
           if (next.isEmpty()) {
             fault = new Failure(given.span(), "schedule '" + id + "' has no next time", List.of());
             return;

@@ -1,6 +1,7 @@
 package io.distric.dsl.upgrade;
 
 import io.distric.dsl.ast.Model;
+import io.distric.dsl.ast.Schedule;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -22,6 +23,9 @@ public final class NewForms {
     // Clauses of messages and rules.
 
     // Options of workflows and schedules.
+    if (declaration instanceof Schedule it && it.options().find(Schedule.DAYS).isPresent()) {
+      forms.add("the option days");
+    }
 
     // Columns of tables.
 

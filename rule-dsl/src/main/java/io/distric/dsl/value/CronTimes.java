@@ -16,7 +16,7 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * The times of a cron expression in a time zone. If both day fields are set, both have to match.
+ * The times of a cron expression in a time zone.
  *
  * <p>If the minute or the hour begins with {@code *}, the expression means a frequent job: it runs
  * whenever the clock shows a matching time, in both hours if the clock goes back, and not in an
@@ -42,22 +42,30 @@ public final class CronTimes {
   private final BitSet months;
   private final BitSet weekdays;
   private final boolean lastDay;
+  private final boolean eitherDay;
   private final boolean frequent;
   private final ZoneId zone;
+
+  /** Parses an expression whose days must match both day fields. */
+  public CronTimes(String cron, String zone) {
+    this(cron, zone, false);
+  }
 
   /**
    * Parses an expression that the checker has accepted.
    *
    * @param cron five fields: minute, hour, day of the month, month, day of the week
    * @param zone name of the time zone, such as {@code Europe/Berlin}
+   * @param eitherDay whether one day field is enough, if neither is {@code *}
    * @throws RuntimeException if the expression or the name is invalid
    */
-  public CronTimes(String cron, String zone) {
+  public CronTimes(String cron, String zone, boolean eitherDay) {
     String[] fields = cron.strip().toLowerCase(Locale.ROOT).split("\\s+", -1);
     this.minutes = numbers(fields[0], 0, 59, "");
     this.hours = numbers(fields[1], 0, 23, "");
     this.days = numbers(fields[2], 1, 31, "");
     this.lastDay = hasLastDay(cron);
+    this.eitherDay = eitherDay && !fields[2].equals("*") && !fields[4].equals("*");
     this.months = numbers(fields[3], 1, 12, MONTHS);
     this.weekdays = numbers(fields[4], 0, WEEK, WEEKDAYS);
     // Sunday can be 0 or 7. DayOfWeek has 7.
@@ -129,10 +137,10 @@ public final class CronTimes {
   }
 
   private boolean matches(LocalDate date) {
-    return months.get(date.getMonthValue())
-        && (days.get(date.getDayOfMonth())
-            || (lastDay && date.getDayOfMonth() == date.lengthOfMonth()))
-        && weekdays.get(date.getDayOfWeek().getValue());
+    boolean day =
+        days.get(date.getDayOfMonth()) || (lastDay && date.getDayOfMonth() == date.lengthOfMonth());
+    boolean weekday = weekdays.get(date.getDayOfWeek().getValue());
+    return months.get(date.getMonthValue()) && (eitherDay ? day || weekday : day && weekday);
   }
 
   /** Goes through all minutes of a day, including those that the clock shows twice. */

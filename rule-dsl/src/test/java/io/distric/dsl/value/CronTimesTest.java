@@ -23,6 +23,16 @@ final class CronTimesTest {
   private static final String BERLIN = "Europe/Berlin";
 
   @Test
+  void shouldRunOnceOnEachDayThatMatchesEitherField() {
+    CronTimes times = new CronTimes("0 0 1,3 * mon", "UTC", true);
+
+    List<Instant> found = times.after(Instant.parse("2027-01-31T12:00:00Z"), 3);
+
+    assertEquals(
+        "[2027-02-01T00:00:00Z, 2027-02-03T00:00:00Z, 2027-02-08T00:00:00Z]", found.toString());
+  }
+
+  @Test
   void shouldRunFrequentJobsInBothHoursWhenTheClockGoesBack() {
     // given: 3:00 becomes 2:00 at 01:00 UTC
     CronTimes times = new CronTimes("*/5 * * * *", BERLIN);

@@ -56,7 +56,7 @@ public record ActiveSchedules(
         .forEach(item -> changes.put(item.key().id(), item.timedAt()));
     List<ActiveSchedule> schedules = new ArrayList<>();
     for (Schedule schedule : model.schedules()) {
-      CronTimes times = new CronTimes(schedule.cron(), schedule.zone());
+      CronTimes times = new CronTimes(schedule.cron(), schedule.zone(), schedule.runsOnEitherDay());
       long changedAt = changes.getOrDefault(schedule.id(), 0L);
       schedules.add(new ActiveSchedule(schedule, times, changedAt));
     }

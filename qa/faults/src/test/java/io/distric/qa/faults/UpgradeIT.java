@@ -39,9 +39,11 @@ final class UpgradeIT {
       """
       rule paid { when event_type == "go"  run pay }
       rule ordered { when event_type == "ordered"  run order }
+      // intended: R378
       rule shipped { when event_type == "shipped"  signal order.shipped { n: 2 } with { key: "o1" } }
       workflow pay { task book: core.sleep { duration: 200ms } }
       workflow order {
+        // intended: R378
         key "o1"
         task charge: core.echo { n: 40 }
         wait shipping: signal("shipped") after charge

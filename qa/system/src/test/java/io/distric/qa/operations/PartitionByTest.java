@@ -47,7 +47,7 @@ final class PartitionByTest {
       """
       rule noted { when type == "noted"  run note }
       workflow note { wait read: signal("read") }
-      schedule daily "0 3 * * *" run order { id: day }
+      schedule daily "0 3 * * *" run order { id: day } with { missed: "once" }
       workflow opening {
         foreach each: id in [input.id] {
           workflow life: order { id: id } with { detached: true, on_running: "skip" }

@@ -296,7 +296,7 @@ final class OnceTest {
   private String tryOtherStarts(LocalNode at) throws Exception {
     String text =
         """
-        schedule weekly "0 3 * * 1" run order { id: day }
+        schedule weekly "0 3 * * 1" run order { id: day } with { missed: "once" }
         workflow opening { workflow o: order { id: input.id } with { detached: true } }
         workflow fee { key input.id with { once: 1d }  task pay: core.echo }
         """;

@@ -1,6 +1,7 @@
 package io.distric.qa.workflows;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -39,7 +40,7 @@ final class PausesNodeTest {
       workflows:
         - {id: greet, tasks: [{id: look, task: core.echo, params: {day: {expr: input.day}}}]}
       schedules:
-        - {id: monthly, cron: "0 2 L 2 0", workflow: greet, params: {day: {expr: day}}}
+        - {id: monthly, cron: "0 2 L 2 0", workflow: greet, params: {day: {expr: day}}, zone: America/New_York, days: both, missed: once}
       """;
 
   @TempDir private Path dir;
@@ -98,7 +99,7 @@ final class PausesNodeTest {
       // given
       Client client = client(node);
       String command =
-          "schedule run monthly --idempotency-key k --planned-at 2020-02-29T03:00:00+01:00";
+          "schedule run monthly --idempotency-key k --planned-at 2020-02-29T09:00:00+01:00";
 
       // when
       String id = run(node, command).strip();
@@ -106,6 +107,10 @@ final class PausesNodeTest {
       // then
       assertTrue(String.valueOf(client.instance(id).await(WAIT).input()).contains("2020-02-29"));
       assertEquals(id, run(node, command).strip());
+      String ofDay = run(node, "schedule run monthly --planned-at 2021-02-28").strip();
+      assertTrue(String.valueOf(client.instance(ofDay).await(WAIT).input()).contains("2021-02-28"));
+      assertTrue(run(node, "instance list --created-from 24h").contains(ofDay));
+      assertFalse(run(node, "instance list --created-before 2021-02-28").contains(ofDay));
       assertThrows(
           ProblemException.class,
           () -> client.instances().runSchedule("monthly", "k", Instant.EPOCH));

@@ -6,21 +6,24 @@ import io.distric.dsl.ast.Schedule;
 import io.distric.dsl.check.expression.DeclaredNames;
 import io.distric.dsl.check.expression.FunctionChecker;
 import io.distric.dsl.check.report.ItemDiagnostics;
+import io.distric.dsl.check.workflow.flow.MessageTime;
 import io.distric.dsl.expand.ScheduledRule;
+import io.distric.dsl.hint.FixHint;
 import io.distric.dsl.print.ExpressionPrinter;
 import io.distric.dsl.source.DiagnosticCode;
+import io.distric.dsl.source.Suggestion;
 import io.distric.dsl.value.CronTimes;
 import io.distric.dsl.value.Value;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** Checks the cron expression, the time zone and the workflow of a schedule. */
 public final class ScheduleChecker {
 
-  private static final List<String> OVERLAP = OptionWord.OVERLAP.texts();
-  private static final List<String> MISSED = OptionWord.MISSED.texts();
+  private static final Set<String> PLANNED_TIME = Set.of("day", "planned_at");
 
   private ScheduleChecker() {}
 
@@ -42,22 +45,16 @@ public final class ScheduleChecker {
           "schedule '%s' has the unknown time zone '%s'".formatted(schedule.id(), schedule.zone()),
           FunctionChecker.zoneHint(schedule.zone()));
     }
-    if (fault.isEmpty() && hasBothDays(schedule.cron())) {
-      diagnostics.warning(
-          DiagnosticCode.BOTH_DAYS,
-          schedule.span(),
-          "schedule '%s' runs only on days that match both the day of the month and the day of the week"
-              .formatted(schedule.id()),
-          "if one of them should be enough, write two schedules");
-    }
     if (fault.isEmpty()) {
       checkTimes(schedule, diagnostics);
     }
-    checkWord(schedule, Schedule.OVERLAP, OVERLAP, diagnostics);
-    checkWord(schedule, Schedule.MISSED, MISSED, diagnostics);
+    checkWord(schedule, Schedule.OVERLAP, OptionWord.OVERLAP.texts(), diagnostics);
+    checkWord(schedule, Schedule.MISSED, OptionWord.MISSED.texts(), diagnostics);
+    checkWord(schedule, Schedule.DAYS, OptionWord.DAYS.texts(), diagnostics);
     if (declared.workflow(schedule.workflow()).isPresent()) {
       new RuleChecker(declared).check(ScheduledRule.of(withoutOverlap(schedule)), diagnostics);
       checkNames(schedule, declared, diagnostics);
+      checkMissed(schedule, declared, diagnostics);
     } else {
       diagnostics.warning(
           DiagnosticCode.UNKNOWN_WORKFLOW,
@@ -70,22 +67,55 @@ public final class ScheduleChecker {
 
   private static void checkTimes(Schedule schedule, ItemDiagnostics diagnostics) {
     String name = "schedule '" + schedule.id() + "'";
-    if (new CronTimes(schedule.cron(), "UTC").after(Instant.EPOCH).isEmpty()) {
+    if (new CronTimes(schedule.cron(), "UTC", schedule.runsOnEitherDay())
+        .after(Instant.EPOCH)
+        .isEmpty()) {
       diagnostics.doubt(
           DiagnosticCode.BAD_SCHEDULE,
           schedule.span(),
           name + " never runs, because no date fits '" + schedule.cron() + "'",
           "write a day that the months have, or L for their last day");
     }
-    CronChecker.longStep(schedule.cron())
-        .ifPresent(
-            step ->
-                diagnostics.doubt(
-                    DiagnosticCode.BAD_SCHEDULE,
-                    schedule.span(),
-                    "in " + name + ", " + step,
-                    "list the values; every 90 minutes needs two schedules, \"0 */3 * * *\" and"
-                        + " \"30 1/3 * * *\""));
+    for (CronChecker.Doubt doubt : CronChecker.doubts(schedule.cron())) {
+      diagnostics.doubt(
+          DiagnosticCode.BAD_SCHEDULE,
+          schedule.span(),
+          "in " + name + ", " + doubt.reason(),
+          doubt.hint());
+    }
+    if (hasBothDays(schedule.cron()) && schedule.options().find(Schedule.DAYS).isEmpty()) {
+      diagnostics.doubt(
+          DiagnosticCode.BOTH_DAYS,
+          schedule.span(),
+          name
+              + " sets the day of the month and the day of the week, but does not say whether a day"
+              + " must match both",
+          FixHint.OPTION.of("days: \"both\"") + ", or days: \"either\" if one of them is enough");
+    }
+  }
+
+  /**
+   * A run that knows its planned time may work only on that time. {@code now()} is that time too.
+   */
+  private static void checkMissed(
+      Schedule schedule, DeclaredNames declared, ItemDiagnostics diagnostics) {
+    boolean passesTime =
+        declared.messagePaths(ScheduledRule.of(schedule)).stream()
+                .anyMatch(
+                    it ->
+                        !it.field().isEmpty()
+                            && it.field().getFirst() instanceof Expr.Segment.Name(String name)
+                            && PLANNED_TIME.contains(name))
+            || MessageTime.readBy(schedule.params().stream().map(Expr.Entry::value)).isPresent();
+    if (passesTime && schedule.options().find(Schedule.MISSED).isEmpty()) {
+      diagnostics.doubt(
+          DiagnosticCode.MISSED_UNDECIDED,
+          schedule.span(),
+          "schedule '%s' passes its planned time, but does not say which missed times run after a stop or a pause"
+              .formatted(schedule.id()),
+          FixHint.OPTION.of("missed: \"each\"")
+              + ", or missed: \"once\" if the last run covers the others");
+    }
   }
 
   /** Any other name would be a missing field of the message. */
@@ -103,7 +133,12 @@ public final class ScheduleChecker {
             path.span(),
             "schedule '%s' reads '%s', which never has a value"
                 .formatted(schedule.id(), ExpressionPrinter.print(path)),
-            "a schedule can read planned_at, day, schedule and constants; write a text in quotes");
+            Suggestion.nearest(name, ScheduledRule.FIELDS)
+                .filter(_ -> field.size() == 1)
+                .map(FixHint.MEANT::of)
+                .orElse(
+                    "a schedule can read planned_at, day, schedule and constants; write a text in"
+                        + " quotes"));
       }
     }
   }

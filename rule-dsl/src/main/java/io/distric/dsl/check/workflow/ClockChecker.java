@@ -90,6 +90,6 @@ record ClockChecker(StepGraph graph, DeclaredNames declared, ItemDiagnostics dia
                             call.function().equals("now") ? "time" : "day",
                             reader,
                             delay.id()),
-                    "write clock() for the time of the step"));
+                    MessageTime.choice(call)));
   }
 }

@@ -27,7 +27,7 @@ record LabelChecker(ExpressionChecker expressions, ItemDiagnostics diagnostics) 
     }
   }
 
-  /** Unknown names are only warnings, because instances of an earlier version can have them. */
+  /** An unknown name can be intended for the instances of an earlier version. */
   void checkSelection(List<Expr.Entry> labels, Optional<Workflow> workflow) {
     checkCount(labels);
     labels.forEach(this::check);
@@ -37,7 +37,7 @@ record LabelChecker(ExpressionChecker expressions, ItemDiagnostics diagnostics) 
   private void checkKnown(Expr.Entry label, Workflow workflow) {
     List<String> names = workflow.labels().stream().map(Expr.Entry::key).toList();
     if (!names.contains(label.key())) {
-      diagnostics.warning(
+      diagnostics.doubt(
           DiagnosticCode.UNKNOWN_LABEL,
           label.value().span(),
           "workflow '%s' does not declare the label '%s'".formatted(workflow.id(), label.key()),

@@ -109,7 +109,7 @@ public record SignalChecker(
     }
   }
 
-  /** Only warns, because open instances of an earlier version can wait for the signal. */
+  /** An unknown signal can be intended for the open instances of an earlier version. */
   public void checkReceiver(String id, String name, Span span) {
     Optional<Workflow> workflow = workflow(id, span);
     if (workflow.isEmpty()) {
@@ -117,7 +117,7 @@ public record SignalChecker(
     }
     Set<String> awaited = awaited(workflow.get());
     if (!awaited.contains(name)) {
-      diagnostics.warning(
+      diagnostics.doubt(
           DiagnosticCode.UNKNOWN_SIGNAL,
           span,
           "workflow '%s' never waits for the signal '%s'".formatted(id, name),

@@ -58,7 +58,7 @@ final class SilentValuesTest {
           R378 | run plain with { idempotency_key: %s }           | "all"         | id
           R378 | signal plain.paid with { key: %s }               | "id"          | id
           R378 | cancel plain with { labels: { customer: %s } }   | "customer"    | "c-7"
-          R378 | cancel plain with { labels: { customer: %s } }   | "customer_id" | customer_id
+          R864 | cancel plain with { labels: { customer: %s } }   | "customer_id" | customer_id
           R378 | cancel plain with { labels: { customer: %s } }   | "{{who}}"     | who
           R345 | signal invoice.paid with { key: %s }             | id            | "inv-${id}"
           R345 | cancel invoice with { key: "%s${id}" }           | inv_          | inv-
@@ -79,8 +79,8 @@ final class SilentValuesTest {
       textBlock =
           """
           R378 | key %s  task a: t.a | "input.id" | input.id
-          R378 | input { customer: string }  labels { who: %s }  task a: t.a | "customer" | "cards"
-          R378 | labels { who: %s }  task a: t.a { c: input.customer } | "customer" | ONE
+          R864 | input { customer: string }  labels { who: %s }  task a: t.a | "customer" | "cards"
+          R864 | labels { who: %s }  task a: t.a { c: input.customer } | "customer" | ONE
           R378 | labels { who: %s }  task a: t.a | "who" | "customer"
           R378 | labels { who: %s }  task a: t.a | "input.customer" | 7
           R378 | labels { who: %s }  task a: t.a | "c-{id}" | "c-7"

@@ -7,6 +7,7 @@ import io.distric.catalog.item.ItemKey;
 import io.distric.catalog.item.ItemKind;
 import io.distric.catalog.log.CatalogItems;
 import io.distric.catalog.log.ItemNotes;
+import io.distric.dsl.ast.Schedule;
 import io.distric.dsl.meaning.Meaning;
 import io.distric.dsl.value.Json;
 import io.distric.dsl.value.Value;
@@ -26,6 +27,8 @@ import java.util.stream.Stream;
  * {@link ItemNotes} up to date. Used once.
  */
 final class ItemEdits {
+
+  private static final Value EITHER = new Value.Text(Schedule.EITHER);
 
   private final CatalogItems base;
   private final ItemNotes notes;
@@ -115,13 +118,14 @@ final class ItemEdits {
         new ItemChange(key, existing.isEmpty() ? ChangeType.CREATED : ChangeType.UPDATED, version));
   }
 
-  /** A schedule keeps its missed times as long as its cron expression and its zone are the same. */
+  /** A schedule keeps its missed times as long as its planned times are the same. */
   private static boolean hasSameTimes(CatalogItem old, String content) {
     return old.key().kind() == ItemKind.SCHEDULE
         && Json.trusted(old.content().getBytes(StandardCharsets.UTF_8))
             instanceof Value.Fields(var before)
         && Json.trusted(content.getBytes(StandardCharsets.UTF_8)) instanceof Value.Fields(var after)
-        && Stream.of("cron", "zone").allMatch(it -> Objects.equals(before.get(it), after.get(it)));
+        && Stream.of("cron", "zone").allMatch(it -> Objects.equals(before.get(it), after.get(it)))
+        && EITHER.equals(before.get(Schedule.DAYS)) == EITHER.equals(after.get(Schedule.DAYS));
   }
 
   void remove(CatalogItem item) {

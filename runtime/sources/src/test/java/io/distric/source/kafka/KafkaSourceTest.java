@@ -411,6 +411,7 @@ final class KafkaSourceTest {
     String rules =
         """
         rule send { when to != "" run send { to: to, value: value } }
+        // intended: R378
         workflow send {
           task write: kafka.send { topic: input.to, key: 7, value: input.value }
             with { idempotency_key: "k1" }

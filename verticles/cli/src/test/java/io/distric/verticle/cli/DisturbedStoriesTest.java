@@ -33,6 +33,7 @@ final class DisturbedStoriesTest {
         foreach all: n in [1, 2] { task book: bank.charge { n: n } undo { task back: bank.refund } }
         on failure { compensate }
       }
+      // intended: R378
       workflow keyed { task pay: bank.charge with { idempotency_key: "k" } }
       """;
 

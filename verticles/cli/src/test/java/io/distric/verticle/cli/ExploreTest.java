@@ -141,9 +141,9 @@ final class ExploreTest {
       """
       message Stage match type == "stage" { n: int }
       window seen { on Stage  key n  over 30d }
-      rule stage { on Stage  when seen.count == 1  signal escrow.stage { n: n } with { key: "e" } }
+      rule stage { on Stage  when seen.count == 1  signal escrow.stage { n: n } with { key: "all" } }
       workflow escrow {
-        key "e" with { once: 30d }
+        key "all" with { once: 30d }
         steps {
           repeat stages: until stages.round == 2 with { max: 2 } {
             wait done: signal("stage")
@@ -188,9 +188,9 @@ final class ExploreTest {
   private static final String WALLET =
       """
       message Paid match type == "paid" { ref: string  amount: decimal }
-      rule paid { on Paid  signal wallet.paid { ref: ref, amount: amount } with { key: "w" } }
+      rule paid { on Paid  signal wallet.paid { ref: ref, amount: amount } with { key: "all" } }
       workflow wallet {
-        key "w" with { once: 30d }
+        key "all" with { once: 30d }
         steps {
           repeat life: until false with { max: 9 } {
             carry total: 0 then life.total + (event.result.ref in life.refs ? 0 : event.result.amount)

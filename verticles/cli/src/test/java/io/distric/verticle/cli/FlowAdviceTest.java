@@ -186,7 +186,7 @@ final class FlowAdviceTest {
     return Stream.of(
         new Case(
             CHECK,
-            "R862.*add with \\{ missed: \"each\" }",
+            "R862.*add the option `missed: \"each\"`",
             schedule.formatted(""),
             schedule.formatted("with { missed: \"each\" }"),
             "repeated_request|.*twice"));

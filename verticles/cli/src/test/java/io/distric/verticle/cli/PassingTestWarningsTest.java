@@ -29,8 +29,8 @@ final class PassingTestWarningsTest {
     String out =
         passing(
             """
-            rule begin { when n == 0  run chat with { key: "k" }  run other with { key: "k" } }
-            rule said { signal chat.said with { key: "k" }  signal other.said with { key: "k" } }
+            rule begin { when n == 0  run chat with { key: "all" }  run other with { key: "all" } }
+            rule said { signal chat.said with { key: "all" }  signal other.said with { key: "all" } }
             workflow chat { wait user: signal("said")  task answer: bot.answer after user }
             workflow other { wait user: signal("said") }
             test "it" {

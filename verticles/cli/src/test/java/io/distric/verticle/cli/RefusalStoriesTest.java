@@ -191,7 +191,7 @@ final class RefusalStoriesTest {
     String printed = console.out() + console.err();
 
     // then
-    assertTrue(printed.contains("add " + advice), printed);
+    assertTrue(printed.contains("add the option `missed: \"each\"`"), printed);
     assertEquals(0, console.run("check --pedantic -f " + file(text.formatted(advice))));
   }
 

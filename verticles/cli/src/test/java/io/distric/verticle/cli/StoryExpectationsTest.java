@@ -31,8 +31,8 @@ final class StoryExpectationsTest {
       rule again { when again is present  run loop }
       rule ping { when ping is present and seen.count == 2  run report { day: "second" } }
       rule outer { when outer is present  run outer }
-      rule digest { when item is present  run digest { n: item } with { key: "k", batch: { quiet: 5m } } }
-      schedule nightly "30 2 * * *" zone "Asia/Tokyo" run report { day: day }
+      rule digest { when item is present  run digest { n: item } with { key: "all", batch: { quiet: 5m } } }
+      schedule nightly "30 2 * * *" zone "Asia/Tokyo" run report { day: day } with { missed: "once" }
 
       workflow dunning {
         input { invoice: string }

@@ -18,7 +18,7 @@ final class StoryTrialsTest {
       """
       connection pay { url "https://pay.example/v1/?v=2"  auth bearer(secret("token")) }
       rule placed { when placed is present  run order { id: placed } }
-      rule once { when once is present  run order { id: once } with { key: "k", on_running: "skip", delay: 1h } }
+      rule once { when once is present  run order { id: once } with { key: "all", on_running: "skip", delay: 1h } }
       rule sent { when sent is present  signal order.sent { by: by } with { key: sent, keep: 1h } }
       workflow order {
         key input.id

@@ -28,7 +28,7 @@ final class TimedStoriesTest {
       rule stop { when stop is present  cancel clean with { key: stop } }
       rule firing { when firing is present  run page with { key: "all", on_running: "replace" } }
       rule calm { when calm is present  cancel page with { key: "all" } }
-      rule void { when void is present  cancel pay with { key: "it" } }
+      rule void { when void is present  cancel pay with { key: "all" } }
       rule side { when side is present  run side }
       rule told { when told is present  cancel clean with { key: told } }
 
@@ -55,7 +55,7 @@ final class TimedStoriesTest {
         }
       }
       workflow pay {
-        key "it"
+        key "all"
         task charge: http.post { connection: "bank", path: "/charges" } with { timeout: 3m }
           undo { task refund: http.delete { connection: "bank", path: "/charges" } }
         on failure { compensate }
@@ -79,6 +79,7 @@ final class TimedStoriesTest {
         wait pause: 5m
         finish late: { late: true } after pause
       }
+      // intended: R529
       workflow side {
         wait ack: signal("ack")
         task tell: message.send { message: { told: "a" } }

@@ -5,8 +5,6 @@ import static io.distric.verticle.cli.FlowAdviceTest.CHECK;
 import static io.distric.verticle.cli.FlowAdviceTest.DEBIT;
 import static io.distric.verticle.cli.FlowAdviceTest.HALF_CLOSED;
 import static io.distric.verticle.cli.FlowAdviceTest.KEY;
-import static io.distric.verticle.cli.FlowAdviceTest.SENT;
-import static io.distric.verticle.cli.FlowAdviceTest.WAIT;
 import static io.distric.verticle.cli.FlowAdviceTest.steps;
 
 import io.distric.verticle.cli.FlowAdviceTest.Case;
@@ -101,14 +99,6 @@ final class WarningCures {
     return Stream.of(
         cure(
             CHECK,
-            "R806.*give 'credit' an undo",
-            APPLICATION.formatted(
-                compensating.formatted(
-                    DEBIT + "task credit: x.act «¦undo { task recall: x.act }»" + WAIT),
-                SENT),
-            HALF_CLOSED),
-        cure(
-            CHECK,
             "R482.*on refusal",
             APPLICATION.formatted(
                 compensating.formatted(
@@ -186,16 +176,7 @@ final class WarningCures {
                     + "«¦, undo_on: ['paid']» } while { task block: x.act undo { task free: x.act }"
                     + " } }",
                 mock),
-            "completed .*block"),
-        cure(
-            CHECK,
-            "R807.*move 'charge' out of the while",
-            steps(
-                "«¦task charge: x.act commit» "
-                    + paid
-                    + " } while { «task charge: x.act¦» wait rest: 1m }",
-                mock),
-            "completed (?!.*charge)"));
+            "completed .*block"));
   }
 
   private static Stream<Case> ofAnswers() {

@@ -8,6 +8,7 @@ import io.distric.catalog.item.CatalogItem;
 import io.distric.catalog.item.ItemKind;
 import io.distric.catalog.log.CatalogVersion;
 import io.distric.codec.JsonText;
+import io.distric.dsl.ast.Schedule;
 import io.distric.dsl.value.CronTimes;
 import io.vertx.core.json.JsonObject;
 import java.nio.charset.StandardCharsets;
@@ -59,7 +60,9 @@ final class CatalogJson {
     out.name("updated_at").time(item.updatedAt());
     if (item.key().kind() == ItemKind.SCHEDULE) {
       JsonObject schedule = new JsonObject(item.content());
-      CronTimes times = new CronTimes(schedule.getString("cron"), schedule.getString("zone"));
+      boolean either = Schedule.EITHER.equals(schedule.getValue(Schedule.DAYS));
+      CronTimes times =
+          new CronTimes(schedule.getString("cron"), schedule.getString("zone"), either);
       out.name("next_runs").list();
       times.after(now, NEXT_RUNS).forEach(time -> out.time(time.toEpochMilli()));
       out.endList();

@@ -100,16 +100,17 @@ public final class ScheduledRuns {
   /**
    * The next time of a schedule.
    *
-   * @param cron the cron expression
-   * @param zone its time zone
    * @param from the time after which it was searched
    * @param at the next time; {@link Long#MAX_VALUE}: none
    * @param sentNanos when it was sent; 0: not yet
    */
-  private record Next(String cron, String zone, long from, long at, long sentNanos) {
+  private record Next(Schedule schedule, long from, long at, long sentNanos) {
 
-    boolean isOf(Schedule schedule, long since) {
-      return from == since && cron.equals(schedule.cron()) && zone.equals(schedule.zone());
+    boolean isOf(Schedule other, long since) {
+      return from == since
+          && schedule.cron().equals(other.cron())
+          && schedule.zone().equals(other.zone())
+          && schedule.runsOnEitherDay() == other.runsOnEitherDay();
     }
 
     boolean isDue(long now, long nanos) {
@@ -117,7 +118,7 @@ public final class ScheduledRuns {
     }
 
     Next sent(long nanos) {
-      return new Next(cron, zone, from, at, nanos);
+      return new Next(schedule, from, at, nanos);
     }
   }
 
@@ -142,7 +143,7 @@ public final class ScheduledRuns {
       long from = Math.max(active.changedAt(), accepted.getOrDefault(schedule.id(), 0L));
       Next time = next.get(schedule.id());
       if (time == null || !time.isOf(schedule, from)) {
-        time = new Next(schedule.cron(), schedule.zone(), from, after(active, from), 0);
+        time = new Next(schedule, from, after(active, from), 0);
       }
       boolean pauses = time.at() <= now && paused.test(schedule.id());
       if (schedule.runsEachMissedTime() && (pauses || time.at() < now - LATE_MILLIS)) {

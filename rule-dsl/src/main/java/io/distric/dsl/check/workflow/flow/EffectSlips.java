@@ -1,22 +1,23 @@
 package io.distric.dsl.check.workflow.flow;
 
-import io.distric.dsl.ast.Control;
+import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.Workflow;
+import io.distric.dsl.expand.SubExpressions;
 import io.distric.dsl.source.DiagnosticCode;
-import io.distric.dsl.task.FailIf;
+import io.distric.dsl.value.Value;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Finds effects that stand, although their workflow gives up or does not learn of them. */
+/** Finds the effects that a finish leaves standing, and the elements that it leaves out. */
 final class EffectSlips {
 
+  private static final Set<String> ADDRESS = Set.of("connection", "url", "path");
+
   private final Flow flow;
-  private final Reads reads;
-  private final Surroundings surroundings;
   private final Slips slips;
 
   /** The steps before {@code on failure}. */
@@ -25,10 +26,8 @@ final class EffectSlips {
   /** The tasks with an undo, and the children with such tasks. */
   private final List<FlowStep> undoable;
 
-  EffectSlips(Flow flow, Reads reads, Surroundings surroundings, Slips slips) {
+  EffectSlips(Flow flow, Surroundings surroundings, Slips slips) {
     this.flow = flow;
-    this.reads = reads;
-    this.surroundings = surroundings;
     this.slips = slips;
     this.main = flow.steps.stream().filter(it -> !it.onFailure).toList();
     this.undoable =
@@ -42,22 +41,11 @@ final class EffectSlips {
     return step instanceof Step.Task task && task.undo().isPresent();
   }
 
-  /**
-   * Reports the slips.
-   *
-   * @param early the tasks of which other warnings say that they do not wait for a step
-   */
-  void find(Set<FlowStep> early) {
-    List<FlowStep> finishes = main.stream().filter(it -> it.source instanceof Step.Finish).toList();
-    for (FlowStep finish : finishes) {
-      checkElement(finish);
-      checkKeptEffect(finish);
-    }
+  void find() {
     for (FlowStep step : main) {
-      Step booking = step.hasEffect() ? bookingIn(step).orElse(null) : null;
-      if (booking != null) {
-        checkCompensation(step, booking);
-        checkStop(step, booking, early.contains(step) ? List.of() : finishes);
+      if (step.source instanceof Step.Finish) {
+        checkElement(step);
+        checkKeptEffect(step);
       }
     }
   }
@@ -148,97 +136,27 @@ final class EffectSlips {
       return false;
     }
     Step.Undo undo = task.undo().orElseThrow();
-    List<String> target = Bookings.target(undo.type(), undo.params());
+    List<String> target = target(undo.type(), undo.params());
     return main.stream()
         .filter(it -> it.follows(step) && finish.follows(it))
         .anyMatch(
             it ->
                 it.source instanceof Step.Task later
                     && !hasUndo(later)
-                    && Bookings.target(later.type(), later.params()).equals(target));
+                    && target(later.type(), later.params()).equals(target));
   }
 
-  /** Returns the step if it is a booking without an undo, or such a task of its child. */
-  private Optional<Step> bookingIn(FlowStep step) {
-    boolean isRead = step.source instanceof Step.Child || !reads.of(step.id()).isEmpty();
-    return surroundings.firstIn(step.source, it -> Bookings.isWithoutUndo(it, isRead));
-  }
-
-  /** A capture needs no undo of its own, because it completes an authorisation that has one. */
-  private void checkCompensation(FlowStep step, Step booking) {
-    if (flow.workflow.onFailure().filter(Workflow.OnFailure::compensate).isEmpty()
-        || !(booking instanceof Step.Task task)
-        || task.options().idempotencyKey().isPresent()
-        || Bookings.words(task).contains("capture")) {
-      return;
+  /** Returns the type of a task, and the constant parts of its address without the host. */
+  private static List<String> target(String type, List<Expr.Entry> params) {
+    List<String> texts = new ArrayList<>(List.of(type));
+    for (Expr.Entry param : params) {
+      for (Expr part :
+          ADDRESS.contains(param.key()) ? SubExpressions.deep(param.value()) : List.<Expr>of()) {
+        if (part instanceof Expr.Literal(Value.Text(String text), _)) {
+          texts.add(text.replaceFirst("^https?://[^/]*", ""));
+        }
+      }
     }
-    FlowStep undone =
-        undoable.stream()
-            .filter(it -> step.follows(it) && canBothRun(it, step))
-            .findFirst()
-            .orElse(null);
-    if (undone == null) {
-      return;
-    }
-    main.stream()
-        .filter(
-            it ->
-                it.follows(step)
-                    && canFail(it.source)
-                    && canBothRun(step, it)
-                    && !flow.isCommitted(undone, it))
-        .findFirst()
-        .ifPresent(
-            later ->
-                slips.add(
-                    DiagnosticCode.BOOKING_NOT_UNDONE,
-                    step,
-                    "if '%s' fails, '%s' is undone, but '%s' has no undo; a retry can then repeat it"
-                        .formatted(later.id(), undone.id(), task.id()),
-                    "give '%s' an undo or an idempotency_key".formatted(task.id())));
-  }
-
-  /** A refused task counts as not run, because it has no effect. */
-  private boolean canBothRun(FlowStep one, FlowStep other) {
-    return !other.isInRefusalOf(one) && !flow.running(one).and(flow.running(other)).isNever();
-  }
-
-  private static boolean canFail(Step step) {
-    return !step.optional()
-        && switch (step) {
-          case Step.Task task ->
-              (!task.type().equals("core.echo") && !task.type().equals("core.noop"))
-                  || !FailIf.of(task.options()).isEmpty();
-          case Step.Wait wait -> wait.timesOut();
-          case Step.Fail _, Step.Child _ -> true;
-          case Step.Switch _,
-              Step.Foreach _,
-              Step.Repeat _,
-              Step.Finish _,
-              Control _,
-              Step.Detached _ ->
-              false;
-        };
-  }
-
-  private void checkStop(FlowStep step, Step booking, List<FlowStep> finishes) {
-    Stream.concat(
-            step.owners().stream().filter(it -> it.source instanceof Step.Wait),
-            finishes.stream().filter(it -> flow.runBeside(it, step)))
-        .findFirst()
-        .ifPresent(
-            stop ->
-                slips.add(
-                    DiagnosticCode.BOOKING_STOPPED,
-                    step,
-                    "'%s' can stop '%s' after it has had its effect, and the workflow does not get its result"
-                        .formatted(stop.id(), booking.id()),
-                    (stop.endsWorkflow()
-                                ? slips.byForm(
-                                    "let '%2$s' wait for '%1$s'",
-                                    "move '%2$s' behind the 'parallel'")
-                                : "move '%s' out of the while of '%s'")
-                            .formatted(step.id(), stop.id())
-                        + ", or give '%s' an undo".formatted(booking.id())));
+    return texts;
   }
 }

@@ -1,9 +1,7 @@
 package io.distric.dsl.check.workflow.flow;
 
 import io.distric.dsl.ast.Model;
-import io.distric.dsl.ast.Schedule;
 import io.distric.dsl.ast.Workflow;
-import io.distric.dsl.expand.ReadPaths;
 import io.distric.dsl.expand.WorkflowConstants;
 import io.distric.dsl.source.DiagnosticCode;
 import io.distric.dsl.source.Span;
@@ -20,8 +18,6 @@ public final class FlowWarnings {
   /** The linter reports these codes in both forms of workflows. */
   private static final Set<DiagnosticCode> OF_LINTER =
       Set.of(DiagnosticCode.APPROVAL_OPTIONAL, DiagnosticCode.APPROVAL_IDLE);
-
-  private static final Set<String> PLANNED_TIME = Set.of("day", "planned_at");
 
   private final WorkflowConstants constants;
   private final Surroundings surroundings;
@@ -52,7 +48,7 @@ public final class FlowWarnings {
     Set<FlowStep> early = new OrderSlips(flow, reads, surroundings, slips).find();
     new OutcomeSlips(flow, reads, surroundings, slips).find(early);
     new DeadSteps(flow, slips).find();
-    new EffectSlips(flow, reads, surroundings, slips).find(early);
+    new EffectSlips(flow, surroundings, slips).find();
     LastingEffects lasting = new LastingEffects(flow, surroundings);
     lasting.find(slips);
     Function<String, Optional<String>> keptIn = id -> keptByChild.computeIfAbsent(id, this::keptIn);
@@ -71,36 +67,5 @@ public final class FlowWarnings {
         .findFirst()
         .flatMap(
             it -> new LastingEffects(new Flow(constants.bind(it)), surroundings).keptUnreported());
-  }
-
-  /**
-   * Warns of a schedule that books for its planned time, and does not say what a missed one means.
-   */
-  public Optional<Warning> ofSchedule(Schedule schedule) {
-    DiagnosticCode code = DiagnosticCode.MISSED_BOOKINGS;
-    if (schedule.options().find(Schedule.MISSED).isPresent()
-        || schedule.comments().intends(code.code())
-        || schedule.params().stream()
-            .flatMap(it -> ReadPaths.of(it.value()).stream())
-            .noneMatch(it -> PLANNED_TIME.contains(it.head()))) {
-      return Optional.empty();
-    }
-    return surroundings
-        .bookingIn(schedule.workflow())
-        .map(
-            task ->
-                new Warning(
-                    code,
-                    schedule.span(),
-                    "after a stop or a pause, schedule '%s' runs '%s' only for the last missed time"
-                        .formatted(schedule.id(), task.id()),
-                    "add with { missed: \"each\"%s }, or missed: \"once\" if one run is enough"
-                        .formatted(canOverlap(schedule) ? ", overlap: \"wait\"" : "")));
-  }
-
-  /** The starts of a workflow with {@code once} cannot have the option {@code overlap}. */
-  private boolean canOverlap(Schedule schedule) {
-    return workflows.stream()
-        .noneMatch(it -> it.id().equals(schedule.workflow()) && it.keyOptions().once().isPresent());
   }
 }

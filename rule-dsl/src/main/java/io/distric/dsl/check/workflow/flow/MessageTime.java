@@ -2,6 +2,7 @@ package io.distric.dsl.check.workflow.flow;
 
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.expand.Calls;
+import io.distric.dsl.hint.FixHint;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -23,5 +24,12 @@ public final class MessageTime {
     return calls.stream().anyMatch(call -> call.function().equals("clock"))
         ? Optional.empty()
         : calls.stream().filter(call -> FUNCTIONS.contains(call.function())).findFirst();
+  }
+
+  /** Says how to write each of the two meanings of such a call. */
+  public static String choice(Expr.Call call) {
+    return FixHint.INSTEAD.of(
+            call.function().equals("now") ? "clock()" : "timestamp(date(clock()))")
+        + " for the time of the step, or pass the time of the message as an input";
   }
 }

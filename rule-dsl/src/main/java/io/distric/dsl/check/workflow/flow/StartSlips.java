@@ -4,6 +4,7 @@ import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Step;
 import io.distric.dsl.expand.ReadPaths;
 import io.distric.dsl.expand.WorkflowConstants;
+import io.distric.dsl.hint.FixHint;
 import io.distric.dsl.print.ExpressionPrinter;
 import io.distric.dsl.source.DiagnosticCode;
 import java.util.LinkedHashMap;
@@ -65,7 +66,7 @@ record StartSlips(Flow flow, Reads reads, Surroundings surroundings, Slips slips
           step,
           "'%s' starts workflow '%s' also if its key has an open instance; each then carries its own values"
               .formatted(step.id(), start.workflow()),
-          "add on_running: \"skip\" or \"fail\"");
+          FixHint.OPTION.of("on_running: \"skip\"") + ", or \"fail\"");
     }
   }
 
@@ -90,7 +91,8 @@ record StartSlips(Flow flow, Reads reads, Surroundings surroundings, Slips slips
                     path.span(),
                     "if the child workflow '%s' starts again, it has another instance.id, so '%s' can have its effect twice"
                         .formatted(flow.workflow.id(), step.id()),
-                    "let the parent pass a value that stays the same, such as input.order"));
+                    "let the parent pass a value that stays the same, such as input.order; or make"
+                        + " that value the idempotency_key"));
   }
 
   /** The checker reports the steps that are late because of this workflow. */
@@ -107,16 +109,17 @@ record StartSlips(Flow flow, Reads reads, Surroundings surroundings, Slips slips
       return;
     }
     DiagnosticCode code = DiagnosticCode.TIME_OF_STARTER;
-    String remedy = "write clock() for the time of the step";
     calls.forEach(
         (step, call) -> {
           if (surroundings.delayOf(step, flow.order).isEmpty()) {
-            slips.add(code, step, call.span(), late(call, delay), remedy);
+            slips.add(code, step, call.span(), late(call, delay), MessageTime.choice(call));
           }
         });
     ofOutput
         .filter(_ -> flow.steps.stream().noneMatch(it -> !it.onFailure && surroundings.delays(it)))
-        .ifPresent(call -> slips.addOfClause(code, call.span(), late(call, delay), remedy));
+        .ifPresent(
+            call ->
+                slips.addOfClause(code, call.span(), late(call, delay), MessageTime.choice(call)));
   }
 
   private String late(Expr.Call call, String delay) {

@@ -92,15 +92,6 @@ final class Surroundings {
         && steps.getOrDefault(workflow, List.of()).stream().anyMatch(Accounts::isAccount);
   }
 
-  /**
-   * Returns the first task of a workflow or of its children whose name says that it moves money.
-   */
-  Optional<Step> bookingIn(String workflow) {
-    return withChildren(steps.getOrDefault(workflow, List.of())).stream()
-        .filter(it -> it instanceof Step.Task task && Bookings.movesMoney(task, true))
-        .findFirst();
-  }
-
   /** Returns the id of the first approval in a step, in its loops or in its children. */
   Optional<String> approvalIn(Step outer) {
     return firstIn(outer, it -> it instanceof Step.Wait wait && wait.answer().isApproval())

@@ -3,6 +3,7 @@ package io.distric.dsl.check.workflow.keys;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.check.report.ItemDiagnostics;
 import io.distric.dsl.expand.SubExpressions;
+import io.distric.dsl.hint.FixHint;
 import io.distric.dsl.print.ExpressionPrinter;
 import io.distric.dsl.source.DiagnosticCode;
 import io.distric.dsl.value.Value;
@@ -24,6 +25,8 @@ record ConstantKeys(ItemDiagnostics diagnostics) {
 
   private static final Pattern PATH = Pattern.compile("[A-Za-z_][\\w.]{0,99}");
 
+  private static final String FIXED = ", or declare a fixed value as a constant";
+
   /** Checks a business key. */
   void key(Expr key) {
     if (!(key instanceof Expr.Literal(var value, _) && value.equals(ALL))) {
@@ -37,32 +40,28 @@ record ConstantKeys(ItemDiagnostics diagnostics) {
   }
 
   /**
-   * Checks a label that a workflow declares. A fixed value is usual, unless it is a name.
+   * Checks a label that a workflow declares, or that selects instances. A fixed value is usual,
+   * unless it is a name.
    *
-   * @param fields the names of the inputs and fields that the workflow is known to have
+   * @param fields the names that the declaration is known to have
    */
   void label(Expr.Entry label, List<String> fields) {
+    String what = "the label '" + label.key() + "'";
+    String text = label.value() instanceof Expr.Literal(Value.Text(var it), _) ? it : "";
     boolean isName =
-        label.value() instanceof Expr.Literal(Value.Text(var text), _)
-            && (fields.contains(text)
-                || text.equals(label.key())
-                || Stream.of("input.", "message.", "instance.").anyMatch(text::startsWith));
-    check("the label '" + label.key() + "'", label.value(), isName);
-  }
-
-  /**
-   * Checks a label that selects instances. A fixed value is usual there, unless it is a name.
-   *
-   * @param fields the names that the rule could have read
-   */
-  void selection(Expr.Entry label, List<String> fields) {
-    boolean isName =
-        label.value() instanceof Expr.Literal(Value.Text(var text), _)
-            && (fields.contains(text)
-                || text.startsWith("msg.")
-                || List.of(text.split("[._]", -1)).contains(label.key())
-                || text.equals(label.key()));
-    check("the label '" + label.key() + "'", label.value(), isName);
+        text.equals(label.key())
+            || Stream.of("input.", "message.", "instance.", "msg.").anyMatch(text::startsWith);
+    check(what, label.value(), isName);
+    if (!isName
+        && (fields.contains(text)
+            || text.equals(label.key() + "_id")
+            || text.equals(label.key() + ".id"))) {
+      diagnostics.doubt(
+          DiagnosticCode.LABEL_LIKE_FIELD,
+          label.value().span(),
+          "%s is %s for all messages".formatted(what, ExpressionPrinter.shown(label.value())),
+          "to read a field, write its name without quotes");
+    }
   }
 
   /** Whether an expression has only literals. A named constant is fixed on purpose. */
@@ -83,15 +82,18 @@ record ConstantKeys(ItemDiagnostics diagnostics) {
           DiagnosticCode.CONSTANT_KEY,
           value.span(),
           "%s, in which %s is plain text".formatted(shown, found.group()),
-          "write ${%s}".formatted(found.group(found.group(1) == null ? 2 : 1)));
+          value instanceof Expr.Literal
+              ? FixHint.INSTEAD.of(
+                  PLACEHOLDER.matcher(ExpressionPrinter.print(value)).replaceAll("\\${$1$2}"))
+              : "write ${%s}".formatted(found.group(found.group(1) == null ? 2 : 1)));
     } else if (isConstant) {
       diagnostics.doubt(
           DiagnosticCode.CONSTANT_KEY,
           value.span(),
           shown + " for all messages",
           value instanceof Expr.Literal(Value.Text(var text), _) && PATH.matcher(text).matches()
-              ? "to read a field, write its name without quotes"
-              : "put a field into it, as in \"order-${id}\"");
+              ? FixHint.INSTEAD.of(text) + " to read a field" + FIXED
+              : "put a field into it, as in \"order-${id}\"" + FIXED);
     }
   }
 

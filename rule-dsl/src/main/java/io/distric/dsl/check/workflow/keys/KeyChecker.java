@@ -15,6 +15,7 @@ import io.distric.dsl.check.report.ItemDiagnostics;
 import io.distric.dsl.check.workflow.SignalChecker;
 import io.distric.dsl.check.workflow.WorkflowCalls;
 import io.distric.dsl.expand.ReadPaths;
+import io.distric.dsl.expand.SubExpressions;
 import io.distric.dsl.expand.WorkflowConstants;
 import io.distric.dsl.hint.FixHint;
 import io.distric.dsl.print.ExpressionPrinter;
@@ -132,7 +133,7 @@ public record KeyChecker(
     ConstantKeys keys = new ConstantKeys(diagnostics);
     key.ifPresent(keys::key);
     key.ifPresent(given -> checkForm(workflow, given));
-    labels.forEach(label -> keys.selection(label, fields()));
+    labels.forEach(label -> keys.label(label, fields()));
   }
 
   /** The fields of the message that the rule is known to have. */
@@ -154,8 +155,27 @@ public record KeyChecker(
           key.span(),
           "the key is %s, but workflow '%s' has keys of the form %s"
               .formatted(ExpressionPrinter.shown(key), id, ExpressionPrinter.shown(own)),
-          "put the same text around the value");
+          sameForm(own, key));
     }
+  }
+
+  /** Puts the text of a declared key around the value of a signal, if each has only one value. */
+  private static String sameForm(Expr declared, Expr key) {
+    List<Expr> values = values(key);
+    if (values.size() != 1 || values(declared).size() != 1) {
+      return "put the same text around the value";
+    }
+    List<Expr> parts =
+        SubExpressions.of(declared).stream()
+            .map(it -> it instanceof Expr.Literal ? it : values.getFirst())
+            .toList();
+    return FixHint.INSTEAD.of(ExpressionPrinter.print(new Expr.Template(parts, key.span())));
+  }
+
+  private static List<Expr> values(Expr key) {
+    return key instanceof Expr.Template(var parts, _)
+        ? parts.stream().filter(it -> !(it instanceof Expr.Literal)).toList()
+        : List.of(key);
   }
 
   /** Returns the keys that rules give in place of the declared one. */

@@ -13,6 +13,6 @@ public record KeyFault(DiagnosticCode code, Span span, String message, String hi
 
   /** Returns false if it only deserves a warning, because earlier releases accept the file. */
   public boolean isError() {
-    return !DiagnosticCode.isPedantic(code.code());
+    return code != DiagnosticCode.LATE_ANSWER;
   }
 }

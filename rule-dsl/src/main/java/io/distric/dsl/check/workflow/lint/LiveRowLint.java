@@ -5,11 +5,14 @@ import io.distric.dsl.ast.Effect;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.Rule;
+import io.distric.dsl.ast.StartOptions;
 import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.Table;
 import io.distric.dsl.ast.TaskConnection;
 import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.check.report.Findings;
+import io.distric.dsl.check.workflow.WorkflowCalls;
+import io.distric.dsl.expand.ScheduledRule;
 import io.distric.dsl.expand.SubExpressions;
 import io.distric.dsl.print.ExpressionPrinter;
 import io.distric.dsl.source.DiagnosticCode;
@@ -19,7 +22,9 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,6 +41,10 @@ public final class LiveRowLint {
   private final Set<String> live = new HashSet<>();
   private final Map<String, Workflow> workflows = new HashMap<>();
   private final Set<List<String>> reported = new HashSet<>();
+
+  /** The workflows whose instances can run one after the other, and their children. */
+  private final Set<String> serial = new HashSet<>();
+
   private int calls;
 
   /** A row of a live table. {@code key} has the fields and literals from which its key follows. */
@@ -64,10 +73,34 @@ public final class LiveRowLint {
     if (live.isEmpty()) {
       return;
     }
+    findSerial();
     model.rules().forEach(this::checkRule);
     for (Workflow workflow : model.workflows()) {
       calls = 0;
       checkCall(workflow.id(), List.of(), Map.of());
+    }
+  }
+
+  private void findSerial() {
+    model.workflows().stream()
+        .filter(it -> !it.keyOptions().equals(Workflow.KeyOptions.NONE))
+        .forEach(it -> addSerial(it.id()));
+    Stream.concat(model.rules().stream(), model.schedules().stream().map(ScheduledRule::of))
+        .flatMap(it -> Effect.parts(it.effects()).stream())
+        .forEach(
+            it -> {
+              if (it instanceof Effect.Run run
+                  && run.options().find(StartOptions.ON_RUNNING).isPresent()) {
+                addSerial(run.workflow());
+              }
+            });
+  }
+
+  private void addSerial(String id) {
+    Workflow workflow = workflows.get(id);
+    if (workflow != null && serial.add(id)) {
+      serial.addAll(
+          WorkflowCalls.reachable(workflow, it -> Optional.ofNullable(workflows.get(it))));
     }
   }
 
@@ -105,7 +138,7 @@ public final class LiveRowLint {
     result.terms.add(task.id());
     task.params().forEach(it -> result.rows.addAll(origin(it.value(), names).rows));
     Row row = rowOf(task, names);
-    if (row != null && task.type().equals("table.get")) {
+    if (row != null && task.type().equals("table.get") && !serial.contains(workflow.id())) {
       result.rows.add(row);
     } else if (row != null && task.type().equals("table.put") && result.rows.contains(row)) {
       report(workflow, task, row);
@@ -152,17 +185,20 @@ public final class LiveRowLint {
   }
 
   private void report(Workflow workflow, Step.Task task, Row row) {
-    if (reported.add(List.of(workflow.id(), task.id()))) {
+    DiagnosticCode code = DiagnosticCode.ROW_FROM_ITSELF;
+    if (!workflow.comments().intends(code.code())
+        && reported.add(List.of(workflow.id(), task.id()))) {
       findings.add(
           DeclarationKind.WORKFLOW,
           workflow.id(),
-          DiagnosticCode.ROW_FROM_ITSELF,
+          code,
           Severity.WARNING,
           task.span(),
           "'%s' writes a row of '%s' that is computed from the same row, so one of two close changes can be lost"
               .formatted(task.id(), row.table),
-          "keep a balance in a loop with carry, and change it with signals; or count with a"
-              + " window");
+          code.unlessIntended(
+              "read it with table.get in a workflow that has a key with on_running: \"wait\"; or"
+                  + " keep a balance in a loop with carry, or count with a window"));
     }
   }
 }

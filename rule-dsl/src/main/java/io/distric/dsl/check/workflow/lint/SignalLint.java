@@ -5,6 +5,7 @@ import io.distric.dsl.ast.Effect;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.Rule;
+import io.distric.dsl.ast.Schedule;
 import io.distric.dsl.ast.StartOptions;
 import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.Workflow;
@@ -69,13 +70,17 @@ public record SignalLint(Model model, Findings findings) {
   }
 
   private void report(Rule rule, Effect effect, String action, String workflow) {
+    DiagnosticCode code = DiagnosticCode.RECEIVER_WITHOUT_KEY;
+    if (rule.comments().intends(code.code())) {
+      return;
+    }
     findings.add(
         rule,
-        DiagnosticCode.RECEIVER_WITHOUT_KEY,
+        code,
         effect.span(),
         "%s finds no instance, because workflow '%s' is started without a business key"
             .formatted(action, workflow),
-        "add a key to the workflow, as in key input.id");
+        code.unlessIntended("add a key to the workflow, as in key input.id"));
   }
 
   /** A workflow that nothing in the model starts can get its key from a request. */
@@ -91,6 +96,14 @@ public record SignalLint(Model model, Findings findings) {
         }
       }
     }
+    model.schedules().stream()
+        .filter(
+            it ->
+                it.options()
+                    .find(Schedule.OVERLAP)
+                    .or(() -> it.options().find(StartOptions.KEY))
+                    .isPresent())
+        .forEach(it -> keyed.add(it.workflow()));
     for (Workflow workflow : model.workflows()) {
       workflow.key().ifPresent(_ -> keyed.add(workflow.id()));
       for (Step step : workflow.allSteps()) {

@@ -160,7 +160,7 @@ final class FlowWarningsTest {
           fail no: "no" PAY after no task next: x.y after pay                                 | R531 pay
           EITHER fail no: "no" if a.signal == "rejected" PAY after no if a.signal == "rejected" | R531 pay
           EITHER switch s: a.signal { case "aproved" { PAY task next: x.y } }                 | R531 pay
-          wait a: signal("s") with { timeout: SHORT } while { wait p: 4d wait q: 4d after p PAY after q } | R531 q, R807 pay
+          wait a: signal("s") with { timeout: SHORT } while { wait p: 4d wait q: 4d after p PAY after q } | R531 q
           defaults { deadline: 1d } wait p: 3d wait q: 1d after p                             | R531 p
           wait a: signal("paid") while { PAY undo { task u: x.z } }                           | R532 a
           wait a: signal("paid") with { undo_on: ["paid"] } while { PAY undo { task u: x.z } } | ''
@@ -185,7 +185,7 @@ final class FlowWarningsTest {
           EITHER ~// intended: R528~ PAY after a task next: x.y after a          | R528 next
           wait grace: 10d ~// intended: R529~ PAY                                | ''
           GET switch s: 1 { case 2 { task b: x.y } else { ~// intended: R531~ PAY if get.status == "failed" } } | ''
-          wait a: signal("s") while { wait gap: 1s ~// intended: R529~ PAY }     | R807 pay
+          wait a: signal("s") while { wait gap: 1s ~// intended: R529~ PAY }     | ''
           GET on failure { foreach f: n in [1] { task b: x.y ~// intended: R531~ PAY if b.status == "failed" } } | ''
           """)
   void shouldAcceptAMarkAsIntended(String steps, String expected) {

@@ -29,7 +29,7 @@ final class KeyFaultTest {
           R491 | ONCE WAIT | RUN with { %s } } | key: id, batch: { quiet: 1m } | delay: 1m
           R491 | SKIP WAIT | RUN with { parallel: 2 %s } } | '' | , on_running: "skip"
           R491 | %s WAIT | SEND, start: { id: id } } } | ONCE | SKIP
-          R491 | ONCE WAIT | schedule s "0 3 * * *" run w { id: day } %s | with { overlap: "skip" } | ''
+          R491 | ONCE WAIT | schedule s "0 3 * * *" run w { id: schedule } %s | with { overlap: "skip" } | ''
           R491 | ONCE WAIT | workflow p { workflow c: w { id: input.id } %s } | '' | with { detached: true }
           R491 | %s WAIT | workflow p { workflow c: w { id: input.id } with { detached: true, on_running: "fail" } } | ONCE | SKIP
           R492 | %s steps { WAIT } | SEND, keep: 1h } } | SKIP | ONCE

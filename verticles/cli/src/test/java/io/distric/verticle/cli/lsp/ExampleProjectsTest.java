@@ -160,8 +160,6 @@ final class ExampleProjectsTest {
   private static List<String> problems(Map<String, ReadResult> files) {
     return CatalogCheck.of(files, List.of()).values().stream()
         .flatMap(List::stream)
-        // This warning guesses from the id of a step whether it moves money.
-        .filter(it -> !it.code().equals("R806"))
         .map(it -> it.severity() + " " + it.code() + " " + it.file() + ":" + it.span().line())
         .toList();
   }

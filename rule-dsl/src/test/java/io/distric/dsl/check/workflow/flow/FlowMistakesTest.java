@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-final class PedanticWarningsTest {
+final class FlowMistakesTest {
 
   @ParameterizedTest
   @CsvSource(
@@ -51,16 +51,6 @@ final class PedanticWarningsTest {
           R805 | workflow k: holds with { detached: %s } task t: x.y after k if k.status == "completed" | true | false
           R805 | workflow k: holds with { detached: true, optional: true } output { v: k.%s } | error.code | result
           R805 | workflow k: keyed { id: 1 } with { detached: true, optional: true, on_running: %s } output { v: k.status } | "skip" | "fail"
-          R806 | HOLD task t: %s after hold task s: x.y after t UNDO | bank.charge | mail.payment
-          R806 | HOLD task t: %s after hold task s: x.y after t UNDO | x.post { body: { amount: 1 } } | bank.capture
-          R806 | HOLD task t: http.post { url: %s } after hold task s: x.y after t UNDO | "https://a.example/transfers" | "https://pay.example/cases"
-          R806 | HOLD task t: bank.pay after hold with { %s } task s: x.y after t UNDO | timeout: 1s | idempotency_key: input.id
-          R806 | HOLD task t: bank.pay after hold task s: x.y after t with { optional: %s } UNDO | false | true
-          R806 | HOLD workflow k: %s after hold task s: x.y after k UNDO | pays | holds
-          R807 | wait e: signal("end") while { LOOP task t: %s { amount: AMOUNT } after p } } | x.post | mail.send
-          R807 | wait e: signal("end") with { undo_on: ["end"] } while { HOLD task t: bank.pay %s } | { n: 1 } | undo { task u: x.y }
-          R807 | wait e: signal("end") while { workflow k: %s } | pays | holds
-          R807 | wait e: signal("end") finish no: {} after e if e.result.last task s: x.y after no task t: bank.pay %s | { n: 1 } | after no
           R835 | CARRY r.n + 1 PAID task t: %s after p finish no: {} after t if t.result.last task s: x.y after no } | x.y | core.echo { last: p.result.last }
           R835 | CARRY r.n + 1 PAID task t: x.y after p %s } | finish no: {} after t if t.result.last task s: x.y after no | task s: x.y after t finish no: {} after s if t.result.last
           R836 | CARRY r.n + (%s ? 1 : 0) wait e: signal("a", "b") with { undo_on: ["b"] } while { HOLD } } | hold.status == "completed" | hold.effect_stands
@@ -97,11 +87,16 @@ final class PedanticWarningsTest {
   }
 
   @Test
+  void shouldNotJudgeATaskByItsName() {
+    assertEquals(List.of(), codes("HOLD task t: bank.pay after hold task s: x.y after t UNDO"));
+  }
+
+  @Test
   void shouldNotAdviseToReverseTheBookingsOfAnAccount() {
     String account =
         "wait e: signal(\"end\") while { CARRY r.n + 1 PAID task t: bank.pay after p %s } }";
 
-    assertEquals(List.of("R807"), codes(account.formatted("")));
+    assertEquals(List.of(), codes(account.formatted("")));
     assertEquals(List.of(), codes(account.formatted("FREE")));
   }
 
@@ -143,24 +138,6 @@ final class PedanticWarningsTest {
     String start = "workflow k: c { id: 1 } with { detached: true %s }".formatted(option);
 
     assertEquals(expected, found(start, "workflow c { " + started + " }"));
-  }
-
-  @ParameterizedTest
-  @CsvSource(
-      delimiter = '|',
-      textBlock =
-          """
-          { at: day }                         | task t: bank.charge | R862
-          { at: planned_at - 1d }             | workflow k: pays    | R862
-          { at: day } with { missed: "each" } | task t: bank.charge | ''
-          { at: day } with { missed: "once" } | task t: bank.charge | ''
-          { at: 1 }                           | task t: bank.charge | ''
-          { at: day }                         | task t: bill.report | ''
-          """)
-  void shouldFindAScheduleThatMissesBookings(String run, String step, String expected) {
-    String others = "workflow pays { task t: bank.pay }\nschedule s \"0 2 * * *\" run w " + run;
-
-    assertEquals(expected, found(step + " { at: input.at }", others));
   }
 
   @ParameterizedTest
@@ -217,7 +194,6 @@ final class PedanticWarningsTest {
     String others =
         """
         workflow holds { HOLD UNDO }
-        workflow pays { task t: bank.pay }
         workflow keyed { key input.id  task t: x.y }
         """;
     return Checker.check(model(steps, others), Sources.of("a.distric")).stream()
