@@ -38,7 +38,7 @@ final class CronChecker {
   /**
    * A field of an expression.
    *
-   * @param cycle the number of values after which it begins anew; 0 if this number varies
+   * @param cycle the number of values after which it starts again; 0 if this number varies
    * @param names the names of its values from {@code low} on
    */
   private record Field(String name, int low, int high, int cycle, List<String> names) {
@@ -155,7 +155,7 @@ final class CronChecker {
         new Doubt(
             "'%s' gives no even intervals: it runs if the %s is %s"
                 .formatted(part, field.name(), shown.replaceFirst(", (\\w+)$", " or $1")),
-            "if these times are right, write %s in its place; a step begins anew in each hour, day, week, month or year, so a fixed interval needs a 'repeat' with 'every'"
+            "if these times are right, write %s in its place; a step starts again in each hour, day, week, month or year, so a fixed interval needs a 'repeat' with 'every'"
                 .formatted(list)));
   }
 

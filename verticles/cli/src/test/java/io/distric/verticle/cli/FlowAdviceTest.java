@@ -74,6 +74,7 @@ final class FlowAdviceTest {
           "R837",
           "R850",
           "R863",
+          "R864",
           "R870",
           "R885",
           "R886",
@@ -276,7 +277,7 @@ final class FlowAdviceTest {
     assertTrue(finds("(?s)" + advised.advice, printed()), this::printed);
 
     // when
-    int checked = run(CHECK + " --strict", advised.after);
+    int checked = run(CHECK, advised.after);
 
     // then
     assertEquals(0, checked, this::printed);

@@ -308,7 +308,7 @@ final class OfflineTest {
   @Test
   void shouldPrintOnlyTheWarningsOfTheExplainedWorkflow() throws IOException {
     // given
-    String workflow = "workflow %s {\n  wait %s: 1d\n  task t: x.y\n}\n";
+    String workflow = "workflow %s {\n  labels { %s: \"%2$s_id\" }\n  task t: x.y\n}\n";
     Path file =
         write("w.distric", workflow.formatted("a", "own") + workflow.formatted("b", "other"));
 
@@ -317,8 +317,8 @@ final class OfflineTest {
 
     // then
     assertEquals(0, code, console.err());
-    assertEquals(1, console.err().lines().filter(it -> it.contains("warning R529")).count());
-    assertTrue(console.err().contains("no task waits for 'own'"), console.err());
+    assertEquals(1, console.err().lines().filter(it -> it.contains("warning R864")).count());
+    assertTrue(console.err().contains("the label 'own'"), console.err());
   }
 
   @Test

@@ -47,7 +47,7 @@ final class StoryTrialsTest {
           given { placed: "a" } mock sent => {} mock pay "GET /charges/a" => {} mock pay => { status: 409 } DONE { status: 409 } } | 0 | 0 failed
           given { placed: "a" } mock sent => {} mock secret("token") => error "secret_missing" DONE { code: "secret_missing" } } expect no request pay "/charges/*" | 0 | 0 failed
           given { placed: "a" } mock pay => {} expect request pay "/charges/a" { headers: { authorization: "Bearer ***" }, body: { n: 1 } } | 0 | 0 failed
-          given { once: "a" } after 2h given { sent: "k", by: "x" } STORE mock pay => {} DONE { by: "x" } } | 0 | 0 failed
+          given { once: "a" } after 2h given { sent: "all", by: "x" } STORE mock pay => {} DONE { by: "x" } } | 0 | 0 failed
           repeat 3 given { once: "a" } given { placed: "b" } mock pay => {} expect request pay "/charges/*" with { times: 2 } | 0 | 0 failed
           given { placed: "a" } mock pay => {} expect request pay "/charges/a" { body: { n: 2 } } | 1 | sent: pay POST /charges/a; body.n: expected 2, found 1
           given { placed: "a" } mock pay => {} expect no request pay "/charges/a" | 1 | expected no request "/charges/a" of connection 'pay', found 1

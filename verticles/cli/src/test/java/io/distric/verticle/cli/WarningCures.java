@@ -349,7 +349,7 @@ final class WarningCures {
             "completed (?!.*credit).*note"),
         cure(
             CHECK,
-            "R861.*add on_running",
+            "R861.*add the option `on_running",
             steps(
                     FIND + detached + "with { detached: true«¦, on_running: 'skip'» }",
                     "mock got => {}")

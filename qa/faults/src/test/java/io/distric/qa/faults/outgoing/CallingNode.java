@@ -38,6 +38,7 @@ final class CallingNode implements AutoCloseable {
   private static final String WORKFLOW =
       """
       rule r@n { when n == @n  run w@n {} }
+      // intended: R378
       workflow w@n {
         defaults { retry: { attempts: 2, backoff: fixed(1ms), on: ["connection_lost"] } }
         task send: @task undo { task back: core.noop {} }
