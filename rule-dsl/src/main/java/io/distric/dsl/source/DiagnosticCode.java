@@ -25,6 +25,7 @@ public enum DiagnosticCode {
   NOT_READ_YET("R112", "not supported by this release"),
   MORE_FAULTS("R113", "there are more errors than are shown"),
 
+  YAML_LOSS("R114", "YAML drops or changes a part of a value"),
   UNKNOWN_DECLARATION("R121", "unknown declaration"),
   UNKNOWN_CLAUSE("R122", "unknown clause"),
   UNCLOSED_BRACE("R123", "a closing brace is missing"),
@@ -51,6 +52,7 @@ public enum DiagnosticCode {
   NO_SUCH_OPERATION("R211", "the operator cannot be used with these types"),
   MISREAD("R212", "the expression may not mean what you expect"),
 
+  SHARE_ADDED("R213", "a percentage is added to a value"),
   MVEL_OFF("R220", "mvel(…) is disabled"),
   MVEL_TEXT("R221", "unsupported MVEL expression"),
   MVEL_NOT_HERE("R222", "mvel(…) can only be used in rules"),
@@ -80,6 +82,7 @@ public enum DiagnosticCode {
   BAD_ID("R306", "invalid id"),
   BAD_TARGET("R307", "this cannot be set or removed"),
   NO_EFFECT("R308", "the rule has no effect"),
+  WORKFLOW_NOT_APPLIED("R309", "the workflow of a rule is not applied yet"),
 
   UNKNOWN_FIELD("R320", "the schema does not declare this field"),
   MACRO_CYCLE("R321", "macros call each other in a cycle"),

@@ -30,6 +30,10 @@ public final class CodesReadAsNumbers {
   private static boolean isCode(String written) {
     boolean zero = written.length() > 1 && written.charAt(0) == '0';
     boolean plus = written.length() >= TELEPHONE_LENGTH_MIN && written.charAt(0) == '+';
+    if (zero && !Character.isDigit(written.charAt(1))) {
+      // In YAML, 0x1F and 0o17 are numbers.
+      return written.charAt(1) == 'x' || written.charAt(1) == 'o';
+    }
     return (zero || plus) && written.chars().skip(1).allMatch(c -> c >= '0' && c <= '9');
   }
 }

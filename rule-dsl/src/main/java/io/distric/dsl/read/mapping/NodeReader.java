@@ -186,6 +186,16 @@ final class NodeReader {
     TextPosition placement = source.placement();
     Value value = source.value().orElseGet(() -> beyondLimits(pointer));
     CodesReadAsNumbers.warn(value, source.text(), source.span(), pointer, diagnostics);
+    source
+        .loss()
+        .ifPresent(
+            loss ->
+                diagnostics.warning(
+                    DiagnosticCode.YAML_LOSS,
+                    source.span(),
+                    pointer.toString(),
+                    loss.message(),
+                    loss.hint()));
     return new Node.Scalar(value, placement, pointer);
   }
 

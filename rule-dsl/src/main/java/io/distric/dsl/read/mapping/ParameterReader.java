@@ -2,6 +2,7 @@ package io.distric.dsl.read.mapping;
 
 import io.distric.dsl.ast.Effect;
 import io.distric.dsl.ast.Expr;
+import io.distric.dsl.read.yaml.YamlLosses;
 import io.distric.dsl.source.DiagnosticCode;
 import io.distric.dsl.task.FailIf;
 import io.distric.dsl.value.Value;
@@ -90,6 +91,12 @@ public record ParameterReader(ReadContext context) {
   }
 
   private Expr scalar(Node.Scalar scalar) {
+    if (scalar.value() instanceof Value.Text(var block)
+        && !scalar.placement().written().isEmpty()) {
+      String path = scalar.pointer().path();
+      String key = path.substring(path.lastIndexOf('/') + 1);
+      context.report(YamlLosses.ofConstant(key, block, scalar.placement()), scalar);
+    }
     boolean parts = scalar.value() instanceof Value.Text(String text) && text.contains("${");
     return parts ? context.template(scalar) : new Expr.Literal(scalar.value(), scalar.span());
   }

@@ -10,6 +10,7 @@ import io.distric.dsl.read.expression.ParserLimits;
 import io.distric.dsl.read.expression.StepDepth;
 import io.distric.dsl.read.yaml.InvisibleCharacters;
 import io.distric.dsl.read.yaml.TextPosition;
+import io.distric.dsl.read.yaml.YamlLosses;
 import io.distric.dsl.source.DiagnosticCode;
 import io.distric.dsl.source.Diagnostics;
 import io.distric.dsl.source.Span;
@@ -117,7 +118,12 @@ public final class ReadContext {
     return StepDepth.limited(workflow, diagnostics);
   }
 
+  void report(Optional<YamlLosses.Loss> loss, Node at) {
+    loss.ifPresent(it -> warning(DiagnosticCode.YAML_LOSS, at, it.message(), it.hint()));
+  }
+
   Expr expression(Node.Scalar text) {
+    report(YamlLosses.ofExpression(embedded(text).text(), text.placement()), text);
     return expressions.expression(embedded(text), diagnostics);
   }
 

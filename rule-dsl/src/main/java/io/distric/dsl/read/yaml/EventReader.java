@@ -26,6 +26,11 @@ public interface EventReader {
   /** Position of the current scalar's text without quotes, for errors inside an expression. */
   TextPosition placement();
 
+  /** What YAML has dropped from the current scalar, or changed in it. JSON loses nothing. */
+  default Optional<YamlLosses.Loss> loss() {
+    return Optional.empty();
+  }
+
   /**
    * Removes and returns the comments since the last call. JSON has none: there, members with the
    * key {@code //} are used as comments, and are read like other members.

@@ -11,14 +11,18 @@ import io.distric.dsl.source.Span;
  * @param line line of the text's first character
  * @param column column of the text's first character
  * @param indent columns before each further line
+ * @param written the source of a YAML text with several lines, or below {@code |} or {@code >};
+ *     else empty
  */
-public record TextPosition(Span whole, boolean exact, int line, int column, int indent) {
+public record TextPosition(
+    Span whole, boolean exact, int line, int column, int indent, String written) {
 
   /** The position of a text that is a whole file. */
-  public static final TextPosition START = new TextPosition(new Span(1, 1, 1, 1), true, 1, 1, 0);
+  public static final TextPosition START =
+      new TextPosition(new Span(1, 1, 1, 1), true, 1, 1, 0, "");
 
   public static TextPosition inexact(Span whole) {
-    return new TextPosition(whole, false, 0, 0, 0);
+    return new TextPosition(whole, false, 0, 0, 0, "");
   }
 
   /**
@@ -34,7 +38,7 @@ public record TextPosition(Span whole, boolean exact, int line, int column, int 
         whole.line() == whole.endLine()
             && whole.endColumn() - whole.column() == length + 2 * quotes;
     return plainly
-        ? new TextPosition(whole, true, whole.line(), whole.column() + quotes, 0)
+        ? new TextPosition(whole, true, whole.line(), whole.column() + quotes, 0, "")
         : inexact(whole);
   }
 
@@ -51,6 +55,10 @@ public record TextPosition(Span whole, boolean exact, int line, int column, int 
         columnAt(fromLine, fromColumn),
         line + toLine - 1,
         columnAt(toLine, toColumn));
+  }
+
+  TextPosition with(String source) {
+    return new TextPosition(whole, exact, line, column, indent, source);
   }
 
   private int columnAt(int atLine, int atColumn) {

@@ -45,13 +45,20 @@ public final class YamlReader implements EventReader {
   private static final int BUFFER_MAX = 1 << 16;
 
   private final SourceText source;
+  private final YamlLosses losses;
   private final StreamReader reader;
   private final ParserImpl parser;
   private final YamlComments comments = new YamlComments();
   private org.snakeyaml.engine.v2.events.@Nullable Event event;
 
+  /** Where the last two scalars end. */
+  private Optional<Mark> end = Optional.empty();
+
+  private Optional<Mark> endBefore = Optional.empty();
+
   public YamlReader(SourceText source) {
     this.source = source;
+    this.losses = new YamlLosses(source.text());
     LoadSettings settings =
         LoadSettings.builder()
             .setLabel(source.name())
@@ -87,6 +94,8 @@ public final class YamlReader implements EventReader {
             return Event.END_ITEMS;
           }
           case Scalar -> {
+            endBefore = end;
+            end = next.getEndMark();
             return tagged(((ScalarEvent) next).getTag(), Event.SCALAR);
           }
           case Alias -> throw alias((AliasEvent) next);
@@ -146,11 +155,19 @@ public final class YamlReader implements EventReader {
   }
 
   @Override
+  public Optional<YamlLosses.Loss> loss() {
+    return losses.of(scalar(), endBefore);
+  }
+
+  @Override
   public TextPosition placement() {
     ScalarEvent scalar = scalar();
     Span whole = span();
     if (scalar.getScalarStyle() == ScalarStyle.LITERAL) {
-      return literal(whole, scalar.getStartMark());
+      return literal(whole, scalar.getStartMark()).with(losses.written(scalar));
+    }
+    if (whole.line() != whole.endLine()) {
+      return TextPosition.inexact(whole).with(losses.written(scalar));
     }
     String text = scalar.getValue();
     return TextPosition.of(whole, text.codePointCount(0, text.length()), scalar.isPlain() ? 0 : 1);
@@ -176,7 +193,7 @@ public final class YamlReader implements EventReader {
     }
     int indent = text - first;
     return text < buffer.length
-        ? new TextPosition(whole, true, whole.line() + 1, indent + 1, indent)
+        ? new TextPosition(whole, true, whole.line() + 1, indent + 1, indent, "")
         : TextPosition.inexact(whole);
   }
 
