@@ -3,7 +3,6 @@ package io.distric.dsl.compile;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.Rule;
 import io.distric.dsl.ast.Scores;
-import io.distric.dsl.expand.Expansion;
 import io.distric.dsl.match.WindowPlan;
 import io.distric.dsl.match.message.SlotTable;
 import io.distric.dsl.match.rule.ChainMembers;
@@ -40,7 +39,7 @@ final class EditCompiler {
     Set<String> replaced = new HashSet<>(change.removed());
     changed.forEach(rule -> replaced.add(rule.id()));
     List<Rule> enabled =
-        Expansion.of(model.withRules(changed)).rules().stream()
+        basis.environment().expanded(model.withRules(changed)).rules().stream()
             .filter(Rule::enabled)
             .map(basis.environment().times()::rule)
             .toList();

@@ -32,6 +32,7 @@ final class Environment {
 
   private final Model shared;
   private final List<Schema> schemas;
+  private final List<Decision> tables;
   private final Set<String> messages = new TreeSet<>();
   private final Dialects dialects;
   private final RuleTimes times;
@@ -55,7 +56,8 @@ final class Environment {
     this.dialects = dialects;
     this.validates = validates;
     this.shared = shared(model);
-    Model expanded = Expansion.of(shared);
+    Model expanded = expanded(shared);
+    this.tables = expanded.decisions();
     this.schemas = expanded.schemas();
     schemas.stream().filter(Schema::isMessage).map(Schema::name).forEach(messages::add);
     this.times = new RuleTimes(shared);
@@ -104,6 +106,11 @@ final class Environment {
     return dialects;
   }
 
+  /** Returns a model as it is compiled. */
+  Model expanded(Model model) {
+    return Expansion.of(upgraded ? Quotients.settled(model) : model);
+  }
+
   boolean isUpgraded() {
     return upgraded;
   }
@@ -139,7 +146,7 @@ final class Environment {
 
   private CompiledDecision compiled(String name) {
     Decision decision =
-        shared.decisions().stream()
+        tables.stream()
             .flatMap(it -> it.tables().stream())
             .filter(it -> it.name().equals(name))
             .findFirst()

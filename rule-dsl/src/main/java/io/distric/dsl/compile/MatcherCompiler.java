@@ -4,7 +4,6 @@ import io.distric.dsl.ast.Dialects;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.Rule;
 import io.distric.dsl.ast.Scores;
-import io.distric.dsl.expand.Expansion;
 import io.distric.dsl.match.DecoderLimits;
 import io.distric.dsl.match.Matcher;
 import io.distric.dsl.match.WindowPlan;
@@ -72,8 +71,8 @@ public final class MatcherCompiler {
    * @param catalogVersion the catalog version that the matcher reports
    */
   public Matcher compile(Model model, long catalogVersion) {
-    Model expanded = Expansion.of(model);
     Environment environment = new Environment(model, dialects, validates, upgraded);
+    Model expanded = environment.expanded(model);
     SlotTable slots = new SlotTable();
     Scores.of(model.rules()).forEach(slots::addScore);
     environment.messages().forEach(slots::addMessage);

@@ -5,6 +5,7 @@ import static io.distric.dsl.expand.TimeType.Scalar.TIME;
 
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Expr.BinaryOperator;
+import io.distric.dsl.value.Builtin;
 import io.distric.dsl.value.TimeOperands;
 import io.distric.dsl.value.Value;
 import java.util.ArrayList;
@@ -248,6 +249,10 @@ public final class TimeRewriter {
   private Typed call(Expr.Call call) {
     if (ListExpression.isOne(call)) {
       return listExpression(call, (Expr.Lambda) call.arguments().getLast());
+    }
+    if (call.function().equals(Builtin.SETTLE_NAME)) {
+      Typed inner = typed(call.arguments().getFirst());
+      return new Typed(with(call, List.of(inner.expr())), inner.type(), inner.isConverted());
     }
     if (REGROUPING.contains(call.function()) && !call.arguments().isEmpty()) {
       return regrouped(call);

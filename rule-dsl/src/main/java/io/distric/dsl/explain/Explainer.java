@@ -12,6 +12,7 @@ import io.distric.dsl.ast.Schema;
 import io.distric.dsl.ast.Scores;
 import io.distric.dsl.ast.Sender;
 import io.distric.dsl.ast.TrainedModel;
+import io.distric.dsl.compile.Quotients;
 import io.distric.dsl.expand.Expansion;
 import io.distric.dsl.expand.FactReads;
 import io.distric.dsl.expand.RuleTimes;
@@ -76,7 +77,7 @@ public final class Explainer {
    */
   public Explainer(Model model, Matcher matcher, Dialects dialects) {
     this.mvel = dialects.mvel();
-    Model expanded = Expansion.of(model);
+    Model expanded = Expansion.of(Quotients.settled(model, matcher));
     this.matcher = matcher;
     this.chains = new ChainProgress(ChainMembers.of(expanded));
     this.reads = new FactReads(model);
@@ -85,7 +86,7 @@ public final class Explainer {
     this.failures = new DmnFailures(model, resolve);
     this.order = expanded.rules().stream().map(resolve).sorted(Rule.ORDER).toList();
     order.forEach(rule -> rules.put(rule.id(), rule));
-    model.decisions().stream()
+    expanded.decisions().stream()
         .flatMap(it -> it.tables().stream())
         .forEach(it -> decisions.put(FactNames.ofDecision(it.name()), it));
     model.models().forEach(it -> models.put(FactNames.ofDecision(it.name()), it));

@@ -2,6 +2,7 @@ package io.distric.dsl.print;
 
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.FactNames;
+import io.distric.dsl.value.Builtin;
 import io.distric.dsl.value.TimeOperands;
 import io.distric.dsl.value.Times;
 import io.distric.dsl.value.Value;
@@ -24,7 +25,9 @@ public final class ExpressionPrinter {
 
   /** Whether the compiler has inserted a call, see {@link TimeOperands}. */
   static boolean isInserted(Expr.Call call) {
-    return call.function().equals(TimeOperands.FUNCTION) && !call.arguments().isEmpty();
+    return (call.function().equals(TimeOperands.FUNCTION)
+            || call.function().equals(Builtin.SETTLE_NAME))
+        && !call.arguments().isEmpty();
   }
 
   /** Returns the expression that the author wrote in place of an inserted call. */

@@ -25,6 +25,7 @@ public final class BehaviourChanges {
     // Tables.
 
     // Arithmetic.
+    changes.addAll(CalculationChanges.in(model));
 
     return changes;
   }

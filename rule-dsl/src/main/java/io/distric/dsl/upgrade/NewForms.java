@@ -1,9 +1,13 @@
 package io.distric.dsl.upgrade;
 
+import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.Schedule;
+import io.distric.dsl.expand.Calls;
+import io.distric.dsl.tree.DeclarationTree;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 
 /**
  * Finds what a node at engine level 12 cannot read or does not honour. A catalog stores such a form
@@ -11,12 +15,22 @@ import java.util.List;
  */
 public final class NewForms {
 
+  private static final Set<String> FUNCTIONS =
+      Set.of("raw", "format_number", "format_time", "pad_left", "pad_right");
+
   private NewForms() {}
 
   /** Returns a phrase for each new form in a declaration of a model, such as "raw(…)". */
   public static List<String> in(Object declaration, Model model) {
     List<String> forms = new ArrayList<>();
     // Functions.
+    DeclarationTree.expressions(declaration).stream()
+        .flatMap(whole -> Calls.in(whole).stream())
+        .map(Expr.Call::function)
+        .filter(FUNCTIONS::contains)
+        .filter(name -> model.macros().stream().noneMatch(it -> it.name().equals(name)))
+        .distinct()
+        .forEach(name -> forms.add(name + "(…)"));
 
     // Options of waits.
 

@@ -31,6 +31,13 @@ public final class Arithmetic {
   public static final int SCALE_MAX = 400;
 
   static final MathContext DIVISION = new MathContext(34, RoundingMode.HALF_EVEN);
+
+  /** The last digits of a calculation with a rounded quotient can be wrong. These are not. */
+  private static final MathContext CERTAIN = new MathContext(30, RoundingMode.HALF_EVEN);
+
+  /** Only a rounded quotient brings a result so close to a number with this many digits. */
+  private static final int SETTLED_DIGITS_MAX = 22;
+
   private static final BigDecimal NANOS = BigDecimal.valueOf(1_000_000_000);
 
   private Arithmetic() {}
@@ -96,6 +103,21 @@ public final class Arithmetic {
     return left instanceof Num(var a) && right instanceof Num
         ? number(Decimal128.divide(a, divisor))
         : MISSING;
+  }
+
+  /**
+   * Removes the error that a rounded quotient leaves in a result: 99.999…9 becomes 100. Any other
+   * value stays as it is.
+   */
+  static Value settle(Value result) {
+    if (result instanceof Num(var number) && number.precision() > CERTAIN.getPrecision()) {
+      Num near = new Num(number.round(CERTAIN));
+      if (number.scale() > 0
+          && near.value().stripTrailingZeros().precision() <= SETTLED_DIGITS_MAX) {
+        return near;
+      }
+    }
+    return result;
   }
 
   /** The remainder of a division of numbers. It has the sign of the left one. */

@@ -6,6 +6,7 @@ import io.distric.dsl.value.Value.Num;
 import io.distric.dsl.value.Value.Text;
 import java.math.RoundingMode;
 import java.time.ZonedDateTime;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -13,6 +14,7 @@ import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * The functions of the language. An argument that is missing, null or of another type makes the
@@ -95,12 +97,26 @@ public enum Builtin {
   REMOVE(2, 2, (_, arguments) -> Functions.remove(arguments[0], arguments[1])),
   ESCAPE_XML(1, 1, (_, arguments) -> TextFunctions.escapeXml(arguments[0])),
   ADD_DAYS(2, 3, (_, arguments) -> TimeFunctions.addDays(arguments)),
-  ADD_WORKING_DAYS(2, 4, (_, arguments) -> TimeFunctions.addWorkingDays(arguments));
+  ADD_WORKING_DAYS(2, 4, (_, arguments) -> TimeFunctions.addWorkingDays(arguments)),
+  FORMAT_NUMBER(2, 4, (_, arguments) -> TextFunctions.formatNumber(arguments)),
+  FORMAT_TIME(2, 3, (_, arguments) -> TimeFunctions.format(arguments)),
+  PAD_LEFT(2, 3, (_, arguments) -> TextFunctions.pad(arguments, true)),
+  PAD_RIGHT(2, 3, (_, arguments) -> TextFunctions.pad(arguments, false)),
+  /** Only the compiler inserts this call, with the name {@link #SETTLE_NAME}. */
+  SETTLE(1, 1, (_, arguments) -> Arithmetic.settle(arguments[0]));
+
+  /** A name that no author can write. */
+  public static final String SETTLE_NAME = "(settle)";
+
+  /** The functions that authors can call. */
+  public static final List<Builtin> WRITTEN =
+      Stream.of(values()).filter(it -> it != SETTLE).toList();
 
   private static final Map<String, Builtin> BY_NAME = new TreeMap<>();
 
   static {
-    for (Builtin builtin : values()) {
+    BY_NAME.put(SETTLE_NAME, SETTLE);
+    for (Builtin builtin : WRITTEN) {
       BY_NAME.put(builtin.name().toLowerCase(Locale.ROOT), builtin);
     }
   }
@@ -135,7 +151,7 @@ public enum Builtin {
   public int zonePosition() {
     return switch (this) {
       case HOUR, MINUTE, WEEKDAY, DATE -> 1;
-      case ADD_MONTHS, ADD_DAYS, ADD_WORKING_DAYS -> 2;
+      case ADD_MONTHS, ADD_DAYS, ADD_WORKING_DAYS, FORMAT_TIME -> 2;
       default -> -1;
     };
   }

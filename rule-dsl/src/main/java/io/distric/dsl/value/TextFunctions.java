@@ -2,6 +2,7 @@ package io.distric.dsl.value;
 
 import static io.distric.dsl.value.Value.Missing.MISSING;
 
+import io.distric.dsl.format.Formats;
 import io.distric.dsl.value.Value.Items;
 import io.distric.dsl.value.Value.Num;
 import io.distric.dsl.value.Value.Text;
@@ -56,6 +57,47 @@ public final class TextFunctions {
     }
     int limited = Math.clamp((long) number.doubleValue(), -length, length);
     return limited < 0 ? length + limited : limited;
+  }
+
+  /** The arguments are a number, its places, and optionally its point and its separator. */
+  static Value formatNumber(Value[] arguments) {
+    int places = count(arguments[1], Arithmetic.DIGITS_MAX);
+    return arguments[0] instanceof Num(var number)
+            && places >= 0
+            && optional(arguments, 2, ".") instanceof Text(var point)
+            && optional(arguments, 3, "") instanceof Text(var separator)
+            && point.length() + separator.length() <= SEARCH_CHARS_MAX
+        ? new Text(Formats.number(number, places, point, separator))
+        : MISSING;
+  }
+
+  /** The arguments are a text or a number, the length, and optionally the filler. */
+  static Value pad(Value[] arguments, boolean left) {
+    int length = count(arguments[1], Formats.LENGTH_MAX);
+    if (length < 0
+        || !(Functions.text(arguments[0]) instanceof Text(var text))
+        || !(optional(arguments, 2, " ") instanceof Text(var filler))) {
+      return MISSING;
+    }
+    int sign = arguments[0] instanceof Num && filler.equals("0") && text.startsWith("-") ? 1 : 0;
+    int at = left ? sign : text.length();
+    return Formats.padding(text, length, filler)
+        .<Value>map(padding -> new Text(text.substring(0, at) + padding + text.substring(at)))
+        .orElse(MISSING);
+  }
+
+  /** Returns a whole number from 0 to a maximum, or -1 for any other value. */
+  public static int count(Value value, int max) {
+    return value instanceof Num(var number)
+            && number.scale() <= 0
+            && number.signum() >= 0
+            && number.doubleValue() <= max
+        ? number.intValue()
+        : -1;
+  }
+
+  private static Value optional(Value[] arguments, int position, String otherwise) {
+    return position < arguments.length ? arguments[position] : new Text(otherwise);
   }
 
   static Value replace(Value whole, Value old, Value replacement) {

@@ -2,6 +2,7 @@ package io.distric.dsl.value;
 
 import static io.distric.dsl.value.Value.Missing.MISSING;
 
+import io.distric.dsl.format.Formats;
 import io.distric.dsl.meaning.DateReading;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
@@ -139,14 +140,25 @@ public final class TimeFunctions {
         || count.stripTrailingZeros().scale() > 0) {
       return MISSING;
     }
-    Value[] timeAndZone =
-        arguments.length > 2
-            ? new Value[] {arguments[0], arguments[2]}
-            : new Value[] {arguments[0]};
     return local(
-        timeAndZone,
+        timeAndZone(arguments),
         time ->
             fromEpoch(new Value.Num(seconds(plus.apply(time, count.intValue()).toInstant())), 0));
+  }
+
+  /** Writes a time. The arguments are the time, a pattern and an optional zone. */
+  static Value format(Value[] arguments) {
+    return arguments[1] instanceof Value.Text(var pattern)
+        ? local(
+            timeAndZone(arguments),
+            time -> Formats.time(time, pattern).<Value>map(Value.Text::new).orElse(MISSING))
+        : MISSING;
+  }
+
+  private static Value[] timeAndZone(Value[] arguments) {
+    return arguments.length > 2
+        ? new Value[] {arguments[0], arguments[2]}
+        : new Value[] {arguments[0]};
   }
 
   /**

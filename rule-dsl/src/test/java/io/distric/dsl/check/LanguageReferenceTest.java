@@ -7,6 +7,7 @@ import io.distric.dsl.ast.ConditionOperator;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.editor.assist.FunctionDocs;
 import io.distric.dsl.source.DiagnosticCode;
+import io.distric.dsl.source.Mistakes;
 import io.distric.dsl.value.Builtin;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -44,7 +45,7 @@ class LanguageReferenceTest {
     text.append("\n## Functions\n\nAn argument that is missing, null or of another type makes the")
         .append(
             " result missing. A `?` marks an optional one.\n\n| function | result |\n|---|---|\n");
-    for (Builtin function : Builtin.values()) {
+    for (Builtin function : Builtin.WRITTEN) {
       text.append(
           "| `%s` | %s |%n"
               .formatted(FunctionDocs.signature(function), FunctionDocs.sentence(function)));
@@ -72,7 +73,11 @@ class LanguageReferenceTest {
         "\n## Codes\n\n`distric help R204` tells the same.\n\n| code | what | |\n|---|---|---|\n");
     for (DiagnosticCode code : DiagnosticCode.values()) {
       text.append(
-          "| %s | %s | %s |%n".formatted(code.code(), cell(code.title()), cell(code.help())));
+          "| %s | %s | %s |%n"
+              .formatted(
+                  code.code(),
+                  cell(code.title()) + (Mistakes.isWarning(code) ? " (warning)" : ""),
+                  cell(code.help())));
     }
   }
 

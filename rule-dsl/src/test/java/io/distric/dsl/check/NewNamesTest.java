@@ -109,8 +109,7 @@ final class NewNamesTest {
   }
 
   static Stream<String> functions() {
-    Stream<String> builtins =
-        Stream.of(Builtin.values()).map(f -> f.name().toLowerCase(Locale.ROOT));
+    Stream<String> builtins = Builtin.WRITTEN.stream().map(f -> f.name().toLowerCase(Locale.ROOT));
     return Stream.concat(
         builtins.filter(name -> !RESERVED.contains(name)), Stream.of("hour", "count", "secret"));
   }

@@ -54,7 +54,7 @@ final class KeywordsTest {
     Set<String> known = new TreeSet<>(lexerWords());
     known.addAll(Vocabulary.contextualKeywords());
     known.addAll(typesAndOptions());
-    for (Builtin builtin : Builtin.values()) {
+    for (Builtin builtin : Builtin.WRITTEN) {
       known.add(FunctionDocs.name(builtin));
     }
     known.addAll(KeyMatch.WORDS);
@@ -76,7 +76,7 @@ final class KeywordsTest {
     Set<String> highlighted = highlighted();
 
     // then
-    for (Builtin builtin : Builtin.values()) {
+    for (Builtin builtin : Builtin.WRITTEN) {
       assertTrue(highlighted.contains(FunctionDocs.name(builtin)), builtin.name());
     }
     Set<String> words = new TreeSet<>(typesAndOptions());

@@ -13,7 +13,6 @@ import io.distric.dsl.source.DiagnosticCode;
 import io.distric.dsl.source.Suggestion;
 import io.distric.dsl.value.Builtin;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -317,9 +316,7 @@ public final class ExpressionChecker {
     }
     if (found.isEmpty()) {
       List<String> names = new ArrayList<>(scope.macros().names());
-      Arrays.stream(Builtin.values())
-          .map(b -> b.name().toLowerCase(Locale.ROOT))
-          .forEach(names::add);
+      Builtin.WRITTEN.stream().map(b -> b.name().toLowerCase(Locale.ROOT)).forEach(names::add);
       diagnostics.error(
           DiagnosticCode.UNKNOWN_FUNCTION,
           call.span(),

@@ -2,11 +2,13 @@ package io.distric.dsl.check.expression;
 
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.check.report.ItemDiagnostics;
+import io.distric.dsl.format.Formats;
 import io.distric.dsl.hint.FixHint;
 import io.distric.dsl.print.ExpressionPrinter;
 import io.distric.dsl.source.DiagnosticCode;
 import io.distric.dsl.source.Span;
 import io.distric.dsl.source.Suggestion;
+import io.distric.dsl.value.Arithmetic;
 import io.distric.dsl.value.Builtin;
 import io.distric.dsl.value.Functions;
 import io.distric.dsl.value.Network;
@@ -58,10 +60,14 @@ public record FunctionChecker(ItemDiagnostics diagnostics) {
     if (ADDING.contains(function) && arguments.size() > 1) {
       checkAddition(call, function);
     }
+    if (arguments.size() > 1) {
+      checkFormat(function, arguments.stream().map(it -> defined(it, scope)).toList(), call.span());
+    }
     if (function == Builtin.ADD_WORKING_DAYS && arguments.size() > 3) {
       checkHolidays(arguments.get(3), scope);
     }
     if (function.zonePosition() > 0 && function.zonePosition() < arguments.size()) {
+      checkZone(arguments.get(function.zonePosition()));
       checkDayInZone(call, arguments.get(function.zonePosition()), scope);
     }
     return Kind.of(function);
@@ -188,15 +194,47 @@ public record FunctionChecker(ItemDiagnostics diagnostics) {
     if (!(argument instanceof Expr.Literal(Value.Text(String text), var span))) {
       return;
     }
-    if (function.zonePosition() == 1) {
-      checkZone(argument);
-    } else if ((function == Builtin.SPLIT || function == Builtin.REPLACE)
+    if ((function == Builtin.SPLIT || function == Builtin.REPLACE)
         && !TextFunctions.isSearchable(text)) {
       diagnostics.error(
           DiagnosticCode.BAD_ARGUMENT,
           span,
           "the text to search for has " + text.length() + " characters",
           "write a text of 1 to " + TextFunctions.SEARCH_CHARS_MAX + " characters");
+    }
+  }
+
+  private void checkFormat(Builtin function, List<Expr> arguments, Span at) {
+    Value second = arguments.get(1) instanceof Expr.Literal(var value, _) ? value : Value.Null.NULL;
+    boolean pads = function == Builtin.PAD_LEFT || function == Builtin.PAD_RIGHT;
+    int max = pads ? Formats.LENGTH_MAX : Arithmetic.DIGITS_MAX;
+    if ((pads || function == Builtin.FORMAT_NUMBER)
+        && second instanceof Value.Num
+        && TextFunctions.count(second, max) < 0) {
+      diagnostics.error(
+          DiagnosticCode.BAD_ARGUMENT,
+          at,
+          ExpressionPrinter.shown(arguments.get(1)) + " is no number of characters",
+          "write a whole number from 0 to " + max);
+    }
+    if (pads
+        && arguments.getLast() instanceof Expr.Literal(Value.Text(var filler), _)
+        && Formats.padding("", 0, filler).isEmpty()) {
+      diagnostics.error(
+          DiagnosticCode.BAD_ARGUMENT,
+          at,
+          "the filler is not one character",
+          "write \"0\" or \" \"");
+    }
+    if (function == Builtin.FORMAT_TIME && second instanceof Value.Text(var pattern)) {
+      Formats.timeFault(pattern)
+          .ifPresent(
+              fault ->
+                  diagnostics.error(
+                      DiagnosticCode.BAD_ARGUMENT,
+                      at,
+                      "the pattern " + fault,
+                      "write one such as \"yyyy-MM-dd HH:mm:ss\", with other letters in ' '"));
     }
   }
 
@@ -219,9 +257,6 @@ public record FunctionChecker(ItemDiagnostics diagnostics) {
             "add_working_days() counts at most " + TimeFunctions.WORKING_DAYS_MAX + " days",
             "use add_days() or add_months() for longer times");
       }
-    }
-    if (arguments.size() > 2) {
-      checkZone(arguments.get(2));
     }
   }
 

@@ -69,9 +69,9 @@ public enum Kind {
       case FROM_EPOCH_SECONDS, FROM_EPOCH_MILLIS -> TIME;
       case NOW, TODAY, CLOCK, TIMESTAMP, ADD_MONTHS, ADD_DAYS, ADD_WORKING_DAYS -> TIME;
       case DURATION -> DURATION;
-      case LOWER, UPPER, TRIM, TEXT -> TEXT;
+      case LOWER, UPPER, TRIM, TEXT, FORMAT_NUMBER, FORMAT_TIME, PAD_LEFT, PAD_RIGHT -> TEXT;
       case ROUND, FLOOR, CEIL, ABS, SQRT, LENGTH, NUMBER -> NUMBER;
-      case MIN, MAX, SUM, AVG, JSON -> ANY;
+      case MIN, MAX, SUM, AVG, JSON, SETTLE -> ANY;
     };
   }
 
@@ -84,9 +84,12 @@ public enum Kind {
       case JOIN -> position == 0 ? LIST : TEXT;
       case IN_NETWORK -> position == 0 ? TEXT : ANY;
       case HOUR, MINUTE, WEEKDAY, DATE, EPOCH_SECONDS, EPOCH_MILLIS -> position == 0 ? TIME : TEXT;
-      case ADD_MONTHS, ADD_DAYS -> position == 0 ? TIME : afterTime(position);
+      case ADD_MONTHS, ADD_DAYS -> position == 0 ? TIME : countThenText(position);
       case ADD_WORKING_DAYS -> position == 3 ? LIST : argumentOf(Builtin.ADD_DAYS, position);
-      case CLOCK -> ANY;
+      case FORMAT_NUMBER -> position < 2 ? NUMBER : TEXT;
+      case FORMAT_TIME -> position == 0 ? TIME : TEXT;
+      case PAD_LEFT, PAD_RIGHT -> position == 0 ? ANY : countThenText(position);
+      case CLOCK, SETTLE -> ANY;
       case AVG, FLATTEN, CONCAT, SORT, REVERSE -> LIST;
       case APPEND -> position == 0 ? LIST : ANY;
       case MERGE -> MAP;
@@ -100,7 +103,7 @@ public enum Kind {
     };
   }
 
-  private static Kind afterTime(int position) {
+  private static Kind countThenText(int position) {
     return position == 1 ? NUMBER : TEXT;
   }
 

@@ -196,6 +196,24 @@ public final class FunctionDocs {
               Builtin.ESCAPE_XML,
               "escape_xml(value): string",
               "The value as a text that is safe in an element or a quoted attribute of XML."),
+          doc(
+              Builtin.FORMAT_NUMBER,
+              "format_number(x: decimal, places: int, point?: string, separator?: string): string",
+              "The rounded number with exactly these places. `format_number(1234.5, 2)` is"
+                  + " `\"1234.50\"`, and with `\",\", \".\"` it is `\"1.234,50\"`."),
+          doc(
+              Builtin.FORMAT_TIME,
+              "format_time(time: timestamp, pattern: string, zone?: string): string",
+              "The time in a pattern such as `\"dd.MM.yyyy HH:mm\"`, in a time zone."),
+          doc(
+              Builtin.PAD_LEFT,
+              "pad_left(value, length: int, filler?: string): string",
+              "The value as a text, with spaces or a filler before it: `pad_left(7, 3, \"0\")` is"
+                  + " `\"007\"`. A longer text stays whole."),
+          doc(
+              Builtin.PAD_RIGHT,
+              "pad_right(value, length: int, filler?: string): string",
+              "The value as a text, with spaces or a filler after it."),
           doc(Builtin.JSON, "json(text: string)", "Reads a text that contains JSON."),
           doc(
               Builtin.HOUR,

@@ -43,7 +43,7 @@ final class NameScope {
   }
 
   void addFunctions(Predicate<Builtin> valid) {
-    for (Builtin builtin : Builtin.values()) {
+    for (Builtin builtin : Builtin.WRITTEN) {
       if (valid.test(builtin)) {
         String name = FunctionDocs.name(builtin);
         String arguments = builtin.needsLambda() ? "($1, item => $2)" : "($1)";

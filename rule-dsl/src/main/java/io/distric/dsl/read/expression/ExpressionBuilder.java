@@ -137,7 +137,20 @@ public final class ExpressionBuilder {
   }
 
   private Expr sum(DistricParser.SumContext tree) {
-    return joined(tree.product(), this::product, i -> arithmetic(tree, i));
+    List<DistricParser.ProductContext> operands = tree.product();
+    if (operands.size() > 1 && !isConstant(operands.getFirst())) {
+      operands.stream()
+          .skip(1)
+          .filter(it -> isConstant(it) && it.getStart().getType() == DistricLexer.PERCENT)
+          .forEach(it -> errors.warnOfShare(it.getStart()));
+    }
+    return joined(operands, this::product, i -> arithmetic(tree, i));
+  }
+
+  private static boolean isConstant(ParserRuleContext tree) {
+    int type = tree.getStart().getType();
+    return tree.getStart().equals(tree.getStop())
+        && (type == DistricLexer.NUMBER || type == DistricLexer.PERCENT);
   }
 
   private Expr product(DistricParser.ProductContext tree) {

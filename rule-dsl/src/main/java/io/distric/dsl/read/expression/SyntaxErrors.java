@@ -6,6 +6,7 @@ import io.distric.dsl.source.Diagnostics;
 import io.distric.dsl.source.Span;
 import io.distric.dsl.value.Value;
 import io.distric.grammar.DistricLexer;
+import java.math.BigDecimal;
 import java.util.Optional;
 import org.antlr.v4.runtime.BaseErrorListener;
 import org.antlr.v4.runtime.Parser;
@@ -73,6 +74,18 @@ public final class SyntaxErrors extends BaseErrorListener {
       CodesReadAsNumbers.warn(
           value, token.getText(), span(token, token), text.pointer(), diagnostics);
     }
+  }
+
+  /** {@code total + 19%} adds 0.19. */
+  void warnOfShare(Token share) {
+    String written = share.getText();
+    String number = new BigDecimal(written.replace("%", "")).movePointLeft(2).toPlainString();
+    diagnostics.warning(
+        DiagnosticCode.SHARE_ADDED,
+        span(share, share),
+        text.pointer().toString(),
+        written + " is the number " + number + " here, and not a share of the value before it",
+        "for a share, multiply, as in total * (1 + %s); else write %s".formatted(written, number));
   }
 
   public Span span(Token from, Token to) {

@@ -1,7 +1,10 @@
 package io.distric.workflow.plan;
 
+import io.distric.command.EngineFeature;
 import io.distric.dsl.ast.Expr;
+import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.compile.CompiledExpression;
+import io.distric.dsl.compile.Quotients;
 import io.distric.dsl.meaning.DateReading;
 import io.distric.dsl.value.EarlierMeaning;
 import io.distric.dsl.value.Value;
@@ -11,6 +14,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,20 +27,24 @@ final class Expressions {
   private static final long CONSTANT_BYTES_MAX = 64 << 10;
 
   private final WorkflowLanguage language;
+  private final UnaryOperator<Expr> settled;
   private final List<Expr> sources = new ArrayList<>();
   private List<CompiledExpression> compiled = List.of();
 
   /** The step of the next expressions. Without one, {@code clock()} is the time of evaluation. */
   @Nullable PlanDraft step;
 
-  Expressions(WorkflowLanguage language) {
+  Expressions(WorkflowLanguage language, Workflow workflow, int level) {
+    boolean divides = Quotients.divides(workflow);
+    this.settled =
+        EngineFeature.SAFE_PLANS.isIn(level) ? it -> Quotients.settled(it, divides) : it -> it;
     this.language = language;
   }
 
   /** Adds an expression. Call the supplier only after {@link #compile}. */
   Supplier<CompiledExpression> add(Expr source) {
     int position = sources.size();
-    sources.add(withClock(source));
+    sources.add(settled.apply(withClock(source)));
     return () -> compiled.get(position);
   }
 

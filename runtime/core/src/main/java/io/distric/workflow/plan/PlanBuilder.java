@@ -81,7 +81,7 @@ public final class PlanBuilder {
     this.types = new PlanTypes(workflow, fixed);
     this.around = List.of();
     this.http = HttpNeeds.of(workflow);
-    this.expressions = new Expressions(language);
+    this.expressions = new Expressions(language, workflow, level);
     this.probes = new Probe.Factory(workflow.taskDefaults(), expressions, types, around);
   }
 
@@ -100,7 +100,7 @@ public final class PlanBuilder {
     this.types = outer.types;
     this.http = outer.http;
     this.around = VariableTypes.inside(outer.around, loop);
-    this.expressions = new Expressions(language);
+    this.expressions = new Expressions(language, workflow, level);
     this.probes = new Probe.Factory(workflow.taskDefaults(), expressions, types, around);
   }
 
