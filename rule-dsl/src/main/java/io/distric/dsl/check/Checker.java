@@ -174,7 +174,7 @@ public final class Checker {
           .check();
     }
     DecisionUses.check(model, fresh.rules(), declared, this::diagnosticsOf);
-    RuleChecker rules = new RuleChecker(declared);
+    RuleChecker rules = new RuleChecker(declared, warnsOfAny(model.workflows()));
     fresh.rules().forEach(rule -> rules.check(rule, diagnosticsOf(rule)));
     checkSenders(model, fresh);
     MistakenNames.check(fresh.rules(), declared, this::diagnosticsOf);

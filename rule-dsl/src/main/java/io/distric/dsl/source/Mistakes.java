@@ -130,21 +130,7 @@ public final class Mistakes {
           DiagnosticCode.DATE_KEY,
           //
           // To review: lead.
-          DiagnosticCode.BAD_VALUE,
-          DiagnosticCode.MISREAD,
-          DiagnosticCode.UNKNOWN_WORKFLOW,
-          DiagnosticCode.UNKNOWN_SCHEMA,
-          DiagnosticCode.BAD_ID,
-          DiagnosticCode.CHAIN_TWICE,
-          DiagnosticCode.STORES_REMOVED_FIELD,
-          DiagnosticCode.NOT_LIVE,
-          DiagnosticCode.STILL_READ,
-          DiagnosticCode.KEY_REMOVED,
-          DiagnosticCode.WINDOW_OF_OTHER_MESSAGES,
-          DiagnosticCode.LATE_BEYOND_WINDOW,
-          DiagnosticCode.SUBJECT_NOT_FOUND,
-          DiagnosticCode.BAD_STORY,
-          DiagnosticCode.UNKNOWN_IN_STORY,
+          DiagnosticCode.WORKFLOW_NOT_APPLIED,
           //
           DiagnosticCode.MORE_FAULTS);
 

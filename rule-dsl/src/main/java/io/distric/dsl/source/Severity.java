@@ -6,6 +6,6 @@ public enum Severity {
   ERROR,
   /** The source is valid, but probably does not do what its author intended. */
   WARNING,
-  /** Advice. */
+  /** Advice. No check reports it. */
   HINT
 }

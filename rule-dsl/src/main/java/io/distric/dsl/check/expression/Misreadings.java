@@ -179,7 +179,7 @@ final class Misreadings {
     String list = ExpressionPrinter.shown(binary.right());
     boolean equal = binary.operator() == BinaryOperator.EQUAL;
     if (equal || binary.operator() == BinaryOperator.NOT_EQUAL) {
-      warn(
+      doubt(
           binary,
           field + " is compared with the whole list, not with its elements",
           (equal
@@ -187,7 +187,7 @@ final class Misreadings {
                   : "write %s not in %s; in YAML, operator: not_in")
               .formatted(field, list));
     } else if (binary.operator() == BinaryOperator.CONTAINS) {
-      warn(
+      doubt(
           binary,
           "'contains' searches for the whole list, not for its elements",
           "write %s contains %s, and join several such conditions with 'or'"
@@ -205,7 +205,7 @@ final class Misreadings {
         && scope.type(path).isEmpty()) {
       String field = ExpressionPrinter.shown(binary.left());
       String list = ExpressionPrinter.shown(path);
-      warn(
+      doubt(
           binary,
           field + " is compared with the whole list " + list + ", not with its elements",
           "write " + field + (equal ? " in " : " not in ") + list);
@@ -263,12 +263,16 @@ final class Misreadings {
           .meantList(path)
           .ifPresent(
               name ->
-                  warn(
+                  doubt(
                       path,
                       "there is no list '%s', so a field of the message is read"
                           .formatted(path.head()),
                       FixHint.MEANT.of(name)));
     }
+  }
+
+  private void doubt(Expr at, String message, String hint) {
+    diagnostics.doubt(DiagnosticCode.MISREAD, at.span(), message, hint);
   }
 
   private void warn(Expr at, String message, String hint) {

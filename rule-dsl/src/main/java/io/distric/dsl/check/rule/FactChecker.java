@@ -124,7 +124,7 @@ public final class FactChecker {
 
   private static void warnOfStoredValue(
       String subject, WindowDefinition.Input input, Rule remover, ItemDiagnostics to) {
-    to.warning(
+    to.doubt(
         DiagnosticCode.STORES_REMOVED_FIELD,
         input.value().span(),
         "%s stores %s in plain form, although rule '%s' removes it from messages"

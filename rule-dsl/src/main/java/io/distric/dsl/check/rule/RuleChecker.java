@@ -14,14 +14,20 @@ import io.distric.dsl.check.workflow.InputChecker;
 import io.distric.dsl.check.workflow.SignalChecker;
 import io.distric.dsl.check.workflow.task.OptionsChecker;
 import io.distric.dsl.expand.ReadPaths;
+import io.distric.dsl.hint.FixHint;
 import io.distric.dsl.source.DiagnosticCode;
 import io.distric.dsl.source.Suggestion;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Checks one rule: its expressions, its lets, and the workflows that it starts. */
-public record RuleChecker(DeclaredNames declared) {
+/**
+ * Checks one rule: its expressions, its lets, and the workflows that it starts.
+ *
+ * @param bringsWorkflows whether the checked files declare a workflow. Else a rule may be applied
+ *     before its workflow
+ */
+public record RuleChecker(DeclaredNames declared, boolean bringsWorkflows) {
 
   public void check(Rule rule, ItemDiagnostics diagnostics) {
     rule.on().ifPresent(on -> checkSchema(on, rule, diagnostics));
@@ -129,11 +135,12 @@ public record RuleChecker(DeclaredNames declared) {
       return;
     }
     expressions.entries(run.params());
-    // Only a warning, because a rule may be applied before its workflow.
-    diagnostics.warning(
-        DiagnosticCode.UNKNOWN_WORKFLOW,
-        run.span(),
-        "there is no workflow '" + run.workflow() + "'",
-        declared.workflowHint(run.workflow()));
+    String message = "there is no workflow '" + run.workflow() + "'";
+    String hint = declared.workflowHint(run.workflow());
+    if (bringsWorkflows || FixHint.MEANT.argumentIn(hint).isPresent()) {
+      diagnostics.doubt(DiagnosticCode.UNKNOWN_WORKFLOW, run.span(), message, hint);
+    } else {
+      diagnostics.warning(DiagnosticCode.WORKFLOW_NOT_APPLIED, run.span(), message, hint);
+    }
   }
 }

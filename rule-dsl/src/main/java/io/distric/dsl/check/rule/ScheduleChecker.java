@@ -52,7 +52,8 @@ public final class ScheduleChecker {
     checkWord(schedule, Schedule.MISSED, OptionWord.MISSED.texts(), diagnostics);
     checkWord(schedule, Schedule.DAYS, OptionWord.DAYS.texts(), diagnostics);
     if (declared.workflow(schedule.workflow()).isPresent()) {
-      new RuleChecker(declared).check(ScheduledRule.of(withoutOverlap(schedule)), diagnostics);
+      new RuleChecker(declared, true)
+          .check(ScheduledRule.of(withoutOverlap(schedule)), diagnostics);
       checkNames(schedule, declared, diagnostics);
       checkMissed(schedule, declared, diagnostics);
     } else {

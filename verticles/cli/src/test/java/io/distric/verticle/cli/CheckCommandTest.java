@@ -10,45 +10,51 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class CheckCommandTest {
 
   private final Console console = new Console();
   @TempDir Path folder;
 
-  @Test
-  void shouldFailForWarningsOnlyIfStrict() throws IOException {
+  @ParameterizedTest
+  @ValueSource(strings = {"--strict", "--pedantic"})
+  void shouldFailForWarningsOnlyIfStrict(String option) throws IOException {
     // given
-    Path rules = write("rule renewed { when since > 2026-01-31  emit \"x\" }");
+    Path rules = write("rule early { run later }");
 
     // when
     int lenient = console.run("check -f " + rules);
     String warned = console.err();
-    int strict = console.run("check --strict -f " + rules);
+    int strict = console.run("check " + option + " -f " + rules);
 
     // then
     assertEquals(0, lenient);
-    assertTrue(warned.contains("write @2026-01-31"), warned);
+    assertTrue(warned.contains("warning R309"), warned);
     assertEquals(1, strict);
     assertTrue(console.out().strip().endsWith("0 errors, 1 warning"), console.out());
   }
 
-  @Test
-  void shouldFailForANewWarningOnlyIfPedantic() throws IOException {
+  @ParameterizedTest
+  @ValueSource(strings = {"check", "lint", "test"})
+  void shouldRefuseAMistakeAndFindTheNextOnes(String command) throws IOException {
     // given
-    Path rules = write("rule due { when (total ?? 0 + fee) > 5  emit \"x\" }");
+    Path rules =
+        write(
+            """
+            rule renewed { when zip == 01234 and since > 2026-01-31  run reveiw }
+            workflow review { task a: core.noop }
+            """);
 
     // when
-    int strict = console.run("check --strict -f " + rules);
-    String printed = console.err() + console.out();
+    int code = console.run(command + " -f " + rules);
 
     // then
-    assertEquals(0, strict);
-    assertTrue(printed.contains("warning R802"), printed);
-    assertTrue(printed.contains("write (total ?? 0) + fee"), printed);
-    assertTrue(printed.contains("1 warning (1 only for --pedantic)"), printed);
-    assertEquals(0, console.run("lint -f " + rules));
-    assertEquals(1, console.run("check --pedantic -f " + rules));
+    assertEquals(1, code);
+    assertTrue(console.err().contains("error R212: 01234 is read as"), console.err());
+    assertTrue(console.err().contains("write @2026-01-31"), console.err());
+    assertTrue(console.err().contains("error R302"), console.err());
   }
 
   @Test
@@ -95,7 +101,7 @@ final class CheckCommandTest {
   @Test
   void shouldCountTheWarningsOfCheckInTheSummaryOfLint() throws IOException {
     // when
-    console.run("lint -f " + write("rule renewed { when since > 2026-01-31  emit \"x\" }"));
+    console.run("lint -f " + write("rule early { run later }"));
 
     // then
     assertEquals("1 warnings of distric check, and 0 other findings", console.out().strip());

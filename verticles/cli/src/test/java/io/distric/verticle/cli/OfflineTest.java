@@ -201,9 +201,9 @@ final class OfflineTest {
 
     // then
     assertEquals(0, code, console.err());
-    assertEquals(100, console.err().lines().filter(l -> l.contains("R302: ")).count());
+    assertEquals(100, console.err().lines().filter(l -> l.contains("R309: ")).count());
     assertTrue(
-        console.err().endsWith("50 more findings with the code R302 are not shown\n"),
+        console.err().endsWith("50 more findings with the code R309 are not shown\n"),
         console.err());
   }
 

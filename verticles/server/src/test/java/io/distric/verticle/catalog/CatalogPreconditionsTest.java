@@ -142,7 +142,7 @@ class CatalogPreconditionsTest {
     // then
     assertEquals(201, created.status(), created.response().body());
     JsonObject warning = created.json().getJsonArray("diagnostics").getJsonObject(0);
-    assertEquals("R302", warning.getString("code"));
+    assertEquals("R309", warning.getString("code"));
     assertEquals("warning", warning.getString("severity"));
     assertEquals(200, again.status(), again.response().body());
     assertFalse(server.get("/rules/a").json().containsKey("diagnostics"));

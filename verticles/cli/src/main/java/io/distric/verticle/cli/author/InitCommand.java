@@ -61,7 +61,7 @@ public final class InitCommand implements CliCommand {
     if (language == null) {
       write(ruleFiles(), terminal);
       addNotes(AssistantNotes.text(installation, "."), terminal);
-      terminal.print("next: distric check --pedantic -f " + folder + ", distric test -f " + folder);
+      terminal.print("next: distric check --strict -f " + folder + ", distric test -f " + folder);
       return ExitCode.OK;
     }
     ProjectTemplate template = new ProjectTemplate(language, installation, folder);

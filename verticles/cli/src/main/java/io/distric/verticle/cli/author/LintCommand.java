@@ -3,7 +3,6 @@ package io.distric.verticle.cli.author;
 import io.distric.dsl.lint.LintBudget;
 import io.distric.dsl.lint.Linter;
 import io.distric.dsl.source.Diagnostic;
-import io.distric.dsl.source.DiagnosticCode;
 import io.distric.verticle.cli.session.CliCommand;
 import io.distric.verticle.cli.session.DiagnosticText;
 import io.distric.verticle.cli.session.ExitCode;
@@ -23,13 +22,13 @@ import picocli.CommandLine.Option;
 /** {@code distric lint -f FILE|DIR}. */
 @Command(
     description =
-        "Finds valid rules that are probably mistakes, and recommends is_valid() and carry. Exits"
-            + " with 3 if it finds probable mistakes, and with 1 if the rules have errors. Exits"
-            + " with 0 if there are only warnings of 'distric check', or these recommendations.")
+        "Finds valid rules that are probably mistakes, and recommends better forms. Exits with 3 if"
+            + " it finds probable mistakes, and with 1 if the rules have errors. Exits with 0 if"
+            + " there are only warnings of 'distric check', or recommendations.")
 public final class LintCommand implements CliCommand {
 
-  /** This finding is not a mistake. Like the pedantic ones, it does not change the exit code. */
-  private static final String RECOMMENDATION = DiagnosticCode.VALIDITY_UNTESTED.code();
+  /** The codes of the findings that only recommend another form begin with this. */
+  private static final String RECOMMENDATION = "R8";
 
   @Mixin private final RulesOption rules = new RulesOption();
 
@@ -71,10 +70,7 @@ public final class LintCommand implements CliCommand {
               : "%d warnings of distric check, and %d other findings"
                   .formatted(warnings, found.size()));
     }
-    boolean mistakes =
-        found.stream()
-            .map(Diagnostic::code)
-            .anyMatch(code -> !code.equals(RECOMMENDATION) && !DiagnosticCode.isPedantic(code));
+    boolean mistakes = found.stream().anyMatch(it -> !it.code().startsWith(RECOMMENDATION));
     return mistakes ? ExitCode.FINDINGS : ExitCode.OK;
   }
 }
