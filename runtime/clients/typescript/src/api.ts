@@ -3661,7 +3661,7 @@ export interface components {
             roles: string[];
             /** @description allow.signal of the workflow and of those that run it; the sender also needs one role of each list. Absent if none has it */
             allow_signal?: string[][];
-            /** @description clients that may not answer; present if the wait has separate */
+            /** @description clients that may not answer; present for an approval without separate: false */
             separate_from?: string[];
             /** @description declared fields with their types, as in YAML; the name of an optional field ends with ? */
             payload: {

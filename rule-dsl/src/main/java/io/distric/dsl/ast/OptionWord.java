@@ -202,8 +202,8 @@ public enum OptionWord {
       Place.WAIT),
   SEPARATE(
       Form.SEPARATION,
-      "`true`: a `wait` refuses the sender who started the instance, and each sender who answered"
-          + " another such wait. `\"round\"`: an `approval` counts only the answers of its round,"
+      "An approval refuses its starter, unless this is `false`. `true`: it also refuses each sender"
+          + " who answered another such wait. `\"round\"`: it counts only the answers of its round,"
           + " and also refuses the senders of that round's signals.",
       Place.WAIT),
   SHOW(

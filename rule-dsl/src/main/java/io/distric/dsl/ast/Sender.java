@@ -18,6 +18,12 @@ public record Sender(String name, List<String> roles) {
   /** Client name of the messages of the task {@code message.send}. */
   public static final String WORKFLOWS = "/workflows";
 
+  /**
+   * Marks a sender to whom a test gives no name. It is nobody in particular, so the guards that
+   * need no option let it pass. Users cannot name this role.
+   */
+  public static final String UNNAMED = "?unnamed";
+
   /** A sender without a name and roles. */
   public static final Sender UNKNOWN = new Sender("", List.of());
 

@@ -311,9 +311,10 @@ public sealed interface Step
    * @param others names of further signals; the first one that arrives completes the step
    * @param where condition that the signal must meet; empty: none
    * @param roles the sender needs one of these roles; empty: any sender
-   * @param payload declared fields of the payload; empty: any payload
+   * @param payload declared fields of the payload; only an approval refuses others
    * @param separate whether the sender must differ from the starter of the instance, and from the
    *     senders who answered other such waits
+   * @param admitsStarter whether an approval has {@code separate: false}
    * @param approval the options of the form {@code approval(…)}; empty for {@code signal(…)}
    */
   record Answer(
@@ -322,16 +323,19 @@ public sealed interface Step
       List<String> roles,
       List<Schema.Field> payload,
       boolean separate,
+      boolean admitsStarter,
       Optional<Approval> approval) {
     /** Any signal with the name of the step. */
     public static final Answer ANY =
-        new Answer(List.of(), Optional.empty(), List.of(), List.of(), false, Optional.empty());
+        new Answer(
+            List.of(), Optional.empty(), List.of(), List.of(), false, false, Optional.empty());
 
     public Answer {
       others = List.copyOf(others);
       roles = List.copyOf(roles);
       payload = List.copyOf(payload);
       separate = separate || approval.filter(Approval::separateInRound).isPresent();
+      admitsStarter = admitsStarter && !separate && (!roles.isEmpty() || approval.isPresent());
     }
 
     /** Returns the entries of the option {@code show}. */
@@ -351,8 +355,7 @@ public sealed interface Step
   }
 
   /**
-   * The options of a wait in the form {@code approval(…)}, which takes no early or ambiguous
-   * answer.
+   * The options that only a wait in the form {@code approval(…)} can have.
    *
    * @param show the values that the person decides on
    * @param separateInRound whether {@code separate} counts within one round

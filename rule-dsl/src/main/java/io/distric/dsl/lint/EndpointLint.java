@@ -28,7 +28,9 @@ final class EndpointLint {
     Set<String> tested = arguments("from_endpoint", calls);
     Set<String> roles = arguments("from_role", calls);
     for (Configured endpoint : model.endpoints()) {
-      if (!tested.contains(endpoint.name())
+      if (!model.rules().isEmpty()
+          && !endpoint.comments().intends(DiagnosticCode.ENDPOINT_UNTESTED.code())
+          && !tested.contains(endpoint.name())
           && Collections.disjoint(roles, EndpointSettings.roles(endpoint))) {
         findings.add(
             DeclarationKind.ENDPOINT,
@@ -38,7 +40,9 @@ final class EndpointLint {
             endpoint.span(),
             "no rule distinguishes the messages of endpoint '%s' from those of other clients"
                 .formatted(endpoint.name()),
-            "add from_endpoint(\"%s\") to the conditions of its rules".formatted(endpoint.name()));
+            DiagnosticCode.ENDPOINT_UNTESTED.unlessIntended(
+                "add from_endpoint(\"%s\") to the conditions of its rules"
+                    .formatted(endpoint.name())));
       }
     }
   }

@@ -9,7 +9,6 @@ import io.distric.dsl.check.condition.AtomReader;
 import io.distric.dsl.check.report.Findings;
 import io.distric.dsl.check.workflow.flow.FlowWarnings;
 import io.distric.dsl.check.workflow.flow.InheritedOptions;
-import io.distric.dsl.check.workflow.lint.ApprovalLint;
 import io.distric.dsl.check.workflow.lint.CarryLint;
 import io.distric.dsl.check.workflow.lint.GuardLint;
 import io.distric.dsl.check.workflow.lint.LiveRowLint;
@@ -111,7 +110,6 @@ public final class Linter {
     expanded.workflows().forEach(new StepLint(atoms, findings)::check);
     DecisionLint.check(expanded.decisions(), budget, findings);
     new GuardLint(expanded, findings).check();
-    new ApprovalLint(expanded, findings).check();
     checkFlows(expanded, findings);
   }
 

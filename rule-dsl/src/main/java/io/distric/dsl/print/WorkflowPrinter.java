@@ -215,8 +215,11 @@ record WorkflowPrinter(OptionsPrinter options, Workflow workflow) {
   }
 
   private void pause(Step.Wait pause, MapBuilder builder) {
+    Step.Answer answer = pause.answer();
     Value separate =
-        pause.answer().separateInRound() ? new Value.Text(Approval.ROUND) : Value.Bool.TRUE;
+        answer.separateInRound()
+            ? new Value.Text(Approval.ROUND)
+            : Value.Bool.of(answer.separate());
     builder
         .put(
             "wait",
@@ -230,7 +233,9 @@ record WorkflowPrinter(OptionsPrinter options, Workflow workflow) {
         .putIfPresent("until", pause.limit().until().map(Parameters::value))
         .putIfPresent("where", pause.answer().where().map(Parameters::expression))
         .putUnlessEmpty("roles", MapBuilder.texts(pause.answer().roles()))
-        .putIfPresent("separate", Optional.of(separate).filter(_ -> pause.answer().separate()))
+        .putIfPresent(
+            "separate",
+            Optional.of(separate).filter(_ -> answer.separate() || answer.admitsStarter()))
         .putUnlessEmpty("show", Parameters.entries(pause.answer().show()))
         .putUnlessEmpty("payload", SchemaPrinter.fields(pause.answer().payload()));
     pause.block().ifPresent(block -> block(block, builder));

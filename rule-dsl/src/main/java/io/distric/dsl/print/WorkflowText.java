@@ -252,8 +252,8 @@ record WorkflowText(LanguageLines lines, Workflow workflow) {
     if (!answer.roles().isEmpty()) {
       with.add("roles: [" + texts(answer.roles()) + "]");
     }
-    if (answer.separate()) {
-      with.add(answer.separateInRound() ? "separate: \"round\"" : "separate: true");
+    if (answer.separate() || answer.admitsStarter()) {
+      with.add("separate: " + (answer.separateInRound() ? "\"round\"" : answer.separate()));
     }
     if (!answer.show().isEmpty()) {
       with.add(MapText.map("show: ", MapText.pairs(answer.show())).inline());

@@ -58,20 +58,6 @@ public final class Mistakes {
           DiagnosticCode.BAD_PARAMETERS,
           //
           // To review: consent.
-          DiagnosticCode.WAIT_UNANSWERABLE,
-          DiagnosticCode.WRONG_PAYLOAD,
-          DiagnosticCode.ENDPOINT_UNTESTED,
-          DiagnosticCode.ANSWER_KEPT,
-          DiagnosticCode.APPROVAL_OPTIONAL,
-          DiagnosticCode.WORKFLOW_UNGUARDED,
-          DiagnosticCode.APPROVAL_IDLE,
-          DiagnosticCode.ANSWER_UNREAD,
-          DiagnosticCode.OUTCOME_UNREAD,
-          DiagnosticCode.OTHER_ANSWER_UNREAD,
-          DiagnosticCode.ANSWER_OF_ANOTHER,
-          DiagnosticCode.SIGNAL_OF_ANOTHER_ELEMENT,
-          DiagnosticCode.ANSWER_OF_RULE_AMBIGUOUS,
-          DiagnosticCode.UNDO_NOT_AT_SIGNAL,
           //
           // To review: limits.
           DiagnosticCode.VALIDITY_UNTESTED,

@@ -16,6 +16,7 @@ import io.distric.dsl.value.Value;
 import io.distric.dsl.window.Facts;
 import io.distric.dsl.window.FixedRows;
 import io.distric.dsl.window.LiveRows;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -111,7 +112,12 @@ final class TestMessages {
   Sender sender(Test.Given given) {
     String from = given.endpoint().orElse(null);
     if (from == null) {
-      return new Sender(given.sender().orElse(CLIENT), given.roles());
+      List<String> roles = new ArrayList<>(given.roles());
+      boolean isStart = given.direct().orElse(null) instanceof Test.Direct.Start;
+      if (given.sender().isEmpty() && !(isStart && given.refused())) {
+        roles.add(Sender.UNNAMED);
+      }
+      return new Sender(given.sender().orElse(CLIENT), roles);
     }
     return from.equals(Sender.WORKFLOWS)
         ? new Sender(from, List.of())

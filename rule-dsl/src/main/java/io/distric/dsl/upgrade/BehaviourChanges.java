@@ -15,6 +15,7 @@ public final class BehaviourChanges {
     // Values in requests.
 
     // Approvals and guards.
+    changes.addAll(ApprovalChanges.in(model));
 
     // Messages and rules.
 

@@ -3,6 +3,8 @@ package io.distric.dsl.upgrade;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.Schedule;
+import io.distric.dsl.ast.Step;
+import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.expand.Calls;
 import io.distric.dsl.tree.DeclarationTree;
 import java.util.ArrayList;
@@ -33,6 +35,11 @@ public final class NewForms {
         .forEach(name -> forms.add(name + "(…)"));
 
     // Options of waits.
+    if (declaration instanceof Workflow workflow
+        && workflow.allSteps().stream()
+            .anyMatch(it -> it instanceof Step.Wait wait && wait.answer().admitsStarter())) {
+      forms.add("separate: false");
+    }
 
     // Clauses of messages and rules.
 

@@ -197,6 +197,7 @@ record RandomWorkflows(
         exprs.list(exprs::name),
         payload(),
         false,
+        show.isEmpty(),
         models.maybe(() -> new Approval(show, random.nextBoolean())));
   }
 

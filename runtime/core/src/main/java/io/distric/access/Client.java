@@ -4,6 +4,7 @@ import io.distric.api.Problem;
 import io.distric.api.ProblemCode;
 import io.distric.command.Requester;
 import io.distric.command.SenderRoles;
+import io.distric.command.Starter;
 import io.distric.dsl.ast.Sender;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -57,7 +58,7 @@ public record Client(
   public static final String WITH_NODE_KEY = "dev";
 
   /** Name of clients of a node that needs no key. */
-  public static final String ANONYMOUS = "anonymous";
+  public static final String ANONYMOUS = Starter.ANONYMOUS;
 
   /** Among the roles of a namespace, this word marks that data is hidden. No role has its form. */
   private static final String HIDES_DATA = "?hide-data";

@@ -9,6 +9,7 @@ import io.distric.dsl.ast.Schema;
 import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.check.workflow.WorkflowCalls;
+import io.distric.dsl.check.workflow.lint.GuardedWorkflows;
 import io.distric.dsl.match.Matcher;
 import io.distric.dsl.meaning.Meaning;
 import io.distric.message.ProtobufTypes;
@@ -36,6 +37,7 @@ import org.jspecify.annotations.Nullable;
  * @param workflows workflows by id, in the form that partitions receive
  * @param children for each workflow, the child workflows that it can start; workflows that start
  *     none have no entry
+ * @param closed the workflows that an upgraded catalog does not start directly, with their guards
  * @param schedules the schedules with their times
  * @param types types of Protobuf messages
  * @param meanings creates a lookup of the meanings that changed items would have
@@ -49,6 +51,7 @@ public record ActiveCatalog(
     Model model,
     Map<String, Entry.Definition> workflows,
     Map<String, ChildWorkflows> children,
+    Map<String, String> closed,
     ActiveSchedules schedules,
     ProtobufTypes types,
     Supplier<Function<ItemKey, Meaning>> meanings,
@@ -80,6 +83,7 @@ public record ActiveCatalog(
         model,
         workflows,
         Map.of(),
+        GuardedWorkflows.of(model),
         ActiveSchedules.NONE,
         ProtobufTypes.NONE,
         () -> _ -> Meaning.CURRENT,
@@ -149,6 +153,7 @@ public record ActiveCatalog(
         model,
         workflows,
         children,
+        closed,
         schedules,
         types,
         meanings,

@@ -18,6 +18,7 @@ import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.RuleDifference;
 import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.check.workflow.WorkflowCalls;
+import io.distric.dsl.check.workflow.lint.GuardedWorkflows;
 import io.distric.dsl.expand.WrongResult;
 import io.distric.dsl.match.Matcher;
 import io.distric.message.ProtobufTypes;
@@ -243,6 +244,7 @@ final class CatalogLoader {
             ready.model,
             workflows,
             children(ready.model, workflows, old),
+            GuardedWorkflows.of(ready.model),
             ActiveSchedules.of(
                 ready.model,
                 CatalogItems.current(view),

@@ -19,6 +19,9 @@ public final class Starter {
    */
   public static final String RETRIES = "retry";
 
+  /** Name of the clients of a node that needs no key. */
+  public static final String ANONYMOUS = "anonymous";
+
   /** The id of such a message is this text, and the id of the ended instance. */
   public static final String RETRY_PREFIX = "retry-";
 
@@ -78,6 +81,11 @@ public final class Starter {
     return client.equals(of(instance))
         && !client.equals(RETRIES)
         && instance.bytes(Field.BATCH_SENDERS) == null;
+  }
+
+  /** Returns whether a name tells a client from others. Without keys, all have the same one. */
+  public static boolean isNamed(String client) {
+    return !client.equals(ANONYMOUS);
   }
 
   /** Returns whether the starter can also have another name. */

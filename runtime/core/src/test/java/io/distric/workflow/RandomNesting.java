@@ -108,7 +108,13 @@ public final class RandomNesting {
             random.nextInt(6) > 0,
             Optional.empty(),
             new Step.Answer(
-                List.of(SIGNAL), Optional.empty(), List.of(), List.of(), false, Optional.empty()),
+                List.of(SIGNAL),
+                Optional.empty(),
+                List.of(),
+                List.of(),
+                false,
+                false,
+                Optional.empty()),
             Step.Limit.NONE,
             Optional.of(block),
             Span.NONE);

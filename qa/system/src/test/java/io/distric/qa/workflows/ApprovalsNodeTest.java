@@ -28,7 +28,7 @@ final class ApprovalsNodeTest {
       rules:
         - id: decided
           when: {expr: kind == "decided"}
-          actions: [{signal: approved, to: order, payload: {ok: {ref: ok}}, key: {ref: id}, keep: 1h}]
+          actions: [{signal: approved, to: order, payload: {ok: {ref: ok}}, key: {ref: id}}]
       workflows:
         - id: order
           tasks:
@@ -51,6 +51,14 @@ final class ApprovalsNodeTest {
                   roles: [finance]
                   separate: round
                   show: {to: {ref: refund}}
+                  payload: {ok: boolean}
+                - {id: refused, fail: not_approved, after: [review], if: review.result.ok == false}
+        - id: payout
+          tasks:
+            - {id: review, wait: {approval: approved}, roles: [finance]}
+            - {id: money, workflow: transfer, after: [review]}
+        - {id: transfer, tasks: [{id: pay, task: core.noop}]}
+        - {id: shortcut, tasks: [{id: inner, workflow: payout, optional: true}]}
       """;
   private static final String YES = "{\"name\": \"approved\", \"payload\": {\"ok\": true}}";
 
@@ -117,17 +125,49 @@ final class ApprovalsNodeTest {
   }
 
   @Test
-  void shouldPassOverKeptSignalsOfSendersWithoutTheRole() throws Exception {
+  void shouldRefuseEachWayAroundAnApproval() throws Exception {
     // given
-    assertEquals("kept", decide(gateway, "early", false));
-    assertEquals("kept", decide(maria, "early", true));
+    String id =
+        object(post("/api/v1/workflows/payout/run", admin, "{}"))
+            .getJsonArray("instances")
+            .getString(0);
+    String signals = "/api/v1/instances/" + id + "/signals";
+    String plain = "{\"name\": \"approved\"}";
 
     // when
-    String id = order("early");
+    HttpResponse<String> own = post(signals, admin, plain);
+    HttpResponse<String> no = post(signals, maria, YES.replace("true", "false"));
+    HttpResponse<String> direct = post("/api/v1/workflows/transfer/run", admin, "{}");
 
     // then
-    assertEquals("maria", ended(id).getJsonObject("output").getString("by"));
-    assertEquals(List.of("maria"), auditedAnswers(id));
+    assertEquals(403, own.statusCode());
+    assertTrue(own.body().contains("separate: false"), own.body());
+    assertEquals(422, no.statusCode());
+    assertTrue(no.body().contains("/ok is not declared"), no.body());
+    assertEquals(ProblemCode.START_NOT_ALLOWED.code(), object(direct).getString("code"));
+    assertEquals(200, post(signals, maria, plain).statusCode());
+    assertEquals("completed", ended(id).getString("status"));
+  }
+
+  @Test
+  void shouldNotLetTheStarterSkipAnApproval() throws Exception {
+    // given
+    String other = object(createKey("otto", "operator", "finance")).getString("key");
+    assertEquals(202, post("/api/v1/workflows/shortcut/run", admin, "{}").statusCode());
+    JsonObject child =
+        get("/api/v1/instances?workflow=payout&approvals=true").getJsonArray("instances").stream()
+            .map(JsonObject.class::cast)
+            .filter(it -> it.getString("parent_instance_id") != null)
+            .findFirst()
+            .orElseThrow();
+    String cancel = "/api/v1/instances/" + child.getString("workflow_instance_id") + "/cancel";
+
+    // when
+    HttpResponse<String> own = post(cancel, admin, "");
+
+    // then
+    assertEquals(ProblemCode.APPROVAL_AVOIDED.code(), object(own).getString("code"));
+    assertEquals(200, post(cancel, other, "").statusCode());
   }
 
   @Test

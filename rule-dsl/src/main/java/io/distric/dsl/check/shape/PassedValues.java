@@ -4,6 +4,7 @@ import io.distric.dsl.ast.Effect;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Schema;
 import io.distric.dsl.ast.StartOptions;
+import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.check.expression.Kind;
 import io.distric.dsl.check.workflow.SignalChecker;
@@ -53,10 +54,13 @@ record PassedValues(ShapeInference shapes, CatalogShapes catalog, ShapeWarnings 
 
   /** Checks a payload if all waits for its signal declare the same fields. */
   void toWaits(Effect.Signal signal) {
-    List<List<Schema.Field>> payloads =
+    List<Step.Wait> waits =
         catalog.declared().workflow(signal.workflow()).stream()
             .flatMap(workflow -> SignalChecker.waits(workflow, catalog.declared()))
             .filter(wait -> wait.signals().contains(signal.name()))
+            .toList();
+    List<List<Schema.Field>> payloads =
+        waits.stream()
             .map(AnswerFields::of)
             .map(fields -> fields.forAnswer(signal.name(), name -> isFalse(signal, name)))
             .distinct()
@@ -69,6 +73,21 @@ record PassedValues(ShapeInference shapes, CatalogShapes catalog, ShapeWarnings 
               new Schema.Type.ObjectType(payloads.getFirst()),
               "");
     }
+    for (Expr.Entry entry : signal.payload()) {
+      if (!waits.isEmpty() && waits.stream().allMatch(it -> refuses(it.answer(), entry.key()))) {
+        warnings.warn(
+            DiagnosticCode.WRONG_PAYLOAD,
+            entry.value(),
+            "the approval '%s' refuses the undeclared field '%s'"
+                .formatted(waits.getFirst().id(), entry.key()),
+            "leave it out, or " + ShapeParts.declaring(entry.key()));
+      }
+    }
+  }
+
+  private static boolean refuses(Step.Answer answer, String field) {
+    return answer.isApproval()
+        && answer.payload().stream().noneMatch(it -> it.name().equals(field));
   }
 
   private static boolean isFalse(Effect.Signal signal, String field) {

@@ -4,6 +4,7 @@ import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.StartOptions;
 import io.distric.dsl.check.expression.Kind;
 import io.distric.dsl.hint.FixHint;
+import io.distric.dsl.match.message.AnswerFields;
 import io.distric.dsl.source.DiagnosticCode;
 import io.distric.dsl.source.Suggestion;
 import io.distric.dsl.value.Value;
@@ -71,7 +72,7 @@ record ShapeParts(ShapeWarnings warnings) {
     Set<String> names = fields.known().keySet();
     boolean doubtful =
         switch (fields.others()) {
-          case NONE, UNDECLARED, UNEXPECTED -> true;
+          case NONE, UNDECLARED, REFUSED, UNEXPECTED -> true;
           case RARE -> name.equals(RESULT) || Suggestion.nearest(name, names).isPresent();
           case ANY -> false;
         };
@@ -81,6 +82,15 @@ record ShapeParts(ShapeWarnings warnings) {
     if (fields.others() == ValueShape.Others.NONE) {
       String reason = "%s has no field '%s'".formatted(target.shown(), name);
       return warnings.missing(read, reason, nameHint(target, fields, name));
+    }
+    if (fields.others() == ValueShape.Others.REFUSED) {
+      warnings.warn(
+          DiagnosticCode.ANSWER_UNDECLARED,
+          read,
+          "%s has no field '%s', because an approval refuses undeclared fields"
+              .formatted(target.shown(), name),
+          Suggestion.nearest(name, names).map(FixHint.MEANT::of).orElse(declaring(name)));
+      return ValueShape.Unknown.ANY;
     }
     if (fields.others() == ValueShape.Others.UNEXPECTED) {
       String message = "%s has no field '%s'".formatted(target.shown(), name);
@@ -93,6 +103,12 @@ record ShapeParts(ShapeWarnings warnings) {
         "the type of %s has no field '%s'".formatted(target.shown(), name),
         Suggestion.hint(name, names));
     return ValueShape.Unknown.ANY;
+  }
+
+  /** Says how to declare a field of an answer. */
+  static String declaring(String name) {
+    return "declare it in the wait with its type, as in payload: { %s: \"%s\" }"
+        .formatted(name, AnswerFields.VERDICTS.contains(name) ? "boolean" : "string");
   }
 
   private ValueShape badPosition(Expr read, String reason, String hint) {

@@ -46,6 +46,16 @@ final class StepShapes {
     return ValueShape.of(new Schema.Type.ObjectType(fields), ValueShape.Others.UNDECLARED);
   }
 
+  /** The result of a wait. */
+  static ValueShape payload(Step.Answer answer) {
+    if (!answer.isApproval()) {
+      return declared(answer.payload());
+    }
+    return answer.payload().isEmpty()
+        ? fields(Map.of(), ValueShape.Others.REFUSED)
+        : ValueShape.of(new Schema.Type.ObjectType(answer.payload()), ValueShape.Others.REFUSED);
+  }
+
   /** The result of a task, as far as its description tells. */
   static ValueShape result(String type) {
     TaskDescription task = TaskDescriptions.of(type).orElse(null);

@@ -75,7 +75,8 @@ record TypeFit(
     if (type instanceof Schema.Type.MapType(var inner)) {
       map.known().forEach((key, field) -> check(at, field, inner, inner(name, key)));
     } else if (type instanceof Schema.Type.ObjectType(var fields)) {
-      if (map.others() == ValueShape.Others.NONE || map.others() == ValueShape.Others.UNDECLARED) {
+      if (Set.of(ValueShape.Others.NONE, ValueShape.Others.UNDECLARED, ValueShape.Others.REFUSED)
+          .contains(map.others())) {
         checkNames(at, map.known().keySet(), fields, name);
       }
       for (Schema.Field field : fields) {

@@ -89,6 +89,8 @@ sealed interface ValueShape {
     NONE,
     /** A declaration lists the fields, but senders can add others. */
     UNDECLARED,
+    /** An approval lists the fields, and refuses an answer with others. */
+    REFUSED,
     /** Nothing in the catalog gives it others, but a client or a task of a user could. */
     UNEXPECTED,
     /** It can have them, but a name that is similar to a known one is probably misspelt. */

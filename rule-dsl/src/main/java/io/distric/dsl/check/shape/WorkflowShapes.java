@@ -99,7 +99,7 @@ final class WorkflowShapes implements ShapeNames {
     return switch (step) {
       case Step.Task task ->
           task.type().equals(ECHO) ? ValueShape.Unknown.ANY : catalog.result(task);
-      case Step.Wait pause -> StepShapes.declared(pause.answer().payload());
+      case Step.Wait pause -> StepShapes.payload(pause.answer());
       case Step.Child child -> catalog.output(child.workflow());
       case Step.Foreach loop -> new ValueShape.Items(resultsOf(loop.steps()), true);
       case Step.Repeat loop -> resultsOf(loop.steps());

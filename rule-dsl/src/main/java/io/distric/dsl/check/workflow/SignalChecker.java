@@ -149,12 +149,6 @@ public record SignalChecker(
 
   /** Returns the waits of a workflow and of its child workflows. */
   public static Stream<Step.Wait> waits(Workflow workflow, DeclaredNames declared) {
-    Stream<Workflow> children =
-        WorkflowCalls.reachable(workflow, declared::workflow).stream()
-            .flatMap(id -> declared.workflow(id).stream());
-    return Stream.concat(Stream.of(workflow), children)
-        .flatMap(each -> each.allSteps().stream())
-        .filter(Step.Wait.class::isInstance)
-        .map(Step.Wait.class::cast);
+    return WorkflowCalls.waits(workflow, declared::workflow);
   }
 }

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Finds the child workflows that workflows start. */
 public final class WorkflowCalls {
@@ -35,6 +36,20 @@ public final class WorkflowCalls {
   /** Does the same as {@link #reachable}, and also follows the steps with {@code detached}. */
   public static Set<String> started(Workflow workflow, Function<String, Optional<Workflow>> find) {
     return closure(workflow, find, WorkflowCalls::withDetached);
+  }
+
+  /** Returns the waits of a workflow and of its child workflows. */
+  public static Stream<Step.Wait> waits(String id, Function<String, Optional<Workflow>> find) {
+    return find.apply(id).stream().flatMap(it -> waits(it, find));
+  }
+
+  static Stream<Step.Wait> waits(Workflow workflow, Function<String, Optional<Workflow>> find) {
+    Stream<Workflow> children =
+        reachable(workflow, find).stream().flatMap(id -> find.apply(id).stream());
+    return Stream.concat(Stream.of(workflow), children)
+        .flatMap(each -> each.allSteps().stream())
+        .filter(Step.Wait.class::isInstance)
+        .map(Step.Wait.class::cast);
   }
 
   /** Returns the workflow that a step starts, as a child or detached. */

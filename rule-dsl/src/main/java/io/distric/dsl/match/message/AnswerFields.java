@@ -8,8 +8,8 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * The fields that the answers to a wait need. A rejection of {@code approval(…)} needs fewer, so
- * that nobody has to invent a credit limit to refuse it.
+ * The fields that the answers to a wait need. A rejection of an approval needs fewer, so that
+ * nobody has to invent a credit limit to refuse it.
  *
  * @param declared the declared fields of the payload
  * @param rejectingSignals the signals that mean a rejection
@@ -18,7 +18,9 @@ import java.util.function.Predicate;
 public record AnswerFields(
     List<Schema.Field> declared, List<String> rejectingSignals, Optional<String> verdict) {
 
-  private static final Set<String> VERDICTS = Set.of("ok", "approve", "approved");
+  /** The names of the booleans whose value {@code false} means a rejection. */
+  public static final Set<String> VERDICTS = Set.of("ok", "approve", "approved");
+
   private static final Set<String> REJECTING = Set.of("reject", "rejected");
   private static final Set<String> REASONS = Set.of("reason", "comment", "note");
 
@@ -29,8 +31,13 @@ public record AnswerFields(
 
   /** Finds out which answers to a wait are rejections. */
   public static AnswerFields of(Step.Wait wait) {
+    return of(wait, wait.answer().isApproval());
+  }
+
+  /** Does the same for a wait that acts as an approval or not, whatever its form. */
+  public static AnswerFields of(Step.Wait wait, boolean isApproval) {
     List<Schema.Field> declared = wait.answer().payload();
-    if (wait.answer().approval().isEmpty()) {
+    if (!isApproval) {
       return new AnswerFields(declared, List.of(), Optional.empty());
     }
     if (wait.signals().size() > 1) {

@@ -54,6 +54,26 @@ final class TypeCheck {
     }
   }
 
+  /** Finds the fields that an object, or a declared object in it, should not have. */
+  void undeclared(Value object, List<Schema.Field> declared, String pointer) {
+    if (!(object instanceof Value.Fields(var given))) {
+      return;
+    }
+    given.forEach(
+        (name, value) -> {
+          Schema.Field field =
+              declared.stream().filter(it -> it.name().equals(name)).findFirst().orElse(null);
+          if (field == null) {
+            add(
+                () -> pointer + Json.pointerTo(name),
+                "is not declared; leave it out, or add it to 'payload' of the approval");
+          } else if (field.type() instanceof Schema.Type.ObjectType(var inner)
+              && !inner.isEmpty()) {
+            undeclared(value, inner, pointer + Json.pointerTo(name));
+          }
+        });
+  }
+
   private void value(Value value, Schema.Type type, Supplier<String> pointer) {
     JsonView view = LazyJson.view(value);
     if (view != null && tokenFits(view.index(), view.token(), type)) {

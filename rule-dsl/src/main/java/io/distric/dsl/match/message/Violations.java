@@ -15,6 +15,14 @@ public final class Violations {
     return of(object, new Schema.Type.ObjectType(declared));
   }
 
+  /** Does the same, and also returns the first fields that are not declared. */
+  public static List<Violation> ofClosed(List<Schema.Field> declared, Value object) {
+    TypeCheck check = new TypeCheck();
+    check.field(object, new Schema.Type.ObjectType(declared), declared.isEmpty(), () -> "");
+    check.undeclared(object, declared, "");
+    return check.violations();
+  }
+
   /** Returns the first parts of a value that do not have their types. */
   public static List<Violation> of(Value value, Schema.Type type) {
     TypeCheck check = new TypeCheck();

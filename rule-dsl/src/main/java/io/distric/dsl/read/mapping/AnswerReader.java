@@ -31,6 +31,7 @@ public record AnswerReader(ReadContext context) {
             .map(node -> new FieldReader(context, parameters).fields(node, "payload"))
             .orElse(List.of()),
         round.isEmpty() && options.get("separate").filter(this::isSeparate).isPresent(),
+        options.get("separate").isPresent(),
         approval(options, round, isApproval));
   }
 

@@ -29,6 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 final class EndpointCheckerTest {
 
+  private static final String OPEN_RULE = "rule r { when n > 1 emit \"a\" }";
   private static final String ENDPOINT = "endpoint shop { verify stripe(secret(\"s\")) }\n";
 
   private static final WorkflowTrials TRIALS = _ -> new WorkflowTrials.Story(List.of(), List.of());
@@ -173,7 +174,9 @@ final class EndpointCheckerTest {
   void shouldWarnUntilARuleReadsTheWindowThatNamesTheEndpoint() {
     String window = ENDPOINT + "window paid { where from_endpoint(\"shop\") over 1h }\n";
 
-    assertTrue(lint(window).stream().anyMatch(it -> it.toString().contains("endpoint 'shop'")));
+    assertTrue(
+        lint(window + OPEN_RULE).stream()
+            .anyMatch(it -> it.toString().contains("endpoint 'shop'")));
     assertEquals(List.of(), lint(window + "rule r { when paid.count > 3 emit \"a\" }"));
   }
 
@@ -181,7 +184,9 @@ final class EndpointCheckerTest {
   void shouldWarnUntilARuleNamesTheEndpoint() {
     String rule = "rule r { when from_endpoint(\"shop\") emit \"a\" }";
 
-    assertOnly("R512", "endpoint 'shop'", lint(ENDPOINT));
+    assertOnly("R512", "endpoint 'shop'", lint(ENDPOINT + OPEN_RULE));
+    assertEquals(List.of(), lint("// intended: R512\n" + ENDPOINT + OPEN_RULE));
+    assertEquals(List.of(), lint(ENDPOINT));
     assertEquals(List.of(), lint(ENDPOINT + rule));
   }
 

@@ -1,5 +1,6 @@
 package io.distric.workflow.plan;
 
+import io.distric.command.EngineFeature;
 import io.distric.dsl.ast.Schema;
 import io.distric.dsl.ast.Step;
 import io.distric.dsl.match.Violation;
@@ -14,26 +15,33 @@ import java.util.List;
  * @param roles the sender needs one of these roles; empty: any sender
  * @param separate whether the starter and the senders of other such answers are refused
  * @param fields the fields that its answers need
- * @param exact whether the wait has the form {@code approval(…)}, and so takes no early or
- *     ambiguous answer
+ * @param exact whether the wait takes no early or ambiguous answer
  * @param separateInRound whether the starter and the other senders of its round are refused
+ * @param closed whether a payload with an undeclared field is refused
+ * @param barsStarter whether the starter is refused, also without {@code separate}
  */
 public record AnswerRule(
     List<String> roles,
     boolean separate,
     AnswerFields fields,
     boolean exact,
-    boolean separateInRound) {
+    boolean separateInRound,
+    boolean closed,
+    boolean barsStarter) {
 
-  static AnswerRule of(Step.Wait wait) {
+  static AnswerRule of(Step.Wait wait, int level) {
     Step.Answer answer = wait.answer();
     boolean inRound = answer.separateInRound();
+    boolean safe = answer.isApproval() && EngineFeature.SAFE_PLANS.isIn(level);
+    boolean exact = safe || answer.approval().isPresent();
     return new AnswerRule(
         answer.roles(),
         answer.separate() && !inRound,
-        AnswerFields.of(wait),
-        answer.approval().isPresent(),
-        inRound);
+        AnswerFields.of(wait, exact),
+        exact,
+        inRound,
+        safe,
+        safe && !answer.admitsStarter());
   }
 
   /** Returns whether the wait is an approval in either form. */
@@ -41,18 +49,19 @@ public record AnswerRule(
     return exact || separate || !roles.isEmpty();
   }
 
-  /** Returns the declared fields of the payload; empty: any payload. */
+  /** Returns the declared fields of the payload. */
   public List<Schema.Field> payload() {
     return fields.declared();
   }
 
   /** Returns how the payload of a signal differs from the declared one. */
   public List<Violation> violations(String signal, byte[] json, WorkflowLanguage language) {
-    if (payload().isEmpty()) {
+    if (payload().isEmpty() && !closed) {
       return List.of();
     }
     Value value = language.parse(json);
-    return Violations.of(fields.forAnswer(signal, name -> isFalse(value, name)), value);
+    List<Schema.Field> needed = fields.forAnswer(signal, name -> isFalse(value, name));
+    return closed ? Violations.ofClosed(needed, value) : Violations.of(needed, value);
   }
 
   private static boolean isFalse(Value payload, String name) {

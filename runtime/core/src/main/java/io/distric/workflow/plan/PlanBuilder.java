@@ -292,7 +292,7 @@ public final class PlanBuilder {
     @Nullable Supplier<Binding> show = shown.isEmpty() ? null : bind(draft, shown);
     int block = pause.block().map(steps -> addBlock(pause, draft, steps)).orElse(-1);
     long timeout = pause.timeout().map(Duration::toMillis).orElse(Long.MAX_VALUE);
-    AnswerRule rule = AnswerRule.of(pause);
+    AnswerRule rule = AnswerRule.of(pause, level);
     boolean hasHandler = unnamed != null && unnamed.handler(pause.id()).isPresent();
     draft.work =
         () ->

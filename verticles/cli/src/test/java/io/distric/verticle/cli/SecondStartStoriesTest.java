@@ -59,7 +59,7 @@ final class SecondStartStoriesTest {
           input { id: string  n: int }
           key input.id with { %s }
           steps {
-            wait review: approval("ok") with { roles: ["finance"], timeout: 1d %s }
+            wait review: approval("ok") with { roles: ["finance"], timeout: 1d, payload: { n: "int" } %s }
             task pay: core.echo { n: input.n }
           }
         }

@@ -22,9 +22,10 @@ final class StoryTrialsTest {
       rule sent { when sent is present  signal order.sent { by: by } with { key: sent, keep: 1h } }
       workflow order {
         key input.id
+        allow { signal: ["store"] }
         task charge: http.post { connection: "pay", path: "/charges/${input.id}?x=1", body: { id: input.id, n: 1 }, ok: [200, 409] }
           with { optional: true }
-        wait sending: signal("sent") after charge with { timeout: 3d, roles: ["store"] }
+        wait sending: signal("sent") after charge with { timeout: 3d }
         output { id: input.id, by: sending.result.by, why: charge.error.body.why, code: charge.error.code, status: charge.result.status }
       }
       test "it" {

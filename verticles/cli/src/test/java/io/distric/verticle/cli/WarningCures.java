@@ -168,7 +168,7 @@ final class WarningCures {
             "waits_for_ever|completed (?!.*received).*ship"),
         cure(
             CHECK,
-            "R532.*add undo_on",
+            "R532.*add the option `undo_on",
             APPLICATION.formatted(
                 KEY
                     + "defaults { auto_undo: true } steps { "
@@ -215,20 +215,9 @@ final class WarningCures {
 
   private static Stream<Case> ofSeveralWaits() {
     String two =
-        "wait %s: approval('ok') with { timeout: 1d, roles: ['boss']«¦, where: %1$s.result.id =="
-            + " '%s'» } ";
+        "wait %s: approval('ok') with { timeout: 1d, roles: ['boss'], payload: { id: 'string' }«¦,"
+            + " where: %1$s.result.id == '%s'» } ";
     return Stream.of(
-        cure(
-            CHECK,
-            "R840.*write approval",
-            steps(
-                "foreach each: n in [1, 2] { wait ask: «signal¦approval»('ok') "
-                    + APPROVAL
-                    + STOP
-                    + DEBIT
-                    + "}",
-                YES),
-            "called_off .*debit|completed .*some"),
         cure(
             CHECK,
             "R841.*compare the payload with the element",
@@ -256,8 +245,9 @@ final class WarningCures {
             "R516.*keep",
             APPLICATION.formatted(
                     "key input.id with { on_running: 'skip' } steps { wait ask: approval('done')"
-                        + " with { timeout: 1d, roles: ['boss'], where: ask.result.id == input.id }"
-                        + " task find: x.act with { read_only: true } }",
+                        + " with { timeout: 1d, roles: ['boss'], payload: { id: 'string' }, where:"
+                        + " ask.result.id == input.id } task find: x.act with { read_only: true }"
+                        + " }",
                     "mock done => { id: 'a' }")
                 + ANSWER.formatted("«, keep: 1d¦»"),
             "completed (?!.*received)"));

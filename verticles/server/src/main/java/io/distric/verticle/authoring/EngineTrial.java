@@ -290,6 +290,11 @@ final class EngineTrial {
 
   /** Returns the instances that the receipt names. */
   private List<UUID> start(Arrival message, Start start, int depth, MessageSignals actions) {
+    Optional<Refusal> closed = requests.closed(message, start);
+    if (closed.isPresent()) {
+      refusals.add(closed.get());
+      return List.of();
+    }
     String id = nextId(message);
     TrialRun run = new TrialRun(context, message, start, depth);
     runs.put(id, run);

@@ -6,6 +6,7 @@ import io.distric.dsl.ast.Effect;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.Table;
 import io.distric.dsl.ast.Workflow;
+import io.distric.dsl.check.workflow.lint.GuardedWorkflows;
 import io.distric.dsl.compile.DecisionEvaluator;
 import io.distric.dsl.expand.WorkflowConstants;
 import io.distric.dsl.testing.WorkflowTrials;
@@ -46,6 +47,7 @@ public final class EngineTrials implements WorkflowTrials {
     this.catalog =
         new TrialCatalog(
             workflows,
+            GuardedWorkflows.of(model),
             ActiveConnections.of(model),
             CatalogValues.changes(ConnectionConditions.of(model), new TreeMap<>()),
             signals,

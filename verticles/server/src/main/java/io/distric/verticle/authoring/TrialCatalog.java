@@ -13,12 +13,14 @@ import java.util.Set;
 /**
  * The objects that all tests of a model share.
  *
+ * @param closed the workflows that clients cannot start directly, with their guards
  * @param settings gives a new engine the {@code fail_if} of the connections
  * @param core runs tasks without a mock
  * @param ruleSignals names of the signals that rules can send
  */
 record TrialCatalog(
     Map<String, Workflow> workflows,
+    Map<String, String> closed,
     Map<String, TaskReferences.Connection> connections,
     List<Command> settings,
     Set<String> ruleSignals,

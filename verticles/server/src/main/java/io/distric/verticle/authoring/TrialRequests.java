@@ -5,6 +5,7 @@ import io.distric.command.KeyText;
 import io.distric.command.Retry;
 import io.distric.dsl.ast.Sender;
 import io.distric.dsl.ast.Test;
+import io.distric.dsl.check.workflow.lint.GuardedWorkflows;
 import io.distric.dsl.match.Matches;
 import io.distric.dsl.testing.WorkflowTrials;
 import io.distric.dsl.testing.WorkflowTrials.Arrival;
@@ -30,6 +31,14 @@ record TrialRequests(
     PartitionEngine engine,
     Map<String, TrialRun> runs,
     TrialReplies replies) {
+
+  /** Refuses the direct start of a closed workflow. Without a sender, a test can run it alone. */
+  Optional<Refusal> closed(Arrival message, WorkflowTrials.Start start) {
+    return Optional.ofNullable(catalog.closed().get(start.workflow()))
+        .filter(_ -> start.rule().isEmpty() && !message.sender().roles().contains(Sender.UNNAMED))
+        .map(guard -> GuardedWorkflows.refusal(start.workflow(), guard))
+        .map(why -> new Refusal(message.position(), false, why));
+  }
 
   /** Returns the command of a signal; empty if it finds no open instance. */
   Optional<Command> signal(Arrival message, Matches.Signal signal) {

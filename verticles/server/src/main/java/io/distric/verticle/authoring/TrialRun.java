@@ -3,6 +3,7 @@ package io.distric.verticle.authoring;
 import io.distric.api.Event;
 import io.distric.api.ShownState;
 import io.distric.command.Command;
+import io.distric.dsl.ast.Sender;
 import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.compile.DecisionEvaluator;
@@ -56,7 +57,7 @@ final class TrialRun {
   private static final byte[] NOTHING = "{}".getBytes(StandardCharsets.UTF_8);
 
   /** The roles of mocks. They pass each list that is not empty. */
-  private static final List<String> ALL_ROLES = List.of("admin");
+  private static final List<String> ALL_ROLES = List.of("admin", Sender.UNNAMED);
 
   private final TrialCatalog catalog;
   private final TaskRunner core;
@@ -209,7 +210,7 @@ final class TrialRun {
       Command.SendSignal signal =
           new Command.SendSignal(
               waiting.instance(), mocked.getKey(), answer.result(), sender, null, null, ALL_ROLES);
-      boolean isExact = waiting.step().answer().approval().isPresent();
+      boolean isExact = waiting.step().answer().isApproval();
       reports.add(
           new Report(
               now + answer.millis(),

@@ -12,6 +12,7 @@ import io.distric.command.SenderRoles;
 import io.distric.command.TaggedFields;
 import io.distric.dsl.ast.Options;
 import io.distric.dsl.ast.Schema;
+import io.distric.dsl.check.workflow.lint.GuardedWorkflows;
 import io.distric.dsl.json.LazyJson;
 import io.distric.dsl.match.Violation;
 import io.distric.dsl.match.message.Violations;
@@ -43,6 +44,10 @@ final class NamedStart {
               + "'; "
               + Suggestion.hint(workflow, catalog.workflows().keySet()));
     }
+    String guard = catalog.upgraded() ? catalog.closed().get(workflow) : null;
+    if (guard != null && !isRetry(message.start())) {
+      return ProblemCode.START_NOT_ALLOWED.problem(GuardedWorkflows.refusal(workflow, guard));
+    }
     List<Schema.Field> inputs = inputs(catalog, workflow);
     // Workflows without declared inputs accept all.
     return inputs.isEmpty()
@@ -50,6 +55,12 @@ final class NamedStart {
                 instanceof Value.Fields(var given))
         ? null
         : fault(workflow, inputs, given.keySet());
+  }
+
+  /** A retry repeats a start that has passed the guards, with the same input. */
+  private static boolean isRetry(TaggedFields start) {
+    return start.text(TaggedFields.Field.RETRIED_BY) != null
+        && start.bytes(TaggedFields.Field.EARLIER_INPUT) == null;
   }
 
   private static List<Schema.Field> inputs(ActiveCatalog catalog, String workflow) {

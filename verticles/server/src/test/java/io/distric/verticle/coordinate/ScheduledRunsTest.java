@@ -217,6 +217,7 @@ final class ScheduledRunsTest {
         model,
         Map.of(),
         Map.of(),
+        Map.of(),
         schedules,
         ProtobufTypes.NONE,
         () -> _ -> Meaning.CURRENT,

@@ -67,23 +67,8 @@ final class AnswerSlips {
   }
 
   private void check(Reached wait) {
-    Step.Answer answer = wait.source.answer();
-    if (answer.approval().isPresent()) {
+    if (wait.source.answer().isApproval()) {
       checkRules(wait);
-      return;
-    }
-    Optional<String> other =
-        wait.repetition()
-            .filter(_ -> answer.isApproval())
-            .or(() -> rival(wait, wait.source.signals(), true));
-    if (other.isPresent()) {
-      slips.add(
-          DiagnosticCode.ANSWER_OF_ANOTHER,
-          wait.at,
-          "%s can take an answer that was meant for %s".formatted(wait.name(), other.get()),
-          answer.isApproval()
-              ? "write approval(…) in place of signal(…)"
-              : "give its signal another name");
     } else if (wait.at.source instanceof Step.Wait) {
       // A child workflow has an instance.id of its own, to which a service can send its answer.
       checkParallel(wait);
@@ -112,7 +97,7 @@ final class AnswerSlips {
             .toList();
     if (!sent.isEmpty()) {
       wait.repetition()
-          .or(() -> rival(wait, sent, false))
+          .or(() -> rival(wait, sent))
           .ifPresent(
               other ->
                   slips.add(
@@ -120,17 +105,16 @@ final class AnswerSlips {
                       wait.at,
                       "%s refuses the signal '%s' of a rule, because it could be meant for %s"
                           .formatted(wait.name(), sent.getFirst(), other),
-                      "send an id in the payload, and compare it in 'where'"));
+                      "declare an id in 'payload', send it, and compare it in 'where'"));
     }
   }
 
   /** Names another wait for one of some signals. */
-  private Optional<String> rival(Reached wait, List<String> signals, boolean onlyApprovals) {
+  private Optional<String> rival(Reached wait, List<String> signals) {
     return signals.stream()
         .flatMap(it -> bySignal.getOrDefault(it, List.of()).stream())
-        .filter(it -> !onlyApprovals || it.source.answer().isApproval())
         .filter(it -> !it.at.equals(wait.at) && !it.at.isAlternativeOf(wait.at))
-        .filter(it -> onlyApprovals || !isAfterTimeout(it.at, wait.at))
+        .filter(it -> !isAfterTimeout(it.at, wait.at))
         .findFirst()
         .map(Reached::name);
   }

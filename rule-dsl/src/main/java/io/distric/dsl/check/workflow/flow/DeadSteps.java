@@ -2,6 +2,7 @@ package io.distric.dsl.check.workflow.flow;
 
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Step;
+import io.distric.dsl.hint.FixHint;
 import io.distric.dsl.order.Unnamed;
 import io.distric.dsl.print.ExpressionPrinter;
 import io.distric.dsl.source.DiagnosticCode;
@@ -212,7 +213,8 @@ final class DeadSteps {
                     wait,
                     "no signal of '%s' undoes task '%s', because the wait has no undo_on"
                         .formatted(wait.id(), task.id()),
-                    "add undo_on: [%s] to the options of the wait"
+                    FixHint.OPTION
+                        .of("undo_on: [%s]")
                         .formatted(
                             flow.subjects.of(wait).getFirst().outcomes.getFirst().quoted())));
   }

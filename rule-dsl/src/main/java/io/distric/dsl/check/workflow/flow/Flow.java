@@ -93,12 +93,12 @@ public final class Flow {
     return excluded;
   }
 
-  /** Returns the id of the last approval for which a step waits, also through other steps. */
-  public Optional<String> approvalBefore(String id) {
+  /** Returns the id of the last wanted step for which a step waits, also through other steps. */
+  public Optional<String> lastBefore(String id, Predicate<Step> wanted) {
     FlowStep step = order.named(id);
     BitSet before = step == null ? new BitSet() : step.before;
     for (int i = before.length() - 1; i >= 0; i = before.previousSetBit(i - 1)) {
-      if (order.steps.get(i).isApproval()) {
+      if (wanted.test(order.steps.get(i).source)) {
         return Optional.of(order.steps.get(i).id());
       }
     }

@@ -25,6 +25,9 @@ final class OutcomeSlips {
   private final Slips slips;
   private final List<FlowStep> effects;
 
+  /** The waits whose answers have a finding. */
+  private final Set<FlowStep> judged = new HashSet<>();
+
   OutcomeSlips(Flow flow, Reads reads, Surroundings surroundings, Slips slips) {
     this.flow = flow;
     this.reads = reads;
@@ -59,6 +62,11 @@ final class OutcomeSlips {
         case COMPLETED, CASE, ENDS_WORKFLOW, SKIPPED, TRUE, NULL, EXISTS, NO_RESULT -> {}
       }
     }
+    UnreadAnswers unread = new UnreadAnswers(flow, reads, surroundings, slips);
+    flow.steps.stream()
+        .filter(it -> it.isApproval() || it.source instanceof Step.Child)
+        .filter(it -> reported.isEmpty() && !judged.contains(it))
+        .forEach(unread::check);
   }
 
   private void checkAnswer(FlowStep wait, Outcome outcome) {
@@ -73,6 +81,7 @@ final class OutcomeSlips {
     if (isField && wait.isApproval() && !reactions.isRead()) {
       if (surroundings.isChild(flow.workflow)
           || flow.steps.stream().anyMatch(it -> it.follows(wait))) {
+        judged.add(wait);
         slips.add(
             DiagnosticCode.ANSWER_UNREAD,
             wait,
@@ -286,17 +295,19 @@ final class OutcomeSlips {
                             || (stopped.intersects(it.before) && !reactions.followsNotice(it)))
                 .and(it -> !slips.isIntended(code, it)))
         .ifPresent(
-            task ->
-                slips.add(
-                    code,
-                    task,
-                    "step '%s' also runs if %s".formatted(task.id(), outcome.sentence()),
-                    slips.byForm(
-                        "let it wait for a step such as fail stop: \"refused\" after %s if %s, or give it a condition"
-                            .formatted(wait.id(), test),
-                        outcome.isFailure()
-                            ? "replace 'optional' of '%s' by on timeout { … }".formatted(wait.id())
-                            : stopIf(test))));
+            task -> {
+              judged.add(wait);
+              slips.add(
+                  code,
+                  task,
+                  "step '%s' also runs if %s".formatted(task.id(), outcome.sentence()),
+                  slips.byForm(
+                      "let it wait for a step such as fail stop: \"refused\" after %s if %s, or give it a condition"
+                          .formatted(wait.id(), test),
+                      outcome.isFailure()
+                          ? "replace 'optional' of '%s' by on timeout { … }".formatted(wait.id())
+                          : stopIf(test)));
+            });
   }
 
   private static String stopIf(String test) {

@@ -1,5 +1,6 @@
 package io.distric.dsl.check.workflow.lint;
 
+import io.distric.dsl.ast.Configured;
 import io.distric.dsl.ast.DeclarationKind;
 import io.distric.dsl.ast.Effect;
 import io.distric.dsl.ast.Expr;
@@ -9,142 +10,145 @@ import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.check.report.Findings;
 import io.distric.dsl.check.workflow.WorkflowCalls;
-import io.distric.dsl.check.workflow.flow.Flow;
-import io.distric.dsl.expand.Calls;
+import io.distric.dsl.expand.EndpointSettings;
+import io.distric.dsl.hint.FixHint;
 import io.distric.dsl.source.DiagnosticCode;
 import io.distric.dsl.source.Severity;
-import java.util.ArrayDeque;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeSet;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Finds workflows that lie behind an approval or a test of the sender, but that any client can
- * start or signal directly. Used once, for a model whose macros are expanded.
+ * Compares the signals of rules with the guards of their waits. Used once, for a model whose macros
+ * are expanded.
  */
 public final class GuardLint {
 
-  private static final List<String> SENDER_TESTS = List.of("from_endpoint", "from_role");
-
   private final Model model;
   private final Findings findings;
-  private final Map<String, Workflow> workflows = new LinkedHashMap<>();
+  private final SenderTests tests;
+  private final Map<String, Workflow> workflows = new HashMap<>();
+  private final Map<String, List<Step.Wait>> waits = new HashMap<>();
 
-  /** For each workflow: the guard on a way to start it. */
-  private final Map<String, String> startGuards = new HashMap<>();
+  /** The pairs of a workflow and an endpoint whose messages start it. */
+  private final Set<List<String>> starters = new HashSet<>();
 
-  /** For each workflow: the guard on a rule that signals a wait without roles. */
-  private final Map<String, String> signalGuards = new HashMap<>();
+  private final Set<String> unguarded = new HashSet<>();
 
   public GuardLint(Model model, Findings findings) {
     this.model = model;
     this.findings = findings;
+    this.tests = new SenderTests(model);
     model.workflows().forEach(workflow -> workflows.put(workflow.id(), workflow));
   }
 
   public void check() {
-    model.rules().forEach(rule -> senderTest(rule).ifPresent(test -> addEffects(rule, test)));
-    workflows.values().forEach(this::addChildrenAfterApprovals);
-    addChildrenOfGuardedWorkflows();
-    workflows.values().forEach(this::report);
-  }
-
-  private Optional<String> senderTest(Rule rule) {
-    Stream<Expr> match =
-        model.schemas().stream()
-            .filter(schema -> rule.on().filter(schema.name()::equals).isPresent())
-            .flatMap(schema -> schema.match().stream());
-    return Stream.concat(Calls.in(rule).stream(), match.flatMap(expr -> Calls.in(expr).stream()))
-        .map(Expr.Call::function)
-        .filter(SENDER_TESTS::contains)
-        .findFirst();
-  }
-
-  private void addEffects(Rule rule, String test) {
-    String guard = "%s() in rule '%s'".formatted(test, rule.id());
-    for (Effect effect : Effect.parts(rule.effects())) {
-      if (effect instanceof Effect.Run run) {
-        startGuards.putIfAbsent(run.workflow(), guard);
-      } else if (effect instanceof Effect.Signal signal && !hasRoles(signal)) {
-        signalGuards.putIfAbsent(signal.workflow(), guard);
+    for (Rule rule : model.rules()) {
+      for (Effect effect : Effect.parts(rule.effects())) {
+        if (effect instanceof Effect.Run run) {
+          endpoints(rule).forEach(it -> starters.add(List.of(run.workflow(), it.name())));
+        }
       }
     }
-  }
-
-  /** Returns whether the roles of the waits for a signal already keep other senders out. */
-  private boolean hasRoles(Effect.Signal signal) {
-    List<Step.Wait> waits =
-        steps(signal.workflow(), Step.Wait.class)
-            .filter(wait -> wait.signals().contains(signal.name()))
-            .toList();
-    return !waits.isEmpty() && waits.stream().noneMatch(wait -> wait.answer().roles().isEmpty());
-  }
-
-  private void addChildrenAfterApprovals(Workflow workflow) {
-    List<Step> starts =
-        workflow.allSteps().stream().filter(it -> WorkflowCalls.startedBy(it).isPresent()).toList();
-    if (starts.isEmpty()
-        || steps(workflow.id(), Step.Wait.class).noneMatch(it -> it.answer().isApproval())) {
-      return;
-    }
-    Flow flow = new Flow(workflow);
-    for (Step start : starts) {
-      String started = WorkflowCalls.startedBy(start).orElseThrow();
-      flow.approvalBefore(start.id())
-          .map(id -> "the approval '%s' of workflow '%s'".formatted(id, workflow.id()))
-          .ifPresent(guard -> startGuards.putIfAbsent(started, guard));
-    }
-  }
-
-  private void addChildrenOfGuardedWorkflows() {
-    ArrayDeque<String> open = new ArrayDeque<>(new TreeSet<>(startGuards.keySet()));
-    while (!open.isEmpty()) {
-      String parent = open.remove();
-      for (String child :
-          steps(parent, Step.class).flatMap(it -> WorkflowCalls.startedBy(it).stream()).toList()) {
-        if (startGuards.putIfAbsent(child, startGuards.get(parent)) == null) {
-          open.add(child);
+    for (Rule rule : model.rules()) {
+      for (Effect effect : rule.effects()) {
+        if (effect instanceof Effect.Signal signal) {
+          check(rule, signal);
         }
       }
     }
   }
 
-  private <T extends Step> Stream<T> steps(String workflow, Class<T> type) {
-    Workflow found = workflows.get(workflow);
-    return found == null
-        ? Stream.empty()
-        : found.allSteps().stream().filter(type::isInstance).map(type::cast);
+  private void check(Rule rule, Effect.Signal signal) {
+    List<Step.Wait> named =
+        waits
+            .computeIfAbsent(signal.workflow(), id -> WorkflowCalls.waits(id, this::find).toList())
+            .stream()
+            .filter(wait -> wait.signals().contains(signal.name()))
+            .toList();
+    if (named.stream().anyMatch(wait -> wait.answer().roles().isEmpty())) {
+      find(signal.workflow()).ifPresent(workflow -> checkDirectSignals(rule, workflow));
+    }
+    if (named.isEmpty() || !named.stream().allMatch(wait -> wait.answer().isApproval())) {
+      return;
+    }
+    String approval = named.getFirst().id();
+    if (signal.keep().isPresent() || signal.computedKeep().isPresent()) {
+      findings.add(
+          rule,
+          DiagnosticCode.ANSWER_KEPT,
+          signal.span(),
+          "rule '%s' keeps the signal '%s', but the approval '%s' takes no early answer"
+              .formatted(rule.id(), signal.name(), approval),
+          "remove 'keep'. If the signal is an event, move the roles of the wait to allow.signal");
+    }
+    if (named.stream().noneMatch(it -> it.answer().admitsStarter() || it.answer().separate())) {
+      checkStarter(rule, signal, approval);
+    }
   }
 
-  private void report(Workflow workflow) {
-    String start = startGuards.get(workflow.id());
-    if (start != null && workflow.allow().start().isEmpty()) {
-      warn(
-          workflow, "start", start, "add allow { start: [] }, or name the roles that may start it");
+  private void checkDirectSignals(Rule rule, Workflow workflow) {
+    Optional<String> guard = tests.guard(rule).filter(_ -> workflow.allow().signal().isEmpty());
+    if (guard.isEmpty() || !unguarded.add(workflow.id())) {
+      return;
     }
-    String signal = signalGuards.get(workflow.id());
-    if (signal != null && workflow.allow().signal().isEmpty()) {
-      warn(
-          workflow,
-          "signal",
-          signal,
-          "name the roles of the senders, as in allow { signal: [\"billing\"] }");
-    }
-  }
-
-  private void warn(Workflow workflow, String action, String guard, String hint) {
+    String remedy =
+        tests
+            .of(rule)
+            .flatMap(it -> EndpointSettings.argument("from_role", it).stream())
+            .findFirst()
+            .or(
+                () ->
+                    endpoints(rule).flatMap(it -> EndpointSettings.roles(it).stream()).findFirst())
+            .map(role -> FixHint.CLAUSE.of("allow { signal: [\"%s\"] }".formatted(role)))
+            .orElse(
+                "give the endpoint roles [\"hook\"], and the workflow allow { signal: [\"hook\"]"
+                    + " }");
     findings.add(
         DeclarationKind.WORKFLOW,
         workflow.id(),
         DiagnosticCode.WORKFLOW_UNGUARDED,
         Severity.WARNING,
         workflow.span(),
-        "any client can %s workflow '%s' directly, and so bypass %s"
-            .formatted(action, workflow.id(), guard),
-        hint);
+        "any client can signal workflow '%s' directly, and so bypass %s"
+            .formatted(workflow.id(), guard.get()),
+        remedy + ". Name the roles of all senders; \"client\" admits each client");
+  }
+
+  private void checkStarter(Rule rule, Effect.Signal signal, String approval) {
+    List<Configured> senders = endpoints(rule).toList();
+    if (!senders.isEmpty()
+        && !rule.comments().intends(DiagnosticCode.STARTER_ANSWERS.code())
+        && senders.stream()
+            .allMatch(it -> starters.contains(List.of(signal.workflow(), it.name())))) {
+      findings.add(
+          rule,
+          DiagnosticCode.STARTER_ANSWERS,
+          signal.span(),
+          "endpoint '%s' starts workflow '%s', so the approval '%s' refuses its answer"
+              .formatted(senders.getFirst().name(), signal.workflow(), approval),
+          DiagnosticCode.STARTER_ANSWERS.unlessIntended("add separate: false to the approval"));
+    }
+  }
+
+  /** Returns the endpoints that pass a test of a rule. */
+  private Stream<Configured> endpoints(Rule rule) {
+    return model.endpoints().stream()
+        .filter(endpoint -> tests.of(rule).anyMatch(test -> passes(endpoint, test)));
+  }
+
+  private static boolean passes(Configured endpoint, Expr.Call test) {
+    return EndpointSettings.argument("from_endpoint", test).equals(Optional.of(endpoint.name()))
+        || EndpointSettings.argument("from_role", test)
+            .filter(EndpointSettings.roles(endpoint)::contains)
+            .isPresent();
+  }
+
+  private Optional<Workflow> find(String id) {
+    return Optional.ofNullable(workflows.get(id));
   }
 }

@@ -42,7 +42,7 @@ final class FlowWarningsTest {
           wait a: signal("yes", "later") with { roles: ["r"] } PAY after a                    | R528 pay
           wait a: signal("yes", "later") with { roles: ["r"] } PAY after a output { s: a.signal } | R811 pay
           wait a: signal("yes", "later") with { roles: ["r"] } PAY after a if a.signal == "yes" | ''
-          wait a: signal("yes", "ok") with { roles: ["r"] } PAY after a output { s: a.signal } | ''
+          wait a: signal("yes", "ok") with { roles: ["r"] } PAY after a output { s: a.signal } | R527 a
           wait a: signal("abort") with { ends_with_steps: true } while { GET } PAY after a    | R528 pay
           wait a: signal("s") with { payload: { approved: "boolean" } } PAY after a           | R528 pay
           wait a: signal("s") with { timeout: 1d, optional: true } PAY after a                | R528 pay

@@ -37,7 +37,7 @@ final class KeyFaultTest {
           R492 | SKIP steps { %s } | SEND } } | ASK } | WAIT
           R880 | key input.id ASK %s } | SEND } } | '' | , where: a.result.id == input.id
           R880 | %s ASK } | SEND } } | key input.id | ONCE
-          R880 | key input.id wait a: %s("ok") with { roles: ["bank"] } | SEND } } | approval | signal
+          R880 | key input.id wait a: %s("ok") with { roles: ["bank"], payload: { id: "string" } } | SEND } } | approval | signal
           R880 | key input.id WAIT | SEND, keep: 1h } } RUN %s } | with { on_running: "replace" } | ''
           """)
   void shouldReportAKeyThatIsTakenForAnInstance(
@@ -56,7 +56,9 @@ final class KeyFaultTest {
             .replace("ONCE", "key input.id with { once: 30d }")
             .replace("SKIP", "key input.id with { on_running: \"skip\" }")
             .replace("WAIT", "wait a: signal(\"ok\")")
-            .replace("ASK", "wait a: approval(\"ok\") with { roles: [\"finance\"]")
+            .replace(
+                "ASK",
+                "wait a: approval(\"ok\") with { roles: [\"finance\"], payload: { id: \"string\" }")
             .replace("RUN", "rule r { on M  run w { id: id }")
             .replace("SEND", "rule s { on M  signal w.ok { id: id } with { key: id");
     var read = new SourceReader().read(new SourceText("a.distric", text));

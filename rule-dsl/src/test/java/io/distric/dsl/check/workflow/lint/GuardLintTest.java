@@ -14,7 +14,6 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 final class GuardLintTest {
 
@@ -28,14 +27,26 @@ final class GuardLintTest {
       """;
 
   @Test
-  void shouldWarnOfEachOpenEntranceBehindAnEndpoint() {
+  void shouldDemandTheRolesForASignalBehindAnEndpoint() {
     assertEquals(
         List.of(
-            "any client can start workflow 'dunning' directly, and so bypass from_endpoint() in"
-                + " rule 'failed'",
-            "any client can signal workflow 'dunning' directly, and so bypass from_endpoint() in"
+            "any client can signal workflow 'dunning' directly, and so bypass from_endpoint() for"
                 + " rule 'paid'"),
         warnings(HOOK.formatted("", "")));
+  }
+
+  @Test
+  void shouldFindAnEndpointThatAnswersItsOwnStart() {
+    String roles = "with { roles: [\"billing\"] %s }";
+
+    assertEquals(
+        List.of(
+            "endpoint 'stripe' starts workflow 'dunning', so the approval 'paid' refuses its"
+                + " answer"),
+        warnings(HOOK.formatted("", roles.formatted("")), "R521"));
+    assertEquals(
+        List.of(), warnings(HOOK.formatted("", roles.formatted(", separate: false")), "R521"));
+    assertEquals(List.of(), warnings(HOOK.formatted("", ""), "R521"));
   }
 
   @Test
@@ -45,36 +56,6 @@ final class GuardLintTest {
     assertEquals(
         List.of(),
         warnings(HOOK.formatted("allow { start: [] }", "with { roles: [\"billing\"] }")));
-  }
-
-  @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "workflow p: pay after ok",
-        "workflow p: pay { by: ok.sender }",
-        "task t: core.noop after ok  foreach each: item in [1] after t { workflow p: pay }",
-        "switch way: ok.result.way { case 1 { workflow p: pay } }"
-      })
-  void shouldWarnOfChildrenAndTheirChildrenBehindAnApproval(String steps) {
-    // given
-    String text =
-        """
-        workflow order { workflow g: greet  wait ok: signal("approved") with { separate: true }  %s }
-        workflow greet { task t: core.noop }
-        workflow pay { allow { start: [] }  workflow b: book }
-        workflow book { task t: core.noop }
-        """
-            .formatted(steps);
-
-    // when
-    List<String> found = warnings(text);
-
-    // then
-    assertEquals(
-        List.of(
-            "any client can start workflow 'book' directly, and so bypass the approval 'ok' of"
-                + " workflow 'order'"),
-        found);
   }
 
   @ParameterizedTest
@@ -103,8 +84,7 @@ final class GuardLintTest {
 
     // then
     String expected =
-        "rule 'yes' keeps the signal 'approved', so it can answer the approval 'ok' in a later"
-            + " instance with the same key";
+        "rule 'yes' keeps the signal 'approved', but the approval 'ok' takes no early answer";
     assertEquals(Collections.nCopies(count, expected), found);
   }
 

@@ -275,6 +275,9 @@ final class GuardedSteps {
       if (!wait.rule().roles().isEmpty()) {
         needs.add(wait.rule().roles());
       }
+      if (wait.rule().barsStarter()) {
+        separate.add(Protection.STARTER);
+      }
       if (wait.rule().separateInRound()) {
         separate.add(ApprovalHistory.eachRound(plan.workflow, node.id()));
       }
@@ -286,7 +289,8 @@ final class GuardedSteps {
       needs.addAll(each.protection.needs());
       separate.addAll(each.protection.separate());
     }
-    if (!separate.stream().allMatch(ApprovalHistory::isEachRound)
+    if (!separate.stream()
+            .allMatch(it -> ApprovalHistory.isEachRound(it) || it.equals(Protection.STARTER))
         && (node.work() instanceof PlanNode.Foreach || node.work() instanceof PlanNode.Repeat)) {
       // Each element and round needs another sender, so the loop counts as a further wait.
       separate.add(Protection.key(plan.workflow, node.id()));

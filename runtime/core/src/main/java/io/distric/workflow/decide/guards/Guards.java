@@ -272,6 +272,11 @@ public final class Guards {
           Stream.concat(guard.needs().stream(), outermost.plan.source.allow().signal().stream());
       String lack = Senders.firstLack(needs, sender);
       for (String place : guard.separate()) {
+        if (place.equals(Protection.STARTER)) {
+          lack =
+              lack == null && !guard.hasSeparate() ? Senders.ownRequest(outermost, sender) : lack;
+          continue;
+        }
         if (lack == null
             && after.answers().size() > approvals.answers().size()
             && after.answeredOutside(place).anyMatch(sender.name()::equals)) {

@@ -69,7 +69,7 @@ public final class Protections {
 
   /** Returns whether a wait has {@code separate}. */
   boolean hasSeparate() {
-    return found.outermost.stream().anyMatch(it -> !it.protection().separate().isEmpty());
+    return found.outermost.stream().anyMatch(it -> it.protection().hasSeparate());
   }
 
   /** Tests a guarded step together with the steps whose conditions read it. */

@@ -3,6 +3,7 @@ package io.distric.workflow.decide.guards;
 import io.distric.access.People;
 import io.distric.command.Requester;
 import io.distric.command.Starter;
+import io.distric.dsl.ast.Sender;
 import io.distric.workflow.plan.AnswerRule;
 import io.distric.workflow.plan.WorkflowPlan;
 import io.distric.workflow.state.instance.InstanceHeader;
@@ -48,9 +49,31 @@ public final class Senders {
   public static @Nullable String answer(
       InstanceState outermost, AnswerRule rule, String place, Requester sender) {
     String lack = rule.roles().isEmpty() ? null : lacks(rule.roles(), sender);
-    return lack != null || !rule.separate()
-        ? lack
-        : notSeparate(outermost.header, outermost.attempts.approvals(), place, sender);
+    if (lack != null || rule.separateInRound()) {
+      return lack;
+    }
+    if (rule.separate()) {
+      return notSeparate(outermost.header, outermost.attempts.approvals(), place, sender);
+    }
+    return rule.barsStarter() ? ownRequest(outermost.header, sender) : null;
+  }
+
+  /**
+   * Returns why a sender may not approve as the starter, or null. Senders without a name of their
+   * own pass, because the refusal would bar everybody.
+   */
+  static @Nullable String ownRequest(InstanceHeader outermost, Requester sender) {
+    boolean isNamed = Starter.isNamed(sender.name()) && !sender.roles().contains(Sender.UNNAMED);
+    return isNamed && hasStarted(outermost, sender)
+        ? refusal(
+            sender,
+            "has started the instance; ask somebody else, or use another key, which 'distric token"
+                + " create' gives. To let the starter approve, add separate: false to the wait")
+        : null;
+  }
+
+  private static boolean hasStarted(InstanceHeader outermost, Requester sender) {
+    return Starter.all(outermost.fields).stream().anyMatch(sender.name()::equalsIgnoreCase);
   }
 
   /** Returns why an open wait, or a workflow around it, refuses a sender; otherwise null. */
@@ -113,7 +136,7 @@ public final class Senders {
     if (sender.isUnidentified()) {
       return "can have a second name; " + CONFIGURE_CLAIM;
     }
-    if (Starter.all(outermost.fields).stream().anyMatch(name::equalsIgnoreCase)) {
+    if (hasStarted(outermost, sender)) {
       return "has started the instance; ask somebody else";
     }
     if (Starter.isUnidentified(outermost.fields) && People.isPerson(name)) {

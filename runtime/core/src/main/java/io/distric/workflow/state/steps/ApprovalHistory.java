@@ -163,9 +163,7 @@ public record ApprovalHistory(
   public Protection asAnsweredBy(String sender, Protection guard) {
     List<Answer> given =
         answers.stream().filter(it -> it.place.startsWith(guard.key() + "\n")).distinct().toList();
-    if (guard.separate().isEmpty()
-        || given.size() != 1
-        || !given.getFirst().sender.equals(sender)) {
+    if (!guard.hasSeparate() || given.size() != 1 || !given.getFirst().sender.equals(sender)) {
       return guard;
     }
     List<String> place = List.of(given.getFirst().place);

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param step id of the step; empty for {@code allow.signal}
  * @param needs a sender needs one role of each list
- * @param separate the {@link #key}s of the waits with {@code separate}
+ * @param separate the {@link #key}s of the waits with {@code separate}, and {@link #STARTER}
  * @param terms the parts of the workflow that another version must keep
  * @param beside the steps that do not wait for the guard. Another version must not have more of
  *     them; null if it may
@@ -24,6 +24,9 @@ public record Protection(
     List<String> separate,
     List<Term> terms,
     @Nullable List<Term> beside) {
+
+  /** Stands in {@link #separate} for all waits that refuse the starter. No key has this form. */
+  public static final String STARTER = "starter";
 
   private static final long OVERHEAD = 200;
   private static final long TERM_BYTES = 96;
@@ -61,6 +64,11 @@ public record Protection(
     return key(workflow, step);
   }
 
+  /** Returns whether a wait has {@code separate}. */
+  public boolean hasSeparate() {
+    return !separate.stream().allMatch(STARTER::equals);
+  }
+
   /** Says how another version of the guard demands less; null if it demands at least as much. */
   public @Nullable String weakening(Protection other) {
     if ((kind == Kind.CONTAINER) != (other.kind == Kind.CONTAINER)) {
@@ -68,7 +76,7 @@ public record Protection(
     }
     // The waits in a container are compared one by one.
     if (kind != Kind.CONTAINER && !other.separate.containsAll(separate)) {
-      return "it removes 'separate'";
+      return hasSeparate() ? "it removes 'separate'" : "it lets the starter answer";
     }
     if (kind != Kind.CONTAINER
         && !needs.stream().allMatch(roles -> other.needs.stream().anyMatch(roles::containsAll))) {

@@ -87,6 +87,9 @@ public final class AwaitedSignals {
                   history.suppliers(), RoundSenders.of(lineage, ordinal).names().stream());
       Stream<String> starter = Starter.all(outermost.header.fields).stream();
       out.name("separate_from").texts(Stream.concat(starter, answered).distinct().toList());
+    } else if (awaited.rule.barsStarter()) {
+      List<String> starters = Starter.all(lineage.outermost().header.fields);
+      out.name("separate_from").texts(starters.stream().filter(Starter::isNamed).toList());
     }
   }
 

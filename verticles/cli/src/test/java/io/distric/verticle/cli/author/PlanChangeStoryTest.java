@@ -43,7 +43,7 @@ final class PlanChangeStoryTest {
           bank.charge | bank.charge with { read_only: true } | 1 | has an undo, so it cannot be read_only
           bank.refund | bank.refund with { read_only: true } | 1 | read_only
           steps { | defaults { read_only: true } steps { | 1 | read_only
-          if not sign.result.ok { fail no: "no" } | '' | 1 | warning R527
+          if not sign.result.ok { fail no: "no" } | '' | 1 | error R527
           if not sign.result.ok { fail no: "no" } | if sign.result.ok { task tell: crm.note } else { fail no: "no" } | 0 | ''
           """)
   void shouldCheck(String old, String changed, int exitCode, String output) throws IOException {
