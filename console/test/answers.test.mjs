@@ -10,7 +10,7 @@ workflow claim {
   wait gift: signal("approved") with { roles: ["claims"] }
 }
 workflow build {
-  wait deposit: signal("approved") with { roles: ["building"] }
+  wait deposit: signal("approved") with { roles: ["building"], separate: false }
   wait rest: signal("approved") after deposit with { roles: ["building"] }
 }
 workflow expenses {

@@ -5,18 +5,18 @@ import { assertAccessible, button, openConsole, picture, see, startBrowser, star
 
 const CATALOG = `
 workflow claim {
-  wait review: approval("answered") with { roles: ["finance"], payload: { ok: "boolean", amount: "decimal", rate: "decimal" } }
+  wait review: approval("answered") with { roles: ["finance"], separate: false, payload: { ok: "boolean", amount: "decimal", rate: "decimal" } }
     while { wait reminder: 2d }
   output { answer: review.result }
 }
 workflow rounds {
   repeat claims: until claims.round == 2 with { max: 2 } {
-    wait review: approval("approved") with { roles: ["finance"], show: { claim: claims.round * 4711 } }
+    wait review: approval("approved") with { roles: ["finance"], separate: false, show: { claim: claims.round * 4711 } }
   }
 }
 workflow lines {
   foreach lines: line in ["pen", "pencil"] with { parallel: 2 } {
-    wait review: approval("approved") with { roles: ["finance"], show: { line: line, shop: "a" } }
+    wait review: approval("approved") with { roles: ["finance"], separate: false, show: { line: line, shop: "a" } }
   }
 }`;
 

@@ -10,6 +10,7 @@ workflow credit {
   key input.id
   wait review: approval("reviewed") with {
     roles: ["risk"],
+    separate: false,
     show: { question: "Raise the limit?", customer: input.id },
     payload: {
       ok: "boolean", limit: "decimal", expiry: "timestamp", accounts: "list<int>",

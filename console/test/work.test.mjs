@@ -339,7 +339,9 @@ test('leaves approvals out of the inbox of somebody whom they refuse', async (t)
 });
 
 test('answers only one approval after a double click', async (t) => {
-  await node.apply('workflow release { wait go: signal("released") with { roles: ["shipping"] } }');
+  await node.apply(`workflow release {
+    wait go: signal("released") with { roles: ["shipping"], payload: { "note?": "string" } }
+  }`);
   const first = await run('release');
   await until('the first one waits', async () => (await instance(first)).awaited_signals?.length);
   const second = await run('release');
@@ -350,11 +352,11 @@ test('answers only one approval after a double click', async (t) => {
   await page.locator(`aside a[href$="${second}"]`).waitFor();
   await page.mouse.down({ clickCount: 2 });
   await page.mouse.up({ clickCount: 2 });
-  await page.getByLabel('Payload').fill('{"read": true}');
+  await page.getByLabel('note').fill('read');
   await button(page, 'Send the answer').click();
 
   await reaches(second, 'completed');
-  assert.match(await node.text('GET', `instances/${second}`), /"read":true/);
+  assert.match(await node.text('GET', `instances/${second}`), /"note":"read"/);
 });
 
 test('retries dead letters at a limited rate, with a result for each', async (t) => {

@@ -26,6 +26,8 @@ function textOf(signal: string): string {
 /** Returns the buttons, and the fields that remain for the form. `fields` is undefined if none remain. */
 export function answersOf({ signals, wait }: Approval): { answers: Answer[]; fields?: Declared } {
   const { name, payload, rejection_needs: needs } = wait;
+  // An approval refuses the fields that it does not declare.
+  const fields = Object.keys(payload).length > 0 ? payload : undefined;
   if (signals.length > 1) {
     const distinct = new Set(signals.map(textOf)).size === signals.length;
     const answers = signals.map((signal) => ({
@@ -33,12 +35,12 @@ export function answersOf({ signals, wait }: Approval): { answers: Answer[]; fie
       signal,
       needs: REJECTING.includes(signal) ? needs : undefined,
     }));
-    return { answers, fields: payload };
+    return { answers, fields };
   }
   const [verdict, ...more] = APPROVING.filter((field) => payload[field] === 'boolean');
   if (verdict === undefined || more.length > 0) {
-    const approves = APPROVING.includes(name) && Object.keys(payload).length === 0;
-    return { answers: [{ text: approves ? APPROVE : 'Send the answer', signal: name }], fields: payload };
+    const approves = APPROVING.includes(name) && !fields;
+    return { answers: [{ text: approves ? APPROVE : 'Send the answer', signal: name }], fields };
   }
   const others = Object.entries(payload).filter(([field]) => field !== verdict);
   return {

@@ -46,6 +46,7 @@ final class EntrancesTest {
   enum Guard {
     ALLOW_SIGNAL("otto", "allow { signal: [\"finance\"] }", ""),
     ROLES("otto", "", "with { roles: [\"finance\"] }"),
+    STARTER("sam", "", "with { roles: [\"finance\"] }"),
     SEPARATE("sam", "", "with { separate: true }");
 
     private final String refused;
@@ -186,6 +187,7 @@ final class EntrancesTest {
       Files.writeString(secrets.resolve(client), client);
       catalog.append(
           """
+          // intended: R512
           endpoint %1$s { verify hmac_sha256(secret("%1$s"), header: "X-Sig", encoding: "base64")  roles ["%2$s"] }
           """
               .formatted(client, role));
@@ -195,9 +197,9 @@ final class EntrancesTest {
       catalog.append(
           """
           rule start_%1$s { when start == "%1$s"  run %1$s { id: id } }
-          rule answer_%1$s { when answer == "%1$s"  signal %1$s.ok with { key: id, keep: 1h } }
+          rule answer_%1$s { when answer == "%1$s"  signal %1$s.ok with { key: id %2$s } }
           """
-              .formatted(guard.word()));
+              .formatted(guard.word(), guard == Guard.ALLOW_SIGNAL ? ", keep: 1h" : ""));
     }
     apply(catalog.toString());
   }
@@ -217,7 +219,9 @@ final class EntrancesTest {
   @MethodSource("table")
   void shouldHoldEachGuardAtEachEntrance(Entrance entrance, Guard guard) throws Exception {
     assertFalse(entrance.attempt.passes(guard.refused, guard), guard.refused + " has passed");
-    assertTrue(entrance.attempt.passes("maria", guard), "maria was refused");
+    // An approval takes no early answer from anybody.
+    boolean passes = guard == Guard.ALLOW_SIGNAL || !entrance.way.equals("kept signal");
+    assertEquals(passes, entrance.attempt.passes("maria", guard), "whether maria has passed");
   }
 
   @Test
@@ -302,7 +306,8 @@ final class EntrancesTest {
 
   private static boolean kept(String client, Guard guard) throws Exception {
     String key = newName();
-    assertTrue(http(client, message("answer", guard, key)).contains("kept"));
+    String receipt = http(client, message("answer", guard, key));
+    assertEquals(guard == Guard.ALLOW_SIGNAL, receipt.contains("kept"), receipt);
     var _ = http("sam", message("start", guard, key));
     return hasCompleted(key);
   }

@@ -24,7 +24,10 @@ import org.junit.jupiter.api.io.TempDir;
 final class ProviderDifferencesTest {
 
   private static final String CATALOG =
-      "workflows: [{id: pay, tasks: [{id: ok, wait: {signal: approved}, roles: [finance]}]}]";
+      """
+      workflows:
+        - {id: pay, tasks: [{id: ok, wait: {signal: approved}, roles: [finance], separate: false}]}
+      """;
   private static final String IDENTITY = "/api/v1/identity";
 
   @TempDir private static Path dir;

@@ -27,7 +27,9 @@ final class ProviderRequestsTest {
   private static final String CATALOG =
       """
       endpoints:
+        # intended: R512
         - {name: chat, verify: 'slack(secret("s"))', roles: [billing]}
+        # intended: R512
         - {name: greedy, verify: 'slack(secret("s"))', roles: [finance]}
       schemas:
         - {name: Paid, match: 'kind == "paid"', fields: {kind: string, pending: int}}

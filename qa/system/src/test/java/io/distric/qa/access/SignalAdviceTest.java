@@ -62,7 +62,7 @@ final class SignalAdviceTest {
       }
       workflow contract {
         key input.id
-        wait ok: signal("signed") with { roles: ["admin"] }
+        wait ok: signal("signed") with { roles: ["admin"], separate: false }
         wait end: 1h after ok
         state { paid: 0 }
       }

@@ -39,7 +39,10 @@ final class SingleSignOnTest {
 
   private static final String KEY = "key-of-the-coordinators";
   private static final String CATALOG =
-      "workflows: [{id: pay, tasks: [{id: ok, wait: {signal: approved}, roles: [finance]}]}]";
+      """
+      workflows:
+        - {id: pay, tasks: [{id: ok, wait: {signal: approved}, roles: [finance], separate: false}]}
+      """;
 
   @TempDir private static Path dir;
   private static LocalCluster cluster;

@@ -31,7 +31,9 @@ final class Team {
       tables: [{name: pay, key: card, live: true}]
       windows: [{name: seen, key: kind, over: 1h}]
       connections: [{name: pay, url: "https://MARK.invalid/"}]
-      endpoints: [{name: pay, verify: 'github(secret("MARK"))'}]
+      endpoints:
+        # intended: R512
+        - {name: pay, verify: 'github(secret("MARK"))'}
       schedules: [{id: pay, cron: "0 2 29 2 *", workflow: pay, params: {of: MARK}}]
       rules:
         - id: pay

@@ -31,6 +31,7 @@ final class EnforcedMessagesTest {
 
   private static final String CATALOG =
       """
+      // intended: R512
       endpoint shop { verify bearer(secret("s")) }
       message Placed match type == "placed" { type: string  id: string  amount: decimal }
       message Paid match type == "paid" subject who { type: string  who: string  card: string }

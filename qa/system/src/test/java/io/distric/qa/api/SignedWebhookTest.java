@@ -22,9 +22,13 @@ final class SignedWebhookTest {
   private static final String CATALOG =
       """
       endpoints:
+        # intended: R512
         - {name: stripe, verify: 'stripe(secret("key"))'}
+        # intended: R512
         - {name: github, verify: 'github(secret("key"))'}
+        # intended: R512
         - {name: standard, verify: 'standard_webhooks(secret("key"))'}
+        # intended: R512
         - {name: hmac, verify: 'HMAC'}
       rules:
         - {id: got, when: {expr: text == "Zoë" and ok == 1}, actions: [{emit: got}]}

@@ -37,7 +37,7 @@ final class SubjectErasureTest {
       workflow pay { task copy: core.echo { iban: input.iban } }
       workflow order {
         labels { customer: input.customer }
-        wait approval: signal("approved") with { roles: ["admin"] }
+        wait approval: signal("approved") with { roles: ["admin"], payload: { note: "string" } }
       }
       """;
 

@@ -67,7 +67,9 @@ final class DoctorTest {
     String endpoints =
         """
         endpoints:
+          # intended: R512
           - {name: a, verify: 'github(secret("open"))'}
+          # intended: R512
           - {name: b, verify: 'github(secret("closed"))'}
         """;
     String plugins = Files.createDirectory(dir.resolve("plugins")).toString();

@@ -222,6 +222,7 @@ final class FullPartitionTest {
     Files.writeString(secrets.resolve("carrier"), SECRET);
     String endpoint =
         """
+        // intended: R512
         endpoint carrier {
           verify hmac_sha256(secret("carrier"), header: "X-Sig", encoding: "base64")
         }
