@@ -54,7 +54,9 @@ final class ForwardingTest {
       {"endpoints": [{"name": "shop", "id": "id",
          "verify": "hmac_sha256(secret(\\"s\\"), header: \\"X-Sig\\", encoding: \\"base64\\")"},
          {"name": "alerts", "verify": "bearer(secret(\\"s\\"))", "each": "alerts"}],
-       "rules": [{"id": "large", "when": {"expr": "amount > 100"}, "actions": [{"workflow": "pay"}]}],
+       "rules": [{"id": "large", "when": {"expr": "amount > 100"}, "actions": [{"workflow": "pay"}]},
+         {"id": "signed", "actions": [{"emit": "signed"}],
+          "when": {"expr": "(from_endpoint(\\"shop\\") or from_endpoint(\\"alerts\\")) and amount < 0"}}],
        "workflows": [{"id": "pay", "tasks": [{"id": "book", "task": "core.echo"}]}]}
       """;
   private static final HttpClient CLIENT = HttpClient.newHttpClient();
