@@ -1323,6 +1323,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/catalog/upgrade": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Gives the catalog the engine level of its partitions, and applies corrected files in the same version
+         * @description A dry run lists the mistakes and the changes of behaviour that the files leave. It also works before the partitions are raised.
+         */
+        post: operations["upgradeCatalog"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/catalog/diff": {
         parameters: {
             query?: never;
@@ -1852,7 +1872,10 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Raises the engine level of the data to that of the release that all coordinators run; older releases cannot open the data after that */
+        /**
+         * Raises the engine level of the data to that of the release that all coordinators run; older releases cannot open the data after that
+         * @description It is refused while a namespace has entries to correct or accept; see POST /api/v1/catalog/upgrade.
+         */
         post: operations["finishUpgrade"];
         delete?: never;
         options?: never;
@@ -4073,12 +4096,28 @@ export interface components {
             /** Format: int64 */
             catalog_version: number;
             dry_run: boolean;
+            /** @description in a dry run: whether the upgrade of the catalog is finished, so that it refuses mistakes */
+            upgraded?: boolean;
+            /** @description in an upgrade: number of entries that are not accepted */
+            open?: number;
+            /** @description in an upgrade: what the files leave uncorrected; at most 1 000 */
+            entries?: components["schemas"]["UpgradeEntry"][];
             counts: components["schemas"]["ChangeCounts"];
             /** @description at most 1 000; counts has them all */
             changes: components["schemas"]["ItemChange"][];
             /** @description warnings; absent if there are none */
             diagnostics?: components["schemas"]["Diagnostic"][];
             warnings?: components["schemas"]["Warnings"];
+        };
+        UpgradeEntry: {
+            /** @description kind and id, such as rule/large */
+            name: string;
+            /** @description code of a mistake; absent for a change of behaviour */
+            code?: string;
+            message: string;
+            /** @description what to write instead */
+            remedy: string;
+            accepted: boolean;
         };
         ChangeCounts: {
             /** Format: int32 */
@@ -4745,7 +4784,7 @@ export interface components {
             warnings: string[];
         };
         EngineLevel: {
-            /** @description engine level of the data */
+            /** @description lowest engine level of the partitions and catalogs */
             used: number;
             /** @description highest level that a coordinator supports */
             newest: number;
@@ -8256,6 +8295,43 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
+    upgradeCatalog: {
+        parameters: {
+            query?: {
+                /** @description name of an entry that may stay uncorrected, such as rule/large */
+                accept?: string[];
+                /** @description accept all entries */
+                accept_all?: boolean;
+                /** @description reason, for the other person of a review and for the audit log */
+                comment?: components["parameters"]["Comment"];
+                /** @description check the change and return its outcome, but do not apply it */
+                dry_run?: components["parameters"]["DryRun"];
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: {
+            content: {
+                "application/json": components["schemas"]["CatalogDefinition"];
+                "application/yaml": string;
+                "text/x-distric": string;
+            };
+        };
+        responses: {
+            /** @description The catalog is upgraded */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["CatalogOutcome"];
+                };
+            };
+            202: components["responses"]["Waiting"];
+            default: components["responses"]["Problem"];
+        };
+    };
     diffCatalogVersions: {
         parameters: {
             query?: {
@@ -9068,7 +9144,10 @@ export interface operations {
     };
     finishUpgrade: {
         parameters: {
-            query?: never;
+            query?: {
+                /** @description raise only the partitions; a catalog with entries keeps its behaviour until POST /api/v1/catalog/upgrade */
+                keep_catalogs?: boolean;
+            };
             header?: never;
             path?: never;
             cookie?: never;

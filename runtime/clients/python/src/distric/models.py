@@ -91,6 +91,9 @@ class CatalogOutcome(TypedDict):
     proposal: NotRequired[Proposal]
     catalog_version: int
     dry_run: bool
+    upgraded: NotRequired[bool]
+    open: NotRequired[int]
+    entries: NotRequired[list[UpgradeEntry]]
     counts: ChangeCounts
     changes: list[ItemChange]
     diagnostics: NotRequired[list[Diagnostic]]
@@ -567,6 +570,14 @@ class Task(TypedDict):
     log: NotRequired[list[LogLine]]
     log_dropped: NotRequired[int]
     past_attempts: NotRequired[list[PastAttempt]]
+
+
+class UpgradeEntry(TypedDict):
+    name: str
+    code: NotRequired[str]
+    message: str
+    remedy: str
+    accepted: bool
 
 
 class WorkflowGraph(TypedDict):

@@ -64,6 +64,14 @@ public record Comments(SortedMap<String, List<String>> at, Written written) {
         .anyMatch(line -> line.startsWith("intended:") && line.contains(code));
   }
 
+  /** Returns only the lines that call a finding intended. */
+  public Comments intentions() {
+    Map<String, List<String>> kept = new TreeMap<>(at);
+    kept.replaceAll(
+        (_, lines) -> lines.stream().filter(it -> it.strip().startsWith("intended:")).toList());
+    return of(kept);
+  }
+
   /** Whether there are no comments. */
   public boolean isEmpty() {
     return at.isEmpty();

@@ -250,6 +250,7 @@ public enum DiagnosticCode {
   START_SUGGESTED("R812", "a rule runs and signals a workflow without start"),
   BAD_READING_TASK("R816", "a task does not fit the built-in smtp.send, table.get or workers.list"),
   EARLIER_MEANING("R820", "a stored item keeps the results of an earlier release"),
+  NEEDS_UPGRADE("R821", "an item has a form that works only after the upgrade"),
   UTC_DAY_IN_ZONE("R825", "a date constant or today() is read in a time zone"),
   EMPTY_COLUMN("R826", "a list is read from a column that the table does not have"),
   DATE_KEY("R827", "no date finds a key in the file of a table"),

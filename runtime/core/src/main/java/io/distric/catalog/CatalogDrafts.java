@@ -13,6 +13,7 @@ import io.distric.dsl.ast.Model;
 import io.distric.dsl.match.Matcher;
 import io.distric.dsl.meaning.Meaning;
 import io.distric.dsl.source.Diagnostic;
+import io.distric.dsl.source.Mistakes;
 import io.distric.dsl.source.SourceText;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -35,7 +36,7 @@ public final class CatalogDrafts {
 
   /** Compiles a text. Its items replace those of the catalog with the same id, from any origin. */
   public CatalogDraft over(ActiveCatalog base, SourceText source) {
-    return over(base, source, Set.of(), base.meanings().get());
+    return over(base, source, Set.of(), base.meanings().get(), base.upgraded());
   }
 
   /** Compiles the catalog that a proposal would make, also without the items that it deletes. */
@@ -46,15 +47,21 @@ public final class CatalogDrafts {
         base,
         new SourceText("proposal.json", proposal.after()),
         replaced,
-        key -> proposal.meanings().getOrDefault(key, Meaning.CURRENT));
+        key -> proposal.meanings().getOrDefault(key, Meaning.CURRENT),
+        false);
   }
 
-  /** Removes those items of {@code replaced} that the text does not declare. */
+  /**
+   * Removes those items of {@code replaced} that the text does not declare.
+   *
+   * @param refusesMistakes whether the mistakes of edited items are errors, as in a change
+   */
   private CatalogDraft over(
       ActiveCatalog base,
       SourceText source,
       Set<ItemKey> replaced,
-      Function<ItemKey, Meaning> meanings) {
+      Function<ItemKey, Meaning> meanings,
+      boolean refusesMistakes) {
     try {
       DeclaredItems declared = DeclaredItems.read(List.of(source), language).with(meanings);
       List<Diagnostic> diagnostics = new ArrayList<>(declared.diagnostics());
@@ -63,6 +70,12 @@ public final class CatalogDrafts {
       removed.removeAll(declared.declarations().keySet());
       Model model = Declaration.patched(base.model(), declared.declarations(), removed);
       diagnostics.addAll(check(model, declared, base.model()));
+      if (refusesMistakes && !CatalogFault.anyError(diagnostics)) {
+        language.lint(model, declared.rules(), declared.files()).stream()
+            .filter(Mistakes::isMistake)
+            .forEach(diagnostics::add);
+        escalate(diagnostics, declared, base.model());
+      }
       RefusedException.ifErrors(diagnostics);
       Matcher matcher =
           language.at(base.upgraded()).compile(model, base.version(), base.model(), base.matcher());
@@ -85,6 +98,23 @@ public final class CatalogDrafts {
       found.removeAll(new HashSet<>(language.check(base, Map.of())));
     }
     return found;
+  }
+
+  private void escalate(List<Diagnostic> diagnostics, DeclaredItems declared, Model base) {
+    if (diagnostics.stream().noneMatch(Mistakes::isMistake)) {
+      return;
+    }
+    Set<ItemKey> edited = new HashSet<>(declared.declarations().keySet());
+    Declaration.each(
+        base,
+        (key, old) -> {
+          Declaration sent = declared.declarations().get(key);
+          if (sent != null && language.printsAlike(old.bare(), sent.bare())) {
+            edited.remove(key);
+          }
+        });
+    diagnostics.replaceAll(
+        it -> declared.at(it).filter(edited::contains).isPresent() ? Mistakes.asError(it) : it);
   }
 
   private static ActiveCatalog catalog(Model model, Matcher matcher) {

@@ -2,6 +2,8 @@ package io.distric.catalog;
 
 import io.distric.access.Proposal;
 import io.distric.catalog.change.ProposedEdits;
+import io.distric.catalog.change.StoredMistakes;
+import io.distric.catalog.change.UpgradeEntry;
 import io.distric.catalog.item.CatalogItem;
 import io.distric.catalog.item.CatalogLanguage;
 import io.distric.catalog.item.ItemKey;
@@ -11,11 +13,13 @@ import io.distric.catalog.log.CatalogVersion;
 import io.distric.catalog.log.CatalogView;
 import io.distric.catalog.log.DescriptorItem;
 import io.distric.catalog.log.Manifest;
+import io.distric.catalog.tasks.TaskTypes;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.RulesById;
 import io.distric.dsl.meaning.Meaning;
 import io.distric.dsl.print.LanguagePrinter;
 import io.distric.dsl.source.SourceText;
+import io.distric.dsl.upgrade.BehaviourChanges;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -174,5 +178,23 @@ public final class CatalogQueries {
               new CatalogItems(view, view.manifest(version)).each(items::add);
               return language.join(items);
             });
+  }
+
+  /** Whether the catalog has had engine level 13 since its first version, if it has one. */
+  public boolean wasCreatedUpgraded() {
+    return view.current() == 0 || (view.version(1).isPresent() && hasOnlyUpgradedVersions());
+  }
+
+  /** Whether all versions that a rollback can restore have engine level 13. */
+  public boolean hasOnlyUpgradedVersions() {
+    return view.current() == 0 || view.manifest(view.versions().getFirst()).upgraded();
+  }
+
+  /** Returns the mistakes of all items, and what the upgrade will change. May take seconds. */
+  public List<UpgradeEntry> upgradeEntries(TaskTypes types) {
+    Model model = loader.model(view);
+    StoredMistakes mistakes = new StoredMistakes(model, language, types);
+    CatalogItems.current(view).each(item -> mistakes.read(item, loader.inherited()));
+    return mistakes.entries(view.manifest().upgraded() ? List.of() : BehaviourChanges.in(model));
   }
 }

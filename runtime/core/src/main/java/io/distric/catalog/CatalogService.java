@@ -225,9 +225,9 @@ public final class CatalogService implements AutoCloseable {
     return access;
   }
 
-  /** Registers the health check of the catalog. */
-  public void register(Health health) {
-    health.register(CHECK, () -> earlier.addTo(loader.health()));
+  /** Returns the result of the health check {@link #CHECK}. */
+  public Health.Result health() {
+    return earlier.addTo(loader.health());
   }
 
   /**

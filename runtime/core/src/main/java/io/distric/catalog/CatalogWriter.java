@@ -8,9 +8,11 @@ import io.distric.catalog.change.CatalogOutcome;
 import io.distric.catalog.change.CatalogOutcome.Done;
 import io.distric.catalog.change.CatalogOutcome.Refused;
 import io.distric.catalog.change.ChangePlan;
+import io.distric.catalog.change.ChangePlan.Level;
 import io.distric.catalog.change.ChangePlanner;
 import io.distric.catalog.change.FolderMemory;
 import io.distric.catalog.change.ItemMeanings;
+import io.distric.catalog.change.UpgradeEntry;
 import io.distric.catalog.change.WarmUpChange;
 import io.distric.catalog.item.CatalogLanguage;
 import io.distric.catalog.item.RefusedException;
@@ -201,7 +203,15 @@ final class CatalogWriter {
       CatalogView view, Approvals approvals, CatalogChange change, Author author, boolean dryRun)
       throws RefusedException, InterruptedException {
     proposals.check(approvals, change, author);
-    Done unchanged = new Done(view.current(), List.of(), List.of(), Optional.empty(), dryRun);
+    Done unchanged =
+        new Done(
+            view.current(),
+            List.of(),
+            List.of(),
+            Optional.empty(),
+            dryRun,
+            isUpgraded(view),
+            List.of());
     Optional<Done> ended = proposals.endApproval(approvals, change, author, unchanged);
     if (ended.isPresent()) {
       return ended.get();
@@ -211,7 +221,10 @@ final class CatalogWriter {
     // The planner and the editor read the same chunk of a changed item, so they share its cache.
     CatalogItems base = CatalogItems.current(view);
     ChangePlan plan = plan(change, view, approvals, base, model);
-    if (plan.isEmpty()) {
+    if (change instanceof CatalogChange.Upgrade upgrade && !dryRun) {
+      requireAllowed(upgrade, plan);
+    }
+    if (plan.isEmpty() || (dryRun && plan.level() == Level.RAISED && plan.edits().isEmpty())) {
       remember(change, plan, view.current(), dryRun);
       if (!dryRun) {
         proposals.withdraw(change, author);
@@ -270,7 +283,14 @@ final class CatalogWriter {
   private Done done(long catalogVersion, ChangePlan plan, boolean dryRun) {
     List<Diagnostic> warnings = new ArrayList<>(plan.warnings());
     warnings.addAll(KeyLimits.warnings(plan, partitions, partitionFields.get()));
-    return new Done(catalogVersion, plan.changes(), warnings, plan.only(), dryRun);
+    return new Done(
+        catalogVersion,
+        plan.changes(),
+        warnings,
+        plan.only(),
+        dryRun,
+        plan.level() == Level.REACHED,
+        plan.entries());
   }
 
   private ChangePlan plan(
@@ -316,7 +336,10 @@ final class CatalogWriter {
     memory.follow(version);
     switch (change) {
       case CatalogChange.Folder folder -> memory.remember(folder, plan.files());
-      case CatalogChange.Reversal _, CatalogChange.Emergency _, CatalogChange.Approve _ ->
+      case CatalogChange.Reversal _,
+          CatalogChange.Emergency _,
+          CatalogChange.Approve _,
+          CatalogChange.Upgrade _ ->
           memory.forget();
       case CatalogChange.Put _,
           CatalogChange.Delete _,
@@ -324,6 +347,21 @@ final class CatalogWriter {
           CatalogChange.Adopt _ -> {
         // These changes cannot affect the content of a folder's items.
       }
+    }
+  }
+
+  private void requireAllowed(CatalogChange.Upgrade upgrade, ChangePlan plan)
+      throws RefusedException {
+    List<UpgradeEntry> open = upgrade.open(plan.entries());
+    if (plan.level() == Level.RAISED && !open.isEmpty()) {
+      throw new RefusedException(UpgradeEntry.refusal(open));
+    }
+    if (!plan.isEmpty() && !EngineFeature.SAFE_PLANS.isIn(level.getAsInt())) {
+      throw new RefusedException(
+          ProblemCode.NOT_READY.retry(
+              "the partitions have the old engine level; an admin of the cluster raises it with"
+                  + " 'distric cluster finish-upgrade'",
+              1));
     }
   }
 

@@ -115,7 +115,7 @@ final class ProposalWriter {
       case CatalogChange.Emergency emergency ->
           "emergency: " + plan.what() + note(emergency.reason());
       case CatalogChange.Put _, CatalogChange.Delete _, CatalogChange.Bundle _ -> commented;
-      case CatalogChange.Folder _, CatalogChange.Reversal _ -> commented;
+      case CatalogChange.Folder _, CatalogChange.Reversal _, CatalogChange.Upgrade _ -> commented;
     };
   }
 

@@ -333,6 +333,12 @@ public final class Metrics {
   /** Gauge: active items that would give other results with today's meaning. */
   public static final String CATALOG_EARLIER_RESULTS = "distric.catalog.earlier.results";
 
+  /** Gauge: items of an upgraded catalog that have mistakes. */
+  public static final String CATALOG_MISTAKES = "distric.catalog.mistakes";
+
+  /** Gauge: items that must be corrected or accepted to finish the upgrade. */
+  public static final String CATALOG_UPGRADE_ITEMS = "distric.catalog.upgrade.items";
+
   /** Gauge: reasons why the active models and DMN files can give wrong results. */
   public static final String CATALOG_WRONG_RESULTS = "distric.catalog.wrong.results";
 

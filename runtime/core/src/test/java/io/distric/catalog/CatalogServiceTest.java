@@ -274,12 +274,12 @@ class CatalogServiceTest {
     // given
     harness.done(put("a", "rule a first"));
     Health health = new Health();
-    harness.service.register(health);
+    health.register(CatalogService.CHECK, harness.service::health);
     CatalogMachine other = new CatalogMachine();
     FakeLanguage weak = new FakeLanguage();
     try (CatalogService service = harness.service(other, harness.group, weak)) {
       Health itsHealth = new Health();
-      service.register(itsHealth);
+      itsHealth.register(CatalogService.CHECK, service::health);
       service.caughtUp();
       CatalogHarness.await(() -> itsHealth.report().up());
       weak.compiles = false;

@@ -80,6 +80,13 @@ final class KeyLimitsTest {
     SortedMap<ItemKey, Optional<CatalogItem>> edits = new TreeMap<>();
     edits.put(new ItemKey(ItemKind.WORKFLOW, editedWorkflow), Optional.empty());
     return new ChangePlan(
-        edits, List.of(), read.model(), List.of(), Map.of(), Optional.empty(), true);
+        edits,
+        List.of(),
+        read.model(),
+        List.of(),
+        Map.of(),
+        Optional.empty(),
+        ChangePlan.Level.REACHED,
+        List.of());
   }
 }

@@ -217,7 +217,8 @@ final class StoredMeaningTest {
             List.of(
                 new ProposedEdits.Edit(plain.key(), 1, Optional.of(plain)),
                 new ProposedEdits.Edit(rule("b"), 1, Optional.empty()),
-                new ProposedEdits.Edit(own.key(), 1, Optional.of(own))));
+                new ProposedEdits.Edit(own.key(), 1, Optional.of(own))),
+            false);
 
     // when, then
     assertEquals(edits, ProposedEdits.decode(edits.encode()));

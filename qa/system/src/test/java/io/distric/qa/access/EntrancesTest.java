@@ -142,7 +142,7 @@ final class EntrancesTest {
           createRule putRule deleteRule createWorkflow putWorkflow deleteWorkflow createSchedule
           putSchedule deleteSchedule putDescriptor deleteDescriptor applyCatalog approveProposal
           rejectProposal withdrawProposal requireApproval changeInEmergency rollbackCatalog rollbackItems adoptMeaning
-          stopBulkAction startErasure replayProposal
+          upgradeCatalog stopBulkAction startErasure replayProposal
           tryMessage addCoordinator removeCoordinator transferLeader drainCoordinator scaleWorker
           pauseTaskType resumeTaskType pauseConnection resumeConnection pauseSchedule resumeSchedule
           pauseWorkflow resumeWorkflow pauseInstance

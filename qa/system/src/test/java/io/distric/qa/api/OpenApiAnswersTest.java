@@ -161,6 +161,7 @@ final class OpenApiAnswersTest {
       200 DELETE /api/v1/rules/new
       200 POST /api/v1/catalog?dry_run=true {"rules": [{"id": "new", "actions": [{"emit": "seen"}]}]}
       200 POST /api/v1/catalog/adopt-meaning {}
+      200 POST /api/v1/catalog/upgrade?dry_run=true {}
       200 POST /api/v1/catalog/rollback {"to": 1}
       200 POST /api/v1/catalog/rollback-items {"to": 2, "items": [{"kind": "rule", "id": "new"}]}
       200 GET /api/v1/catalog/diff

@@ -139,7 +139,7 @@ final class Level7DataTest {
       // then
       JsonObject status = status(node, "default");
       assertTrue(status.getBoolean("held"));
-      assertEquals(EngineFeature.LEVEL_MAX, used(status));
+      assertTrue(used(status) >= EngineFeature.LEVEL_WORKING, status::encode);
       assertEquals("instance", status.getString("default_keys"));
     }
   }
@@ -151,10 +151,10 @@ final class Level7DataTest {
 
     // when
     try (LocalNode node = LocalNode.start(dir, EMPTY)) {
-      LocalCluster.await(
-          "the upgrade", () -> used(status(node, "default")) == EngineFeature.LEVEL_MAX);
+      run(0, "cluster finish-upgrade --accept-all", node);
 
       // then
+      assertEquals(EngineFeature.LEVEL_MAX, used(status(node, "default")));
       assertEquals("instance", status(node, "default").getString("default_keys"));
     }
   }

@@ -66,7 +66,9 @@ final class ReleasedDataIT {
   private void assertRules(NodeProcess node, JsonObject expected) throws Exception {
     JsonObject catalog = get(node, "/api/v1/rules");
     JsonObject rules = expected.getJsonObject("rules");
-    assertEquals(expected.getInteger("catalog_version"), catalog.getInteger("catalog_version"));
+    assertEquals(
+        expected.getLong("catalog_version"),
+        ReleasedSample.lastEdit(get(node, "/api/v1/catalog/versions")));
     assertEquals(rules.size(), catalog.getJsonArray("rules").size());
     for (Object item : catalog.getJsonArray("rules")) {
       JsonObject rule = (JsonObject) item;

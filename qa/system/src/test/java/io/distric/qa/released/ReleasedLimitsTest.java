@@ -4,9 +4,9 @@ import static io.distric.qa.fixtures.LocalCluster.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.distric.command.EngineFeature;
 import io.distric.qa.fixtures.LocalNode;
 import io.distric.qa.fixtures.OtherDefaults;
-import io.distric.workflow.PartitionEngine;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -90,7 +90,7 @@ final class ReleasedLimitsTest {
           () ->
               gauges(node, "distric_dedup_bytes").size() == ofAllNamespaces
                   && !gauges(node, "distric_namespace_ready").containsValue(0.0)
-                  && level(node) == PartitionEngine.LEVEL_MAX
+                  && level(node) >= EngineFeature.LEVEL_WORKING
                   && gauges(node, "distric_window_limit_bytes").values().stream()
                       .allMatch(limit -> limit < SMALL || limit > LARGE / 100.0));
       // The first release has no dead letters, and its instances that fail after the start find no

@@ -9,6 +9,7 @@ import io.distric.qa.fixtures.FreePorts;
 import io.distric.qa.fixtures.LocalCluster;
 import io.distric.qa.fixtures.LocalNode;
 import io.distric.replica.folder.StoredLogs;
+import io.distric.verticle.cli.Console;
 import io.distric.workflow.PartitionEngine;
 import java.io.IOException;
 import java.net.URI;
@@ -35,7 +36,6 @@ final class ReleasedWorkflowsTest {
 
   private static final String RELEASE = "f94d094a";
   private static final String NO_RULES = "rules: []";
-  private static final String FINISH = "/api/v1/cluster/finish-upgrade";
 
   /** The single node got these rules through the API. It refuses the folder, and has to work. */
   private static final String RULES = "rules.distric";
@@ -108,7 +108,9 @@ final class ReleasedWorkflowsTest {
       // when
       LocalCluster.await(
           "the upgrade is finished",
-          () -> node.post(FINISH, "application/json", new byte[0]).statusCode() == 200);
+          () ->
+              new Console().run("cluster finish-upgrade --accept-all --url " + node.node().url())
+                  == 0);
 
       // then
       assertEquals(PartitionEngine.LEVEL_MAX, level(node));

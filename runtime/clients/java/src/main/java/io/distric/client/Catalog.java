@@ -118,6 +118,19 @@ public final class Catalog {
     return change(Request.post("/catalog/adopt-meaning").json(body), options);
   }
 
+  /**
+   * Gives the catalog the engine level of its partitions, and applies corrected files in the same
+   * version. The field {@code entries} of a dry run lists what they leave uncorrected.
+   *
+   * @param files can be an empty text
+   * @param accepted names of the entries that may stay uncorrected, such as {@code rule/large}
+   */
+  public CatalogChange upgrade(
+      Definition files, List<String> accepted, boolean acceptAll, ChangeOptions options) {
+    Request request = Request.post("/catalog/upgrade").queryEach("accept", accepted);
+    return change(files.addTo(request).query("accept_all", acceptAll), options);
+  }
+
   /** Lists the items that differ between two versions. */
   public Listing<ItemDifference> difference(long from, long to) {
     return Listing.of(transport, "/catalog/diff", "changes", ItemDifference::new)

@@ -84,6 +84,14 @@ public final class Cluster {
     return call(Request.post("/cluster/finish-upgrade"));
   }
 
+  /**
+   * Does the same without the catalogs. One that has entries to correct or accept keeps its
+   * behaviour until {@link Catalog#upgrade}.
+   */
+  public ClusterStatus raiseEngineLevel() {
+    return call(Request.post("/cluster/finish-upgrade").query("keep_catalogs", true));
+  }
+
   /** Lets a cluster start its work that was restored from a backup with a hold. */
   public ClusterStatus release() {
     return call(Request.post("/cluster/release"));

@@ -5,6 +5,7 @@ import io.distric.dsl.source.SourceText;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.Set;
 
 /** A requested change of the catalog. */
 public sealed interface CatalogChange {
@@ -118,6 +119,33 @@ public sealed interface CatalogChange {
   record Adopt(List<ItemKey> items, OptionalLong expected) implements CatalogChange {
     public Adopt {
       items = items.stream().distinct().sorted().toList();
+    }
+  }
+
+  /**
+   * Give the catalog engine level 13, and apply corrected files in the same version.
+   *
+   * @param sources can also declare items of a watched folder
+   * @param accepted names or ids of the entries that may stay uncorrected
+   */
+  record Upgrade(List<SourceText> sources, Set<String> accepted, boolean acceptsAll)
+      implements CatalogChange {
+
+    /** Has no files, and accepts nothing. */
+    public static final Upgrade PLAIN = new Upgrade(List.of(), Set.of(), false);
+
+    public Upgrade {
+      sources = List.copyOf(sources);
+      accepted = Set.copyOf(accepted);
+    }
+
+    public boolean accepts(UpgradeEntry entry) {
+      return acceptsAll || accepted.contains(entry.name()) || accepted.contains(entry.id());
+    }
+
+    /** Returns the entries that prevent the upgrade. */
+    public List<UpgradeEntry> open(List<UpgradeEntry> entries) {
+      return entries.stream().filter(entry -> !accepts(entry)).toList();
     }
   }
 

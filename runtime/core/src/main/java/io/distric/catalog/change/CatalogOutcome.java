@@ -19,23 +19,28 @@ public sealed interface CatalogOutcome {
    * @param changes changed items by key; empty if nothing changed
    * @param stored the stored item, if there is exactly one
    * @param dryRun whether the change was only simulated
+   * @param upgraded whether the catalog had engine level 13 before the change
+   * @param entries for an upgrade, what its files leave uncorrected
    */
   record Done(
       long catalogVersion,
       List<ItemChange> changes,
       List<Diagnostic> warnings,
       Optional<CatalogItem> stored,
-      boolean dryRun)
+      boolean dryRun,
+      boolean upgraded,
+      List<UpgradeEntry> entries)
       implements CatalogOutcome {
     public Done {
       changes = List.copyOf(changes);
       warnings = List.copyOf(warnings);
+      entries = List.copyOf(entries);
     }
 
     /** Returns this outcome with further warnings. */
     public Done with(List<Diagnostic> further) {
       List<Diagnostic> all = Stream.concat(warnings.stream(), further.stream()).toList();
-      return new Done(catalogVersion, changes, all, stored, dryRun);
+      return new Done(catalogVersion, changes, all, stored, dryRun, upgraded, entries);
     }
   }
 

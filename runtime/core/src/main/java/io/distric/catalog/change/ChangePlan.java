@@ -21,7 +21,8 @@ import java.util.SortedMap;
  * @param model all items of the new catalog
  * @param files files that declare the items of a folder
  * @param notes new {@link ItemNotes}; empty if they stay unchanged
- * @param upgraded whether the new version has engine level 13
+ * @param level the engine level of the new version
+ * @param entries for an upgrade, what its files leave uncorrected
  */
 public record ChangePlan(
     SortedMap<ItemKey, Optional<CatalogItem>> edits,
@@ -30,11 +31,27 @@ public record ChangePlan(
     List<Diagnostic> warnings,
     Map<ItemKey, String> files,
     Optional<Blob> notes,
-    boolean upgraded) {
+    Level level,
+    List<UpgradeEntry> entries) {
+
+  /** How a version relates to engine level 13. */
+  public enum Level {
+    /** It is below this level. */
+    BELOW,
+    /** It follows a version below this level, and so finishes the upgrade. */
+    RAISED,
+    /** The catalog has this level already. */
+    REACHED
+  }
+
+  /** Whether the new version has engine level 13. */
+  public boolean upgraded() {
+    return level != Level.BELOW;
+  }
 
   /** Whether nothing has to change. */
   public boolean isEmpty() {
-    return edits.isEmpty() && notes.isEmpty();
+    return edits.isEmpty() && notes.isEmpty() && level != Level.RAISED;
   }
 
   /** Returns the stored item if there is exactly one. */
@@ -44,6 +61,15 @@ public record ChangePlan(
 
   /** Describes the changes in one line. */
   public String what() {
+    if (level != Level.RAISED) {
+      return whatChanges();
+    }
+    return "finish the upgrade"
+        + (changes.isEmpty() ? "" : ": " + whatChanges())
+        + (entries.isEmpty() ? "" : "; accepted: " + VisibleText.of(UpgradeEntry.names(entries)));
+  }
+
+  private String whatChanges() {
     if (changes.isEmpty()) {
       // No item changes, but a changed file ends the protection that a rollback gave its items.
       return "apply changed files after a rollback";

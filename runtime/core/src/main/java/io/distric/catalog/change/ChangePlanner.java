@@ -3,6 +3,7 @@ package io.distric.catalog.change;
 import io.distric.access.Approvals;
 import io.distric.access.Proposal;
 import io.distric.api.ProblemCode;
+import io.distric.catalog.change.ChangePlan.Level;
 import io.distric.catalog.item.CatalogFault;
 import io.distric.catalog.item.CatalogItem;
 import io.distric.catalog.item.CatalogLanguage;
@@ -47,7 +48,6 @@ public final class ChangePlanner {
   private final TaskTypes types;
   private final FolderMemory memory;
   private final Approvals approvals;
-  private final boolean upgraded;
 
   private final List<Diagnostic> diagnostics = new ArrayList<>();
 
@@ -55,6 +55,7 @@ public final class ChangePlanner {
   private final Map<ItemKey, String> files = new HashMap<>();
 
   private DeclaredItems declared = new DeclaredItems();
+  private Level level;
 
   public ChangePlanner(
       CatalogView view,
@@ -66,7 +67,7 @@ public final class ChangePlanner {
       FolderMemory memory,
       Approvals approvals,
       boolean upgraded) {
-    this.upgraded = upgraded;
+    this.level = upgraded ? Level.REACHED : Level.BELOW;
     this.view = view;
     this.base = meanings.base();
     this.notes = meanings.notes();
@@ -83,22 +84,22 @@ public final class ChangePlanner {
     add(change);
     RefusedException.ifErrors(diagnostics);
     Model model = edits.isEmpty() ? baseModel : check().checked(change, diagnostics);
-    if (change instanceof CatalogChange.Bundle && !files.isEmpty()) {
-      // The stored items have no positions in the files.
-      Model placed = edits.isEmpty() ? check().patched(declared.declarations()) : model;
-      diagnostics.addAll(
-          language.lint(placed.withTests(declared.tests()), declared.rules(), files));
-    }
-    if (upgraded
-        && !(change instanceof CatalogChange.Reversal
-            || change instanceof CatalogChange.Emergency)) {
-      diagnostics.replaceAll(
-          it ->
-              declared.at(it).filter(edits::changesContent).isPresent()
-                  ? Mistakes.asError(it)
-                  : it);
+    boolean isChecked = isAuthored(change) && !edits.isEmpty();
+    lint(change, model, isChecked && level != Level.BELOW);
+    MistakeCheck mistakes =
+        new MistakeCheck(baseModel, model, declared, edits, meanings, language, types);
+    if (isChecked) {
+      switch (level) {
+        case BELOW -> mistakes.refuseNewForms(diagnostics);
+        case RAISED -> mistakes.refuseAddedMistakes(diagnostics);
+        case REACHED -> mistakes.refuseMistakes(diagnostics);
+      }
       RefusedException.ifErrors(diagnostics);
     }
+    List<UpgradeEntry> entries =
+        change instanceof CatalogChange.Upgrade
+            ? mistakes.entries(level == Level.REACHED)
+            : List.of();
     if (change instanceof CatalogChange.Adopt) {
       // The other warnings are as old as the items.
       diagnostics.removeIf(
@@ -115,7 +116,39 @@ public final class ChangePlanner {
         diagnostics,
         files,
         notes.toStore(!edits.isEmpty()),
-        upgraded);
+        level,
+        entries);
+  }
+
+  /** Whether a change brings new text. The others restore, switch or delete stored items. */
+  private boolean isAuthored(CatalogChange change) {
+    return switch (change) {
+      case CatalogChange.Put _,
+          CatalogChange.Bundle _,
+          CatalogChange.Folder _,
+          CatalogChange.Upgrade _ ->
+          true;
+      case CatalogChange.Approve it ->
+          level != Level.RAISED
+              && approvals.find(it.proposal()).orElseThrow().kind() == Proposal.Kind.EDIT;
+      case CatalogChange.Delete _,
+          CatalogChange.Adopt _,
+          CatalogChange.Reversal _,
+          CatalogChange.Emergency _ ->
+          false;
+    };
+  }
+
+  /** Adds all findings of the linter to a bundle, and its mistakes to other changes if wanted. */
+  private void lint(CatalogChange change, Model model, boolean needsMistakes) {
+    boolean all = change instanceof CatalogChange.Bundle;
+    if (!files.isEmpty() && (all || needsMistakes)) {
+      // The stored items have no positions in the files.
+      Model placed = edits.isEmpty() ? check().patched(declared.declarations()) : model;
+      language.lint(placed.withTests(declared.tests()), declared.rules(), files).stream()
+          .filter(found -> all || Mistakes.isMistake(found))
+          .forEach(diagnostics::add);
+    }
   }
 
   private void add(CatalogChange change) throws RefusedException {
@@ -129,6 +162,7 @@ public final class ChangePlanner {
       case CatalogChange.Disable disable ->
           restore(DisabledRules.of(disable.rules(), base, baseModel, language));
       case CatalogChange.Adopt adopt -> adopt(adopt);
+      case CatalogChange.Upgrade upgrade -> upgrade(upgrade);
       case CatalogChange.Emergency emergency -> add(emergency.change());
       case CatalogChange.Approve approve -> approve(approve.proposal());
     }
@@ -215,7 +249,43 @@ public final class ChangePlanner {
         diagnostics.add(unreachable(key));
       }
     }
-    language.print(declared.model()).forEach((key, content) -> store(key, Origins.API, content));
+    language
+        .print(declared.model())
+        .forEach(
+            (key, content) -> {
+              if (level != Level.BELOW || !corrected().addsOnlyIntentions(key)) {
+                store(key, Origins.API, content);
+              }
+            });
+  }
+
+  /** An item of a watched folder stays corrected until its file changes, as after a rollback. */
+  private void upgrade(CatalogChange.Upgrade upgrade) throws RefusedException {
+    if (level == Level.BELOW) {
+      level = view.current() == 0 ? Level.REACHED : Level.RAISED;
+    }
+    declared = DeclaredItems.read(upgrade.sources(), language).with(meanings::of);
+    requireReadable();
+    String ownerOfNew = corrected().ownerOfNewItems();
+    language
+        .print(declared.model())
+        .forEach(
+            (key, content) -> {
+              Optional<CatalogItem> existing = base.find(key);
+              String origin = existing.map(CatalogItem::origin).orElse(ownerOfNew);
+              if (existing.isEmpty() && key.isUnreachable()) {
+                diagnostics.add(unreachable(key));
+              } else if (origin.equals(Origins.API) || !corrected().lacksOnlyComments(key)) {
+                store(key, origin, content);
+                edits
+                    .stored(key)
+                    .ifPresent(item -> notes.rolledBack(key, existing, Optional.of(item)));
+              }
+            });
+  }
+
+  private CorrectedItems corrected() {
+    return new CorrectedItems(declared, meanings, language);
   }
 
   private Diagnostic unreachable(ItemKey key) {
@@ -260,7 +330,8 @@ public final class ChangePlanner {
             CatalogFault.ROLLED_BACK.at(
                 declared.file(key),
                 declared.span(key),
-                "%s in this file is not applied, because a rollback has undone it".formatted(key),
+                "%s in this file is not applied, because a rollback has undone it, or finish-upgrade has corrected it"
+                    .formatted(key),
                 "change the item in this file to apply it again"));
         contents.remove(key);
         declared.declarations().remove(key);
@@ -392,13 +463,17 @@ public final class ChangePlanner {
     Proposal proposal = approvals.find(id).orElseThrow();
     ProposedEdits proposed = ProposedEdits.decode(proposal.content());
     Preconditions.current(id, proposed.outdated(base));
+    if (proposed.upgrades() && level == Level.BELOW) {
+      Preconditions.sameVersion(proposal, view.current());
+      level = Level.RAISED;
+    }
     // A request to delete a single item has the same condition.
     if (proposed.items().isEmpty() && proposed.edits().size() == 1) {
       Preconditions.unused(proposed.edits().getFirst().key(), baseModel);
     }
     declared = reread(proposed.items());
     requireReadable();
-    edits.apply(proposed, proposal.kind() == Proposal.Kind.ROLLBACK);
+    edits.apply(proposed, proposal.kind() == Proposal.Kind.ROLLBACK || proposed.upgrades());
   }
 
   private DeclaredItems reread(List<CatalogItem> items) {

@@ -1,5 +1,6 @@
 package io.distric.catalog.change;
 
+import io.distric.access.Proposal;
 import io.distric.api.ProblemCode;
 import io.distric.catalog.item.CatalogItem;
 import io.distric.catalog.item.ItemKey;
@@ -76,6 +77,17 @@ final class Preconditions {
           ("%s%s changed after proposal %d was made, so nothing was applied; reject the proposal,"
                   + " and ask its author to send the change again")
               .formatted(outdated.getFirst(), more(outdated), proposal));
+    }
+  }
+
+  /** Another version can have entries that the author of an upgrade has not seen. */
+  static void sameVersion(Proposal upgrade, long current) throws RefusedException {
+    if (upgrade.catalogVersion() != current) {
+      throw new RefusedException(
+          ProblemCode.PROPOSAL_OUTDATED,
+          ("the catalog changed after proposal %d was made, so nothing was applied; reject the"
+                  + " proposal, and ask its author to finish the upgrade again")
+              .formatted(upgrade.id()));
     }
   }
 

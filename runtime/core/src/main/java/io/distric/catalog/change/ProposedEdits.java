@@ -18,8 +18,9 @@ import java.util.zip.Deflater;
  * The items that a proposal creates, changes and deletes.
  *
  * @param edits changed items by ascending keys
+ * @param upgrades whether the change finishes the upgrade of the catalog
  */
-public record ProposedEdits(List<Edit> edits) {
+public record ProposedEdits(List<Edit> edits, boolean upgrades) {
 
   public ProposedEdits {
     edits = List.copyOf(edits);
@@ -36,7 +37,7 @@ public record ProposedEdits(List<Edit> edits) {
   public static ProposedEdits of(ChangePlan plan, CatalogItems base) {
     List<Edit> edits = new ArrayList<>();
     plan.edits().forEach((key, item) -> edits.add(new Edit(key, version(key, base), item)));
-    return new ProposedEdits(edits);
+    return new ProposedEdits(edits, plan.level() == ChangePlan.Level.RAISED);
   }
 
   /** Returns the version of an item; 0 if it does not exist. */
@@ -64,8 +65,11 @@ public record ProposedEdits(List<Edit> edits) {
 
   private void writeTo(DataOutputStream out) throws IOException {
     FieldCodec.writeAll(out, edits, ProposedEdits::write);
-    if (items().stream().anyMatch(item -> item.meaning().isPresent())) {
+    if (upgrades || items().stream().anyMatch(item -> item.meaning().isPresent())) {
       FieldCodec.writeMeanings(out, items());
+    }
+    if (upgrades) {
+      out.writeByte(1);
     }
   }
 
@@ -100,7 +104,7 @@ public record ProposedEdits(List<Edit> edits) {
           edit.item().isPresent() ? FieldCodec.readMeaning(in) : Optional.empty();
       edits.add(new Edit(edit.key(), edit.base(), edit.item().map(item -> item.with(meaning))));
     }
-    return new ProposedEdits(edits);
+    return new ProposedEdits(edits, in.read() == 1);
   }
 
   private static Edit edit(DataInputStream in) throws IOException {

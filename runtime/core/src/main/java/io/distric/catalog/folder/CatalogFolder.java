@@ -13,6 +13,7 @@ import io.distric.catalog.item.Origins;
 import io.distric.catalog.log.Author;
 import io.distric.config.CatalogConfig;
 import io.distric.config.UnreadableFile;
+import io.distric.dsl.source.DiagnosticCode;
 import io.distric.dsl.source.SourceText;
 import io.distric.job.Jobs;
 import io.distric.job.NextRound;
@@ -52,6 +53,7 @@ public final class CatalogFolder implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(CatalogFolder.class);
   private static final Duration RETRY = Duration.ofMillis(200);
+  private static final Duration UPGRADE_CHECK = Duration.ofSeconds(1);
 
   /** After this time, report that the folder never stops changing. */
   private static final Duration UNSETTLED_MAX = Duration.ofSeconds(5);
@@ -89,6 +91,9 @@ public final class CatalogFolder implements AutoCloseable {
 
   /** Proposal with the changes of the folder; 0 if they do not wait for approval. */
   private long proposal;
+
+  /** Whether the files were refused because the upgrade of the catalog is not finished. */
+  private boolean awaitsUpgrade;
 
   /**
    * Creates a watcher.
@@ -168,7 +173,9 @@ public final class CatalogFolder implements AutoCloseable {
    */
   private Duration pause() {
     if (!retry) {
-      return config.rescanInterval();
+      return awaitsUpgrade
+          ? Collections.min(List.of(UPGRADE_CHECK, config.rescanInterval()))
+          : config.rescanInterval();
     }
     return unsettledSince != null && config.debounce().compareTo(RETRY) < 0
         ? config.debounce()
@@ -177,6 +184,7 @@ public final class CatalogFolder implements AutoCloseable {
 
   private void checkFolder() throws InterruptedException {
     checkProposal();
+    retry |= awaitsUpgrade && service.reference().get().upgraded();
     try {
       FolderScan scan = FolderScan.of(folder);
       events.watch(scan.folders());
@@ -267,6 +275,7 @@ public final class CatalogFolder implements AutoCloseable {
 
   private void apply(List<SourceText> sources) throws InterruptedException {
     proposal = 0;
+    awaitsUpgrade = false;
     try {
       CatalogChange change = new CatalogChange.Folder(name, sources);
       Author author = new Author(Origins.folder(name), folder.toString());
@@ -333,6 +342,9 @@ public final class CatalogFolder implements AutoCloseable {
       status.delayed(problem.detail());
       return;
     }
+    awaitsUpgrade =
+        problem.diagnostics().stream()
+            .anyMatch(it -> it.code().equals(DiagnosticCode.NEEDS_UPGRADE.code()));
     status.rejected(
         "Folder '%s' was rejected, catalog version %d stays active: %s"
             .formatted(

@@ -20,6 +20,8 @@ public enum CatalogFault {
   ROLLED_BACK(DiagnosticCode.ROLLED_BACK, Severity.WARNING),
   /** An item keeps the results of an earlier release, or a change ends this. */
   EARLIER_MEANING(DiagnosticCode.EARLIER_MEANING, Severity.WARNING),
+  /** An item has a form that the engine level of the catalog lacks. */
+  NEEDS_UPGRADE(DiagnosticCode.NEEDS_UPGRADE, Severity.ERROR),
   /** A change empties or removes a window. */
   WINDOW_EMPTIED(DiagnosticCode.WINDOW_EMPTIED, Severity.WARNING),
   /** A change makes the stored keys of a live table unusable. */

@@ -43,6 +43,11 @@ public interface CatalogLanguage {
   /** Returns the canonical JSON of each item. */
   Map<ItemKey, String> print(Model model);
 
+  /** Whether two items have the same canonical JSON. */
+  default boolean printsAlike(Declaration one, Declaration other) {
+    return print(Declaration.model(List.of(one))).equals(print(Declaration.model(List.of(other))));
+  }
+
   /** Returns the language that compiles a catalog at engine level 13, or one below it. */
   CatalogLanguage at(boolean upgraded);
 

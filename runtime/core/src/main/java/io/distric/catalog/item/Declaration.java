@@ -1,6 +1,7 @@
 package io.distric.catalog.item;
 
 import io.distric.dsl.ast.Commented;
+import io.distric.dsl.ast.Comments;
 import io.distric.dsl.ast.Declared;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Header;
@@ -20,6 +21,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.function.UnaryOperator;
 
 /** An item that a model declares. */
 public sealed interface Declaration {
@@ -49,6 +51,19 @@ public sealed interface Declaration {
       case OfValue it -> new OfValue(it.kind, Meanings.give(it.entry, meaning));
       case OfItem it -> new OfItem(Meanings.give(it.item, meaning));
     };
+  }
+
+  /** Returns the item with other comments. */
+  default Declaration withComments(UnaryOperator<Comments> change) {
+    return this instanceof OfItem(var item)
+        ? new OfItem(item.withComments(change.apply(item.comments())))
+        : this;
+  }
+
+  /** Returns the item without its comments, and a rule as disabled. */
+  default Declaration bare() {
+    Declaration off = this instanceof OfItem(Rule rule) ? new OfItem(rule.disabled()) : this;
+    return off.withComments(_ -> Comments.NONE);
   }
 
   /** A constant or a list. */

@@ -5,6 +5,7 @@ import io.distric.dsl.ast.DmnSource;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.Rule;
+import io.distric.dsl.ast.Table;
 import io.distric.dsl.ast.Test;
 import io.distric.dsl.meaning.Meaning;
 import io.distric.dsl.read.ReadResult;
@@ -17,6 +18,8 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.TreeMap;
@@ -25,10 +28,17 @@ import java.util.function.Function;
 /** The items that some texts declare. Each item may be declared only once. */
 public final class DeclaredItems {
 
+  private static final Comparator<Span> BY_START =
+      Comparator.comparingInt(Span::line).thenComparingInt(Span::column);
+
   private final SequencedMap<ItemKey, Declaration> declarations = new TreeMap<>();
   private final Map<ItemKey, String> files = new HashMap<>();
   private final List<Diagnostic> diagnostics = new ArrayList<>();
   private final List<Test> tests = new ArrayList<>();
+
+  /** The declarations of each file by their positions; empty for a test. */
+  private final Map<String, NavigableMap<Span, Optional<ItemKey>>> starts = new HashMap<>();
+
   private Map<ItemKey, String> kept = Map.of();
 
   public static DeclaredItems read(List<SourceText> sources, CatalogLanguage language) {
@@ -48,6 +58,10 @@ public final class DeclaredItems {
       ReadResult reading = language.read(source);
       declared.diagnostics.addAll(reading.diagnostics());
       declared.tests.addAll(reading.model().tests());
+      reading
+          .model()
+          .tests()
+          .forEach(it -> declared.startsIn(source.name()).put(it.span(), Optional.empty()));
       Declaration.each(
           reading.model(), (key, declaration) -> declared.add(key, declaration, source.name()));
     }
@@ -95,6 +109,7 @@ public final class DeclaredItems {
     String elsewhere = kept.get(key);
     if (elsewhere == null && declarations.putIfAbsent(key, declaration) == null) {
       files.put(key, file);
+      startsIn(file).put(declaration.span(), Optional.of(key));
       return;
     }
     String first = elsewhere == null ? files.getOrDefault(key, file) : elsewhere;
@@ -106,11 +121,29 @@ public final class DeclaredItems {
             file, declaration.span(), message, "give one of them another id"));
   }
 
-  /** Returns the item in whose text a diagnostic is. */
+  private NavigableMap<Span, Optional<ItemKey>> startsIn(String file) {
+    return starts.computeIfAbsent(file, _ -> new TreeMap<>(BY_START));
+  }
+
+  /** Returns the item in whose text, or in whose file of rows, a diagnostic is. */
   public Optional<ItemKey> at(Diagnostic found) {
-    return declarations.keySet().stream()
-        .filter(key -> file(key).equals(found.file()) && span(key).line() <= found.span().line())
-        .max(Comparator.comparingInt(key -> span(key).line()));
+    NavigableMap<Span, Optional<ItemKey>> inFile = starts.get(found.file());
+    if (inFile == null) {
+      return declarations.keySet().stream().filter(key -> reads(key, found.file())).findFirst();
+    }
+    // A finding above all declarations concerns the first one.
+    Span start = inFile.floorKey(found.span());
+    return Objects.requireNonNull(inFile.get(start == null ? inFile.firstKey() : start));
+  }
+
+  private boolean reads(ItemKey key, String file) {
+    Optional<String> from =
+        switch (declarations.get(key)) {
+          case Declaration.OfItem(Table table) -> table.from();
+          case Declaration.OfItem(Decision decision) -> decision.from();
+          case null, default -> Optional.empty();
+        };
+    return from.filter(it -> file.endsWith(it.substring(it.lastIndexOf('/') + 1))).isPresent();
   }
 
   public Span span(ItemKey key) {

@@ -11,6 +11,7 @@ import io.distric.verticle.cli.backup.BackupCommand;
 import io.distric.verticle.cli.catalog.ApplyCommand;
 import io.distric.verticle.cli.catalog.ApprovalCommand;
 import io.distric.verticle.cli.catalog.CatalogCommand;
+import io.distric.verticle.cli.catalog.CatalogUpgrades;
 import io.distric.verticle.cli.catalog.EmergencyCommand;
 import io.distric.verticle.cli.catalog.GetCommand;
 import io.distric.verticle.cli.catalog.ProposalCommand;
@@ -179,7 +180,7 @@ enum CommandName {
   }
 
   private static Verbs cluster() {
-    return HostCommands.addTo(ClusterCommand.verbs());
+    return HostCommands.addTo(ClusterCommand.verbs(CatalogUpgrades::new));
   }
 
   static Optional<CommandName> find(String word) {

@@ -258,6 +258,8 @@ final class ClientCommandsTest {
     String level = "{\"engine_level\":{\"used\":3,\"newest\":4,\"older\":[%s],\"unreachable\":[]}}";
     node.answers("GET /api/v1/cluster/status", level.formatted("\"n1\",\"n2\""));
     node.answers("POST /api/v1/cluster/finish-upgrade", level.formatted(""));
+    node.answers("GET /api/v1/identity", "{\"namespace\":\"default\"}");
+    node.answers("POST /api/v1/catalog/upgrade", "{\"open\":0,\"changes\":[]}");
 
     // when, then
     assertEquals(0, run("cluster status"), console.err());

@@ -85,6 +85,9 @@ final class CatalogJson {
   static void outcome(JsonText out, Done done) {
     out.name("catalog_version").number(done.catalogVersion());
     out.name("dry_run").bool(done.dryRun());
+    if (done.dryRun()) {
+      out.name("upgraded").bool(done.upgraded());
+    }
     counts(out, done.changes());
     out.name("changes").list();
     for (ItemChange change : done.changes().stream().limit(CHANGES_SHOWN).toList()) {

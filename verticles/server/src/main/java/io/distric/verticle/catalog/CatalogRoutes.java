@@ -90,6 +90,7 @@ final class CatalogRoutes implements Routes {
     handlers.on("rollbackCatalog", this::rollback);
     handlers.on("changeInEmergency", new EmergencyRoute(writes, budget)::handle);
     new ItemRollbackRoute(writes, budget).bind(handlers);
+    new UpgradeRoute(writes, limits.bodyBytesMax(), budget).bind(handlers);
     new MeaningRoute(writes, budget).bind(handlers);
     new DifferenceRoute(new VersionDifferences(service), reads).bind(handlers);
     new ItemSourceRoutes(service, reads).bind(handlers);

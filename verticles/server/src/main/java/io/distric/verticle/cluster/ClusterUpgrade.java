@@ -17,11 +17,13 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -29,13 +31,13 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Decides when the data gets the engine level of a new release: a version of the rules by which
- * commands are processed. Older releases cannot open it after that. A node that is alone, and a new
- * cluster, raise the level by themselves. An older cluster stops for its upgrade, and then takes
- * {@link EngineFeature#LEVEL_WORKING} by itself. Above that level, an operator finishes the upgrade
- * when the new release has proved itself. The other namespaces follow the level of {@code default}.
- * Thread-safe.
+ * commands are processed. Older releases cannot open it after that. A new cluster raises the level
+ * by itself. An older cluster stops for its upgrade, and then takes {@link
+ * EngineFeature#LEVEL_WORKING} by itself. Above that level, an operator finishes the upgrade when
+ * the new release has proved itself, unless the node is alone. The other namespaces follow the
+ * level of {@code default}. Thread-safe.
  */
-public final class ClusterUpgrade implements Upgrade {
+public final class ClusterUpgrade {
 
   private static final long TIMEOUT_SECONDS = 30;
   private static final int RETRY_SECONDS = 5;
@@ -48,6 +50,11 @@ public final class ClusterUpgrade implements Upgrade {
 
   /** The highest level that a partition has had. The replay of a log passes through lower ones. */
   private final AtomicInteger highest;
+
+  /** For the id of each open namespace, whether it has nothing to correct or accept. */
+  private final Map<String, BooleanSupplier> ready = new ConcurrentHashMap<>();
+
+  private volatile BooleanSupplier isCatalogUpgraded = () -> true;
 
   /**
    * Creates the upgrade of a namespace.
@@ -90,10 +97,22 @@ public final class ClusterUpgrade implements Upgrade {
           : levelOfOldData(levels);
     }
     if (levels.size() == 1) {
-      return supportedBy(
-          cluster.link().peers().stream().filter(it -> it.joining().contains(group)));
+      return Math.min(
+          supportedByJoining(group), Math.max(highestLevel(), EngineFeature.LEVEL_WORKING));
     }
     return level(partition) < EngineFeature.LEVEL_WORKING ? levelOfOldData(levels) : 0;
+  }
+
+  private int supportedByJoining(String group) {
+    return supportedBy(cluster.link().peers().stream().filter(it -> it.joining().contains(group)));
+  }
+
+  /** Whether this is {@code default} on a single node, which needs no operator for its upgrade. */
+  public boolean isAlone() {
+    String group = Partitions.group(0);
+    return node == null
+        && cluster.members(group).equals(List.of(cluster.node()))
+        && supportedByJoining(group) == EngineFeature.LEVEL_MAX;
   }
 
   /** Returns the highest level that this node and some others support. */
@@ -177,7 +196,7 @@ public final class ClusterUpgrade implements Upgrade {
   /** Returns the engine level of the data, and which members do not support the newest one. */
   public ClusterStatus.EngineLevel status() {
     Map<String, Integer> levels = new TreeMap<>();
-    int used = Math.min(ownLevel(), levelOfNamespaces());
+    int used = Math.min(usedLevel(), levelOfNamespaces());
     for (int p = 0; p < partitions.size(); p++) {
       levels.putAll(memberLevels(Partitions.group(p)));
     }
@@ -195,6 +214,61 @@ public final class ClusterUpgrade implements Upgrade {
     return new ClusterStatus.EngineLevel(used, newest, older, unreachable);
   }
 
+  /** Sets the source that says whether the catalog of this namespace has engine level 13. */
+  public void followCatalog(BooleanSupplier isUpgraded) {
+    isCatalogUpgraded = isUpgraded;
+  }
+
+  /** The lowest level of the partitions and the catalog of this namespace. */
+  public int usedLevel() {
+    int own = ownLevel();
+    return isCatalogUpgraded.getAsBoolean()
+        ? own
+        : Math.min(own, EngineFeature.SAFE_PLANS.level() - 1);
+  }
+
+  /** Tells {@code default} whether this namespace is ready for the upgrade, until it closes. */
+  public AutoCloseable report(String id, BooleanSupplier isReady) {
+    Map<String, BooleanSupplier> all = node == null ? ready : node.ready;
+    all.put(id, isReady);
+    return () -> all.remove(id, isReady);
+  }
+
+  /**
+   * Returns the namespaces that are neither upgraded, nor known here to be ready for it.
+   *
+   * @param names the names of all namespaces except {@code default}, by their ids
+   */
+  public List<String> unready(Map<String, String> names) {
+    return names.entrySet().stream()
+        .filter(it -> !ready.getOrDefault(it.getKey(), () -> false).getAsBoolean())
+        .filter(it -> !isUpgraded(it.getKey()))
+        .map(Map.Entry::getValue)
+        .sorted()
+        .toList();
+  }
+
+  private boolean isUpgraded(String id) {
+    return hostings()
+        .map(hosting -> hosting.namespaces().getOrDefault(id, Hosting.State.KNOWN))
+        .anyMatch(state -> EngineFeature.SAFE_PLANS.isIn(state.engineLevel()));
+  }
+
+  /** Waits briefly for the checks of the namespaces. Returns a problem if one is not ready. */
+  public @Nullable Problem awaitReady(Map<String, String> names) throws InterruptedException {
+    return await(RETRY_SECONDS, () -> unready(names).isEmpty())
+        ? null
+        : ProblemCode.UPGRADE_REFUSED.problem(
+            ("the namespaces %s have entries to correct or accept, or do not run on this"
+                 + " coordinator. Use 'distric cluster finish-upgrade', which checks each of them")
+                .formatted(unready(names)));
+  }
+
+  private Stream<Hosting> hostings() {
+    return Stream.concat(
+        Stream.of(self.hosting()), cluster.link().peers().stream().map(PeerStatus::hosting));
+  }
+
   /** The lowest level of the partitions of this namespace; 0 if this node has no data yet. */
   public int ownLevel() {
     int used = partitions.engineLevelMax();
@@ -208,8 +282,7 @@ public final class ClusterUpgrade implements Upgrade {
 
   /** The lowest level that a coordinator reports for another namespace. */
   private int levelOfNamespaces() {
-    return Stream.concat(
-            Stream.of(self.hosting()), cluster.link().peers().stream().map(PeerStatus::hosting))
+    return hostings()
         .flatMap(hosting -> hosting.namespaces().values().stream())
         .mapToInt(Hosting.State::engineLevel)
         .filter(level -> level > 0)
@@ -232,10 +305,10 @@ public final class ClusterUpgrade implements Upgrade {
     return levels;
   }
 
-  @Override
-  public @Nullable Problem finish() throws InterruptedException {
+  /** Returns why the partitions cannot get the newest level; null if they can, or have it. */
+  public @Nullable Problem obstacle() {
     ClusterStatus.EngineLevel level = status();
-    if (level.used() == level.newest()) {
+    if (ownLevel() == level.newest()) {
       return null;
     }
     if (level.used() == 0) {
@@ -258,29 +331,46 @@ public final class ClusterUpgrade implements Upgrade {
                   + " 'distric cluster remove NAME'")
               .formatted(older, silent));
     }
+    return null;
+  }
+
+  /** Gives the partitions the newest level. Those of the other namespaces follow by themselves. */
+  public @Nullable Problem raise() throws InterruptedException {
+    Problem obstacle = obstacle();
+    int newest = status().newest();
+    if (obstacle != null || ownLevel() == newest) {
+      return obstacle;
+    }
     for (int p = 0; p < partitions.size(); p++) {
-      String failure = raise(p, level.newest());
+      String failure = raise(p, newest);
       if (!failure.isEmpty()) {
         return ProblemCode.NOT_READY.retry(
             "the upgrade is not complete: %s; repeat the request".formatted(failure),
             RETRY_SECONDS);
       }
     }
-    return awaitNamespaces(level.newest());
+    // This node need not be the leader.
+    var _ = await(RETRY_SECONDS, () -> ownLevel() == newest);
+    return null;
   }
 
-  private @Nullable Problem awaitNamespaces(int level) throws InterruptedException {
-    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);
-    while (levelOfNamespaces() < level) {
-      if (System.nanoTime() - deadline > 0) {
-        return ProblemCode.NOT_READY.retry(
+  /** Waits until all namespaces that run have the level of this one. */
+  public @Nullable Problem awaitNamespaces() throws InterruptedException {
+    return await(TIMEOUT_SECONDS, () -> levelOfNamespaces() >= ownLevel())
+        ? null
+        : ProblemCode.NOT_READY.retry(
             "the upgrade is not complete: a namespace still has the old engine level. Check that"
                 + " all its coordinators run, and repeat the request",
             RETRY_SECONDS);
-      }
+  }
+
+  private static boolean await(long seconds, BooleanSupplier condition)
+      throws InterruptedException {
+    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
+    while (!condition.getAsBoolean() && System.nanoTime() - deadline < 0) {
       TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
     }
-    return null;
+    return condition.getAsBoolean();
   }
 
   /** Raises the level of a partition. Returns why this failed; empty if it succeeded. */

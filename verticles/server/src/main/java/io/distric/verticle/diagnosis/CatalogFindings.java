@@ -2,6 +2,7 @@ package io.distric.verticle.diagnosis;
 
 import io.distric.catalog.CatalogService;
 import io.distric.catalog.change.EarlierResult;
+import io.distric.catalog.change.UpgradeEntry;
 import io.distric.catalog.folder.CatalogFolder;
 import io.distric.verticle.diagnosis.Diagnosis.Report;
 import io.vertx.core.json.JsonArray;
@@ -20,7 +21,41 @@ final class CatalogFindings {
   private CatalogFindings() {}
 
   static List<Finding> of(Report report) {
-    return Stream.concat(ofFolder(report).stream(), ofItems(report).stream()).toList();
+    return Stream.of(ofFolder(report), ofItems(report), ofUpgrade(report))
+        .flatMap(List::stream)
+        .toList();
+  }
+
+  static List<Finding> ofUpgrade(Report report) {
+    String name =
+        report.isOfDefault()
+            ? report.name()
+            : "namespace '%s' on %s".formatted(report.namespace(), report.name());
+    String names =
+        check(report.health(), CatalogService.CHECK)
+            .getJsonObject("parts", new JsonObject())
+            .getString(UpgradeEntry.HEALTH_PART, "");
+    String list = names.isEmpty() ? "" : ": " + names;
+    long open = report.metrics().sum("distric_catalog_upgrade_items");
+    if (open > 0) {
+      // While an older coordinator runs, the upgrade cannot be finished in any case.
+      JsonObject level = report.cluster().getJsonObject("engine_level", new JsonObject());
+      return List.of(
+          new Finding(
+              level.getJsonArray("older", new JsonArray()).isEmpty(),
+              "%s behaves like the older release, because items must be corrected or accepted for the upgrade (%d)%s"
+                  .formatted(name, open, list),
+              "see 'distric cluster finish-upgrade --dry-run', correct the files, and run 'distric"
+                  + " cluster finish-upgrade -f DIR'"));
+    }
+    long mistakes = report.metrics().sum("distric_catalog_mistakes");
+    return mistakes == 0
+        ? List.of()
+        : List.of(
+            new Finding(
+                false,
+                "%s runs items that have mistakes (%d)%s".formatted(name, mistakes, list),
+                "see 'distric cluster finish-upgrade --dry-run', and apply the corrected files"));
   }
 
   private static List<Finding> ofFolder(Report report) {

@@ -62,6 +62,7 @@ final class NamespaceFindings {
               check(namespace, absent, outside, reports, own);
               checkFull(name, inside, own);
               inside.forEach(report -> DamageFindings.ofNamespace(report).ifPresent(own::add));
+              inside.forEach(report -> own.addAll(CatalogFindings.ofUpgrade(report)));
               own.forEach(it -> findings.add(it.about(FindingTopic.NAMESPACE)));
               findings.addAll(OverloadFindings.of(inside));
               inside.forEach(report -> findings.addAll(EndpointFindings.refusals(report)));

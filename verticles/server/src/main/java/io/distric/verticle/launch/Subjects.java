@@ -93,6 +93,7 @@ final class Subjects {
     refusals = new RecentRefusals(namespace.registry, System::nanoTime);
     overloads = new OverloadReport(config.scope(), namespace.registry);
     List<CoordinateVerticle> partitions = verticles.deployPartitions();
+    namespace.upgradeEnd.start(folderRead::isDone);
     Subject clock = testClock.add(namespace, facts, partitions);
     workers = new WorkerSubject(namespace);
     verticles.deployWorkers(facts, workers);

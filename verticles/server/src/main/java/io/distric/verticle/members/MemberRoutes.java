@@ -8,6 +8,7 @@ import io.distric.verticle.refusal.RefusedException;
 import io.distric.verticle.route.BlockingReads;
 import io.distric.verticle.route.Call;
 import io.distric.verticle.route.Handlers;
+import io.distric.verticle.route.Parameters;
 import io.distric.verticle.route.Routes;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -42,7 +43,12 @@ final class MemberRoutes implements Routes {
     handlers.on("removeCoordinator", call -> change(call, Action.REMOVE));
     handlers.on("transferLeader", call -> change(call, Action.LEAD));
     handlers.on("drainCoordinator", call -> change(call, Action.DRAIN));
-    handlers.on("finishUpgrade", call -> change(call, upgrade::finish));
+    handlers.on("finishUpgrade", this::finishUpgrade);
+  }
+
+  private void finishUpgrade(Call call) {
+    boolean withCatalogs = !Parameters.flag(call.request(), "keep_catalogs");
+    change(call, () -> upgrade.finish(withCatalogs));
   }
 
   private void change(Call call, Action action) {

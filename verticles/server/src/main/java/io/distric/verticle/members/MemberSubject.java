@@ -56,7 +56,7 @@ public final class MemberSubject implements Subject {
             namespace.replicas.losses(),
             namespace.cluster.lostMembers(),
             namespace.clients.service()::recordText);
-    return List.of(nodes, new MemberRoutes(commands, namespace.upgrade, nodes), losses);
+    return List.of(nodes, new MemberRoutes(commands, namespace.upgradeEnd, nodes), losses);
   }
 
   /** Returns the state of the cluster, as its route does. */

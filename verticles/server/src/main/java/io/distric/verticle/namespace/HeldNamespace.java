@@ -189,7 +189,7 @@ final class HeldNamespace {
             .filter(leader -> leader.isEmpty() || leader.equals(host.node()))
             .count();
     return new Hosting.State(
-        !withdrawn, (int) leads, running.parts().upgrade.ownLevel(), placement.seats());
+        !withdrawn, (int) leads, running.parts().upgrade.usedLevel(), placement.seats());
   }
 
   /** Whether the namespace does not work on this node, although it has had time to open. */

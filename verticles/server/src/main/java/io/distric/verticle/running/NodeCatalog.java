@@ -38,7 +38,6 @@ record NodeCatalog(Place place, Jobs jobs, EventLoops loops) {
             _ -> jobs.changed(),
             place.registry());
     place.resources().add("catalog", catalog);
-    catalog.register(place.health());
     meaning.start(jobs, catalog);
     new TaskTypeWatch(types, () -> catalog.reference().get().model()).start(jobs);
     return catalog;

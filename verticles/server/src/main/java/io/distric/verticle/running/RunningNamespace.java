@@ -84,6 +84,7 @@ public final class RunningNamespace {
   public final ClusterTable table;
   public final ClusterUpgrade upgrade;
   public final CatalogService catalog;
+  public final NamespaceUpgrade upgradeEnd;
   public final NodeStatus status;
 
   /** Identifies the clients of the namespace. */
@@ -145,6 +146,7 @@ public final class RunningNamespace {
     sweep = new Sweep(folder, replicas, partitions, config);
     catalog = new NodeCatalog(place, jobs, loops).open(machine, replicas, upgrade, meaning());
     catalog.followPartitionFields(choice::fields);
+    upgradeEnd = new NamespaceUpgrade(this);
     status = new NodeStatus(config, identity, catalog, replicas, upgrade);
 
     watchLogs();

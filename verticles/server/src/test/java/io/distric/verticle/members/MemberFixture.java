@@ -22,6 +22,6 @@ public final class MemberFixture {
             reads,
             workers,
             new MachineReport("n1", new CoordinatorHosts(), List::of));
-    return List.of(nodes, new MemberRoutes((_, _, _) -> null, () -> null, nodes));
+    return List.of(nodes, new MemberRoutes((_, _, _) -> null, _ -> null, nodes));
   }
 }

@@ -3,15 +3,12 @@ package io.distric.verticle.cli.catalog;
 import io.distric.client.Catalog;
 import io.distric.client.ChangeOptions;
 import io.distric.client.Definition;
-import io.distric.client.ProblemException;
 import io.distric.client.model.CatalogChange;
 import io.distric.dsl.source.DiagnosticCode;
 import io.distric.verticle.cli.author.RuleFiles;
-import io.distric.verticle.cli.client.ClientErrors;
 import io.distric.verticle.cli.client.NodeOption;
 import io.distric.verticle.cli.session.AnswerJson;
 import io.distric.verticle.cli.session.CliCommand;
-import io.distric.verticle.cli.session.CliException;
 import io.distric.verticle.cli.session.ExitCode;
 import io.distric.verticle.cli.session.Session;
 import io.distric.verticle.cli.session.Terminal;
@@ -64,21 +61,21 @@ public final class ApplyCommand implements CliCommand {
     Bundle bundle = Bundle.of(RuleFiles.under(paths));
     Catalog catalog = node.client().catalog();
     Definition definition = Definition.yaml(bundle.text());
-    ChangeOptions options =
-        ChangeOptions.NONE.dryRun(dryRun).comment(comment.isEmpty() ? null : comment);
-    CatalogChange answer;
-    try {
-      answer =
-          prune ? catalog.applyAndPrune(definition, options) : catalog.apply(definition, options);
-    } catch (ProblemException refused) {
-      CliException e = ClientErrors.of(refused);
-      List<JsonObject> placed = e.diagnostics().stream().map(bundle::withOriginalPosition).toList();
-      String message = Bundle.withoutPositions(String.valueOf(e.getMessage()));
-      throw CliException.withDiagnostics(message, e.exitCode(), placed);
+    ChangeOptions options = ChangeOptions.NONE.comment(comment.isEmpty() ? null : comment);
+    if (bundle.hasMistakes()) {
+      CatalogChange preview = bundle.send(() -> apply(catalog, definition, options.dryRun(true)));
+      if (preview.json().flag("upgraded")) {
+        bundle.refuseMistakes(preview);
+      }
     }
+    CatalogChange answer = bundle.send(() -> apply(catalog, definition, options.dryRun(dryRun)));
     print(terminal, bundle, answer);
     ProposalCommand.tellIfWaitingForApproval(terminal, answer.proposal());
     return ExitCode.OK;
+  }
+
+  private CatalogChange apply(Catalog catalog, Definition definition, ChangeOptions options) {
+    return prune ? catalog.applyAndPrune(definition, options) : catalog.apply(definition, options);
   }
 
   /** Prints the warnings for people, and the whole answer for programs. */

@@ -1,18 +1,32 @@
 package io.distric.verticle.cli.catalog;
 
+import io.distric.api.ProblemCode;
+import io.distric.catalog.item.DeclaredItems;
+import io.distric.catalog.item.DslLanguage;
+import io.distric.client.ProblemException;
+import io.distric.client.json.JsonMap;
+import io.distric.client.model.CatalogChange;
+import io.distric.config.NodeConfig;
+import io.distric.dsl.ast.Dialects;
 import io.distric.dsl.print.DiagnosticPrinter;
 import io.distric.dsl.print.FileFormat;
 import io.distric.dsl.source.Diagnostic;
+import io.distric.dsl.source.Mistakes;
 import io.distric.dsl.source.Severity;
 import io.distric.dsl.source.SourceText;
 import io.distric.dsl.source.Span;
+import io.distric.verticle.cli.client.ClientErrors;
 import io.distric.verticle.cli.session.CliException;
 import io.distric.verticle.cli.session.DiagnosticText;
+import io.distric.verticle.cli.session.ExitCode;
 import io.vertx.core.json.JsonObject;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /**
@@ -61,6 +75,64 @@ record Bundle(String text, TreeMap<Integer, Piece> files) {
         .flatMap(piece -> piece.warnings().stream())
         .map(DiagnosticText::json)
         .toList();
+  }
+
+  /** Makes a request with this text. The errors in a refusal get their places in the files. */
+  CatalogChange send(Supplier<CatalogChange> request) throws CliException {
+    try {
+      return request.get();
+    } catch (ProblemException refused) {
+      CliException e = ClientErrors.of(refused);
+      List<JsonObject> placed = e.diagnostics().stream().map(this::withOriginalPosition).toList();
+      throw CliException.withDiagnostics(
+          withoutPositions(String.valueOf(e.getMessage())), e.exitCode(), placed);
+    }
+  }
+
+  /** Whether a converted file has mistakes, which a node may not see. */
+  boolean hasMistakes() {
+    return files.values().stream()
+        .flatMap(it -> it.warnings().stream())
+        .anyMatch(Mistakes::isMistake);
+  }
+
+  /** Throws an exception if such a mistake is in an item that a dry run changes. */
+  void refuseMistakes(CatalogChange preview) throws CliException {
+    if (!hasMistakes()) {
+      return;
+    }
+    Set<String> changed = new HashSet<>();
+    preview
+        .changes()
+        .forEach(it -> changed.add(it.json().text("kind") + "/" + it.json().text("id")));
+    JsonMap counts = preview.json().object("counts");
+    // The answer lists only the first changes.
+    boolean all = counts.number("created") + counts.number("updated") > changed.size();
+    List<SourceText> converted =
+        files.values().stream().filter(it -> !it.warnings().isEmpty()).map(Piece::source).toList();
+    DeclaredItems declared =
+        DeclaredItems.read(
+            converted, new DslLanguage(NodeConfig.defaults().ingest(), Dialects.NONE));
+    List<JsonObject> errors =
+        declared.diagnostics().stream()
+            .filter(Mistakes::isMistake)
+            .filter(
+                it ->
+                    declared
+                        .at(it)
+                        .filter(key -> all || changed.contains(key.kind().word() + "/" + key.id()))
+                        .isPresent())
+            .map(it -> DiagnosticText.json(Mistakes.asError(it)))
+            .toList();
+    if (!errors.isEmpty()) {
+      throw CliException.withDiagnostics(
+          ProblemCode.RULES_REFUSED.code()
+              + ": "
+              + errors.getFirst().getString("file")
+              + " has errors",
+          ExitCode.FAILED,
+          errors);
+    }
   }
 
   /** Also converts YAML if its tables have rows in other files, which the node cannot read. */

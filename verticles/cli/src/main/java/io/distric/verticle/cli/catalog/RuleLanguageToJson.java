@@ -1,7 +1,6 @@
 package io.distric.verticle.cli.catalog;
 
 import io.distric.api.ProblemCode;
-import io.distric.dsl.ast.Comments;
 import io.distric.dsl.ast.DeclarationKind;
 import io.distric.dsl.ast.Declared;
 import io.distric.dsl.ast.Model;
@@ -20,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /**
  * Converts a rule file to JSON for a {@link Bundle}. Each declaration gets its own line, so that
@@ -59,8 +59,13 @@ final class RuleLanguageToJson {
       List<Declared> declared = declared(model, section.getKey());
       String start = comma + key(section.getKey());
       switch (section.getValue()) {
-        case Value.Items(var all) ->
-            block(start + "[", all.stream().map(Json::text).toList(), declared, "]");
+        case Value.Items(var all) -> {
+          List<String> texts =
+              IntStream.range(0, all.size())
+                  .mapToObj(i -> json(declared.get(i), all.get(i)))
+                  .toList();
+          block(start + "[", texts, declared, "]");
+        }
         case Value.Fields fields -> {
           List<String> members = new ArrayList<>();
           fields.fields().forEach((name, value) -> members.add(key(name) + Json.text(value)));
@@ -73,11 +78,20 @@ final class RuleLanguageToJson {
     if (!model.tables().isEmpty()) {
       List<String> tables =
           model.tables().stream()
-              .map(table -> TableJson.of(table.withComments(Comments.NONE)))
+              .map(table -> TableJson.of(table.withComments(table.comments().intentions())))
               .toList();
       block(comma + key("tables") + "[", tables, declared(model, "tables"), "]");
     }
     line("}", TOP);
+  }
+
+  /** The node needs the comments that call a mistake intended, and gets no others. */
+  private static String json(Declared declared, Value bare) {
+    if (declared instanceof Declared.Item it && !it.item().comments().intentions().isEmpty()) {
+      return Json.text(
+          ModelPrinter.declaration(it.item().withComments(it.item().comments().intentions())));
+    }
+    return Json.text(bare);
   }
 
   private static String key(String name) {

@@ -21,9 +21,11 @@ import io.distric.verticle.cli.verbs.VerbSpec;
 import io.distric.verticle.cli.verbs.Verbs;
 import io.distric.verticle.diagnosis.ZoneFindings;
 import io.vertx.core.json.JsonArray;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiFunction;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -84,10 +86,13 @@ public final class ClusterCommand implements CliCommand {
     @VerbSpec(
         description = {
           "Lets the cluster use the new features of its release.",
-          "All coordinators must run this release. Older releases cannot open the data"
-              + " afterwards."
+          "All coordinators must run this release. Older releases cannot open the data afterwards."
+              + " It refuses while a stored item has an error or will behave differently, until you"
+              + " correct or accept that."
         },
-        options = "node output")
+        options = "node output upgrade --dry-run",
+        optionTexts = "--dry-run Only list what is left to correct or accept.",
+        example = "--dry-run -f rules")
     finishUpgrade,
 
     @VerbSpec(
@@ -133,6 +138,7 @@ public final class ClusterCommand implements CliCommand {
   @Mixin private final NodeOption node = new NodeOption();
   @Mixin private final OutputOption output = new OutputOption();
   @Mixin private final ClockConfirmation clock = new ClockConfirmation();
+  @Mixin private final UpgradeSteps upgrade;
 
   @Parameters(index = "0", arity = "0..1", paramLabel = "NAME", hidden = true)
   private @Nullable String name;
@@ -152,14 +158,15 @@ public final class ClusterCommand implements CliCommand {
 
   private final Verb verb;
 
-  private ClusterCommand(Verb verb) {
+  private ClusterCommand(Verb verb, UpgradeSteps upgrade) {
+    this.upgrade = upgrade;
     this.verb = verb;
   }
 
-  public static Verbs verbs() {
+  public static Verbs verbs(Supplier<UpgradeSteps> upgrade) {
     return Verbs.of(
             Verb.values(),
-            ClusterCommand::new,
+            verb -> new ClusterCommand(verb, upgrade.get()),
             "Sets up a cluster, shows it, or changes its nodes.")
         .ignoring("node --accept-loss ARGUMENTS");
   }
@@ -173,13 +180,23 @@ public final class ClusterCommand implements CliCommand {
       case resume -> new Recovery(terminal, output).resume(node.data());
       case nodes -> print(terminal, cluster().members());
       case status -> print(terminal, cluster().status());
-      case finishUpgrade -> print(terminal, cluster().finishUpgrade());
+      case finishUpgrade -> finishUpgrade(terminal);
       case release -> print(terminal, cluster().release());
       case add -> change(terminal, Cluster::add);
       case remove -> change(terminal, (cluster, id) -> cluster.remove(id, confirmed));
       case transferLeader -> change(terminal, Cluster::transferLeader);
       case drain -> change(terminal, (cluster, id) -> cluster.drain(id, confirmed));
     };
+  }
+
+  private int finishUpgrade(Terminal terminal) throws IOException, CliException {
+    if (clock.isDryRun()) {
+      upgrade.list(terminal, output, node);
+      return ExitCode.OK;
+    }
+    boolean complete = upgrade.finish(terminal, output, node);
+    // The second request waits until all coordinators report the new level.
+    return print(terminal, complete ? cluster().finishUpgrade() : cluster().status());
   }
 
   private Cluster cluster() throws CliException {
@@ -308,8 +325,8 @@ public final class ClusterCommand implements CliCommand {
     List<String> unreachable = level.unreachable();
     terminal.print(
         older.isEmpty() && unreachable.isEmpty()
-            ? "All coordinators run the new release, but its new features are still off, so that"
-                + " you can return to the older release. To finish the upgrade, run"
+            ? "All coordinators run the new release, but the upgrade is not finished, so that"
+                + " its new features are off. To finish the upgrade, run"
                 + " 'distric cluster finish-upgrade'."
             : ("The upgrade cannot be finished until all coordinators run the new release. Older"
                     + " release: %s. Not reachable: %s.")

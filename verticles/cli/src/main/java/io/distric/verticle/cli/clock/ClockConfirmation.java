@@ -38,6 +38,10 @@ public final class ClockConfirmation {
       description = "Do not wait for running tasks, which can then time out.")
   private boolean force;
 
+  public boolean isDryRun() {
+    return dryRun;
+  }
+
   /**
    * Shows the previews, asks, and confirms. Returns the exit code.
    *
