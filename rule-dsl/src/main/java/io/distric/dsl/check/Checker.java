@@ -25,9 +25,11 @@ import io.distric.dsl.check.rule.FactChecker;
 import io.distric.dsl.check.rule.ItemComments;
 import io.distric.dsl.check.rule.MissingOperands;
 import io.distric.dsl.check.rule.MistakenNames;
+import io.distric.dsl.check.rule.OpenLimits;
 import io.distric.dsl.check.rule.RuleChecker;
+import io.distric.dsl.check.rule.RuleOrder;
+import io.distric.dsl.check.rule.Safeguards;
 import io.distric.dsl.check.rule.ScheduleChecker;
-import io.distric.dsl.check.rule.ScoreChecker;
 import io.distric.dsl.check.rule.Senders;
 import io.distric.dsl.check.rule.SetOrder;
 import io.distric.dsl.check.rule.UndeclaredFieldChecker;
@@ -110,10 +112,9 @@ public final class Checker {
     checker.check(model, fresh);
     KeyChecker.checkSecondStarts(model, fresh.rules(), checker.declared, checker::diagnosticsOf);
     if (checker.hasNoErrorAfter(0)) {
-      new CatalogShapes(
-              checker.declared, sources::file, checker.comments, checker.diagnostics, tasks)
-          .check(model, fresh);
+      checker.checkShapes(model, fresh, tasks);
       KeyChecker.check(model, fresh.rules(), checker.declared, checker::diagnosticsOf);
+      RuleOrder.check(model, fresh, checker.declared, checker::diagnosticsOf);
       for (Workflow workflow : model.workflows()) {
         new DecisionSteps(model, checker.diagnosticsOf(DeclarationKind.WORKFLOW, workflow.id()))
             .check(workflow);
@@ -128,6 +129,35 @@ public final class Checker {
     // These errors come last, because a node can accept them. They must not hide others.
     WrongResult.in(model).forEach(checker::refuse);
     return List.copyOf(checker.diagnostics);
+  }
+
+  /** Workers can be deployed after the catalog, so their descriptions prove no mistake. */
+  private void checkShapes(Model model, ChangedRules fresh, List<TaskDescription> tasks) {
+    List<Diagnostic> described = new ArrayList<>(diagnostics);
+    int before = described.size();
+    new CatalogShapes(declared, sources::file, comments, described, tasks).check(model, fresh);
+    if (tasks.isEmpty() || described.size() == before) {
+      diagnostics.addAll(described.subList(before, described.size()));
+      return;
+    }
+    new CatalogShapes(declared, sources::file, comments, diagnostics, List.of())
+        .check(model, fresh);
+    Set<String> proven =
+        diagnostics.stream().map(it -> it.file() + it.span()).collect(Collectors.toSet());
+    String code = DiagnosticCode.UNDESCRIBED_RESULT.code();
+    described.subList(before, described.size()).stream()
+        .filter(it -> !proven.contains(it.file() + it.span()))
+        .map(
+            it ->
+                new Diagnostic(
+                    code,
+                    Severity.WARNING,
+                    it.message(),
+                    it.file(),
+                    it.span(),
+                    it.pointer(),
+                    it.hint()))
+        .forEach(diagnostics::add);
   }
 
   private boolean hasNoErrorAfter(int count) {
@@ -253,13 +283,29 @@ public final class Checker {
     if (!fresh.setters().isEmpty() || !declared.schemaNames().isEmpty()) {
       List<Rule> readers = Expansion.of(model.withRules(fresh.readers())).rules();
       SetOrder.check(readers, fresh.setters(), declared, this::diagnosticsOf);
-      ScoreChecker.checkOrder(readers, fresh.setters(), this::diagnosticsOf);
       UndeclaredFieldChecker.check(readers, fresh.setters(), declared, this::diagnosticsOf);
     }
+    checkMissingValues(model, fresh);
+  }
+
+  private void checkMissingValues(Model model, ChangedRules fresh) {
     List<Rule> concerned =
-        fresh.rules().stream().filter(rule -> MissingOperands.concerns(rule, declared)).toList();
-    for (Rule rule : Expansion.of(model.withRules(concerned).withLists(List.of())).rules()) {
-      MissingOperands.check(rule, declared, diagnosticsOf(rule));
+        fresh.readers().stream()
+            .filter(rule -> diagnosticsOf(rule).showsWarnings())
+            .filter(rule -> OpenLimits.concerns(rule) || MissingOperands.concerns(rule, declared))
+            .toList();
+    List<Rule> expanded = Expansion.of(model.withRules(concerned).withLists(List.of())).rules();
+    model
+        .workflows()
+        .forEach(
+            it -> MissingOperands.checkKey(it, diagnosticsOf(DeclarationKind.WORKFLOW, it.id())));
+    Safeguards safeguards = new Safeguards(model, fresh.setters());
+    for (int i = 0; i < concerned.size(); i++) {
+      Rule rule = expanded.get(i);
+      MissingOperands.check(rule, declared, safeguards, diagnosticsOf(rule));
+      if (OpenLimits.concerns(rule)) {
+        OpenLimits.check(concerned.get(i), rule, declared, safeguards, diagnosticsOf(rule));
+      }
     }
   }
 

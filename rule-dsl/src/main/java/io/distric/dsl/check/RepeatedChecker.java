@@ -4,7 +4,6 @@ import io.distric.dsl.ast.Dialects;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.Rule;
 import io.distric.dsl.ast.RulesById;
-import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.check.rule.ChangedRules;
 import io.distric.dsl.source.Diagnostic;
 import io.distric.dsl.source.DiagnosticCode;
@@ -18,8 +17,8 @@ import org.jspecify.annotations.Nullable;
  * Checks successive versions of a catalog and returns the same diagnostics as {@link Checker}, but
  * faster if the rules are {@link io.distric.dsl.ast.RulesById}. Then a rule is not checked again if
  * the same object was in the last version without errors, and the schemas, constants, lists,
- * tables, macros and workflows are unchanged. The exception are rules in the given files: their
- * warnings are reported each time. Can be called on any thread.
+ * tables, macros, chains and workflows are unchanged. The exception are rules in the given files:
+ * their warnings are reported each time. Can be called on any thread.
  */
 public final class RepeatedChecker {
 
@@ -99,8 +98,6 @@ public final class RepeatedChecker {
         && one.decisions().equals(other.decisions())
         && one.models().equals(other.models())
         && one.workflows().equals(other.workflows())
-        // A chain can switch off the rule that stops invalid messages.
-        && (one.workflows().stream().noneMatch(Workflow::isOrdered)
-            || one.chains().equals(other.chains()));
+        && one.chains().equals(other.chains());
   }
 }

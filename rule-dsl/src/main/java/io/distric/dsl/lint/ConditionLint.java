@@ -145,9 +145,11 @@ record ConditionLint(AtomReader atoms, Findings findings) {
     for (Expr alternative : alternatives) {
       Conjunction own = atoms.of(alternative, rule);
       if (own.contradiction().isPresent() || others.excludes(own)) {
+        // A macro can have more alternatives than one rule needs. They have the span of its call.
+        boolean inMacro = alternative.span().toString().equals(expr.span().toString());
         findings.add(
             rule,
-            DiagnosticCode.NEVER_HOLDS,
+            inMacro ? DiagnosticCode.SAID_ALREADY : DiagnosticCode.NEVER_HOLDS,
             alternative.span(),
             "the alternative %s in rule '%s' is never true"
                 .formatted(ExpressionPrinter.shown(alternative), rule.id()),

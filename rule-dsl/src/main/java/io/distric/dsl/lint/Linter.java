@@ -25,8 +25,7 @@ import java.util.List;
 
 /**
  * Warns of rules that are valid, but probably do not do what their author expects: conditions that
- * are never or always true, rules that are never evaluated or conflict with another one, and unused
- * names.
+ * are never or always true, rules that are never evaluated, and unused names.
  */
 public final class Linter {
 

@@ -10,7 +10,6 @@ import io.distric.dsl.check.condition.AtomReader;
 import io.distric.dsl.check.condition.Conjunction;
 import io.distric.dsl.check.report.Findings;
 import io.distric.dsl.expand.ReadPaths;
-import io.distric.dsl.print.ExpressionPrinter;
 import io.distric.dsl.source.DiagnosticCode;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -18,9 +17,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
 
-/** Finds rules that are never evaluated, that conflict with another rule, or that repeat it. */
+/** Finds rules that are never evaluated, or that repeat another rule. */
 final class OrderLint {
 
   private final LintBudget budget;
@@ -79,8 +77,6 @@ final class OrderLint {
 
   void check() {
     findUnreachable();
-    findConflicts();
-    findConflictingReplies();
     findTwins();
     if (exhausted) {
       findings.hint(
@@ -95,7 +91,8 @@ final class OrderLint {
     List<Ranked> stops = order.stream().filter(OrderLint::stopsAlways).toList();
     for (Ranked stop : stops) {
       for (Ranked later : order.subList(stop.rank() + 1, order.size())) {
-        if (!stop.isComparedWith(later)) {
+        // The checker compares the rules of one priority.
+        if (!stop.isComparedWith(later) || stop.rule().priority() == later.rule().priority()) {
           continue;
         }
         if (!spend()) {
@@ -139,10 +136,16 @@ final class OrderLint {
 
   private void reportUnreachable(Rule stop, Rule later) {
     boolean always = stop.when().isEmpty();
+    DiagnosticCode hidden = always ? DiagnosticCode.UNREACHABLE : DiagnosticCode.SHADOWED;
+    if (stop.comments().intends(hidden.code()) || later.comments().intends(hidden.code())) {
+      return;
+    }
+    // No action is lost if both rules do the same.
+    boolean same = stop.lets().equals(later.lets()) && stop.effects().equals(later.effects());
     findings.addOfPair(
         later,
         stop,
-        always ? DiagnosticCode.UNREACHABLE : DiagnosticCode.SHADOWED,
+        same ? DiagnosticCode.TWINS : hidden,
         "rule '%s' (priority %d) never matches, because rule '%s' (priority %d) matches %s first and stops the evaluation"
             .formatted(
                 later.id(),
@@ -150,97 +153,11 @@ final class OrderLint {
                 stop.id(),
                 stop.priority(),
                 always ? "every message" : "the same messages"),
-        "give '%s' a priority above %d, or add a condition to '%s'"
-            .formatted(later.id(), stop.priority(), stop.id()));
-  }
-
-  /** Finds rules of equal priority that set the same field, so that their ids decide its value. */
-  private void findConflicts() {
-    Map<String, List<Ranked>> bySetting = new HashMap<>();
-    for (Ranked ranked : order) {
-      if (!ranked.rule().shadow()) {
-        for (Expr.Path path : changedFields(ranked.rule())) {
-          String key = ranked.rule().priority() + " " + ExpressionPrinter.path(path);
-          bySetting.computeIfAbsent(key, _ -> new ArrayList<>()).add(ranked);
-        }
-      }
-    }
-    bySetting.forEach(this::findConflict);
-  }
-
-  private void findConflict(String setting, List<Ranked> rules) {
-    String field = setting.substring(setting.indexOf(' ') + 1);
-    for (int i = 0; i < rules.size(); i++) {
-      for (int j = i + 1; j < rules.size(); j++) {
-        Ranked one = rules.get(i);
-        Ranked other = rules.get(j);
-        if (!one.isComparedWith(other)) {
-          continue;
-        }
-        if (!spend()) {
-          return;
-        }
-        if (one.rule().canSeeSameMessageAs(other.rule())
-            && !one.when().excludes(other.when())
-            && !FieldUpdates.commute(one.rule(), other.rule(), field)) {
-          findings.addOfPair(
-              other.rule(),
-              one.rule(),
-              DiagnosticCode.OVERLAPPING,
-              "rules '%s' and '%s' have priority %d, can match together, and both change %s"
-                  .formatted(one.rule().id(), other.rule().id(), one.rule().priority(), field),
-              FieldUpdates.reads(other.rule(), field)
-                  ? "give them different priorities; otherwise their ids decide which change comes"
-                      + " first"
-                  : "give them different priorities; otherwise the rule whose id comes last sets"
-                      + " the final value");
-          return;
-        }
-      }
-    }
-  }
-
-  /** Finds rules of equal priority that give the same field of the reply. */
-  private void findConflictingReplies() {
-    Map<String, List<Ranked>> byField = new HashMap<>();
-    for (Ranked ranked : order) {
-      for (String field :
-          ranked.rule().shadow() ? Set.<String>of() : repliedFields(ranked.rule())) {
-        List<Ranked> earlier =
-            byField.computeIfAbsent(ranked.rule().priority() + " " + field, _ -> new ArrayList<>());
-        earlier.stream()
-            .filter(ranked::isComparedWith)
-            .takeWhile(_ -> spend())
-            .filter(
-                it ->
-                    it.rule().canSeeSameMessageAs(ranked.rule())
-                        && !it.when().excludes(ranked.when()))
-            .findFirst()
-            .ifPresent(it -> reportReplies(it.rule(), ranked.rule(), field));
-        earlier.add(ranked);
-      }
-    }
-  }
-
-  private static Set<String> repliedFields(Rule rule) {
-    Set<String> fields = new TreeSet<>();
-    for (Effect effect : rule.effects()) {
-      if (effect instanceof Effect.Reply reply) {
-        reply.fields().forEach(field -> fields.add(field.key()));
-      }
-    }
-    return fields;
-  }
-
-  private void reportReplies(Rule first, Rule second, String field) {
-    findings.addOfPair(
-        second,
-        first,
-        DiagnosticCode.OVERLAPPING,
-        "rules '%s' and '%s' have priority %d, can match together, and both reply with '%s'"
-            .formatted(first.id(), second.id(), first.priority(), field),
-        "give them different priorities; otherwise '%s' wins, because its id comes first"
-            .formatted(first.id()));
+        same
+            ? "remove one of them"
+            : hidden.unlessIntended(
+                "give '%s' a priority above %d, or add a condition to '%s'"
+                    .formatted(later.id(), stop.priority(), stop.id())));
   }
 
   /** Finds rules with the same conditions and actions. */

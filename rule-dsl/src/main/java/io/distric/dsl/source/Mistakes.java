@@ -13,6 +13,8 @@ public final class Mistakes {
   /** The findings that stay warnings. Each other one is a mistake. */
   private static final Set<DiagnosticCode> WARNINGS =
       Set.of(
+          DiagnosticCode.TIME_WITHOUT_TYPE,
+          DiagnosticCode.UNDESCRIBED_RESULT,
           DiagnosticCode.TABLE_NEEDS_LOAD,
           DiagnosticCode.NO_EFFECT,
           DiagnosticCode.SIGNAL_PER_PARTITION,
@@ -64,24 +66,6 @@ public final class Mistakes {
           DiagnosticCode.MIXED_TYPES,
           //
           // To review: order.
-          DiagnosticCode.EMPTY_RANGE,
-          DiagnosticCode.ALWAYS_MISSING,
-          DiagnosticCode.NEVER_FITS,
-          DiagnosticCode.TIME_AS_TEXT,
-          DiagnosticCode.INPUT_CAN_BE_MISSING,
-          DiagnosticCode.READ_BEFORE_SET,
-          DiagnosticCode.UNKNOWN_FIELD,
-          DiagnosticCode.MISTAKEN_NAME,
-          DiagnosticCode.SET_CAN_REMOVE,
-          DiagnosticCode.READ_BEFORE_ADD,
-          DiagnosticCode.SHADOW_SCORE,
-          DiagnosticCode.NEVER_HOLDS,
-          DiagnosticCode.UNREACHABLE,
-          DiagnosticCode.SHADOWED,
-          DiagnosticCode.OVERLAPPING,
-          DiagnosticCode.LOOSE_FALLBACK,
-          DiagnosticCode.SUM_CAN_BE_MISSING,
-          DiagnosticCode.UTC_DAY_IN_ZONE,
           //
           // To review: graphs.
           DiagnosticCode.DUPLICATE_STEP,

@@ -76,7 +76,7 @@ class ScoresTest {
     Matcher matcher =
         compiled(
             """
-            rule a { when n > 0  reply { x: absent, y: n } }
+            rule a { priority 1  when n > 0  reply { x: absent, y: n } }
             rule b { when n > 0  set m = 7  reply { x: m, y: m } }
             rule c { shadow true  reply { z: 1 } }
             rule d { when n == 0  reply { x: absent } }
@@ -104,7 +104,7 @@ class ScoresTest {
             """
             schema S match b == 2 { a: int, b: int }
             rule p { shadow true  add a 5 }
-            rule q { add b 5 }
+            rule q { priority 1  add b 5 }
             rule r { on S  reply { a: a, b: b } }
             """);
     Matcher matcher = COMPILER.compile(model, 1);
@@ -135,13 +135,14 @@ class ScoresTest {
           """
           rule a { add risk "5" }                                  | R337
           const risk = 1  rule a { add risk 5 }                    | R337
-          rule a { when risk > 1  stop }  rule b { add risk 5 }    | R338
+          rule a { priority 1  when risk > 1  stop }  rule b { add risk 5 } | R338
           """)
   void reportsMistakes(String text, String code) {
     assertEquals(
         List.of(code),
         Checker.check(model(text), Sources.of("a.distric")).stream()
             .map(Diagnostic::code)
+            .distinct()
             .toList());
   }
 
@@ -155,15 +156,6 @@ class ScoresTest {
         rule late  { when risk >= 50  reply { early: false } }
         """;
     assertEquals(List.of(), lint(text));
-  }
-
-  @Test
-  void lintFindsRepliesThatOnlyTheIdsDecide() {
-    assertEquals(
-        List.of(
-            "rules 'allow' and 'deny' have priority 0, can match together, and both reply with"
-                + " 'd'"),
-        lint("rule deny { when a > 1  reply { d: 1 } } rule allow { reply { d: 2 } }"));
   }
 
   private static List<String> lint(String text) {

@@ -58,7 +58,8 @@ class LargeCatalogTest {
               CatalogHarness.rule("one"),
               new SourceText(
                   "one.json",
-                  "{\"id\":\"one\",\"priority\":%d,\"actions\":[{\"stop\":true}]}".formatted(i)),
+                  "{\"id\":\"one\",\"priority\":%d,\"actions\":[{\"stop\":true}]}"
+                      .formatted(-1 - i)),
               false,
               OptionalLong.empty()));
       LargeCatalog.tell("change one rule by the API", one);
@@ -68,7 +69,7 @@ class LargeCatalogTest {
     harness.done(folder(yaml, "rules: []"));
     LargeCatalog.tell("apply the folder again, unchanged", same);
     long file = System.nanoTime();
-    harness.done(folder(yaml, "rules: [{id: two, actions: [{stop: true}]}]"));
+    harness.done(folder(yaml, "rules: [{id: two, priority: -9, actions: [{stop: true}]}]"));
     LargeCatalog.tell("apply the folder, one small file changed", file);
   }
 

@@ -23,7 +23,7 @@ final class SubjectErasureTest {
 
   private static final String CATALOG =
       """
-      schema Payment match type == "payment" subject user.id { user: { id: any }, iban: string }
+      schema Payment match type == "payment" subject user.id { user: { id: any }, iban: string, shop?: any, pay?: any }
       schema Parcel match type == "parcel" { user: { id: any } }
       window spent { on Payment  key user.id  over day  previous last: iban }
       window pairs { on Payment  key [user.id, shop]  over 1h }

@@ -32,6 +32,7 @@ final class DetachedAccountsTest {
   private static final String WORKFLOWS =
       """
       workflow account { key input.loan  wait paid: signal("paid")  fail lost: "lost" after paid }
+      // intended: R250
       workflow unsure {
         defaults { strict_values: "all" }
         task book: core.echo undo { task free: core.echo { id: book.result.id } }

@@ -183,7 +183,7 @@ final class TasksOfWorkersTest {
             "shop.tax needs the parameter 'amount'",
             "the parameter 'country' of shop.tax must be a text, but is a number",
             "the type of a.result has no field 'taxes'",
-            "R251",
+            "R257",
             "did you mean shop.tax?")) {
       assertTrue(text.contains(expected), expected + " is missing in " + text);
     }

@@ -92,7 +92,7 @@ public final class AtomReader {
     }
   }
 
-  private void test(Expr expr, boolean negated, Map<String, Expr> lets, List<Atom> atoms) {
+  void test(Expr expr, boolean negated, Map<String, Expr> lets, List<Atom> atoms) {
     Expr whole = negated ? new Expr.Unary(Expr.UnaryOperator.NOT, expr, expr.span()) : expr;
     int before = atoms.size();
     switch (expr) {
@@ -146,7 +146,7 @@ public final class AtomReader {
     }
   }
 
-  private static Optional<Test> test(BinaryOperator operator, Value value) {
+  static Optional<Test> test(BinaryOperator operator, Value value) {
     return switch (operator) {
       case EQUAL -> set(List.of(value)).map(Test.OneOf::new);
       case NOT_EQUAL -> set(List.of(value)).map(Test.NoneOf::new);
@@ -187,8 +187,13 @@ public final class AtomReader {
         : Optional.empty();
   }
 
+  /** The value of a constant expression without lets, or else the expression. */
+  public Object valueOf(Expr expr) {
+    return known(expr, Map.of()).<Object>map(value -> value).orElse(expr);
+  }
+
   /** The value of a constant expression. Lets hide constants with the same name. */
-  private Optional<Value> known(Expr expr, Map<String, Expr> lets) {
+  Optional<Value> known(Expr expr, Map<String, Expr> lets) {
     return Optional.ofNullable(
         Constants.of(
             expr, path -> lets.containsKey(name(path)) ? null : constants.get(name(path))));
@@ -203,7 +208,7 @@ public final class AtomReader {
   }
 
   /** The negated operator. Operators that the linter does not analyse are returned unchanged. */
-  private static BinaryOperator opposite(BinaryOperator operator) {
+  static BinaryOperator opposite(BinaryOperator operator) {
     return switch (operator) {
       case EQUAL -> BinaryOperator.NOT_EQUAL;
       case NOT_EQUAL -> BinaryOperator.EQUAL;

@@ -73,9 +73,21 @@ public final class Conjunction {
 
   /** Whether the two are never true together. */
   public boolean excludes(Conjunction other) {
-    List<Atom> both = new ArrayList<>(atoms);
-    both.addAll(other.atoms);
-    return new Conjunction(both).contradiction().isPresent();
+    for (Map.Entry<String, Domain> own : domains.entrySet()) {
+      Domain same = other.domains.get(own.getKey());
+      if (same != null && same.excludes(own.getValue())) {
+        return true;
+      }
+    }
+    return isNever() || other.isNever();
+  }
+
+  private boolean isNever() {
+    return domains.values().stream().anyMatch(Domain::isEmpty);
+  }
+
+  Map<String, Domain> domains() {
+    return domains;
   }
 
   public Conjunction without(Atom atom) {

@@ -3,8 +3,11 @@ package io.distric.dsl.check.condition;
 import io.distric.dsl.check.condition.Atom.Test;
 import io.distric.dsl.value.Value;
 import java.math.BigDecimal;
-import java.util.HashSet;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The set of values for which several tests of the same expression are all true. */
@@ -18,7 +21,10 @@ final class Domain {
   /** The only possible values; null if no test lists them. */
   private @Nullable Set<Value> allowed;
 
-  private final Set<Value> excluded = new HashSet<>();
+  /** The sets can be large, so they are not copied. */
+  private final List<Set<Value>> excluded = new ArrayList<>(0);
+
+  private final List<Test> tests = new ArrayList<>(2);
 
   /** Whether the tests require a value other than null. */
   private boolean hasValue;
@@ -28,33 +34,37 @@ final class Domain {
 
   private boolean missing;
   private boolean isNull;
+  private boolean notNull;
 
   void add(Test test) {
+    tests.add(test);
     switch (test) {
       case Test.AtLeast(var bound, var included) -> atLeast(bound, included);
       case Test.AtMost(var bound, var included) -> atMost(bound, included);
       case Test.OneOf(var values) -> {
         hasValue = true;
-        Set<Value> both = new HashSet<>(values);
-        if (allowed != null) {
-          both.retainAll(allowed);
-        }
-        allowed = both;
+        allowed = allowed == null ? values : common(allowed, values);
       }
       case Test.NoneOf(var values) -> {
         hasValue = true;
-        excluded.addAll(values);
+        excluded.add(values);
       }
       case Test.Presence presence -> {
         switch (presence) {
           case MISSING -> missing = true;
           case PRESENT -> present = true;
           case NULL -> isNull = true;
-          case NOT_NULL -> {} // The field may still be missing.
+          case NOT_NULL -> notNull = true; // The field may still be missing.
         }
       }
       case Test.Opaque _ -> {}
     }
+  }
+
+  private static Set<Value> common(Set<Value> one, Set<Value> other) {
+    return one.size() > other.size()
+        ? common(/* one= */ other, /* other= */ one)
+        : one.stream().filter(other::contains).collect(Collectors.toSet());
   }
 
   private void atLeast(BigDecimal bound, boolean included) {
@@ -78,7 +88,7 @@ final class Domain {
   /** Whether no value passes all tests. */
   boolean isEmpty() {
     boolean exists = hasValue || present || isNull;
-    if (missing && exists || isNull && hasValue) {
+    if (missing && exists || isNull && (hasValue || notNull)) {
       return true;
     }
     if (allowed != null) {
@@ -89,7 +99,54 @@ final class Domain {
     }
     int order = low.compareTo(high);
     boolean point = order == 0 && lowIncluded && highIncluded;
-    return order > 0 || order == 0 && !point || point && excluded.contains(new Value.Num(low));
+    return order > 0 || order == 0 && !point || point && !holds(new Value.Num(low));
+  }
+
+  /** Whether no value is in both sets. */
+  boolean excludes(Domain other) {
+    Domain both = new Domain();
+    tests.forEach(both::add);
+    other.tests.forEach(both::add);
+    return both.isEmpty();
+  }
+
+  /** The only possible values; null if no test lists them. */
+  @Nullable Set<Value> allowed() {
+    return allowed;
+  }
+
+  /** The bounds of the numbers in this set; null if the tests give none. */
+  @Nullable Range range() {
+    if (allowed != null
+        && allowed.size() == 1
+        && allowed.iterator().next() instanceof Value.Num(var only)) {
+      return new Range(only, true, only, true);
+    }
+    return low == null && high == null ? null : new Range(low, lowIncluded, high, highIncluded);
+  }
+
+  /** An interval of numbers. A bound that is null is infinite. */
+  record Range(
+      @Nullable BigDecimal low,
+      boolean lowIncluded,
+      @Nullable BigDecimal high,
+      boolean highIncluded) {
+
+    static final Comparator<Range> BY_LOW =
+        Comparator.comparing(
+                Range::low, Comparator.nullsFirst(Comparator.<BigDecimal>naturalOrder()))
+            .thenComparing(range -> !range.lowIncluded());
+
+    boolean endsBefore(Range other) {
+      return high != null
+          && other.low != null
+          && below(high, highIncluded, other.low, !other.lowIncluded);
+    }
+
+    boolean endsAfter(Range other) {
+      return other.high != null
+          && (high == null || !below(high, highIncluded, other.high, other.highIncluded));
+    }
   }
 
   /** Whether another test is true for all these values. */
@@ -124,7 +181,8 @@ final class Domain {
   }
 
   private boolean holds(Value value) {
-    if (excluded.contains(value) || allowed != null && !allowed.contains(value)) {
+    if (excluded.stream().anyMatch(set -> set.contains(value))
+        || allowed != null && !allowed.contains(value)) {
       return false;
     }
     if (low == null && high == null) {

@@ -15,6 +15,7 @@ import io.distric.dsl.value.Truth;
 import io.distric.dsl.value.Value;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /** Reports comparisons that can never be true, such as a number compared with a text. */
@@ -25,7 +26,19 @@ record ComparisonChecker(Scope scope, ItemDiagnostics diagnostics) {
   /** Matches the texts that are probably meant as an IP network. */
   private static final Pattern NETWORK = Pattern.compile("[0-9a-fA-F]*[.:][0-9a-fA-F.:]*/[0-9]*");
 
+  private static final Set<BinaryOperator> COMPARING_TEXTS =
+      Set.of(
+          BinaryOperator.EQUAL,
+          BinaryOperator.NOT_EQUAL,
+          BinaryOperator.IN,
+          BinaryOperator.NOT_IN,
+          BinaryOperator.CONTAINS,
+          BinaryOperator.STARTS_WITH);
+
   void check(Expr.Binary binary, Kind left, Kind right) {
+    if (COMPARING_TEXTS.contains(binary.operator())) {
+      checkNetworks(binary);
+    }
     switch (binary.operator()) {
       case EQUAL, NOT_EQUAL -> checkEqual(binary, left, right);
       case LESS, LESS_OR_EQUAL, GREATER, GREATER_OR_EQUAL ->
@@ -150,10 +163,6 @@ record ComparisonChecker(Scope scope, ItemDiagnostics diagnostics) {
       return;
     }
     if (binary.right() instanceof Expr.ListOf(List<Expr> elements, _)) {
-      elements.stream()
-          .filter(ComparisonChecker::isNetwork)
-          .findFirst()
-          .ifPresent(network -> warnOfNetwork(binary, network));
       for (Expr element : elements) {
         // checkEqual would report null as an error, but the other elements can still be equal.
         if (element instanceof Expr.Literal(Value value, _) && !(value instanceof Value.Null)) {
@@ -166,20 +175,35 @@ record ComparisonChecker(Scope scope, ItemDiagnostics diagnostics) {
     }
   }
 
-  private static boolean isNetwork(Expr expr) {
-    return expr instanceof Expr.Literal(Value.Text(String text), _)
-        && text.contains("/")
-        && Network.parse(text) != null;
+  /** Finds {@code ip in ["10.0.0.0/8"]}, which no address equals. */
+  private void checkNetworks(Expr.Binary test) {
+    boolean isList =
+        test.operator() == BinaryOperator.IN || test.operator() == BinaryOperator.NOT_IN;
+    Optional<String> right = test.isNetworkTest() ? Optional.empty() : network(test.right());
+    Optional<String> left = isList ? Optional.empty() : network(test.left());
+    Expr address = right.isPresent() ? test.left() : test.right();
+    boolean searchesField = test.operator() == BinaryOperator.CONTAINS && right.isPresent();
+    if (right.isPresent() == left.isPresent() || searchesField || network(address).isPresent()) {
+      return;
+    }
+    boolean negated =
+        test.operator() == BinaryOperator.NOT_EQUAL || test.operator() == BinaryOperator.NOT_IN;
+    Expr networks = right.isPresent() ? test.right() : test.left();
+    diagnostics.doubt(
+        DiagnosticCode.NETWORK_AS_TEXT,
+        test.span(),
+        "'%s' compares the network \"%s\" as a text, so it finds no address in it"
+            .formatted(test.operator().word(), right.or(() -> left).orElseThrow()),
+        FixHint.INSTEAD.of(
+            "%sin_network(%s, %s)"
+                .formatted(
+                    negated ? "not " : "",
+                    ExpressionPrinter.print(address),
+                    ExpressionPrinter.print(networks))));
   }
 
-  private void warnOfNetwork(Expr.Binary binary, Expr network) {
-    diagnostics.warning(
-        DiagnosticCode.MISREAD,
-        network.span(),
-        "in a list, "
-            + ExpressionPrinter.shown(network)
-            + " is compared as a text, not as a network",
-        "write in_network(%s, […])".formatted(ExpressionPrinter.shown(binary.left())));
+  private Optional<String> network(Expr expr) {
+    return NetworkTexts.first(expr, scope::network);
   }
 
   /** Turns a text such as {@code "a, b"} into the list that its author probably meant. */

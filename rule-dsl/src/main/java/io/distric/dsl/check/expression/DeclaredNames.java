@@ -45,6 +45,7 @@ public final class DeclaredNames {
 
   private final Map<String, Configured> connections = new TreeMap<>();
   private final Map<String, Expr> definitions = new HashMap<>();
+  private final Map<String, Optional<String>> networks = new HashMap<>();
   private final Set<String> decisions = new HashSet<>();
   private final Set<String> models = new HashSet<>();
   private final Dialects dialects;
@@ -54,6 +55,7 @@ public final class DeclaredNames {
     this.dialects = dialects;
     for (Expr.Entry entry : model.constants()) {
       definitions.put(entry.key(), entry.value());
+      networks.put(entry.key(), NetworkTexts.first(entry.value(), this::knownNetwork));
       constants.put(
           entry.key(),
           entry.value() instanceof Expr.Literal literal ? Kind.of(literal.value()) : Kind.ANY);
@@ -121,6 +123,10 @@ public final class DeclaredNames {
 
   public boolean isModel(String name) {
     return models.contains(name);
+  }
+
+  public boolean hasScores() {
+    return !scores.isEmpty();
   }
 
   public boolean isScore(String name) {
@@ -200,6 +206,16 @@ public final class DeclaredNames {
   /** The expression of a constant or list. */
   public Optional<Expr> definition(String name) {
     return Optional.ofNullable(definitions.get(name));
+  }
+
+  /** The first network in a constant or list. A list can be long, and is searched only once. */
+  public Optional<String> network(String name) {
+    return networks.computeIfAbsent(
+        name, _ -> definition(name).flatMap(it -> NetworkTexts.first(it, this::knownNetwork)));
+  }
+
+  private Optional<String> knownNetwork(String constant) {
+    return networks.getOrDefault(constant, Optional.empty());
   }
 
   Set<String> listNames() {

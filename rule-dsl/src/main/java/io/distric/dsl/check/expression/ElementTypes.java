@@ -68,7 +68,7 @@ final class ElementTypes {
   void checkField(Expr.Member member) {
     if (type(member.target()).orElse(null) instanceof Schema.Type.ObjectType(var fields)
         && type(member).isEmpty()) {
-      diagnostics.warning(
+      diagnostics.unknownName(
           DiagnosticCode.UNKNOWN_FIELD,
           member.span(),
           "the type of %s has no field '%s'"

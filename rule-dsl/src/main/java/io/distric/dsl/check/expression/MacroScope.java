@@ -49,6 +49,15 @@ final class MacroScope implements Scope {
   }
 
   @Override
+  public Optional<String> network(String name) {
+    Expr argument = arguments.get(name);
+    if (argument != null) {
+      return NetworkTexts.first(argument, caller::network);
+    }
+    return kinds.containsKey(name) ? Optional.empty() : around.network(name);
+  }
+
+  @Override
   public Kind kind(Expr.Path path) {
     String head = path.head();
     Kind kind = kinds.get(head);

@@ -50,6 +50,11 @@ public record RuleScope(
   }
 
   @Override
+  public Optional<String> network(String name) {
+    return definition(name).flatMap(_ -> declared.network(name));
+  }
+
+  @Override
   public Optional<Expr> definition(String name) {
     return declared.definition(name).filter(_ -> !lets.containsKey(name));
   }

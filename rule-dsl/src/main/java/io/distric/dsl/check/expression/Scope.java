@@ -25,6 +25,11 @@ public interface Scope {
     return Optional.empty();
   }
 
+  /** The first network in the {@link #definition} of a name. */
+  default Optional<String> network(String name) {
+    return Optional.empty();
+  }
+
   /** The list whose name is similar to an undeclared name after {@code in}. */
   default Optional<String> meantList(Expr.Path path) {
     return Optional.empty();

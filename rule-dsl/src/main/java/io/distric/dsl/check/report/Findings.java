@@ -50,9 +50,11 @@ public final class Findings {
     add(shown, code, shown.span(), message, hint);
   }
 
-  /** Adds a warning about a rule. */
+  /** Adds a warning about a rule, unless its comments call it intended. */
   public void add(Rule rule, DiagnosticCode code, Span span, String message, String hint) {
-    add(DeclarationKind.RULE, rule.id(), code, Severity.WARNING, span, message, hint);
+    if (!rule.comments().intends(code.code())) {
+      add(DeclarationKind.RULE, rule.id(), code, Severity.WARNING, span, message, hint);
+    }
   }
 
   public void add(

@@ -1,6 +1,7 @@
 package io.distric.dsl.check.report;
 
 import io.distric.dsl.ast.Comments;
+import io.distric.dsl.hint.FixHint;
 import io.distric.dsl.source.Diagnostic;
 import io.distric.dsl.source.DiagnosticCode;
 import io.distric.dsl.source.Severity;
@@ -89,6 +90,15 @@ public final class ItemDiagnostics {
   public void doubt(DiagnosticCode code, Span span, String message, String hint) {
     if (!comments.intends(code.code())) {
       warning(code, span, message, code.unlessIntended(hint));
+    }
+  }
+
+  /** Like {@link #doubt}, but a hint that corrects a misspelt name stands alone. */
+  public void unknownName(DiagnosticCode code, Span span, String message, String hint) {
+    if (FixHint.MEANT.argumentIn(hint).isEmpty()) {
+      doubt(code, span, message, hint.isEmpty() ? "declare it" : "declare it, or " + hint);
+    } else if (!comments.intends(code.code())) {
+      warning(code, span, message, hint);
     }
   }
 

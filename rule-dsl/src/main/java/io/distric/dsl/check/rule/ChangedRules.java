@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  *
  * @param rules new and changed rules
  * @param readers rules whose field names have to be checked: all rules if a rule that sets a field
- *     has changed, otherwise {@code rules}
+ *     or answers a missing value has changed, otherwise {@code rules}
  * @param setters all rules of the model that set a field or add to a score
  */
 public record ChangedRules(List<Rule> rules, List<Rule> readers, List<Rule> setters) {
@@ -39,7 +39,7 @@ public record ChangedRules(List<Rule> rules, List<Rule> readers, List<Rule> sett
     }
     boolean sets =
         Stream.concat(difference.before().stream(), difference.after().stream())
-            .anyMatch(ChangedRules::sets);
+            .anyMatch(it -> sets(it) || Safeguards.isGuard(it));
     return new ChangedRules(
         difference.after(),
         sets ? rules : difference.after(),

@@ -2,34 +2,43 @@ package io.distric.dsl.check.rule;
 
 import io.distric.dsl.ast.Effect;
 import io.distric.dsl.ast.Expr;
+import io.distric.dsl.ast.FactNames;
 import io.distric.dsl.ast.Rule;
 import io.distric.dsl.ast.Schema;
 import io.distric.dsl.ast.StartOptions;
+import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.check.expression.ArithmeticKinds;
 import io.distric.dsl.check.expression.DeclaredNames;
 import io.distric.dsl.check.report.ItemDiagnostics;
 import io.distric.dsl.check.workflow.InputChecker;
 import io.distric.dsl.expand.Calls;
+import io.distric.dsl.expand.FieldPaths;
 import io.distric.dsl.expand.SubExpressions;
 import io.distric.dsl.print.ExpressionPrinter;
 import io.distric.dsl.source.DiagnosticCode;
 import io.distric.dsl.source.Span;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Finds {@code set} clauses that compute with a row of a table or with an optional field. If that
  * value is missing, the result is missing too, and {@code set} removes the field. Also finds such
- * values in the required inputs of workflows, and in sums. Used for one rule.
+ * values in the required inputs of workflows, in options of starts, and in sums. Used for one rule.
  */
 public final class MissingOperands {
 
+  /** Maximum number of rules through which a value is followed back. */
+  private static final int SETTERS_MAX = 3;
+
   private final Rule rule;
   private final DeclaredNames declared;
+  private final Safeguards safeguards;
 
   /** For each let, the value that can make it missing, if there is one. */
   private final Map<String, Optional<Expr>> lets = new HashMap<>();
@@ -40,14 +49,19 @@ public final class MissingOperands {
   /** The rows and fields that the conditions of the rule test. */
   private final Set<Expr> tested = new HashSet<>();
 
-  private MissingOperands(Rule rule, DeclaredNames declared) {
+  /** The number of rules between this one and the rule that is checked. */
+  private int depth;
+
+  MissingOperands(Rule rule, DeclaredNames declared, Safeguards safeguards) {
     this.rule = rule;
     this.declared = declared;
+    this.safeguards = safeguards;
   }
 
   /** Checks a rule whose macros are expanded. */
-  public static void check(Rule rule, DeclaredNames declared, ItemDiagnostics diagnostics) {
-    new MissingOperands(rule, declared).check(diagnostics);
+  public static void check(
+      Rule rule, DeclaredNames declared, Safeguards safeguards, ItemDiagnostics diagnostics) {
+    new MissingOperands(rule, declared, safeguards).check(diagnostics);
   }
 
   /** Whether a rule has an action or a sum that this class checks. */
@@ -60,13 +74,14 @@ public final class MissingOperands {
             effect ->
                 effect instanceof Effect.SetField
                     || (effect instanceof Effect.Run run
-                        && declared
-                            .workflow(run.workflow())
-                            .filter(it -> !it.inputs().isEmpty())
-                            .isPresent()));
+                        && (!run.options().more().isEmpty()
+                            || declared
+                                .workflow(run.workflow())
+                                .filter(it -> !it.inputs().isEmpty() || hasLimitingKey(it))
+                                .isPresent())));
   }
 
-  private void check(ItemDiagnostics diagnostics) {
+  private MissingOperands withConditions() {
     rule.when().ifPresent(this::addTested);
     rule.excepts().forEach(except -> addTested(except.when()));
     for (Expr.Entry let : rule.lets().reversed()) {
@@ -80,6 +95,11 @@ public final class MissingOperands {
       }
       lets.put(let.key(), uncertain(let.value()));
     }
+    return this;
+  }
+
+  private void check(ItemDiagnostics diagnostics) {
+    withConditions();
     sums(rule).forEach(sum -> checkSum(sum, diagnostics));
     for (Effect effect : Effect.parts(rule.effects())) {
       if (effect instanceof Effect.Run run) {
@@ -90,12 +110,15 @@ public final class MissingOperands {
                 it ->
                     InputChecker.checkPresent(
                         it, run.params(), isItem, this::uncertain, diagnostics));
+        checkStart(run, diagnostics);
       } else if (effect instanceof Effect.SetField set && computes(set.value())) {
+        // In set email = lower(email), a missing field only stays missing.
         uncertain(set.value())
+            .filter(value -> !value.equals(set.path()))
             .map(ExpressionPrinter::shown)
             .ifPresent(
                 value ->
-                    diagnostics.warning(
+                    diagnostics.doubt(
                         DiagnosticCode.SET_CAN_REMOVE,
                         set.value().span(),
                         "if %s is missing, the result is missing too, and rule '%s' removes the field %s"
@@ -104,6 +127,62 @@ public final class MissingOperands {
                             .formatted(value)));
       }
     }
+  }
+
+  private void checkStart(Effect.Run run, ItemDiagnostics diagnostics) {
+    Optional<Workflow> workflow = declared.workflow(run.workflow());
+    run.options().find(StartOptions.START_AT).ifPresent(at -> require(at, "start_at", diagnostics));
+    Optional<Expr> key = run.options().find(StartOptions.KEY);
+    if (run.options().find(StartOptions.ON_RUNNING).isEmpty()
+        && workflow.filter(MissingOperands::hasLimitingKey).isEmpty()) {
+      return;
+    }
+    key.ifPresent(it -> require(it, "its key", diagnostics));
+    // A declared input has its own checks.
+    for (Expr.Entry param : key.isPresent() ? List.<Expr.Entry>of() : run.params()) {
+      workflow
+          .filter(it -> named(it.inputs(), param.key()).isEmpty())
+          .flatMap(Workflow::key)
+          .filter(it -> needed(it).contains(path("input", param.key())))
+          .ifPresent(_ -> require(param.value(), "its key", diagnostics));
+    }
+  }
+
+  /** Checks that the key of a workflow does not depend on an optional input. */
+  public static void checkKey(Workflow workflow, ItemDiagnostics diagnostics) {
+    List<Expr> values =
+        workflow
+            .key()
+            .filter(key -> hasLimitingKey(workflow) && !(key instanceof Expr.Conditional))
+            .map(MissingOperands::needed)
+            .orElse(List.of());
+    for (Schema.Field input : workflow.inputs()) {
+      int at = values.indexOf(path("input", input.name()));
+      if (at >= 0 && input.optional() && input.fallback().isEmpty()) {
+        diagnostics.doubt(
+            DiagnosticCode.START_WITHOUT_VALUE,
+            values.get(at).span(),
+            "if input.%s is missing, the start has no value for its key".formatted(input.name()),
+            "make the input required, or give it a default");
+      }
+    }
+  }
+
+  private static boolean hasLimitingKey(Workflow workflow) {
+    return !workflow.keyOptions().equals(Workflow.KeyOptions.NONE);
+  }
+
+  private void require(Expr option, String name, ItemDiagnostics diagnostics) {
+    first(option instanceof Expr.Template text ? text.parts() : List.of(option))
+        .map(ExpressionPrinter::shown)
+        .ifPresent(
+            value ->
+                diagnostics.doubt(
+                    DiagnosticCode.START_WITHOUT_VALUE,
+                    option.span(),
+                    "if %s is missing, the start has no value for %s".formatted(value, name),
+                    "test in 'when' that %s is present, or give it a default with ??"
+                        .formatted(value)));
   }
 
   /** Only a schema tells which fields are optional. */
@@ -179,26 +258,36 @@ public final class MissingOperands {
   }
 
   private boolean isTested(String let) {
-    return tested.contains(new Expr.Path(List.of(new Expr.Segment.Name(let)), Span.NONE));
+    return tested.contains(path(let));
   }
 
-  private void addTested(Expr condition) {
-    if (condition instanceof Expr.Path path) {
+  private static Expr.Path path(String... names) {
+    return new Expr.Path(
+        Stream.of(names).<Expr.Segment>map(Expr.Segment.Name::new).toList(), Span.NONE);
+  }
+
+  void addTested(Expr condition) {
+    tested.addAll(needed(condition));
+  }
+
+  /** The rows and fields that an expression reads without a default. */
+  static List<Expr> needed(Expr expr) {
+    List<Expr> values = new ArrayList<>();
+    if (expr instanceof Expr.Path path) {
       // A field can only be present if the objects around it are.
       for (int length = 1; length <= path.segments().size(); length++) {
-        tested.add(new Expr.Path(path.segments().subList(0, length), path.span()));
+        values.add(new Expr.Path(path.segments().subList(0, length), path.span()));
       }
-    } else if (condition instanceof Expr.At) {
-      tested.add(condition);
+    } else if (expr instanceof Expr.At) {
+      values.add(expr);
     }
-    if (!isDefaulted(condition)) {
-      for (Expr part : SubExpressions.of(condition)) {
-        addTested(part);
-      }
+    if (!isDefaulted(expr)) {
+      SubExpressions.of(expr).forEach(part -> values.addAll(needed(part)));
     }
+    return values;
   }
 
-  private static boolean isDefaulted(Expr expr) {
+  static boolean isDefaulted(Expr expr) {
     return expr instanceof Expr.Binary binary && binary.operator() == Expr.BinaryOperator.COALESCE;
   }
 
@@ -220,8 +309,10 @@ public final class MissingOperands {
       case Expr.Path path when lets.containsKey(path.head()) ->
           lets.getOrDefault(path.head(), Optional.empty())
               .map(value -> path.segments().size() > 1 ? path : value);
-      case Expr.Path path -> isOptional(path) ? Optional.of(path) : Optional.empty();
-      case Expr.At row -> isRow(row) && !tested.contains(row) ? Optional.of(row) : Optional.empty();
+      case Expr.Path path -> canLack(path) ? Optional.of(path) : Optional.empty();
+      case Expr.At row -> isRow(row) && !isKnown(row) ? Optional.of(row) : Optional.empty();
+      // A decision can have a row for a missing input.
+      case Expr.Call call when FactNames.isDecision(call.function()) -> Optional.empty();
       case Expr.Member cell -> uncertain(cell.target()).map(_ -> cell);
       case Expr.Binary binary when isDefaulted(binary) -> uncertain(binary.right());
       case Expr.Binary binary when !ArithmeticKinds.isArithmetic(binary) -> Optional.empty();
@@ -242,7 +333,7 @@ public final class MissingOperands {
     };
   }
 
-  private Optional<Expr> first(List<Expr> operands) {
+  Optional<Expr> first(List<Expr> operands) {
     for (Expr operand : operands) {
       Optional<Expr> found = uncertain(operand);
       if (found.isPresent()) {
@@ -256,7 +347,57 @@ public final class MissingOperands {
     return !(element.key() instanceof Expr.Literal)
         && element.target() instanceof Expr.Path table
         && !lets.containsKey(table.head())
-        && declared.table(table.head()).isPresent();
+        && table.segments().size() == 1
+        && (declared.table(table.head()).isPresent()
+            ? !hasAllRows(table.head(), element.key())
+            : lacksKeys(table.head(), element.key()));
+  }
+
+  private boolean hasAllRows(String table, Expr key) {
+    return words(key).filter(words -> safeguards.hasRows(table, words)).isPresent();
+  }
+
+  private boolean lacksKeys(String constant, Expr key) {
+    return declared.definition(constant).orElse(null) instanceof Expr.MapOf map
+        && words(key)
+            .filter(map.entries().stream().map(Expr.Entry::key).toList()::containsAll)
+            .isEmpty();
+  }
+
+  /** The possible values of a field that is declared as an enumeration, and is never missing. */
+  private Optional<List<String>> words(Expr key) {
+    return key instanceof Expr.Path path
+            && FieldPaths.type(messageFields(), path.field()).orElse(null)
+                instanceof Schema.Type.Enumeration(var values)
+            && !isOptional(path)
+        ? Optional.of(values)
+        : Optional.empty();
+  }
+
+  private boolean isKnown(Expr value) {
+    return tested.contains(value) || safeguards.isAnswered(value, rule.on());
+  }
+
+  /** An earlier rule can give a field a default, or copy a value into it that can be missing. */
+  private boolean canLack(Expr.Path path) {
+    Rule setter = safeguards.setter(path.field()).orElse(rule);
+    if (depth == SETTERS_MAX
+        || Rule.ORDER.compare(setter, rule) >= 0
+        || !setter.canSeeSameMessageAs(rule)) {
+      return isOptional(path);
+    }
+    MissingOperands earlier = new MissingOperands(setter, declared, safeguards);
+    earlier.depth = depth + 1;
+    earlier.withConditions();
+    for (Effect effect : setter.effects()) {
+      if (effect instanceof Effect.SetField set
+          && set.path().field().equals(path.field())
+          && earlier.uncertain(set.value()).isPresent()) {
+        return !isKnown(path);
+      }
+    }
+    boolean fills = setter.when().map(when -> needed(when).contains(path)).orElse(true);
+    return !fills && isOptional(path);
   }
 
   private boolean isOptional(Expr.Path path) {
@@ -276,7 +417,7 @@ public final class MissingOperands {
         return false;
       }
       Expr.Path part = new Expr.Path(path.segments().subList(0, length), path.span());
-      if (field.optional() && !tested.contains(part)) {
+      if (field.optional() && field.fallback().isEmpty() && !isKnown(part)) {
         return true;
       }
       fields = field.type() instanceof Schema.Type.ObjectType(var inner) ? inner : List.of();

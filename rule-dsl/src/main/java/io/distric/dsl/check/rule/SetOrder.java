@@ -80,7 +80,7 @@ public final class SetOrder {
     Optional<Rule> late = Optional.empty();
     for (Setter setter : settersByFirstName.getOrDefault(field.getFirst(), List.of())) {
       boolean counts = withShadows || !setter.rule().shadow() || setter.rule().equals(reader);
-      if (!counts || !setter.touches(field) || !setter.rule().canSeeSameMessageAs(reader)) {
+      if (!counts || !touch(setter.field(), field) || !setter.rule().canSeeSameMessageAs(reader)) {
         continue;
       }
       if (Rule.ORDER.compare(setter.rule(), reader) <= 0) {
@@ -105,24 +105,20 @@ public final class SetOrder {
     if (isError) {
       diagnostics.error(DiagnosticCode.READ_BEFORE_SET, path.span(), message, hint);
     } else {
-      diagnostics.warning(DiagnosticCode.READ_BEFORE_SET, path.span(), message, hint);
+      diagnostics.doubt(DiagnosticCode.READ_BEFORE_SET, path.span(), message, hint);
     }
   }
 
   /** The hint to give one rule a higher priority than another one. */
   static String priorityHint(Rule rule, Rule above) {
-    return rule.priority() == above.priority()
-        ? "rules of equal priority are evaluated in the order of their ids; give '"
-            + rule.id()
-            + "' a higher priority"
-        : "give '%s' a priority above %d".formatted(rule.id(), above.priority());
+    return "give '%s' a priority above %d".formatted(rule.id(), above.priority());
   }
 
-  private record Setter(Rule rule, List<Expr.Segment> field) {
-    /** Whether the two fields are the same, or one is inside the other. */
-    boolean touches(List<Expr.Segment> other) {
-      int common = Math.min(field.size(), other.size());
-      return field.subList(0, common).equals(other.subList(0, common));
-    }
+  /** Whether two fields are the same, or one is inside the other. */
+  static boolean touch(List<Expr.Segment> one, List<Expr.Segment> other) {
+    int common = Math.min(one.size(), other.size());
+    return one.subList(0, common).equals(other.subList(0, common));
   }
+
+  private record Setter(Rule rule, List<Expr.Segment> field) {}
 }

@@ -139,7 +139,7 @@ public final class UndeclaredFieldChecker {
         known == 0
             && Suggestion.nearest(name, siblings).isEmpty()
             && Suggestion.nearest(name, declared.constantNames()).isPresent();
-    diagnostics.warning(
+    diagnostics.unknownName(
         DiagnosticCode.UNKNOWN_FIELD,
         path.span(),
         "%s '%s' reads '%s', but schema '%s' has no %s there"

@@ -284,8 +284,11 @@ record ShapeComparisons(ShapeWarnings warnings) {
         ExpressionChecker.isAnyElement(left.expr()) ? left.shown() : left.convertedTo(meant);
     String second =
         ExpressionChecker.isAnyElement(right.expr()) ? right.shown() : right.convertedTo(meant);
+    // Without a type, the sender may write all times in one form, whose texts have their order.
+    boolean proven =
+        meant == Kind.DURATION || inText(left.shape()).or(() -> inText(right.shape())).isPresent();
     warnings.warn(
-        DiagnosticCode.TIME_AS_TEXT,
+        proven ? DiagnosticCode.TIME_AS_TEXT : DiagnosticCode.TIME_WITHOUT_TYPE,
         at,
         "%s and %s are compared by their characters%s, not as %s"
             .formatted(

@@ -196,7 +196,7 @@ public record InputChecker(
             .map(ExpressionPrinter::shown)
             .ifPresent(
                 value ->
-                    diagnostics.warning(
+                    diagnostics.doubt(
                         DiagnosticCode.INPUT_CAN_BE_MISSING,
                         param.value().span(),
                         "if %s is missing, workflow '%s' lacks its required input '%s'"

@@ -87,6 +87,11 @@ final class WorkflowScope implements Scope {
   }
 
   @Override
+  public Optional<String> network(String name) {
+    return definition(name).flatMap(_ -> declared.network(name));
+  }
+
+  @Override
   public Optional<Expr> definition(String name) {
     return declared.definition(name).filter(_ -> isConstant(name) && !isConfiguration(name));
   }

@@ -54,7 +54,7 @@ class CatalogShapesTest {
       delimiter = '|',
       textBlock =
           """
-          R252 | own.result.sent_at > own.result.at | input.at > own.result.since
+          R256 | own.result.sent_at > own.result.at | input.at > own.result.since
           R252 | own.result.pause > "8h"           | input.pause > "8h"
           R252 | map([input.at], t => t + t)       | input.at + input.pause
           R251 | any([input.at], t => t > 1h)      | input.at > input.due
@@ -95,8 +95,8 @@ class CatalogShapesTest {
           R251 | hour(at) > 23                         | hour(at) >= 23
           R251 | logins[user].names > 1000             | logins[user].names >= 1000
           R251 | b - a > 5m                            | timestamp(b) - timestamp(a) > 5m
-          R252 | sent_at > paid_at                     | number(sent_at) > number(paid_at)
-          R252 | at < "2026-01-15T12:00:00Z"           | at < "2026-01-15"
+          R256 | sent_at > paid_at                     | number(sent_at) > number(paid_at)
+          R256 | at < "2026-01-15T12:00:00Z"           | at < "2026-01-15"
           R360 | type == "pay" and logins.count > 1    | type == "pay" and logins[user].count > 1
           R360 | type in ["pay"] and logins.count > 1  | type in ["pay", "login"] and logins.count > 1
           """)

@@ -164,7 +164,7 @@ final class OfflineTest {
   }
 
   @Test
-  void shouldOnlyWarnOfTheOrderIfAShadowRuleSetsAField() throws IOException {
+  void shouldRefuseTheOrderIfAShadowRuleSetsAField() throws IOException {
     // given
     String reader = "rule a { priority 5  when vip == true  emit \"a\" }\n";
     String lateShadow = "rule b { shadow true  set vip = true }";
@@ -176,8 +176,10 @@ final class OfflineTest {
       int code = console.run("check -f " + write("a.distric", reader + setters));
 
       // then
-      assertEquals(0, code, console.err());
-      assertTrue(console.err().contains("warning R303"), console.err());
+      assertEquals(1, code, console.err());
+      assertTrue(console.err().contains("error R303"), console.err());
+      Path intended = write("a.distric", "// intended: R303\n" + reader + setters);
+      assertEquals(0, console.run("check -f " + intended), console.err());
     }
   }
 

@@ -50,7 +50,7 @@ public record StepLint(AtomReader atoms, Findings findings) {
   }
 
   private void check(Workflow workflow, Set<String> own, Optional<Expr> condition, String effect) {
-    if (condition.isEmpty()) {
+    if (condition.isEmpty() || workflow.comments().intends(DiagnosticCode.NEVER_HOLDS.code())) {
       return;
     }
     Conjunction all = atoms.of(condition.get(), own);

@@ -1,4 +1,4 @@
-package io.distric.dsl.lint;
+package io.distric.dsl.check.rule;
 
 import io.distric.dsl.ast.Effect;
 import io.distric.dsl.ast.Expr;
@@ -18,19 +18,10 @@ final class FieldUpdates {
   private FieldUpdates() {}
 
   /**
-   * Whether the order of two rules has no effect on a field: both add to it, or both multiply it.
+   * The operator with which a rule updates a field that it does not use in any other way. The order
+   * of updates with the same operator has no effect.
    */
-  static boolean commute(Rule one, Rule other, String field) {
-    Optional<BinaryOperator> operator = operator(one, field);
-    return operator.isPresent() && operator.equals(operator(other, field));
-  }
-
-  static boolean reads(Rule rule, String field) {
-    return ReadPaths.of(rule).stream().anyMatch(path -> is(path, field));
-  }
-
-  /** The operator with which a rule updates a field that it does not use in any other way. */
-  private static Optional<BinaryOperator> operator(Rule rule, String field) {
+  static Optional<BinaryOperator> operator(Rule rule, String field) {
     List<Expr> values = new ArrayList<>();
     for (Effect effect : rule.effects()) {
       if (effect instanceof Effect.SetField set && is(set.path(), field)) {
