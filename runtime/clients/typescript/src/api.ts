@@ -2886,6 +2886,10 @@ export interface components {
              * @enum {string}
              */
             by?: "prefix" | "network" | "range";
+            /** @description the declared types by column, as in a rule file in JSON; absent if there are none */
+            columns?: {
+                [key: string]: string;
+            };
             /** @description the columns that rules read by their names; absent if there are none */
             read_columns?: string[];
             /** @description false if the table has rows, but the catalog does not declare it */

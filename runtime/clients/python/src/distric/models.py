@@ -296,6 +296,7 @@ class LiveTable(TypedDict):
     name: str
     key: list[str]
     by: NotRequired[Literal['prefix', 'network', 'range']]
+    columns: NotRequired[dict[str, str]]
     read_columns: NotRequired[list[str]]
     declared: bool
     rows: int

@@ -30,7 +30,10 @@ declaration
   | (SCHEMA | MESSAGE) id (MATCH expr)? (KEY path)? schemaSubject? LEFT_BRACE fieldDeclaration* RIGHT_BRACE # schema
   | CONST id ASSIGN expr                                                    # constantValue
   | LIST id ASSIGN expr                                                     # namedList
-  | TABLE id (FROM plainText)? KEY id (COMMA id)* keyMatch? (ROWS expr | LIVE)? # table
+  | TABLE id (FROM plainText)? KEY id (COMMA id)* keyMatch?
+    ( LIVE LEFT_BRACE fieldDeclaration* RIGHT_BRACE
+    | (LEFT_BRACE fieldDeclaration* RIGHT_BRACE)? (ROWS expr | LIVE)?
+    )                                                                       # table
   | MACRO id (LEFT_PARENTHESIS (id (COMMA id)*)? RIGHT_PARENTHESIS)? ASSIGN expr # macro
   | RULE id plainText? LEFT_BRACE ruleClause* RIGHT_BRACE                   # rule_
   | CHAIN id plainText? LEFT_BRACE chainClause* RIGHT_BRACE                 # chain

@@ -209,16 +209,47 @@ public record Decision(
    *     cells can be empty
    * @param value the value of a column of {@code when}; if empty, that of its name
    * @param ip whether its texts are IP addresses, and its cells networks
+   * @param notation how a file writes the cells: the arguments of a type such as {@code
+   *     decimal("1.234,56")}; empty for the notation of the language
    */
   public record Column(
-      String name, Schema.Type type, boolean optional, Optional<Expr> value, boolean ip) {
+      String name,
+      Schema.Type type,
+      boolean optional,
+      Optional<Expr> value,
+      boolean ip,
+      List<String> notation) {
 
-    /** The word for the type of a column with IP addresses. Only decision tables have it. */
+    /** The word for the type of a column with IP addresses. Only tables have it. */
     public static final String IP = "ip";
 
-    /** Creates a column that does not have the type {@code ip}. */
+    public Column {
+      notation = List.copyOf(notation);
+    }
+
+    /** Creates a column that has neither the type {@code ip} nor a notation. */
     public Column(String name, Schema.Type type, boolean optional, Optional<Expr> value) {
-      this(name, type, optional, value, false);
+      this(name, type, optional, value, false, List.of());
+    }
+
+    /** Returns a column with the type and the notation of this one. */
+    public Column named(String other, boolean isOptional, Optional<Expr> source) {
+      return new Column(other, type, isOptional, source, ip, notation);
+    }
+
+    /** Returns a column with another type and notation. */
+    public Column as(Schema.Type other, List<String> written) {
+      return new Column(name, other, optional, value, false, written);
+    }
+
+    /** Whether a cell of a lookup table fits this column. An absent one is null or missing. */
+    public boolean takes(Value cell) {
+      if (Functions.isAbsent(cell)) {
+        return optional;
+      }
+      return ip
+          ? cell instanceof Value.Text(var text) && Network.parse(text) != null
+          : type == Schema.Type.Scalar.ANY || !(typed(cell) instanceof Value.Missing);
     }
 
     /** Returns a cell as it is tested: networks become ranges of numbers. */

@@ -21,7 +21,8 @@ public enum DeclarationKind {
       "table",
       Keyword.RESERVED,
       Namespace.VALUES,
-      "Finds rows of a CSV file by a key: `fx[currency].rate`."),
+      "Finds rows of a CSV file by a key: `fx[currency].rate`. Braces after the key declare the"
+          + " types of its columns."),
   MACRO("macro", Keyword.RESERVED, Namespace.OWN, "Names an expression with parameters."),
   ENDPOINT(
       "endpoint", Keyword.ALSO_NAME, Namespace.OWN, "Receives webhooks at `POST /hooks/NAME`."),

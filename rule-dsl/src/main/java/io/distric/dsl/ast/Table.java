@@ -13,6 +13,7 @@ import java.util.Optional;
  * @param keys names of the columns that form the key, at least one
  * @param by how a value is compared with the keys
  * @param live whether the rows are changed through the API, and are not a part of the catalog
+ * @param columns the declared columns; the rows can have others too
  * @param rows the rows, in order; empty until the file has been read
  */
 public record Table(
@@ -21,6 +22,7 @@ public record Table(
     List<String> keys,
     KeyMatch by,
     boolean live,
+    List<Decision.Column> columns,
     List<Expr.MapOf> rows,
     Comments comments,
     Span span)
@@ -28,6 +30,7 @@ public record Table(
 
   public Table {
     keys = List.copyOf(keys);
+    columns = List.copyOf(columns);
     // CompactRows is immutable too, and a copy would need ten times the memory.
     rows = rows instanceof CompactRows ? rows : List.copyOf(rows);
   }
@@ -37,12 +40,22 @@ public record Table(
     return keys.getFirst();
   }
 
+  /** Finds a declared column. */
+  public Optional<Decision.Column> column(String named) {
+    return columns.stream().filter(it -> it.name().equals(named)).findFirst();
+  }
+
+  /** Returns a table that names no file, and has these rows. */
+  public Table inline(List<Expr.MapOf> others) {
+    return new Table(name, Optional.empty(), keys, by, live, columns, others, comments, span);
+  }
+
   @Override
   public Table withComments(Comments others) {
-    return new Table(name, from, keys, by, live, rows, others, span);
+    return new Table(name, from, keys, by, live, columns, rows, others, span);
   }
 
   public Table withRows(List<Expr.MapOf> others) {
-    return new Table(name, from, keys, by, live, others, comments, span);
+    return new Table(name, from, keys, by, live, columns, others, comments, span);
   }
 }

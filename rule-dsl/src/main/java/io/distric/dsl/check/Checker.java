@@ -184,7 +184,8 @@ public final class Checker {
     Duplicates.check(model, sources, diagnostics);
     model
         .tables()
-        .forEach(t -> TableChecker.check(t, diagnosticsOf(DeclarationKind.TABLE, t.name())));
+        .forEach(
+            t -> TableChecker.checkDeclared(t, diagnosticsOf(DeclarationKind.TABLE, t.name())));
     // The following checks need to know which macros have errors.
     declared
         .macros()

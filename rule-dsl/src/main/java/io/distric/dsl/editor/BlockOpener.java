@@ -58,7 +58,8 @@ record BlockOpener(DocumentScanner scan) {
           block.clause.equals("with")
               ? new OpenBlock(OpenBlock.Kind.OPTIONS, "", node, null)
               : new OpenBlock(OpenBlock.Kind.PARAMS, workflowId(block), node, null);
-      case CONSTANT, LIST, TABLE, MACRO, MODEL, FIELD, PARAMETER, LET, INPUT, STEP, ELEMENT ->
+      case TABLE -> columns(block);
+      case CONSTANT, LIST, MACRO, MODEL, FIELD, PARAMETER, LET, INPUT, STEP, ELEMENT ->
           new OpenBlock(OpenBlock.Kind.MAP, "", node, null);
     };
   }

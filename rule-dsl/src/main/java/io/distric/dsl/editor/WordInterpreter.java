@@ -373,10 +373,13 @@ record WordInterpreter(DocumentScanner scan) {
     }
     if (block.kind == OpenBlock.Kind.FILE && popped.closer().equals("}")) {
       SymbolBuilder node = scan.declaration();
-      // The block can be parameters of a schedule or a map in a schema; more can follow it.
+      // The block can be parameters of a schedule, a map in a schema or the columns of a table;
+      // more can follow it.
       boolean more =
           node != null
-              && (node.kind() == Symbol.Kind.SCHEDULE || node.kind() == Symbol.Kind.SCHEMA);
+              && (node.kind() == Symbol.Kind.SCHEDULE
+                  || node.kind() == Symbol.Kind.SCHEMA
+                  || node.kind() == Symbol.Kind.TABLE);
       block.clause = more ? block.clause : "";
     } else if (block.kind == OpenBlock.Kind.STEPS && popped.closer().equals("}")) {
       block.clause = popped.kind == OpenBlock.Kind.OPTIONS ? "body" : "done";

@@ -3,6 +3,7 @@ package io.distric.dsl.expand;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.Rule;
+import io.distric.dsl.ast.Table;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -19,6 +20,9 @@ public final class RuleTimes {
 
   private final Map<String, TimeType> schemas = new HashMap<>();
 
+  /** The tables with declared times or durations. */
+  private final Map<String, TimeType> tables = new HashMap<>();
+
   /** The names that hide fields of the message. */
   private final Set<String> declared = new HashSet<>();
 
@@ -26,13 +30,19 @@ public final class RuleTimes {
     model.schemas().forEach(it -> schemas.put(it.name(), TimeType.declared(it.fields())));
     model.constants().forEach(constant -> declared.add(constant.key()));
     model.lists().forEach(list -> declared.add(list.key()));
-    model.tables().forEach(table -> declared.add(table.name()));
+    for (Table table : model.tables()) {
+      declared.add(table.name());
+      Map<String, TimeType> row = new HashMap<>();
+      table.columns().forEach(it -> row.put(it.name(), TimeType.declared(it.type())));
+      tables.put(table.name(), TimeType.mapOf(Map.of(), TimeType.mapOf(row)));
+    }
+    tables.values().removeIf(type -> type == TimeType.Scalar.NONE);
   }
 
   /** Returns a rule with its conversions. Its macros must be expanded. */
   public Rule rule(Rule rule) {
     TimeType message = message(rule.on());
-    if (message == TimeType.Scalar.NONE) {
+    if (message == TimeType.Scalar.NONE && !readsTimes(rule)) {
       return rule;
     }
     Map<String, TimeType> visible = new HashMap<>();
@@ -47,6 +57,21 @@ public final class RuleTimes {
         .withLets(lets);
   }
 
+  private boolean readsTimes(Rule rule) {
+    Set<String> heads = new HashSet<>();
+    if (!tables.isEmpty()) {
+      var _ = new ExpressionRewriter(expr -> withHeadsIn(heads, expr)).rule(rule);
+    }
+    return heads.stream().anyMatch(tables::containsKey);
+  }
+
+  private static Expr withHeadsIn(Set<String> heads, Expr expr) {
+    if (expr instanceof Expr.Path path) {
+      heads.add(path.head());
+    }
+    return ExpressionRewriter.parts(expr, part -> withHeadsIn(heads, part));
+  }
+
   /** Returns an expression about the messages of a schema, with its conversions. */
   public Expr expression(Optional<String> schema, Expr expr) {
     return rewriter(message(schema), Map.of()).rewritten(expr);
@@ -59,9 +84,9 @@ public final class RuleTimes {
   private TimeRewriter rewriter(TimeType message, Map<String, TimeType> lets) {
     return new TimeRewriter(
         path -> {
-          TimeType let = lets.get(path.head());
-          if (let != null) {
-            return let.at(path.segments().subList(1, path.segments().size()));
+          TimeType known = lets.getOrDefault(path.head(), tables.get(path.head()));
+          if (known != null) {
+            return known.at(path.segments().subList(1, path.segments().size()));
           }
           return declared.contains(path.head()) ? TimeType.Scalar.NONE : message.at(path.field());
         });

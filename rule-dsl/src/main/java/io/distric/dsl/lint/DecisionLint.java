@@ -84,7 +84,7 @@ final class DecisionLint {
         table.then(),
         table.hit(),
         rows,
-        table.comments(),
+        owner.comments(),
         owner.span());
   }
 
@@ -217,7 +217,7 @@ final class DecisionLint {
             .formatted(
                 decision.rowName(row),
                 space.isEmpty(row) ? "it accepts no value" : "earlier rows take all its messages"),
-        "move the row up, correct it, or remove it");
+        DiagnosticCode.ROW_UNREACHED.unlessIntended("move the row up, correct it, or remove it"));
   }
 
   /** A special case above a general row is the purpose of hit first, and is not reported. */
@@ -260,7 +260,8 @@ final class DecisionLint {
   }
 
   private void add(DiagnosticCode code, Severity severity, Span span, String text, String hint) {
-    if (counts.merge(code, 1, Integer::sum) <= SHOWN_MAX) {
+    if (!decision.comments().intends(code.code())
+        && counts.merge(code, 1, Integer::sum) <= SHOWN_MAX) {
       String message = "decision table '" + decision.name() + "' " + text;
       findings.add(DeclarationKind.DECISION, decision.name(), code, severity, span, message, hint);
     }

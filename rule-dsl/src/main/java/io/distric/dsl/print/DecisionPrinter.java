@@ -5,7 +5,6 @@ import io.distric.dsl.ast.Decision;
 import io.distric.dsl.ast.Decision.Column;
 import io.distric.dsl.ast.DmnSource;
 import io.distric.dsl.ast.Expr;
-import io.distric.dsl.ast.Schema;
 import io.distric.dsl.source.Span;
 import io.distric.dsl.value.Value;
 import java.util.ArrayList;
@@ -68,14 +67,7 @@ final class DecisionPrinter {
   }
 
   private static void columns(String word, List<Column> columns, LanguageLines lines) {
-    List<String> fields =
-        columns.stream()
-            .map(
-                it ->
-                    SchemaText.field(
-                        new Schema.Field(it.name(), it.type(), it.optional(), it.value()),
-                        type(it)))
-            .toList();
+    List<String> fields = columns.stream().map(ColumnText::declaration).toList();
     String inline = word + " { " + String.join(", ", fields) + " }";
     lines.printComment(word);
     if (inline.length() + 2 <= LanguageLines.WIDTH_MAX) {
@@ -131,26 +123,11 @@ final class DecisionPrinter {
         .putUnlessEmpty("title", decision.title())
         .putIfPresent("from", decision.from().map(Value.Text::new))
         .putIfPresent("sheet", decision.sheet().map(Value.Text::new))
-        .put("when", columns(decision.when()))
-        .put("then", columns(decision.then()))
+        .put("when", ColumnText.fields(decision.when()))
+        .put("then", ColumnText.fields(decision.then()))
         .put("hit", decision.hit().word())
         .putUnlessEmpty("rows", rows)
         .done();
-  }
-
-  private static Value.Fields columns(List<Column> columns) {
-    MapBuilder all = new MapBuilder();
-    for (Column column : columns) {
-      String type = type(column);
-      all.put(
-          column.name() + (column.optional() ? "?" : ""),
-          column
-              .value()
-              .map(ExpressionPrinter::print)
-              .<Value>map(expr -> new MapBuilder().put("type", type).put("expr", expr).done())
-              .orElse(new Value.Text(type)));
-    }
-    return all.done();
   }
 
   private static MapBuilder cells(Decision decision, Decision.Row row) {
@@ -184,9 +161,5 @@ final class DecisionPrinter {
       }
     }
     return cells;
-  }
-
-  private static String type(Column column) {
-    return column.ip() ? Column.IP : SchemaText.type(column.type());
   }
 }

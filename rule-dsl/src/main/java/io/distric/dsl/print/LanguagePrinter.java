@@ -177,9 +177,15 @@ public final class LanguagePrinter {
             + table.from().map(f -> " from " + TextLiterals.literal(f)).orElse("")
             + " key "
             + table.keys().stream().map(PrintedNames::id).collect(Collectors.joining(", "))
-            + table.by().written().map(" by "::concat).orElse("");
+            + table.by().written().map(" by "::concat).orElse("")
+            + (table.live() ? " live" : "");
+    if (!table.columns().isEmpty()) {
+      lines.line(head + " {");
+      table.columns().forEach(column -> lines.line("  " + ColumnText.declaration(column)));
+      head = "}";
+    }
     if (table.live() || (table.rows().isEmpty() && table.from().isPresent())) {
-      lines.line(table.live() ? head + " live" : head);
+      lines.line(head);
       return;
     }
     lines.line(head + " rows [");

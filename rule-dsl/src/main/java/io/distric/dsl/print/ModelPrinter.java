@@ -102,6 +102,9 @@ public final class ModelPrinter {
                     ? new Value.Text(table.key())
                     : new Value.Items(MapBuilder.texts(table.keys())))
             .putIfPresent("by", table.by().written().map(Value.Text::new));
+    if (!table.columns().isEmpty()) {
+      builder.put("columns", ColumnText.fields(table.columns()));
+    }
     if (table.live()) {
       return builder.put("live", Value.Bool.TRUE).done();
     }

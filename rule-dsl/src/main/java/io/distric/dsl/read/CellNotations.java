@@ -7,7 +7,10 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Recognises numbers and dates in the notations of spreadsheets, which tables read as texts. */
+/**
+ * Recognises numbers and dates in the notations of spreadsheets, which only a declared column
+ * reads.
+ */
 final class CellNotations {
 
   /** No number or date in these notations is longer. */
@@ -21,45 +24,30 @@ final class CellNotations {
 
   private static final Pattern JSON_NUMBER =
       Pattern.compile("-?(?:0|[1-9][0-9]*)(?:\\.[0-9]+)?(?:[eE][-+]?[0-9]+)?");
-  private static final Pattern DECIMAL_COMMA =
-      Pattern.compile("-?[0-9]+(?:[.\\h][0-9]{3})*,[0-9]+(?:[eE][-+]?[0-9]+)?");
-  private static final Pattern COMMA_THOUSANDS =
-      Pattern.compile("-?[1-9][0-9]{0,2}(?:,[0-9]{2,3})*,[0-9]{3}(?:\\.[0-9]+)?");
 
   /** With three points, it could be an IP address. */
-  private static final Pattern GROUPS =
-      Pattern.compile(
-          "-?[1-9][0-9]{0,2}(?:(?:['\u2019_\\h][0-9]{3})+(?:[.,][0-9]+)?|(?:\\.[0-9]{3}){2})");
+  private static final String SEPARATED =
+      "-?[0-9]+(?:[.\\h][0-9]{3})*,[0-9]+(?:[eE][-+]?[0-9]+)?"
+          + "|-?[1-9][0-9]{0,2}(?:,[0-9]{2,3})*,[0-9]{3}(?:\\.[0-9]+)?"
+          + "|-?[1-9][0-9]{0,2}(?:(?:['\u2019_\\h][0-9]{3})+(?:[.,][0-9]+)?|(?:\\.[0-9]{3}){2})";
 
-  private static final Pattern SYMBOL =
-      Pattern.compile(
-          "\\(?"
-              + SIGN
-              + "(?:\\p{Sc}\\h?"
-              + SIGN
-              + DIGITS
-              + "|"
-              + DIGITS
-              + "\\h?[\\p{Sc}%\u2030])\\)?");
+  private static final String WITH_SYMBOL =
+      "\\(?%1$s(?:\\p{Sc}\\h?%1$s%2$s|%2$s\\h?[\\p{Sc}%%\u2030])\\)?".formatted(SIGN, DIGITS);
 
   /** A plus before more digits begins a telephone number. */
-  private static final Pattern ODD_SIGN =
-      Pattern.compile(
-          "\\+[0-9]+\\.[0-9]+|\\+[0-9]{5,6}|[\u2212\u2013]"
-              + DIGITS
-              + "|"
-              + DIGITS
-              + "-|\\("
-              + DIGITS
-              + "\\)|-?\\.[0-9]+");
+  private static final String ODD_SIGN =
+      "\\+[0-9]+\\.[0-9]+|\\+[0-9]{5,6}|[\u2212\u2013]%1$s|%1$s-|\\(%1$s\\)|-?\\.[0-9]+"
+          .formatted(DIGITS);
 
   /** A whole amount with a dash for its cents, perhaps with a currency: "5,-" or "Fr. 5.-". */
-  private static final Pattern DASH_FOR_CENTS =
-      Pattern.compile(
-          "(?:(?:\\p{Sc}|\\p{L}{2,3}\\.?)\\h?)?"
-              + SIGN
-              + DIGITS
-              + "[.,][-\\u2013\\u2014]{1,2}(?:\\h?(?:\\p{Sc}|\\p{L}{2,4}\\.?))?");
+  private static final String DASH_FOR_CENTS =
+      "(?:(?:\\p{Sc}|\\p{L}{2,3}\\.?)\\h?)?"
+          + SIGN
+          + DIGITS
+          + "[.,][-\\u2013\\u2014]{1,2}(?:\\h?(?:\\p{Sc}|\\p{L}{2,4}\\.?))?";
+
+  private static final Pattern OTHER_NUMBER =
+      Pattern.compile(String.join("|", SEPARATED, WITH_SYMBOL, ODD_SIGN, DASH_FOR_CENTS));
 
   /** What spreadsheets in other languages write for true and false. */
   private static final Set<String> BOOLEANS =
@@ -108,7 +96,8 @@ final class CellNotations {
     return invisible(cell);
   }
 
-  private static String invisible(String cell) {
+  /** Returns a hint if a text begins or ends with an invisible character. */
+  static String invisible(String cell) {
     for (char c : new char[] {cell.charAt(0), cell.charAt(cell.length() - 1)}) {
       if (c > ' ' && (Character.isSpaceChar(c) || Character.getType(c) == Character.FORMAT)) {
         return "remove the invisible character U+%04X at its beginning or end".formatted((int) c);
@@ -117,37 +106,11 @@ final class CellNotations {
     return "";
   }
 
-  /** Returns a hint if a text is probably a number or a date; otherwise an empty text. */
-  static String ofValue(String cell, char separator) {
-    if (cell.length() > LENGTH_MAX || !hasDigit(cell)) {
-      return invisible(cell);
-    }
-    boolean decimal = DECIMAL_COMMA.matcher(cell).matches();
-    if (COMMA_THOUSANDS.matcher(cell).matches() && (separator == ',' || !decimal)) {
-      return "write the number without commas: " + cell.replace(",", "");
-    }
-    if (decimal) {
-      return "write the number with a decimal point: "
-          + cell.replaceAll("[.\\h]", "").replace(',', '.');
-    }
-    if (GROUPS.matcher(cell).matches()) {
-      String separators = cell.indexOf('.') < cell.lastIndexOf('.') ? "\\." : "[^-0-9.,]";
-      return "write the number without separators: "
-          + cell.replaceAll(separators, "").replace(',', '.');
-    }
-    if (SYMBOL.matcher(cell).matches()) {
-      return "write only the number, such as 1000 or 0.05, without a currency or percent sign";
-    }
-    if (DASH_FOR_CENTS.matcher(cell).matches()) {
-      return "write only the number, such as 5 or 1500, without a dash or a currency";
-    }
-    if (ODD_SIGN.matcher(cell).matches()) {
-      return "write the number as in 0.5 or -12";
-    }
-    if (isOtherDate(cell)) {
-      return "write a date as year-month-day: 2026-01-31, or 2026-01-31T12:00:00Z with a time";
-    }
-    return invisible(cell);
+  /** Whether a text is a number or a date in a notation that the language does not read. */
+  static boolean isOtherNotation(String cell) {
+    return cell.length() <= LENGTH_MAX
+        && hasDigit(cell)
+        && (OTHER_NUMBER.matcher(cell).matches() || isOtherDate(cell));
   }
 
   /** Whether a text is a date in a notation that the language does not read. */

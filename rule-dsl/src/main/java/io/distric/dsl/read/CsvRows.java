@@ -5,6 +5,7 @@ import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.dataformat.csv.CsvFactory;
 import com.fasterxml.jackson.dataformat.csv.CsvParser;
 import com.fasterxml.jackson.dataformat.csv.CsvSchema;
+import io.distric.dsl.read.mapping.CellValues.Points;
 import io.distric.dsl.source.TextDecoder;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -169,9 +170,15 @@ final class CsvRows implements FileRows {
     return line - breaksBefore;
   }
 
-  @Override
-  public boolean isQuoted(int column) {
+  /** Whether a cell of the last line is in double quotes. */
+  boolean isQuoted(int column) {
     return quoted.get(column);
+  }
+
+  @Override
+  public Points points(int column) {
+    // Where a point separates thousands, spreadsheets use other separators, or quotes.
+    return separator == ',' && !isQuoted(column) ? Points.MOSTLY_DECIMAL : Points.UNKNOWN;
   }
 
   @Override

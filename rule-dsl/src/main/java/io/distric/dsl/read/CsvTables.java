@@ -1,6 +1,7 @@
 package io.distric.dsl.read;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import io.distric.dsl.ast.Decision;
 import io.distric.dsl.ast.DmnSource;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.KeyMatch;
@@ -19,18 +20,22 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Fills lookup tables with the rows of CSV and xlsx files. The header contains the names of the
- * columns. A cell with a JSON number becomes a number, and {@code true} and {@code false} become
- * booleans, also in capitals. An empty cell is a missing value. All other cells, and all cells of
- * the key column, are texts.
+ * columns. In a column without a declared type, a cell with a JSON number becomes a number, and
+ * {@code true} and {@code false} become booleans, also in capitals. An empty cell is a missing
+ * value. All other cells, and all cells of the key column, are texts.
  */
 public final class CsvTables {
 
   private static final int COLUMNS_MAX = 256;
   private static final int MENTIONS_MAX = 64;
   private static final String WORKBOOK = ".xlsx";
+
+  private static final String WHERE_TO_DECLARE =
+      " (in braces after the key of the table, or under 'columns' in YAML and JSON)";
 
   /** Maximum number of characters that are searched before and after an extension. */
   private static final int AROUND_MAX = 1_000;
@@ -154,13 +159,20 @@ public final class CsvTables {
   private Table fill(Table table, String content, boolean stripsKeys) throws IOException, BadCell {
     try (FileRows file =
         isWorkbook(table.from().orElse(""))
-            ? new SheetRows(content, table.keys())
-            : CsvRows.open(content, table.keys())) {
+            ? new SheetRows(content, table, new Header(known(table)))
+            : CsvRows.open(content, known(table))) {
       if (file instanceof SheetRows sheet) {
         sheet.hiddenColumn().ifPresent(doubt -> warnOfHidden(table, doubt));
       }
       return areColumns(file.columns(), table) ? fill(table, file, stripsKeys) : table;
     }
+  }
+
+  /** The columns that the header must have. */
+  private static List<String> known(Table table) {
+    return Stream.concat(table.keys().stream(), table.columns().stream().map(Decision.Column::name))
+        .distinct()
+        .toList();
   }
 
   private void warnOfHidden(Table table, BadCell doubt) {
@@ -174,10 +186,7 @@ public final class CsvTables {
   private Table fill(Table table, FileRows file, boolean stripsKeys) throws IOException, BadCell {
     List<String> columns = file.columns();
     KeyedRows rows = new KeyedRows(table, file);
-    List<CsvColumn> content =
-        columns.stream()
-            .map(name -> new CsvColumn(name, table.keys().contains(name), file.separator()))
-            .toList();
+    List<CsvColumn> content = columns.stream().map(name -> new CsvColumn(name, table)).toList();
     int headerLine = file.line();
     List<CsvColumn.Doubt> doubts = new ArrayList<>();
     for (List<String> cells = file.next(); !cells.isEmpty(); cells = file.next()) {
@@ -197,46 +206,39 @@ public final class CsvTables {
     if (rows.size() == 0) {
       return empty(table, file, headerLine);
     }
-    Table filled = table.withRows(rows.build());
+    List<CsvColumn.Doubt> misfits = content.stream().flatMap(it -> it.misfit().stream()).toList();
+    // This can throw, and the file is then read again. So it comes before all reports.
+    Table filled = misfits.isEmpty() ? table.withRows(rows.build()) : table;
     // The checker refuses each network and range that it cannot read.
     boolean checksKeys = table.by() == KeyMatch.NETWORK || table.by() == KeyMatch.RANGE;
     content.stream()
         .filter(column -> !(checksKeys && table.keys().contains(column.name())))
         .forEach(column -> doubts.addAll(column.doubts()));
-    doubts.forEach(it -> warning(table, file.place(it.line()), it.found(), it.hint()));
     if (table.by() == KeyMatch.EXACT) {
-      content.forEach(column -> column.dateKeys().ifPresent(it -> warnOfDates(table, file, it)));
+      content.forEach(column -> column.dateKeys().ifPresent(doubts::add));
+    }
+    doubts.forEach(it -> warn(table, file, it));
+    for (CsvColumn.Doubt it : misfits) {
+      diagnostics.error(it.code(), table.span(), "", message(table, file, it), it.hint());
     }
     return filled;
-  }
-
-  private void warnOfDates(Table table, FileRows file, CsvColumn.Doubt doubt) {
-    DiagnosticCode code = DiagnosticCode.DATE_KEY;
-    if (!table.comments().intends(code.code())) {
-      warning(
-          code, table, file.place(doubt.line()), doubt.found(), code.unlessIntended(doubt.hint()));
-    }
   }
 
   /** Returns an empty table. It names no file, because that would mean that the file is missing. */
   private Table empty(Table table, FileRows file, int headerLine) {
     // Sorting a file can move its header to the end.
     if (headerLine > 1) {
-      warning(
+      warn(
           table,
-          file.place(headerLine),
-          "the header, and no row follows, so the table is empty",
-          "move the header to the first line; the lines above it are ignored");
+          file,
+          new CsvColumn.Doubt(
+              DiagnosticCode.TABLE_FILE,
+              headerLine,
+              "the header, and no row follows, so the table is empty",
+              "move the header to the first line; the lines above it are ignored",
+              true));
     }
-    return new Table(
-        table.name(),
-        Optional.empty(),
-        table.keys(),
-        table.by(),
-        false,
-        List.of(),
-        table.comments(),
-        table.span());
+    return table.inline(List.of());
   }
 
   /** Finds a line with another separator than the header, which is read as a single cell. */
@@ -248,23 +250,29 @@ public final class CsvTables {
     return other
         ? Optional.of(
             new CsvColumn.Doubt(
+                DiagnosticCode.TABLE_FILE,
                 file.line(),
                 "only one cell, '" + cells.getFirst() + "'",
-                "separate the cells by " + CsvRows.shown(file.separator()) + ", as in the header"))
+                "separate the cells by " + CsvRows.shown(file.separator()) + ", as in the header",
+                true))
         : Optional.empty();
   }
 
-  private void warning(Table table, String place, String found, String hint) {
-    warning(DiagnosticCode.TABLE_FILE, table, place, found, hint);
+  private void warn(Table table, FileRows file, CsvColumn.Doubt doubt) {
+    DiagnosticCode code = doubt.code();
+    if (!doubt.canBeMeant()) {
+      String where = table.columns().isEmpty() ? WHERE_TO_DECLARE : "";
+      diagnostics.warning(
+          code, table.span(), "", message(table, file, doubt), doubt.hint() + where);
+    } else if (!table.comments().intends(code.code())) {
+      diagnostics.warning(
+          code, table.span(), "", message(table, file, doubt), code.unlessIntended(doubt.hint()));
+    }
   }
 
-  private void warning(DiagnosticCode code, Table table, String place, String found, String hint) {
-    diagnostics.warning(
-        code,
-        table.span(),
-        "",
-        "%s of the file '%s' has %s".formatted(place, table.from().orElse(""), found),
-        hint);
+  private static String message(Table table, FileRows file, CsvColumn.Doubt doubt) {
+    return "%s of the file '%s' has %s"
+        .formatted(file.place(doubt.line()), table.from().orElse(""), doubt.found());
   }
 
   /** Checks the header. One column can have no name, because some programs add row numbers. */
@@ -273,12 +281,15 @@ public final class CsvTables {
       error(table, "it is empty", "write the names of the columns in the first line");
     } else if (columns.size() > COLUMNS_MAX) {
       error(table, "it has more than " + COLUMNS_MAX + " columns", "delete unused columns");
-    } else if (!columns.containsAll(table.keys())) {
+    } else if (!columns.containsAll(known(table))) {
       String key =
-          table.keys().stream().filter(name -> !columns.contains(name)).findFirst().orElseThrow();
+          known(table).stream().filter(name -> !columns.contains(name)).findFirst().orElseThrow();
       error(
           table,
-          "it has no column '" + key + "', which is the key of the table",
+          "it has no column '%s', which %s"
+              .formatted(
+                  key,
+                  table.keys().contains(key) ? "is the key of the table" : "the table declares"),
           Suggestion.hint(key, columns));
     } else if (columns.indexOf("") < columns.lastIndexOf("")) {
       error(
@@ -315,11 +326,12 @@ public final class CsvTables {
   private static Expr.MapOf row(
       List<CsvColumn> columns, List<String> cells, FileRows file, Table table, boolean stripsKeys) {
     List<Expr.Entry> entries = new ArrayList<>();
-    for (int i = 0; i < cells.size(); i++) {
-      if (!cells.get(i).isEmpty()) {
-        boolean strips = stripsKeys && table.keys().contains(columns.get(i).name());
-        String cell = strips ? stripped(cells.get(i)) : cells.get(i);
-        Value value = columns.get(i).read(cell, file.line(), file.isQuoted(i));
+    for (int i = 0; i < columns.size(); i++) {
+      String cell = i < cells.size() ? cells.get(i) : "";
+      boolean strips = stripsKeys && table.keys().contains(columns.get(i).name());
+      Value value =
+          columns.get(i).read(strips ? stripped(cell) : cell, file.line(), file.points(i));
+      if (!(value instanceof Value.Missing)) {
         entries.add(new Expr.Entry(columns.get(i).name(), new Expr.Literal(value, table.span())));
       }
     }

@@ -190,7 +190,7 @@ record DecisionFile(Decision decision, Diagnostics diagnostics) {
     for (int i = 0; i < columns.size(); i++) {
       boolean isCondition = i < decision.when().size();
       Sheet.Entry entry = line.cell(positions.get(i));
-      CellValues values = new CellValues(columns.get(i), entry.kind().points());
+      CellValues values = new CellValues(columns.get(i), entry.points(columns.get(i)));
       Cell cell = Cell.ANY;
       Value result = Value.Missing.MISSING;
       int position = positions.get(i);
@@ -209,8 +209,17 @@ record DecisionFile(Decision decision, Diagnostics diagnostics) {
         } else {
           result = text.isEmpty() ? values.empty() : values.value(text);
         }
-        expressions.doubt(text).filter(_ -> !computes).ifPresent(doubts);
-        damage(entry, isCondition).ifPresent(doubts);
+        expressions
+            .doubt(text)
+            .filter(_ -> !computes)
+            .or(() -> damage(entry, isCondition))
+            .filter(_ -> !decision.comments().intends(DiagnosticCode.BAD_CELL.code()))
+            .map(
+                it ->
+                    new BadCell(
+                        String.valueOf(it.getMessage()),
+                        DiagnosticCode.BAD_CELL.unlessIntended(it.hint())))
+            .ifPresent(doubts);
       } catch (BadCell e) {
         String message = place(sheet, position, line, values.column()) + e.getMessage();
         diagnostics.error(DiagnosticCode.BAD_CELL, decision.span(), "", message, e.hint());
@@ -221,7 +230,7 @@ record DecisionFile(Decision decision, Diagnostics diagnostics) {
   }
 
   private static String text(Sheet.Entry entry, Column column) throws BadCell {
-    String text = entry.usable(column.isText(), column.type() == Schema.Type.Scalar.TIMESTAMP);
+    String text = entry.usable(column);
     String damage = text.isEmpty() || !column.isText() ? "" : CellNotations.ofKey(text);
     if (!damage.isEmpty()) {
       throw new BadCell("'" + text + "' is probably not the intended text", damage);

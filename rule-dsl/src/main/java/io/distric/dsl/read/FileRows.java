@@ -1,6 +1,7 @@
 package io.distric.dsl.read;
 
 import io.distric.dsl.read.mapping.BadCell;
+import io.distric.dsl.read.mapping.CellValues.Points;
 import java.io.IOException;
 import java.util.List;
 
@@ -22,8 +23,8 @@ sealed interface FileRows extends AutoCloseable permits CsvRows, SheetRows {
   /** The separator between cells. */
   char separator();
 
-  /** Whether the file marks a cell of the last line as a text. */
-  boolean isQuoted(int column);
+  /** Says which numbers with a point are ambiguous in a cell of the last line. */
+  Points points(int column);
 
   @Override
   void close() throws IOException;

@@ -74,7 +74,7 @@ record Header(List<String> names) {
 
   /**
    * Returns the names of the columns of a lookup table, whose other columns are not declared. A
-   * header that spells the keys exactly stays as it is. Otherwise the keys get their declared
+   * header that spells the known columns exactly stays as it is. Otherwise these get their declared
    * names, and the others are converted like them.
    */
   List<String> columns(List<String> written) {

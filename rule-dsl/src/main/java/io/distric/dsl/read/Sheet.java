@@ -1,6 +1,8 @@
 package io.distric.dsl.read;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import io.distric.dsl.ast.Decision.Column;
+import io.distric.dsl.ast.Schema;
 import io.distric.dsl.read.mapping.BadCell;
 import io.distric.dsl.read.mapping.CellValues.Points;
 import io.distric.dsl.source.DiagnosticCode;
@@ -87,6 +89,17 @@ record Sheet(String name, boolean hidden, List<Line> lines, BitSet hiddenColumns
             "the spreadsheet has stored the number " + text + ", not a text", AS_TEXT);
       }
       return text;
+    }
+
+    /** A stored number has no notation, but it can stand for a date or a boolean. */
+    Points points(Column column) {
+      return column.isNumber() || column.notation().isEmpty() ? kind.points() : Points.UNKNOWN;
+    }
+
+    /** Returns the text for a declared column. A stored date is in the zone of its notation. */
+    String usable(Column column) throws BadCell {
+      String usable = usable(column.isText(), column.type() == Schema.Type.Scalar.TIMESTAMP);
+      return kind == Kind.DATE && !column.notation().isEmpty() ? usable.replace("Z", "") : usable;
     }
   }
 

@@ -1,6 +1,10 @@
 package io.distric.dsl.read;
 
+import io.distric.dsl.ast.Decision.Column;
+import io.distric.dsl.ast.Schema;
+import io.distric.dsl.ast.Table;
 import io.distric.dsl.read.mapping.BadCell;
+import io.distric.dsl.read.mapping.CellValues.Points;
 import io.distric.dsl.source.DiagnosticCode;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -16,19 +20,18 @@ final class SheetRows implements FileRows {
   private static final String MIDNIGHT = "T00:00:00Z";
 
   private final String sheet;
-  private final List<String> keys;
+  private final Table table;
   private final List<Integer> positions;
   private final List<String> columns;
   private final Iterator<Sheet.Line> rows;
   private final Optional<BadCell> hidden;
   private Sheet.Line current;
 
-  SheetRows(String base64, List<String> keys) throws BadCell {
-    Header header = new Header(keys);
+  SheetRows(String base64, Table table, Header header) throws BadCell {
     Sheet found = header.sheet(Workbook.read(base64), "hide or delete all but one of them");
     Sheet.Line first = found.lines().isEmpty() ? new Sheet.Line(0, List.of()) : header.line(found);
     this.sheet = found.name();
-    this.keys = keys;
+    this.table = table;
     this.positions =
         IntStream.range(0, first.cells().size())
             .filter(at -> !first.cell(at).text().isEmpty())
@@ -56,7 +59,7 @@ final class SheetRows implements FileRows {
     while (cells.isEmpty() && rows.hasNext()) {
       current = rows.next();
       for (int i = 0; i < positions.size(); i++) {
-        cells.add(text(positions.get(i), keys.contains(columns.get(i))));
+        cells.add(text(positions.get(i), columns.get(i)));
       }
       while (!cells.isEmpty() && cells.getLast().isEmpty()) {
         cells.removeLast();
@@ -65,10 +68,13 @@ final class SheetRows implements FileRows {
     return cells;
   }
 
-  private String text(int position, boolean isKey) throws BadCell {
+  private String text(int position, String name) throws BadCell {
     Sheet.Entry entry = current.cell(position);
     try {
-      String text = entry.usable(isKey, true);
+      Column column =
+          table.column(name).filter(it -> it.type() != Schema.Type.Scalar.ANY).orElse(null);
+      String text =
+          column == null ? entry.usable(table.keys().contains(name), true) : entry.usable(column);
       return entry.kind() == Sheet.Kind.DATE ? text.replace(MIDNIGHT, "") : text;
     } catch (BadCell e) {
       throw new BadCell(
@@ -94,8 +100,9 @@ final class SheetRows implements FileRows {
   }
 
   @Override
-  public boolean isQuoted(int column) {
-    return current.cell(positions.get(column)).kind() == Sheet.Kind.TEXT;
+  public Points points(int column) {
+    Sheet.Entry entry = current.cell(positions.get(column));
+    return table.column(columns.get(column)).map(entry::points).orElse(entry.kind().points());
   }
 
   @Override

@@ -36,6 +36,7 @@ public final class Mistakes {
           DiagnosticCode.TWINS,
           DiagnosticCode.UNUSED,
           DiagnosticCode.LINT_BUDGET,
+          DiagnosticCode.DECISION_GAP,
           DiagnosticCode.ROWS_OVERLAP,
           DiagnosticCode.DECISION_LINT_LIMIT,
           DiagnosticCode.CARRY_SUGGESTED,
@@ -86,18 +87,6 @@ public final class Mistakes {
           // To review: flows.
           //
           // To review: tables.
-          DiagnosticCode.DMN_OVERLAP,
-          DiagnosticCode.DMN_HIDDEN_DECISION,
-          DiagnosticCode.DMN_DEPARTURE,
-          DiagnosticCode.WRONG_RESULTS,
-          DiagnosticCode.MODEL_ROUNDS,
-          DiagnosticCode.TABLE_FILE,
-          DiagnosticCode.BAD_CELL,
-          DiagnosticCode.DECISION_READ,
-          DiagnosticCode.DECISION_GAP,
-          DiagnosticCode.ROW_UNREACHED,
-          DiagnosticCode.EMPTY_COLUMN,
-          DiagnosticCode.DATE_KEY,
           //
           // To review: lead.
           DiagnosticCode.WORKFLOW_NOT_APPLIED,

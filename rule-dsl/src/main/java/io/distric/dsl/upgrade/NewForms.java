@@ -1,9 +1,11 @@
 package io.distric.dsl.upgrade;
 
+import io.distric.dsl.ast.Decision;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.Schedule;
 import io.distric.dsl.ast.Step;
+import io.distric.dsl.ast.Table;
 import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.expand.Calls;
 import io.distric.dsl.tree.DeclarationTree;
@@ -49,6 +51,13 @@ public final class NewForms {
     }
 
     // Columns of tables.
+    if (declaration instanceof Table table && !table.columns().isEmpty()) {
+      forms.add("the types of columns");
+    }
+    if (declaration instanceof Decision decision
+        && decision.columns().stream().anyMatch(it -> !it.notation().isEmpty())) {
+      forms.add("the notation of a column");
+    }
 
     return forms;
   }

@@ -145,6 +145,7 @@ final class DependentsTest {
         List.of("k"),
         KeyMatch.EXACT,
         false,
+        List.of(),
         List.of(row),
         Comments.NONE,
         Span.NONE);

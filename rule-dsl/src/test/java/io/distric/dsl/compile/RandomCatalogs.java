@@ -107,7 +107,15 @@ final class RandomCatalogs {
               Span.NONE));
     }
     return new Table(
-        "t", Optional.empty(), List.of("k"), KeyMatch.EXACT, false, rows, Comments.NONE, Span.NONE);
+        "t",
+        Optional.empty(),
+        List.of("k"),
+        KeyMatch.EXACT,
+        false,
+        List.of(),
+        rows,
+        Comments.NONE,
+        Span.NONE);
   }
 
   private static Expr lookup(Expr key) {

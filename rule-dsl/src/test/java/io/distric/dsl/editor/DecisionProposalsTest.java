@@ -37,6 +37,8 @@ final class DecisionProposalsTest {
           `decision d { `         | engine hit inputs row sheet then use when
           `decision d { engine `  | "camunda7" "camunda8" "drools" "flowable" "standard"
           `decision d { hit `     | all first sum unique
+          `table t key k { a: ` | any boolean decimal duration enum int list map string timestamp
+          `table t key k { a: int } ` | live rows
           `rule a { when fee.`    | note points
           `test "t" { expect fee.` | note points
           `rule a { when risk.`   | probability value

@@ -78,6 +78,7 @@ final class RandomModels {
         List.of(exprs.name()),
         List.of(KeyMatch.values()).get(random.nextInt(KeyMatch.values().length)),
         false,
+        List.of(),
         exprs.list(() -> new Expr.MapOf(exprs.entries(1), Span.NONE)),
         Comments.NONE,
         Span.NONE);

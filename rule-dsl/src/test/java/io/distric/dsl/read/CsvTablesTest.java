@@ -88,7 +88,11 @@ final class CsvTablesTest {
         "line 2 of the file 't.csv' has the cell '1.100,5' in column 'limit', which is read as"
             + " text",
         found.getFirst().message());
-    assertEquals("write the number with a decimal point: 1100.5", found.getFirst().hint());
+    assertEquals(
+        "declare `limit: decimal(\"1.234,56\")` if it means 1100.5; for texts, declare `limit:"
+            + " string` (in braces after the key of the table, or under 'columns' in YAML and"
+            + " JSON)",
+        found.getFirst().hint());
   }
 
   @ParameterizedTest
@@ -204,7 +208,8 @@ final class CsvTablesTest {
   }
 
   @Test
-  void shouldNameAQuotedNumberWhosePointMaySeparateThousands() {
+  void shouldNameANumberWhosePointMaySeparateThousands() {
+    assertWarnsOf("1.500", read("country,limit\nDE,900\nFR,1.500\n"));
     assertWarnsOf("1.500", read("country,limit\nDE,900\nFR,\"1.500\"\n"));
     assertWarnsOf("1.500", read("\uFEFFlimit,country\r\n900,DE\r\n \"1.500\",FR"));
     String large = "country,limit\n" + "DE,900\n".repeat(9_000) + "FR,\"1.500\"\n";
@@ -223,8 +228,8 @@ final class CsvTablesTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "country,v\nDE,1.500\n",
-        "country,v\n\"DE\",1.500\n",
+        "country,v\nDE,1.500\nFR,1.085\n",
+        "country,v\n\"DE\",1.085\n",
         "country,v\nDE,\"1.085\"\nFR,0.92\n",
         "country,v\nDE,Sand\n",
         "country,v\nDE,SAND\nFR,CLAY\n",

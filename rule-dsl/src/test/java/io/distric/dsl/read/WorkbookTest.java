@@ -161,6 +161,25 @@ final class WorkbookTest {
     assertReports(message, read(TABLE));
   }
 
+  @Test
+  void shouldReadStoredValuesAndTextsByTheirDeclaredTypes() {
+    // given
+    sheets("hidden", "c,zip,n,m,at,day,on~DE,10115,1.125,1 500,@46037.5,20260115,1", "x");
+    String columns =
+        """
+         { zip: string, n: decimal("1.234,56"), m: int("1 234"), day: timestamp("yyyyMMdd"),
+           at: timestamp("dd.MM.yyyy", "Europe/Berlin"), on: boolean("1", "0") }
+        """;
+
+    // then
+    assertEquals(
+        "{\"DE\":{\"c\":\"DE\",\"zip\":\"10115\",\"n\":1.125,\"m\":1500,"
+            + "\"at\":\"2026-01-15T11:00:00Z\",\"day\":\"2026-01-15\",\"on\":true}}",
+        rows(read(TABLE + columns)));
+    assertReports("stored the number 1.125, not a text", read(TABLE + " { n: string }"));
+    assertReports("stored the date", read(TABLE + " { at: string }"));
+  }
+
   private static void assertReports(String part, ReadResult read) {
     assertEquals(1, read.diagnostics().size(), read.diagnostics()::toString);
     assertTrue(

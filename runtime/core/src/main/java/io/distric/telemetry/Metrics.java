@@ -327,7 +327,7 @@ public final class Metrics {
   /** Gauge: 1 while this node refuses messages because it waits for its first rules, else 0. */
   public static final String CATALOG_AWAITED = "distric.catalog.awaited";
 
-  /** Gauge: active DMN decisions with the warning R136. */
+  /** Gauge: active DMN decisions with the finding R136. */
   public static final String CATALOG_CHANGED_RESULTS = "distric.catalog.changed.results";
 
   /** Gauge: active items that would give other results with today's meaning. */

@@ -191,6 +191,7 @@ final class StoredMeaningTest {
   @Test
   void shouldKeepTheDefaultOfADmnFileUntilItsDeclarationNamesTheEngine() throws Exception {
     // given
+    catalog.level = 12;
     catalog.done(decision("DE", ""));
     upgrade();
 

@@ -30,6 +30,14 @@ final class SearchedTablesNodeTest {
         - {name: issuers, key: prefix, by: prefix, live: true}
         - {name: hosting, key: network, by: network, live: true}
         - {name: fees, key: [low, high], by: range, live: true}
+        - name: rates
+          key: [low, high]
+          by: range
+          live: true
+          columns:
+            low: int("1.234")
+            high: int("1.234")
+            rate: decimal("1.234,56")
       rules:
         - id: found
           when: {expr: "(issuers[card] ?? hosting[ip] ?? fees[amount]) is present"}
@@ -80,6 +88,25 @@ final class SearchedTablesNodeTest {
     tables.delete("hosting", "10.1.2.3/32");
     assertEquals(1, found("{\"ip\":\"10.1.2.3\"}"));
     assertEquals(400, refusal(() -> tables.put("hosting", "10.0.0.1/8", Map.of())).status());
+  }
+
+  @Test
+  void shouldTakeOnlyRowsThatFitTheDeclaredColumns() throws Exception {
+    // given
+    Path file = Files.writeString(dir.resolve("rates.csv"), "low;high;rate\n0;1.500;0,92\n");
+    run("table load rates -f " + file);
+    Files.writeString(file, "low;high;rate\n0;1.500;0,5\n1.501;2.000;0.5\n");
+    Console console = new Console();
+
+    // when
+    int exit = console.run("table load rates -f " + file + " --url " + node.node().url());
+    int status = refusal(() -> tables.put("rates", List.of(0, 1500), Map.of("rate", "1"))).status();
+
+    // then
+    assertEquals(1, exit);
+    assertTrue(console.err().contains("line 3 of the file 'rates.csv'"), console::err);
+    assertEquals(400, status);
+    assertEquals("{\"low\":0,\"high\":1500,\"rate\":0.92}", run("table rows rates").strip());
   }
 
   @Test

@@ -143,12 +143,16 @@ final class WindowsNodeTest {
     // given
     run(node, 0, "table put blocked 4111222233334444");
     Path file = Files.writeString(dir.resolve("blocked.csv"), "card;reason\n4,11122E+15;lost\n");
+    Path lines = Files.writeString(dir.resolve("blocked.ndjson"), "{\"card\":\"4,11122E+15\"}");
 
     // when
     String refusal = run(node, 1, "table load blocked -f " + file);
+    String ofNode = run(node, 1, "table load blocked -f " + lines);
 
     // then
-    assertTrue(refusal.contains("has rounded the key '4,11122E+15'"), refusal);
+    assertTrue(refusal.contains("line 2 of the file 'blocked.csv'"), refusal);
+    assertTrue(refusal.contains("has rounded this key"), refusal);
+    assertTrue(ofNode.contains("has rounded the key '4,11122E+15'"), ofNode);
     assertTrue(run(node, 0, "table rows blocked").contains("4111222233334444"));
   }
 

@@ -96,6 +96,7 @@ public final class DeclaredNames {
       return List.of();
     }
     Set<String> columns = new TreeSet<>(table.keys());
+    table.columns().forEach(column -> columns.add(column.name()));
     if (table.rows() instanceof CompactRows compact) {
       columns.addAll(compact.columns());
     } else {

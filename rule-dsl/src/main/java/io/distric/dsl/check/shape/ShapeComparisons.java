@@ -192,7 +192,9 @@ record ShapeComparisons(ShapeWarnings warnings) {
     return kind.isOneOf(Kind.ANY, Kind.LIST, Kind.MAP)
         ? "compare other values"
         : "compare it with "
-            + (wanted instanceof ValueShape.Normalised ? kind.words() : wanted.described());
+            + (wanted instanceof ValueShape.Normalised || wanted instanceof ValueShape.Guessed
+                ? kind.words()
+                : wanted.described());
   }
 
   private static String why(Shaped left, Shaped right) {

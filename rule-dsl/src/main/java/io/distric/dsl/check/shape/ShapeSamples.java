@@ -38,7 +38,7 @@ final class ShapeSamples {
     return switch (shape) {
       case ValueShape.Unknown _ -> shape == ValueShape.Unknown.DATA ? DATA : ALL;
       case ValueShape.Plain _, ValueShape.Whole _, ValueShape.Normalised _ -> of(shape.kind());
-      case ValueShape.Fields _, ValueShape.Rows _ -> of(shape.kind());
+      case ValueShape.Fields _, ValueShape.Rows _, ValueShape.Guessed _ -> of(shape.kind());
       case ValueShape.Untyped(var meant) -> of(new ValueShape.Spelt(meant));
       case ValueShape.Constant(var value) -> List.of(value);
       case ValueShape.Words(var words) -> words.stream().<Value>map(Value.Text::new).toList();

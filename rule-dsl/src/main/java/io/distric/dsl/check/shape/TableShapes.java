@@ -2,10 +2,14 @@ package io.distric.dsl.check.shape;
 
 import io.distric.dsl.ast.Decision;
 import io.distric.dsl.ast.DmnSource;
+import io.distric.dsl.ast.Expr;
+import io.distric.dsl.ast.Schema;
 import io.distric.dsl.ast.Table;
 import io.distric.dsl.ast.TrainedModel;
 import io.distric.dsl.check.expression.DeclaredNames;
 import io.distric.dsl.check.expression.Kind;
+import io.distric.dsl.value.Value;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,15 +18,41 @@ import java.util.Optional;
 /** The shapes of the values that rules read from lookup tables and decision tables. */
 final class TableShapes {
 
+  /** The reader refuses texts among the numbers of a file, so its first rows tell enough. */
+  private static final int SAMPLE_ROWS = 10_000;
+
   private TableShapes() {}
 
-  /** Empty for a live table, and for one whose file has not been read. */
+  /** Empty for a table whose columns are unknown: a live one, or one whose file was not read. */
   static Optional<ValueShape> rows(Table table, DeclaredNames declared) {
     List<String> columns = declared.table(table.name()).orElse(List.of());
-    if (columns.size() <= table.keys().size()) {
+    if (columns.size() <= table.keys().size() && table.columns().isEmpty()) {
       return Optional.empty();
     }
-    return Optional.of(new ValueShape.Rows(withNames(columns)));
+    Map<String, ValueShape> known = new LinkedHashMap<>();
+    columns.forEach(name -> known.put(name, ValueShape.Unknown.ANY));
+    List<Expr.MapOf> first = table.rows().stream().limit(SAMPLE_ROWS).toList();
+    Map<String, Boolean> numbers = new HashMap<>();
+    for (Expr.MapOf row : first) {
+      for (Expr.Entry cell : row.entries()) {
+        boolean isNumber = cell.value() instanceof Expr.Literal(Value.Num _, _);
+        numbers.merge(cell.key(), isNumber, Boolean::logicalAnd);
+      }
+    }
+    known.replaceAll(
+        (name, any) ->
+            numbers.getOrDefault(name, false) ? new ValueShape.Guessed(table.name(), name) : any);
+    for (Decision.Column column : table.columns()) {
+      known.put(column.name(), shape(column));
+    }
+    ValueShape.Others others = table.live() ? ValueShape.Others.ANY : ValueShape.Others.NONE;
+    return Optional.of(new ValueShape.Rows(new ValueShape.Fields(known, others, false)));
+  }
+
+  private static ValueShape shape(Decision.Column column) {
+    return column.type() == Schema.Type.Scalar.ANY
+        ? ValueShape.Unknown.ANY
+        : ValueShape.of(column.type(), ValueShape.Others.ANY);
   }
 
   /** A map of which only the names are known. */

@@ -56,6 +56,9 @@ sealed interface ValueShape {
     static final Range COUNT = new Range(0, Integer.MAX_VALUE);
   }
 
+  /** Any number, from a column of a table that has only numbers, and no declared type. */
+  record Guessed(String table, String column) implements ValueShape {}
+
   /** A number from 0 to 1. */
   record Probability() implements ValueShape {}
 
@@ -143,7 +146,7 @@ sealed interface ValueShape {
     return switch (this) {
       case Unknown _ -> this;
       case Plain _, Constant _ -> kind().isTemporal() ? new Spelt(kind()) : new Plain(kind());
-      case Words _, Normalised _, Whole _, Range _, Probability _ -> this;
+      case Words _, Normalised _, Whole _, Range _, Probability _, Guessed _ -> this;
       case Spelt _, Untyped _, Rows _ -> this;
       case Items(var element, _) -> new Items(element, true);
       case Fields(var known, var others, _) ->
@@ -190,7 +193,7 @@ sealed interface ValueShape {
       case Plain(var kind) -> kind;
       case Constant(var value) -> Kind.of(value);
       case Words _, Normalised _, Spelt _, Untyped _ -> Kind.TEXT;
-      case Whole _, Range _, Probability _ -> Kind.NUMBER;
+      case Whole _, Range _, Probability _, Guessed _ -> Kind.NUMBER;
       case Items _ -> Kind.LIST;
       case Fields _, Rows _ -> Kind.MAP;
     };
@@ -205,6 +208,8 @@ sealed interface ValueShape {
       case Range(var low, var high) ->
           "a whole number from " + low + (equals(Range.COUNT) ? "" : " to " + high);
       case Whole _ -> "a whole number";
+      case Guessed(var table, var column) ->
+          "a number (for texts, declare `%s: string` in table '%s')".formatted(column, table);
       case Probability _ -> "a number from 0 to 1";
       case Normalised(var function) when function == Builtin.TRIM ->
           "a text without spaces at its ends";

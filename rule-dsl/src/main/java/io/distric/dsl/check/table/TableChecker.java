@@ -1,12 +1,16 @@
 package io.distric.dsl.check.table;
 
 import io.distric.dsl.ast.CompactRows;
+import io.distric.dsl.ast.Decision.Column;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.KeyMatch;
+import io.distric.dsl.ast.Schema;
 import io.distric.dsl.ast.Table;
 import io.distric.dsl.check.report.ItemDiagnostics;
 import io.distric.dsl.expand.TableRows;
+import io.distric.dsl.print.ColumnText;
 import io.distric.dsl.source.DiagnosticCode;
+import io.distric.dsl.source.Span;
 import io.distric.dsl.window.BadKeyException;
 import io.distric.dsl.window.KeyIndex;
 import java.util.HashSet;
@@ -19,7 +23,7 @@ import java.util.Set;
 
 /**
  * Checks that a table's file was read, that each row has its own key, and that all cells are
- * constants.
+ * constants of their declared types.
  */
 public final class TableChecker {
 
@@ -32,10 +36,58 @@ public final class TableChecker {
 
   public static void check(Table table, ItemDiagnostics diagnostics) {
     checkSearchedKeys(table, diagnostics);
+    checkTypes(table, diagnostics);
     if (table.rows().isEmpty() && table.from().isPresent()) {
       reportNoRows(table, diagnostics);
     } else if (!(table.rows() instanceof CompactRows rows && rows.hasUniqueKeys(table.keys()))) {
       checkRows(table, diagnostics);
+    }
+  }
+
+  /** Checks the declarations of the columns, and then the cells of a table. */
+  public static void checkDeclared(Table table, ItemDiagnostics diagnostics) {
+    for (Column column : table.columns()) {
+      String fault = fault(column, table.keys().contains(column.name()));
+      if (!fault.isEmpty()) {
+        diagnostics.error(
+            DiagnosticCode.BAD_COLUMN,
+            table.span(),
+            "table '%s' cannot have the column `%s`"
+                .formatted(table.name(), ColumnText.declaration(column)),
+            fault);
+        return;
+      }
+    }
+    check(table, diagnostics);
+  }
+
+  private static String fault(Column column, boolean isKey) {
+    if (column.value().isPresent()) {
+      return "remove the value, and give a default with ?? where a rule reads the column";
+    }
+    if (!column.hasCellType() && column.type() != Schema.Type.Scalar.ANY) {
+      return "use string, int, decimal, boolean, timestamp, duration, ip, any or enum(…)";
+    }
+    return isKey && column.type() == Schema.Type.Scalar.BOOLEAN
+        ? "a key is a text or a number; declare it as string"
+        : "";
+  }
+
+  private static void checkTypes(Table table, ItemDiagnostics diagnostics) {
+    int rows = table.columns().isEmpty() ? 0 : table.rows().size();
+    for (int i = 0; i < rows && diagnostics.errors() < ERRORS_MAX; i++) {
+      Expr.MapOf row = table.rows().get(i);
+      int number = i + 1;
+      Span span = table.rows() instanceof CompactRows ? table.span() : row.span();
+      TableRows.constant(row)
+          .flatMap(cells -> Misfit.in(table.columns(), cells))
+          .ifPresent(
+              it ->
+                  diagnostics.error(
+                      DiagnosticCode.CELL_TYPE,
+                      span,
+                      "in row %d of table '%s', %s".formatted(number, table.name(), it.problem()),
+                      it.hint()));
     }
   }
 

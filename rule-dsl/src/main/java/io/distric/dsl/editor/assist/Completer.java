@@ -248,7 +248,9 @@ public final class Completer {
     } else if (!keys.hasCursor() && !rest.follows("from")) {
       proposals.missing(rest, "from", "key");
     } else if (keys.followsValue() && !keys.follows("live")) {
-      proposals.missing(rest, "by");
+      if (!keys.follows("{")) {
+        proposals.missing(rest, "by");
+      }
       if (!rest.at(0).is("from")) {
         proposals.missing(rest, "rows", "live");
       }

@@ -22,7 +22,6 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -93,17 +92,7 @@ final class Declarations {
       case Declared.Entry it -> Model.EMPTY.withConstants(List.of(it.entry()));
       case Declared.Item(_, _, _, Table it) -> {
         List<Expr.MapOf> rows = it.rows().isEmpty() ? List.of() : List.of(it.rows().getFirst());
-        Table shortened =
-            new Table(
-                it.name(),
-                Optional.empty(),
-                it.keys(),
-                it.by(),
-                it.live(),
-                rows,
-                Comments.NONE,
-                it.span());
-        yield Model.EMPTY.withTables(List.of(shortened));
+        yield Model.EMPTY.withTables(List.of(it.inline(rows).withComments(Comments.NONE)));
       }
       case Declared.Item it -> Model.of(Header.NONE, List.of(), List.of(), List.of(it.item()));
     };

@@ -155,13 +155,18 @@ public final class DmnFile {
       diagnostics.warning(
           DiagnosticCode.DMN_DEPARTURE, decision.span(), "", change, WrongResult.CHANGE_HINT);
     }
+    DiagnosticCode code = DiagnosticCode.DMN_OVERLAP;
+    if (decision.comments().intends(code.code())) {
+      return;
+    }
     for (String overlap : translated.translator().overlaps()) {
       diagnostics.warning(
-          DiagnosticCode.DMN_OVERLAP,
+          code,
           decision.span(),
           "",
           declaration.file() + ": " + overlap + ", but the hit policy is UNIQUE",
-          "narrow one of the rules; for such messages, '" + decision.name() + "' is missing");
+          code.unlessIntended(
+              "narrow one of the rules; for such messages, '" + decision.name() + "' is missing"));
     }
   }
 

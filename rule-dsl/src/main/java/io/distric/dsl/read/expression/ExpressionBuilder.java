@@ -57,9 +57,13 @@ public final class ExpressionBuilder {
     return new TypeBuilder(this, literals, errors).fields(trees);
   }
 
-  /** Builds the columns of a decision table. */
+  /** Builds the columns of a lookup table or a decision table. */
   public List<Decision.Column> columns(List<DistricParser.FieldDeclarationContext> trees) {
     return new TypeBuilder(this, literals, errors).columns(trees);
+  }
+
+  Decision.Column column(DistricParser.TypeContext tree) {
+    return new TypeBuilder(this, literals, errors).column(tree);
   }
 
   Schema.Type type(DistricParser.TypeContext tree) {

@@ -1,5 +1,6 @@
 package io.distric.dsl.read.expression;
 
+import io.distric.dsl.ast.Decision;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Schema;
 import io.distric.dsl.read.yaml.TextPosition;
@@ -124,6 +125,16 @@ public final class ExpressionParser {
             DistricParser::fieldType,
             (builder, tree) -> builder.type(tree.type()))
         .orElse(Schema.Type.Scalar.ANY);
+  }
+
+  /** Reads the type of a column, and returns a column without a name. */
+  public Optional<Decision.Column> column(Embedded text, Diagnostics diagnostics) {
+    return read(
+        text,
+        diagnostics,
+        DistricLexer.DEFAULT_MODE,
+        DistricParser::fieldType,
+        (builder, tree) -> builder.column(tree.type()));
   }
 
   private <T extends ParserRuleContext, R> Optional<R> read(

@@ -11,6 +11,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Converts syntax trees of field types, such as {@code list<int>} and {@code enum("a", "b")}. */
 record TypeBuilder(ExpressionBuilder expressions, LiteralBuilder literals, SyntaxErrors errors) {
@@ -27,15 +28,11 @@ record TypeBuilder(ExpressionBuilder expressions, LiteralBuilder literals, Synta
       return new Schema.Type.MapType(type(tree.type()));
     }
     if (name.equals("enum") && tree.LEFT_PARENTHESIS() != null) {
-      return new Schema.Type.Enumeration(
-          tree.plainText().stream()
-              .map(text -> literals.constantText(text.text(), text.RAW_TEXT()))
-              .toList());
+      return new Schema.Type.Enumeration(texts(tree));
     }
-    for (Schema.Type.Scalar scalar : Schema.Type.Scalar.values()) {
-      if (scalar.name().toLowerCase(Locale.ROOT).equals(tree.getText())) {
-        return scalar;
-      }
+    Optional<Schema.Type> scalar = scalar(tree.getText());
+    if (scalar.isPresent()) {
+      return scalar.get();
     }
     errors.report(
         DiagnosticCode.BAD_VALUE,
@@ -51,20 +48,49 @@ record TypeBuilder(ExpressionBuilder expressions, LiteralBuilder literals, Synta
     return fields(trees, this::type);
   }
 
-  /** Builds the columns of a decision table, which can also have the type {@code ip}. */
+  /** Builds the columns of a lookup table or a decision table. */
   List<Column> columns(List<DistricParser.FieldDeclarationContext> trees) {
-    List<Schema.Field> fields =
-        fields(trees, it -> isIp(it) ? Schema.Type.Scalar.STRING : type(it));
     List<Column> columns = new ArrayList<>();
-    for (Schema.Field field : fields) {
-      boolean ip = isIp(trees.get(columns.size()).type());
-      columns.add(new Column(field.name(), field.type(), field.optional(), field.fallback(), ip));
+    for (Schema.Field field : fields(trees, _ -> Schema.Type.Scalar.ANY)) {
+      Column typed = column(trees.get(columns.size()).type());
+      columns.add(typed.named(field.name(), field.optional(), field.fallback()));
     }
     return columns;
   }
 
-  private static boolean isIp(DistricParser.TypeContext tree) {
-    return tree.getText().equals(Column.IP);
+  /** Builds a column without a name. Its type can also be {@code ip}, or have a notation. */
+  Column column(DistricParser.TypeContext tree) {
+    if (tree.getText().equals(Column.IP)) {
+      return new Column("", Schema.Type.Scalar.STRING, false, Optional.empty(), true, List.of());
+    }
+    Optional<Schema.Type> scalar =
+        tree.LEFT_PARENTHESIS() == null ? Optional.empty() : scalar(tree.typeName().getText());
+    if (scalar.isEmpty()) {
+      return new Column("", type(tree), false, Optional.empty());
+    }
+    Column column = new Column("", scalar.get(), false, Optional.empty(), false, texts(tree));
+    Notations.fault(column)
+        .ifPresent(
+            hint ->
+                errors.report(
+                    DiagnosticCode.BAD_COLUMN,
+                    tree.getStart(),
+                    tree.getText() + " is not a notation that can be read",
+                    hint));
+    return column;
+  }
+
+  private static Optional<Schema.Type> scalar(String word) {
+    return Stream.of(Schema.Type.Scalar.values())
+        .filter(it -> it.name().toLowerCase(Locale.ROOT).equals(word))
+        .findFirst()
+        .map(it -> it);
+  }
+
+  private List<String> texts(DistricParser.TypeContext tree) {
+    return tree.plainText().stream()
+        .map(text -> literals.constantText(text.text(), text.RAW_TEXT()))
+        .toList();
   }
 
   private List<Schema.Field> fields(

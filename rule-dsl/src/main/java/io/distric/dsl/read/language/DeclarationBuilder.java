@@ -117,6 +117,9 @@ record DeclarationBuilder(ClauseParts parts, ClauseComments comments) {
         parts.names(tree.id().subList(1, tree.id().size())),
         tree.keyMatch() == null ? KeyMatch.EXACT : keyMatch(tree.keyMatch()),
         tree.LIVE() != null,
+        parts
+            .expressions()
+            .columns(tree.getRuleContexts(DistricParser.FieldDeclarationContext.class)),
         tree.expr() == null ? List.of() : rows(tree),
         comments.byClause(),
         parts.span(tree));

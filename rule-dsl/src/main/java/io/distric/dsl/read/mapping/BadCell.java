@@ -1,6 +1,6 @@
 package io.distric.dsl.read.mapping;
 
-/** A cell of a decision table that is invalid, or whose meaning is in doubt. */
+/** A cell of a table that is invalid, or whose meaning is in doubt. */
 public final class BadCell extends Exception {
   private static final long serialVersionUID = 1;
 

@@ -21,7 +21,7 @@ public record CellParser(CellValues values) {
   private static final Set<String> ANY = Set.of("", "-", "*", "any");
   private static final Pattern NOT =
       Pattern.compile("(?:!=|<>|\u2260|not(?=[\\s\\[\"]))\\s*", Pattern.CASE_INSENSITIVE);
-  private static final Pattern INTERVAL = Pattern.compile("([\\[(])([^,]+?)\\.\\.([^,<]+)([\\])])");
+  private static final Pattern INTERVAL = Pattern.compile("([\\[(])(.+?)\\.\\.([^<]+)([\\])])");
   private static final Pattern BOUND = Pattern.compile("([<>]=?)(.*)");
   private static final Pattern AND = Pattern.compile("\\sand\\s", Pattern.CASE_INSENSITIVE);
   private static final Pattern LIKE_A_CONDITION =
@@ -44,7 +44,7 @@ public record CellParser(CellValues values) {
     boolean listed = rest.startsWith("[") && rest.endsWith("]");
     List<Range> ranges = new ArrayList<>();
     boolean missing = false;
-    for (String item : items(listed ? rest.substring(1, rest.length() - 1) : rest)) {
+    for (String item : items(listed ? rest.substring(1, rest.length() - 1) : rest, hasCommas())) {
       if (item.equalsIgnoreCase("missing")) {
         missing = !negated;
       } else {
@@ -62,13 +62,20 @@ public record CellParser(CellValues values) {
         && !rest.startsWith("\"");
   }
 
+  /** Whether a comma between two digits is a part of a number. */
+  private boolean hasCommas() {
+    return values.hasNotation()
+        && values.column().isNumber()
+        && values.column().notation().getFirst().contains(",");
+  }
+
   /** Puts a text in quotes, so that no part of it is read as a condition. */
   public static String quoted(String text) {
     return '"' + text.replace("\"", "\"\"") + '"';
   }
 
   /** Splits a list at the commas and line breaks outside of quotes. */
-  static List<String> items(String text) throws BadCell {
+  static List<String> items(String text, boolean numbersHaveCommas) throws BadCell {
     List<String> items = new ArrayList<>();
     boolean inQuotes = false;
     int start = 0;
@@ -79,10 +86,14 @@ public record CellParser(CellValues values) {
         continue;
       }
       if (c == ',' && isDigit(text, at - 1) && isDigit(text, at + 1)) {
+        if (numbersHaveCommas) {
+          continue;
+        }
         throw new BadCell(
             "the comma in " + shown(text) + " can be a part of a number or separate two values",
             "write numbers as in 1.5 and 1500, ranges with two points, and lists with a space after"
-                + " each comma: 1, 5");
+                + " each comma: 1, 5; or declare the notation of a file, as in"
+                + " decimal(\"1.234,56\")");
       }
       items.add(text.substring(start, at).strip());
       start = at + 1;

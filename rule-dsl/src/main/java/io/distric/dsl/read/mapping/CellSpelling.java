@@ -40,7 +40,7 @@ record CellSpelling(Decision.Column column) {
     boolean negated = not.lookingAt();
     List<String> items = new ArrayList<>();
     for (String written :
-        CellParser.items(list(text.substring(negated ? not.end() : 0), negated))) {
+        CellParser.items(list(text.substring(negated ? not.end() : 0), negated), false)) {
       // One negation applies to the whole list, but authors repeat it.
       Matcher again = NOT.matcher(written);
       String item = negated && again.lookingAt() ? written.substring(again.end()) : written;

@@ -2,7 +2,10 @@ package io.distric.dsl.read.mapping;
 
 import io.distric.dsl.ast.Decision;
 import io.distric.dsl.ast.Schema;
+import io.distric.dsl.print.ColumnText;
 import io.distric.dsl.print.ExpressionPrinter;
+import io.distric.dsl.read.expression.NotationHints;
+import io.distric.dsl.read.expression.Notations;
 import io.distric.dsl.source.Suggestion;
 import io.distric.dsl.value.Arithmetic;
 import io.distric.dsl.value.IsoDurations;
@@ -13,8 +16,8 @@ import java.math.BigDecimal;
 import java.util.regex.Pattern;
 
 /**
- * Reads single values in the cells of a decision table, by the type of their column. The locale has
- * no effect: a text whose meaning depends on it is an error.
+ * Reads single values in the cells of a table, by the type and the notation of their column. The
+ * locale has no effect: without a notation, a text whose meaning depends on it is an error.
  *
  * @param points which numbers with a point are in doubt
  */
@@ -33,10 +36,17 @@ public record CellValues(Decision.Column column, Points points) {
     /** Only before a last zero, which programs leave out of a fraction. */
     MOSTLY_DECIMAL,
     /** Always. */
-    UNKNOWN
+    UNKNOWN;
+
+    /** Whether the point in a number can separate thousands. */
+    public boolean isAmbiguous(String digits) {
+      return this != DECIMAL
+          && THOUSANDS.matcher(digits).matches()
+          && (this == UNKNOWN || digits.endsWith("0"));
+    }
   }
 
-  /** Reads a cell of {@code then} that is not empty. */
+  /** Reads a value that is not empty. */
   public Value value(String text) throws BadCell {
     if (column.ip() && Network.parse(text) == null) {
       throw isNot(text, "an address or a network", "write 10.0.0.1, 10.0.0.0/8 or 2001:db8::/32");
@@ -44,9 +54,39 @@ public record CellValues(Decision.Column column, Points points) {
     if (column.type() instanceof Schema.Type.Enumeration(var texts) && !texts.contains(text)) {
       throw new BadCell(shown(text) + " is not in the enum", Suggestion.hint(text, texts));
     }
-    return column.type() instanceof Schema.Type.Scalar scalar
-        ? value(text, scalar)
-        : new Value.Text(text);
+    try {
+      if (hasNotation()) {
+        return inNotation(text);
+      }
+      return column.type() instanceof Schema.Type.Scalar scalar
+          ? value(text, scalar)
+          : new Value.Text(text);
+    } catch (BadCell fault) {
+      throw explained(fault, text);
+    }
+  }
+
+  /** Rule files, and the numbers that a spreadsheet has stored, ignore a notation. */
+  boolean hasNotation() {
+    return points != Points.DECIMAL && !column.notation().isEmpty();
+  }
+
+  private Value inNotation(String text) throws BadCell {
+    return Notations.read(column, text)
+        .filter(column::takes)
+        .orElseThrow(
+            () ->
+                new BadCell(
+                    shown(text) + " does not fit `" + ColumnText.declaration(column) + "`",
+                    "correct the cell"));
+  }
+
+  /** Adds the declarations with which a cell of a file can be read. */
+  private BadCell explained(BadCell fault, String text) {
+    String others = points == Points.DECIMAL ? "" : NotationHints.of(column, text);
+    return others.isEmpty()
+        ? fault
+        : new BadCell(String.valueOf(fault.getMessage()), fault.hint() + "; or declare " + others);
   }
 
   private Value value(String text, Schema.Type.Scalar scalar) throws BadCell {
@@ -100,7 +140,7 @@ public record CellValues(Decision.Column column, Points points) {
           shown(text) + " begins with a zero",
           "remove the zero from a number; for a code, declare the column as string");
     }
-    if (isInDoubt(digits) && !percent) {
+    if (points.isAmbiguous(digits) && !percent) {
       throw new BadCell(
           "the point in " + shown(text) + " can be a decimal point or separate thousands",
           "write %s for thousands, or %s0 for a decimal point"
@@ -114,12 +154,6 @@ public record CellValues(Decision.Column column, Points points) {
       throw isNot(text, "a whole number", "correct it, or declare the column as decimal");
     }
     return number;
-  }
-
-  private boolean isInDoubt(String digits) {
-    return points != Points.DECIMAL
-        && THOUSANDS.matcher(digits).matches()
-        && (points == Points.UNKNOWN || digits.endsWith("0"));
   }
 
   private static BadCell isNot(String text, String expected, String hint) {

@@ -6,7 +6,6 @@ import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Schema;
 import io.distric.dsl.source.Span;
 import java.util.List;
-import java.util.Optional;
 
 /** Builds conditions with expressions. Files, YAML and blocks share these rules. */
 public record ComputedCells(CellValues values) {
@@ -49,9 +48,7 @@ public record ComputedCells(CellValues values) {
   public Expr bound(String text, Span span) throws BadCell {
     Column column = values.column();
     Column wide =
-        column.isNumber()
-            ? new Column(column.name(), Schema.Type.Scalar.DECIMAL, false, Optional.empty())
-            : column;
+        column.isNumber() ? column.as(Schema.Type.Scalar.DECIMAL, column.notation()) : column;
     return new Expr.Literal(new CellValues(wide, values.points()).value(text), span);
   }
 }

@@ -94,14 +94,18 @@ record DecisionReader(ReadContext context, ParameterReader parameters) {
   }
 
   private List<Column> columns(CheckedMap section, String key) {
-    Optional<Node> node = section.require(key, WHAT);
-    if (node.orElse(null) instanceof Node.Fields fields) {
+    return section.require(key, WHAT).map(node -> columns(node, key)).orElse(List.of());
+  }
+
+  /** Reads the columns of a decision table or a lookup table. */
+  List<Column> columns(Node node, String key) {
+    if (node instanceof Node.Fields fields) {
       return fields.members().stream()
           .filter(member -> !context.takeComment(member))
           .map(this::column)
           .toList();
     }
-    node.ifPresent(other -> context.wrongShape(other, key, "a map of columns and their types"));
+    context.wrongShape(node, key, "a map of columns and their types");
     return List.of();
   }
 
@@ -120,19 +124,17 @@ record DecisionReader(ReadContext context, ParameterReader parameters) {
   }
 
   private Column column(String name, Optional<Node> type, boolean optional, Optional<Expr> value) {
-    if (type.orElse(null) instanceof Node.Scalar(Value.Text(var word), _, _)
-        && word.equals(Column.IP)) {
-      return new Column(name, Schema.Type.Scalar.STRING, optional, value, true);
-    }
-    return new Column(name, type.map(this::type).orElse(Schema.Type.Scalar.ANY), optional, value);
+    return type.flatMap(this::type)
+        .map(it -> it.named(name, optional, value))
+        .orElse(new Column(name, Schema.Type.Scalar.ANY, optional, value));
   }
 
-  private Schema.Type type(Node node) {
+  private Optional<Column> type(Node node) {
     if (node instanceof Node.Scalar scalar && scalar.value() instanceof Value.Text) {
-      return context.type(scalar);
+      return context.column(scalar);
     }
     context.wrongShape(node, "a type", "a word such as string");
-    return Schema.Type.Scalar.ANY;
+    return Optional.empty();
   }
 
   private List<Decision.Row> rows(Decision head, Node node) {

@@ -24,7 +24,7 @@ record DeclarationReader(
 
   static final Set<String> SCHEMA =
       Keys.of("name", "fields", "match", "key", Schema.SUBJECT, Schema.MESSAGE);
-  static final Set<String> TABLE = Keys.of("name", "from", "key", "by", "rows", "live");
+  static final Set<String> TABLE = Keys.of("name", "from", "key", "by", "columns", "rows", "live");
   static final Set<String> MACRO = Keys.of("name", "parameters", "expr");
   static final Set<String> CHAIN = Keys.of("id", "title", "mode", "edges");
   static final Set<String> SCHEDULE =
@@ -73,6 +73,10 @@ record DeclarationReader(
             .flatMap(KeyMatch::find)
             .orElse(KeyMatch.EXACT),
         live,
+        section
+            .get("columns")
+            .map(n -> new DecisionReader(context, parameters).columns(n, "columns"))
+            .orElse(List.of()),
         section.get("rows").map(this::rows).orElse(List.of()),
         Comments.NONE,
         section.node().span());

@@ -1,5 +1,6 @@
 package io.distric.dsl.read.mapping;
 
+import io.distric.dsl.ast.Decision;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Schema;
 import io.distric.dsl.ast.Workflow;
@@ -150,6 +151,10 @@ public final class ReadContext {
 
   Schema.Type type(Node.Scalar text) {
     return expressions.type(embedded(text), diagnostics);
+  }
+
+  Optional<Decision.Column> column(Node.Scalar type) {
+    return expressions.column(embedded(type), diagnostics);
   }
 
   String text(Node node, String key) {

@@ -101,10 +101,12 @@ final class StoredFilesTest {
             .replace("namespace=\"d\"", "namespace=\"camunda\"")
             .replaceAll("<literalExpression>.*</literalExpression>", table);
     String yaml = "decisions:\n%s  - name: d\n    from: d.dmn\n    content: '%s'\n";
+    // Only a catalog from before the upgrade can have such a decision.
+    harness.level = 12;
 
     harness.done(bundle(yaml.formatted("", dmn)));
     assertEquals(1, changesAfterRestart().size());
-    harness.done(bundle(yaml.formatted("  # intended: R136\n", dmn)));
+    harness.done(bundle(yaml.formatted("  # Agreed.\n  # intended: R136\n", dmn)));
     assertEquals(List.of(), changesAfterRestart());
   }
 

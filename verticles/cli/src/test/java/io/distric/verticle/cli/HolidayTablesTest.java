@@ -48,11 +48,10 @@ final class HolidayTablesTest {
         "2027-03-26 00:00:00",
         "46472"
       })
-  void shouldNameAKeyThatNoDateFindsAndStillPassStrict(String key) throws IOException {
+  void shouldNameAKeyThatNoDateFinds(String key) throws IOException {
     write("", "date", key);
 
-    run(0, "check --strict");
-    String report = run(1, "check --pedantic");
+    String report = run(1, "check");
 
     assertTrue(report.contains("R827") && report.contains("the cell '" + key + "'"), report);
   }

@@ -97,8 +97,8 @@ final class OfflineWindowsTest {
   }
 
   @Test
-  void shouldWarnOfDamagedKeysOfLiveRows() throws IOException {
-    assertEquals(0, eval("{}", "--rows", "blocked", write("a.csv", "card,shop~4111.0,5")));
+  void shouldRefuseDamagedKeysOfLiveRows() throws IOException {
+    assertEquals(1, eval("{}", "--rows", "blocked", write("a.csv", "card,shop~4111.0,5")));
     assertTrue(console.err().contains("line 2 of the file 'a.csv' has the cell"), console::err);
   }
 

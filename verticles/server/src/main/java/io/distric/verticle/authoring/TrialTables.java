@@ -37,7 +37,7 @@ final class TrialTables {
 
   TrialTables(List<Table> live, Script script) {
     this.script = script;
-    live.forEach(it -> formats.put(it.name(), new RowFormat(it.name(), it.keys(), it.by())));
+    live.forEach(it -> formats.put(it.name(), new RowFormat(it)));
   }
 
   /** Reads or changes a row, and returns the report of the task. */

@@ -2,6 +2,8 @@ package io.distric.verticle.facts;
 
 import io.distric.access.NamePatterns;
 import io.distric.codec.JsonText;
+import io.distric.dsl.print.ColumnText;
+import io.distric.dsl.value.Json;
 import io.distric.dsl.value.Paths;
 import io.distric.dsl.value.Times;
 import io.distric.dsl.value.Value;
@@ -53,6 +55,9 @@ record TableRoutes(Tables tables, BlockingReads threads) implements Routes {
       }
       out.object().name("name").text(table.name()).name("key").texts(table.key());
       table.by().written().ifPresent(word -> out.name("by").text(word));
+      if (!table.columns().isEmpty()) {
+        out.name("columns").raw(Json.write(ColumnText.fields(table.columns())));
+      }
       List<String> columns = tables.readColumns(table.name());
       if (!columns.isEmpty()) {
         out.name("read_columns").texts(columns);

@@ -3,6 +3,7 @@ package io.distric.verticle.facts;
 import io.distric.api.ProblemCode;
 import io.distric.catalog.ActiveCatalog;
 import io.distric.catalog.CatalogReference;
+import io.distric.dsl.ast.Decision.Column;
 import io.distric.dsl.ast.KeyMatch;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.Table;
@@ -58,7 +59,8 @@ final class Tables {
    *
    * @param key its key columns; none if the table has rows, but the catalog does not declare it
    */
-  record Summary(String name, List<String> key, KeyMatch by, int rows, long bytes) {}
+  record Summary(
+      String name, List<String> key, KeyMatch by, List<Column> columns, int rows, long bytes) {}
 
   /**
    * Creates the access to the live tables of a node.
@@ -80,12 +82,15 @@ final class Tables {
         .forEach(
             (name, rows) ->
                 all.put(
-                    name, new Summary(name, List.of(), KeyMatch.EXACT, rows.size(), rows.bytes())));
+                    name,
+                    new Summary(
+                        name, List.of(), KeyMatch.EXACT, List.of(), rows.size(), rows.bytes())));
     for (Table table : declared(catalogs.get())) {
       SortedRows rows = tables.rows(table.name());
       all.put(
           table.name(),
-          new Summary(table.name(), table.keys(), table.by(), rows.size(), rows.bytes()));
+          new Summary(
+              table.name(), table.keys(), table.by(), table.columns(), rows.size(), rows.bytes()));
     }
     return List.copyOf(all.values());
   }
@@ -244,7 +249,7 @@ final class Tables {
     List<Table> live = declared(catalog);
     return live.stream()
         .filter(table -> table.name().equals(name))
-        .map(table -> new RowFormat(name, table.keys(), table.by()))
+        .map(RowFormat::new)
         .findFirst()
         .orElseThrow(
             () ->

@@ -1,7 +1,10 @@
 package io.distric.verticle.rows;
 
 import io.distric.api.ProblemCode;
+import io.distric.dsl.ast.Decision.Column;
 import io.distric.dsl.ast.KeyMatch;
+import io.distric.dsl.ast.Table;
+import io.distric.dsl.check.table.Misfit;
 import io.distric.dsl.value.Functions;
 import io.distric.dsl.value.Json;
 import io.distric.dsl.value.JsonWriter;
@@ -28,13 +31,18 @@ import java.util.Optional;
  * The methods throw a {@link RefusedException} for invalid ones.
  *
  * @param columns the key columns of the table
+ * @param declared the columns with a declared type
  */
-public record RowFormat(String table, List<String> columns, KeyMatch by) {
+public record RowFormat(String table, List<String> columns, KeyMatch by, List<Column> declared) {
 
   public static final Duration TTL_MAX = Duration.ofDays(3650);
 
   private static final int KEY_CHARS_MAX = 512;
   private static final int ROW_BYTES_MAX = 16 << 10;
+
+  public RowFormat(Table table) {
+    this(table.name(), table.keys(), table.by(), table.columns());
+  }
 
   /**
    * Returns the stored form of a key.
@@ -82,7 +90,7 @@ public record RowFormat(String table, List<String> columns, KeyMatch by) {
     List<Value> parts = parts(key);
     LinkedHashMap<String, Value> all = new LinkedHashMap<>();
     for (int i = 0; i < parts.size(); i++) {
-      all.put(columns.get(i), parts.get(i));
+      all.put(columns.get(i), asDeclared(columns.get(i), parts.get(i)));
     }
     all.putAll(cells.fields());
     String wanted = joined(parts, "the key");
@@ -96,6 +104,17 @@ public record RowFormat(String table, List<String> columns, KeyMatch by) {
     return row;
   }
 
+  /** A key in a URL is always a text, and a number finds the same row as its text. */
+  private Value asDeclared(String name, Value part) {
+    Column column = declared.stream().filter(it -> it.name().equals(name)).findFirst().orElse(null);
+    if (column != null && column.isNumber() && part instanceof Value.Text(String text)) {
+      return parsed(text) instanceof Value.Num number ? number : part;
+    }
+    return column != null && column.isText() && part instanceof Value.Num(var number)
+        ? new Value.Text(JsonWriter.spell(number))
+        : part;
+  }
+
   /**
    * Returns a row that contains its key.
    *
@@ -107,6 +126,11 @@ public record RowFormat(String table, List<String> columns, KeyMatch by) {
       parts.add(Paths.field(row, column));
     }
     String key = joined(parts, what);
+    Optional<Misfit> misfit = Misfit.in(declared, row);
+    if (misfit.isPresent()) {
+      throw RefusedException.badParameter(
+          "in %s for table '%s', %s".formatted(what, table, misfit.get().sentence()), "rows");
+    }
     byte[] json = Json.write(row);
     if (json.length > ROW_BYTES_MAX) {
       throw RefusedException.badParameter(

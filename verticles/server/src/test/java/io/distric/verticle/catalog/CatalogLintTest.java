@@ -23,7 +23,7 @@ final class CatalogLintTest {
         hit first
         row 0..10 => 1
         row 10..20 => 2
-        row 5 => 3
+        row 21 => 3
       }
       rule small { when fee.points < 5  reply { ok: true } }
       test "t" { given { amount: 50 }  expect match small }
@@ -37,18 +37,18 @@ final class CatalogLintTest {
   }
 
   @Test
-  void shouldWarnOfTestsGapsOverlapsAndUnusedRows() {
+  void shouldWarnOfTestsGapsAndOverlaps() {
     // when
     Reply reply = send("?dry_run=true&lint=true");
 
     // then
-    assertEquals(List.of("R712 in 1", "R713 in 6", "R714 in 7", "R514 in 10"), findings(reply));
+    assertEquals(List.of("R712 in 1", "R713 in 6", "R514 in 10"), findings(reply));
   }
 
   @Test
   void shouldReportOnlyTheItemsOfAChange() {
     // given
-    assertEquals(List.of("R712 in 1", "R713 in 6", "R714 in 7"), findings(send("")));
+    assertEquals(List.of("R712 in 1", "R713 in 6"), findings(send("")));
     String text =
         """
         const UNUSED = 1

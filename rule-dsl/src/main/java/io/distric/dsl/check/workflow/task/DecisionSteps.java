@@ -17,8 +17,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Checks the tasks of a workflow that evaluate decisions, in a model without errors. It only warns,
- * because the task type can be a user's own.
+ * Checks the tasks of a workflow that evaluate decisions, in a model without errors. An author can
+ * mean each finding, because the task type can be a user's own.
  */
 public record DecisionSteps(Model model, ItemDiagnostics diagnostics) {
 
@@ -82,6 +82,6 @@ public record DecisionSteps(Model model, ItemDiagnostics diagnostics) {
   }
 
   private void warn(Span at, String message, String hint) {
-    diagnostics.warning(DiagnosticCode.DECISION_READ, at, message, hint);
+    diagnostics.doubt(DiagnosticCode.DECISION_READ, at, message, hint);
   }
 }

@@ -78,7 +78,7 @@ public final class EvalCommand implements CliCommand {
     if (loaded.isEmpty()) {
       return ExitCode.FAILED;
     }
-    MessageSequence sequence = new MessageSequence(loaded.get(), stamp, facts, terminal);
+    MessageSequence sequence = new MessageSequence(loaded.get(), stamp, facts);
     try (InputStream in = open(terminal);
         OrderedLines lines = new OrderedLines(new MessageLines(in))) {
       sequence.sort(lines);

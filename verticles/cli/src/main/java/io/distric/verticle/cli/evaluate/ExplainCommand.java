@@ -158,7 +158,7 @@ public final class ExplainCommand implements CliCommand {
     if (loaded.isEmpty()) {
       return ExitCode.FAILED;
     }
-    MessageSequence sequence = new MessageSequence(loaded.get(), stamp, facts, terminal);
+    MessageSequence sequence = new MessageSequence(loaded.get(), stamp, facts);
     sequence.ignoreIds();
     if (given.earlier != null) {
       count(given.earlier, sequence);

@@ -9,7 +9,6 @@ import io.distric.dsl.value.Value;
 import io.distric.dsl.window.FixedRows;
 import io.distric.dsl.window.LiveRows;
 import io.distric.verticle.cli.session.CliException;
-import io.distric.verticle.cli.session.Terminal;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Path;
@@ -117,19 +116,16 @@ final class FactOptions {
   }
 
   /** Reads the files of {@code --rows}. */
-  LiveRows rows(Model model, Terminal terminal) throws IOException, CliException {
-    return new FixedRows(tables(model, terminal));
+  LiveRows rows(Model model) throws IOException, CliException {
+    return new FixedRows(tables(model));
   }
 
   /** Returns the rows in the files of {@code --rows}, by table and key. */
-  Map<String, Value.Fields> tables(Model model, Terminal terminal)
-      throws IOException, CliException {
+  Map<String, Value.Fields> tables(Model model) throws IOException, CliException {
     Map<String, Value.Fields> tables = new HashMap<>();
     for (int i = 0; i < rows.size(); i += 2) {
       String table = rows.get(i);
-      if (tables.put(
-              table, RowFile.read(model, table, Path.of(rows.get(i + 1)), terminal::printError))
-          != null) {
+      if (tables.put(table, RowFile.read(model, table, Path.of(rows.get(i + 1)))) != null) {
         throw CliException.usage("--rows names table '" + table + "' twice; use one file for it");
       }
     }

@@ -31,12 +31,12 @@ final class MessageSequence {
   private boolean checksId = true;
   private Facts facts = Facts.NONE;
 
-  MessageSequence(OfflineModel loaded, StampOption stamp, FactOptions options, Terminal terminal)
+  MessageSequence(OfflineModel loaded, StampOption stamp, FactOptions options)
       throws IOException, CliException {
     this.matcher = loaded.compile();
     this.view = matcher.newView();
     this.options = options;
-    this.rows = options.rows(loaded.model(), terminal);
+    this.rows = options.rows(loaded.model());
     this.format = new MessageFormat(loaded, stamp, options, -1);
     this.gaps = new WindowGaps(matcher, windows);
   }

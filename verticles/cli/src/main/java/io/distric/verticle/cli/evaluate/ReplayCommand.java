@@ -185,7 +185,7 @@ public final class ReplayCommand implements CliCommand {
     List<Table> live = new ArrayList<>(fresh.tables());
     live.addAll(old.tables());
     live.removeIf(table -> !table.live());
-    Map<String, Value.Fields> tables = facts.tables(Model.EMPTY.withTables(live), terminal);
+    Map<String, Value.Fields> tables = facts.tables(Model.EMPTY.withTables(live));
     List<String> onNode = new ArrayList<>();
     if (!live.isEmpty() && (since != null || against == null)) {
       node.client().tables().list().forEach(table -> onNode.add(table.name()));

@@ -5,15 +5,16 @@ import io.distric.dsl.ast.Comments;
 import io.distric.dsl.ast.KeyMatch;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.Table;
+import io.distric.dsl.check.table.Misfit;
 import io.distric.dsl.expand.TableRows;
 import io.distric.dsl.print.LanguagePrinter;
 import io.distric.dsl.read.CsvTables;
 import io.distric.dsl.read.ReadResult;
 import io.distric.dsl.read.SourceReader;
 import io.distric.dsl.source.Diagnostic;
+import io.distric.dsl.source.Mistakes;
 import io.distric.dsl.source.Severity;
 import io.distric.dsl.source.SourceText;
-import io.distric.dsl.source.Span;
 import io.distric.dsl.source.Suggestion;
 import io.distric.dsl.value.Json;
 import io.distric.dsl.value.JsonWriter;
@@ -44,6 +45,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
@@ -56,6 +58,8 @@ final class RowFile {
   private static final List<String> OTHER_SPREADSHEETS =
       List.of(".xls", ".xlsm", ".xlsb", ".ods", ".numbers");
 
+  private static final Pattern INTENDED = Pattern.compile("add the comment 'intended: .*");
+
   /** Receives the rows of a file. */
   private interface Sink {
 
@@ -65,8 +69,7 @@ final class RowFile {
 
   private RowFile() {}
 
-  static Value.Fields read(Model model, String name, Path file, Consumer<String> warnings)
-      throws IOException, CliException {
+  static Value.Fields read(Model model, String name, Path file) throws IOException, CliException {
     List<Table> live = model.tables().stream().filter(Table::live).toList();
     Optional<Table> table = live.stream().filter(it -> it.name().equals(name)).findFirst();
     if (table.isEmpty()) {
@@ -81,11 +84,8 @@ final class RowFile {
     LinkedHashMap<String, Value> rows = new LinkedHashMap<>();
     Map<String, Long> lines = new HashMap<>();
     read(
-        name,
-        table.get().keys(),
-        table.get().by(),
+        table.get(),
         file,
-        warnings,
         (key, row, line) -> {
           Value cells = withoutExpiry(row);
           Value earlier = rows.putIfAbsent(key, cells);
@@ -127,10 +127,9 @@ final class RowFile {
    * Returns the rows of a file as JSON objects. Many rows are sorted by their keys: a node adds
    * them fastest in this order, because it then changes only the last page of its table.
    *
-   * @param warnings gets a line for each kind of cell that is probably misread
+   * @param warnings gets a line if rows have expired
    */
-  static List<String> forLoad(
-      String name, List<String> keys, KeyMatch by, Path file, Consumer<String> warnings)
+  static List<String> forLoad(Table table, Path file, Consumer<String> warnings)
       throws IOException {
     PackedTexts rowKeys = new PackedTexts();
     PackedTexts rows = new PackedTexts();
@@ -139,11 +138,8 @@ final class RowFile {
     List<String> expired = new ArrayList<>();
     Instant now = Instant.now();
     read(
-        name,
-        keys,
-        by,
+        table,
         file,
-        warnings,
         (key, row, line) -> {
           if (Paths.field(row, LiveRow.EXPIRY_FIELD) instanceof Value.Text(var time)
               && Times.instant(time).filter(now::isAfter).isPresent()) {
@@ -159,7 +155,7 @@ final class RowFile {
     if (!expired.isEmpty()) {
       warnings.accept("warning: %d rows have expired, and are left out".formatted(expired.size()));
     }
-    checkKeys(by, rowKeys, file);
+    checkKeys(table.by(), rowKeys, file);
     int[] sorted = rowKeys.sorted();
     BitSet repeated = repetitions(sorted, rowKeys, rows, lines.build().toArray(), file);
     IntStream order =
@@ -200,11 +196,7 @@ final class RowFile {
     return file + ":" + line + ": ";
   }
 
-  private static void read(
-      String name, List<String> keys, KeyMatch by, Path file, Consumer<String> warnings, Sink sink)
-      throws IOException {
-    Table table =
-        new Table(name, Optional.empty(), keys, by, true, List.of(), Comments.NONE, Span.NONE);
+  private static void read(Table table, Path file, Sink sink) throws IOException {
     String path = file.toString().toLowerCase(Locale.ROOT);
     if (OTHER_SPREADSHEETS.stream().anyMatch(path::endsWith)) {
       throw new IOException(file + ": this format cannot be read; save it as xlsx or CSV");
@@ -213,14 +205,13 @@ final class RowFile {
       jsonLines(table, file, sink);
       return;
     }
-    for (Map.Entry<String, Value> row : sheet(table, file, warnings).fields().entrySet()) {
+    for (Map.Entry<String, Value> row : sheet(table, file).fields().entrySet()) {
       sink.add(row.getKey(), row.getValue(), 0);
     }
   }
 
   /** Reads the file as that of a table in the catalog, so that cells have the same meaning. */
-  private static Value.Fields sheet(Table live, Path file, Consumer<String> warnings)
-      throws IOException {
+  private static Value.Fields sheet(Table live, Path file) throws IOException {
     String name = String.valueOf(file.getFileName());
     Table table =
         new Table(
@@ -229,20 +220,21 @@ final class RowFile {
             live.keys(),
             live.by(),
             false,
+            live.columns(),
             List.of(),
-            live.comments(),
+            Comments.NONE,
             live.span());
     String declaration = LanguagePrinter.print(Model.EMPTY.withTables(List.of(table)));
     String rows = TableFiles.content(file, name);
     ReadResult read =
         new SourceReader().read(new SourceText("rows.distric", declaration, Map.of(name, rows)));
     for (Diagnostic found : read.diagnostics()) {
-      if (found.severity() == Severity.ERROR) {
-        throw new IOException(file + ": " + found.message() + "; " + found.hint());
+      if (Mistakes.asError(found).severity() == Severity.ERROR) {
+        // A node keeps no comments, and JSON lines are not examined.
+        String hint = INTENDED.matcher(found.hint()).replaceFirst("load a file with JSON lines");
+        throw new IOException(file + ": " + found.message() + "; " + hint);
       }
     }
-    read.diagnostics()
-        .forEach(it -> warnings.accept("warning: " + it.message() + "; " + it.hint()));
     return TableRows.byKey(read.model().tables().getFirst());
   }
 
@@ -251,6 +243,10 @@ final class RowFile {
       MessageLines lines = new MessageLines(in);
       while (lines.next()) {
         Value row = parse(lines, file);
+        Optional<Misfit> misfit = Misfit.in(table.columns(), row);
+        if (misfit.isPresent()) {
+          throw new IOException(place(file, lines.number()) + misfit.get().sentence());
+        }
         sink.add(key(table, row, file, lines.number()), row, lines.number());
       }
     }

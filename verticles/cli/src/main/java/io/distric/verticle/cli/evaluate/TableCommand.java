@@ -4,7 +4,9 @@ import io.distric.client.Tables;
 import io.distric.client.json.Json;
 import io.distric.client.model.LiveTable;
 import io.distric.client.model.Row;
-import io.distric.dsl.ast.KeyMatch;
+import io.distric.dsl.read.ReadResult;
+import io.distric.dsl.read.SourceReader;
+import io.distric.dsl.source.SourceText;
 import io.distric.dsl.source.Suggestion;
 import io.distric.facts.LiveRow;
 import io.distric.task.run.TaskDuration;
@@ -26,6 +28,7 @@ import java.time.format.DateTimeParseException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Mixin;
@@ -217,11 +220,11 @@ public final class TableCommand implements CliCommand {
 
   private void load(Tables tables, String table, Terminal terminal)
       throws CliException, IOException {
-    LiveTable declared = declared(tables, table);
-    KeyMatch by = declared.by().flatMap(KeyMatch::find).orElse(KeyMatch.EXACT);
     List<String> rows =
         RowFile.forLoad(
-            table, declared.key(), by, Path.of(String.valueOf(file)), terminal::printError);
+            declaration(declared(tables, table)),
+            Path.of(String.valueOf(file)),
+            terminal::printError);
     if (rows.isEmpty()) {
       throw CliException.usage(
           "%s has no rows; to delete all rows, use 'distric table clear %s'"
@@ -240,6 +243,21 @@ public final class TableCommand implements CliCommand {
         output.json()
             ? Json.write(Map.of("rows", count))
             : "table '%s' has %d row%s".formatted(table, count, count == 1 ? "" : "s"));
+  }
+
+  /** A node lists a table with the members of its declaration in JSON. */
+  private static io.distric.dsl.ast.Table declaration(LiveTable listed) throws IOException {
+    Map<String, @Nullable Object> members = new LinkedHashMap<>(listed.json());
+    members.keySet().retainAll(Set.of("name", "key", "by", "columns"));
+    members.put("live", true);
+    String text = Json.write(Map.of("tables", List.of(members)));
+    ReadResult read = new SourceReader().read(new SourceText("table.json", text, Map.of()));
+    if (read.hasErrors()) {
+      throw new IOException(
+          "this release cannot read the declaration of table '%s'; use the release of the node"
+              .formatted(listed.name()));
+    }
+    return read.model().tables().getFirst();
   }
 
   private static LiveTable declared(Tables tables, String table) throws CliException {

@@ -2,14 +2,18 @@ package io.distric.verticle.cli.evaluate;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.distric.dsl.ast.KeyMatch;
+import io.distric.dsl.ast.Table;
+import io.distric.dsl.read.SourceReader;
+import io.distric.dsl.source.SourceText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -70,8 +74,7 @@ final class RowFileTest {
     List<String> warnings = new ArrayList<>();
 
     // when
-    List<String> read =
-        RowFile.forLoad("blocked", List.of("card"), KeyMatch.EXACT, file, warnings::add);
+    List<String> read = RowFile.forLoad(table(""), file, warnings::add);
 
     // then
     assertEquals(
@@ -80,11 +83,54 @@ final class RowFileTest {
     assertEquals(List.of("warning: 1 rows have expired, and are left out"), warnings);
   }
 
+  @Test
+  void shouldRefuseAnAmbiguousCellUntilItsColumnIsDeclared(@TempDir Path folder)
+      throws IOException {
+    // given
+    Path file = Files.writeString(folder.resolve("a.csv"), "card;limit\n007;1.500\n");
+
+    // when
+    String error = assertThrows(IOException.class, () -> forLoad(file)).getMessage();
+
+    // then
+    assertTrue(error.contains("line 2 of the file 'a.csv'"), error);
+    assertTrue(error.contains("`limit: decimal(\"1.234,56\")` if it means 1500"), error);
+    assertEquals(
+        List.of("{\"card\":\"007\",\"limit\":1500}"),
+        RowFile.forLoad(table("{ limit: decimal(\"1.234,56\") }"), file, _ -> {}));
+  }
+
+  @Test
+  void shouldNameTheJsonLineThatDoesNotFit(@TempDir Path folder) throws IOException {
+    // given
+    List<String> lines = List.of("{\"card\":\"a\",\"zip\":\"1\"}", "{\"card\":\"b\",\"zip\":1}");
+    Path file = Files.write(folder.resolve("a.ndjson"), lines);
+
+    // when
+    IOException error =
+        assertThrows(
+            IOException.class, () -> RowFile.forLoad(table("{ zip: string }"), file, _ -> {}));
+
+    // then
+    assertEquals(
+        file + ":2: 1 does not fit the column `zip: string`; write a text, in quotes",
+        error.getMessage());
+  }
+
   private static List<String> rows(Stream<String> keys) {
     return keys.map(key -> "{\"card\":\"" + key + "\"}").toList();
   }
 
   private static List<String> forLoad(Path file) throws IOException {
-    return RowFile.forLoad("blocked", List.of("card"), KeyMatch.EXACT, file, _ -> {});
+    return RowFile.forLoad(table(""), file, _ -> {});
+  }
+
+  private static Table table(String columns) {
+    String text = "table blocked key card live " + columns;
+    return new SourceReader()
+        .read(new SourceText("a.distric", text, Map.of()))
+        .model()
+        .tables()
+        .getFirst();
   }
 }
