@@ -9,7 +9,7 @@ rule any { when kind == "x"  reply { ok: true } }
 schedule yearly "0 0 1 1 *" run idle {}
 workflow idle { wait end: signal("end") }
 workflow application {
-  key input.loan
+  key input.loan // intended: R490
   wait open: signal("withdrawn") while {
     task score: core.echo { points: input.amount / 10 }
     wait review: signal("reviewed") after score with { roles: ["risk"] }

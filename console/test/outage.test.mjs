@@ -38,7 +38,7 @@ before(async () => {
     rule orders { when status is present  run order { id: id, status: status, n: n } }
     rule sales { when sale is present  run sale }
     workflow order {
-      key input.id
+      key input.id // intended: R490
       task charge: http.post { url: "http://127.0.0.1:${bank.address().port}/v1/charges/\${input.status}/\${input.n}" }
         with { retry: { attempts: 1 } }
     }

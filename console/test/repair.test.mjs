@@ -16,15 +16,15 @@ import {
 
 const LONG = '9007199254740993123';
 const dunning = (grace, more = '') => `workflow dunning {
-  key input.invoice
+  key input.invoice // intended: R490
   labels { customer: input.customer, region: "eu" }
   ${more}
   wait end: signal("paid") ${more && 'after fee'} with { timeout: ${grace} }
   output { paid: end.result }
 }`;
-const trip = (task) => `workflow trip { key input.id  task book: ${task} { code: "down", message: input.why } }`;
+const trip = (task) => `workflow trip { key input.id with { on_running: "wait" }  task book: ${task} { code: "down", message: input.why } }`;
 const CATALOG = `${dunning('1d')} ${trip('core.fail')}
-  workflow stay { task room: core.echo undo { task free: core.echo }  task card: core.fail after room }
+  workflow stay { defaults { auto_undo: false }  task room: core.echo undo { task free: core.echo }  task card: core.fail after room }
   workflow outer { workflow inner: unserved }
   workflow unserved { task call: acme.missing }
   workflow pay {
@@ -294,7 +294,7 @@ test('skips a step, supplies a result, and starts again with a changed input', a
 test('filters dead letters, and moves and retries those that match', async (t) => {
   const tenants = ['acme', 'acme', 'lumen', 'lumen'];
   const ids = await Promise.all(tenants.map((it, index) => fail('trip', { id: `t-${index}`, why: `${it} is down` })));
-  await node.apply('workflow trip { key input.id  task book: core.fail { code: "down", until_attempt: 1 } }');
+  await node.apply('workflow trip { key input.id with { on_running: "wait" }  task book: core.fail { code: "down", until_attempt: 1 } }');
   const page = await open(t, 'dead-letters');
 
   await enter(page, 'Message contains', 'ACME');

@@ -7,7 +7,7 @@ const CATALOG = `
 table blocked key card live
 const LIMIT = 1000
 workflow credit {
-  key input.id
+  key input.id // intended: R490
   wait review: approval("reviewed") with {
     roles: ["risk"],
     separate: false,

@@ -17,8 +17,9 @@ import {
 
 const CATALOG = `
 workflow dunning {
+  defaults { auto_undo: false }
   input { invoice: string, amount: decimal, days: list<int>, urgent: boolean = false, note?: string }
-  key input.invoice
+  key input.invoice // intended: R490
   task open: core.noop
   task notify: core.noop after open
   wait end: signal("paid") after open with { timeout: 40d, optional: true } while {

@@ -4,7 +4,6 @@ workflows:
     defaults:
       timeout: 5s
       retry: {attempts: 4, backoff: "exponential(50ms, 1s)", jitter: 20%}
-      strict_values: all
     tasks:
       # These two tasks run in parallel.
       - id: score

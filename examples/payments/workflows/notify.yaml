@@ -1,7 +1,6 @@
 workflows:
   - id: notify
     title: Send a message to a channel
-    defaults: {strict_values: all}
     tasks:
       - id: post
         task: notify.webhook

@@ -1,7 +1,7 @@
 workflows:
   - id: pay_out
     title: Send money to a merchant
-    defaults: {timeout: 5s, retry: 1, strict_values: all}
+    defaults: {timeout: 5s, retry: 1}
     tasks:
       # The bank refuses unknown accounts. Then the workflow fails, and nothing has to be undone.
       - id: transfer

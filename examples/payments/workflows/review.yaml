@@ -1,7 +1,7 @@
 workflows:
   - id: review
     title: Assign a case to a person
-    defaults: {timeout: 5s, retry: 2, strict_values: all}
+    defaults: {timeout: 5s, retry: 2}
     tasks:
       - id: profile
         task: http.get

@@ -1,7 +1,7 @@
 workflows:
   - id: settle_chargeback
     title: Reserve the money and refund it
-    defaults: {timeout: 5s, strict_values: all}
+    defaults: {timeout: 5s}
     tasks:
       - id: reserve
         task: http.post

@@ -18,7 +18,7 @@ rule short { when kind == "short"  run short }
 
 workflow subscription {
   input { id: int }
-  key input.id
+  key input.id // intended: R490
   wait cancelled: signal("cancelled") with { timeout: 30d }
 }
 workflow short {

@@ -10,7 +10,7 @@ import distric
 
 CATALOG = """
 workflow account {
-  key input.id
+  key input.id // intended: R490
   labels { customer: input.customer, plan: input.plan }
   wait end: signal("closed")
   output { by: end.result.by }

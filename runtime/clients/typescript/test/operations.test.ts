@@ -6,7 +6,7 @@ import { startNode } from "distric/testing";
 
 const CATALOG = `
 workflow account {
-  key input.id
+  key input.id // intended: R490
   labels { customer: input.customer, plan: input.plan }
   wait end: signal("closed")
   output { by: end.result.by }
@@ -16,7 +16,7 @@ workflow share {
   output { given: divide.result.given ?? "nothing" }
 }
 workflow loan {
-  key input.id
+  key input.id // intended: R490
   repeat rounds: until book.result.balance <= 0 with { max: 100, every: 1ms } {
     wait payment: signal("paid")
     task book: core.echo { balance: (rounds.result.book.balance ?? 100) - payment.result.amount } after payment

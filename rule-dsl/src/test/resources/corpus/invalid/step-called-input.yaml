@@ -1,5 +1,5 @@
 workflows:
   - id: w
     tasks:
-      - {id: input, task: core.noop}
+      - {id: input, task: core.echo, params: {n: {ref: message.result.n}}}
       - {id: error, switch: {ref: message.x}, cases: [{is: 1, tasks: [{id: message, task: core.noop}]}]}

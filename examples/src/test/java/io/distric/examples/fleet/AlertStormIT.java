@@ -34,7 +34,7 @@ final class AlertStormIT {
       }
 
       workflow incident {
-        key input.host
+        key input.host // intended: R490
         wait over: signal("over")
       }
       """;

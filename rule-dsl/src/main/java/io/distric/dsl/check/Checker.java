@@ -230,11 +230,10 @@ public final class Checker {
   }
 
   private void checkWorkflows(Model model, @Nullable WorkflowConstants sound) {
-    Set<String> compensated = WorkflowCalls.compensated(model.workflows(), declared::workflow);
     for (Workflow workflow : model.workflows()) {
       ItemDiagnostics own = diagnosticsOf(DeclarationKind.WORKFLOW, workflow.id());
       int before = diagnostics.size();
-      new WorkflowChecker(workflow, compensated.contains(workflow.id()), declared, own).check();
+      new WorkflowChecker(workflow, declared, own).check();
       if (sound != null && hasNoErrorAfter(before)) {
         ConstantSizes.checkWorkflow(workflow, sound, own);
       }

@@ -197,12 +197,15 @@ final class Application {
         .map(EndpointSettings::of);
   }
 
-  /** Returns an option of {@code defaults} that is on in a workflow with {@code steps}. */
+  /**
+   * Returns an option of {@code defaults} that is on by default. Only {@code steps} has a default
+   * for {@code auto_undo}.
+   */
   static boolean isOn(Workflow workflow, String option) {
     return workflow
         .taskDefaults()
         .find(option)
         .flatMap(Options::constant)
-        .orElse(workflow.isOrdered());
+        .orElse(workflow.isOrdered() || !option.equals(Options.AUTO_UNDO));
   }
 }

@@ -59,20 +59,7 @@ record Leftovers(Application application, Experiment experiment, Run run, Workfl
   private Optional<Harm> notUndone(TaskFacts task, StepRun step) {
     Step.Undo undo = task.owner().undo().orElseThrow();
     if (!compensates() && !Application.isOn(workflow, Options.AUTO_UNDO)) {
-      boolean isChosen =
-          run.child()
-              || workflow.taskDefaults().find(Options.AUTO_UNDO).isPresent()
-              || undoesOnSignal()
-              || workflow.allSteps().stream()
-                  .anyMatch(it -> it instanceof Step.Repeat loop && !loop.values().isEmpty())
-              || !step.workflow().equals(workflow.id());
-      return isChosen
-          ? Optional.empty()
-          : Optional.of(
-              harm(
-                  task,
-                  "compensate",
-                  "add on failure { compensate } to workflow '%s'".formatted(workflow.id())));
+      return Optional.empty();
     }
     // The engine knows of such an effect, and shows it to an operator.
     if (step.calls().getLast().result() != Value.Missing.MISSING

@@ -31,12 +31,16 @@ public final class GraphForm {
 
   private GraphForm() {}
 
-  /** Returns a workflow without any {@link Control}. One in the graph form stays as it is. */
+  /** Returns a workflow without any {@link Control}, and with the safe defaults. */
   public static Workflow of(Workflow written) {
-    if (!written.isOrdered()) {
-      return written;
-    }
-    return new GraphForm().graph(written);
+    return written.isOrdered()
+        ? new GraphForm().graph(written)
+        : SafeDefaults.addTo(written, false);
+  }
+
+  /** Does the same below engine level 13, where only {@code steps} has the safe defaults. */
+  public static Workflow beforeUpgrade(Workflow written) {
+    return written.isOrdered() ? of(written) : written;
   }
 
   /** Returns the position of each {@code continue} that cannot end its block. */
@@ -58,7 +62,7 @@ public final class GraphForm {
         written
             .onFailure()
             .map(it -> new Workflow.OnFailure(it.compensate(), chain(it.steps()), it.span()));
-    return SafeDefaults.addTo(written.withSteps(steps, onFailure));
+    return SafeDefaults.addTo(written.withSteps(steps, onFailure), true);
   }
 
   private List<Step> chain(List<Step> steps) {

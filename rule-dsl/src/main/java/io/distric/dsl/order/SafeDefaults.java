@@ -10,20 +10,25 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The defaults of a workflow with {@code steps}. The engine plans stored workflows with them, so a
- * change needs a new engine level.
+ * The defaults of a workflow. The engine plans stored workflows with them, so a change needs a new
+ * engine level.
  */
 final class SafeDefaults {
   private SafeDefaults() {}
 
-  /** Returns a workflow with each safe option that its author has left out. */
-  static Workflow addTo(Workflow workflow) {
+  /**
+   * Returns a workflow with each safe option that its author has left out.
+   *
+   * @param hadSteps whether it is written with {@code steps}. Only that form has a default for
+   *     {@code auto_undo}, because graphs use both values
+   */
+  static Workflow addTo(Workflow workflow, boolean hadSteps) {
     Options options = workflow.taskDefaults();
     options = with(options, Options.STRICT_INPUT, Value.Bool.TRUE);
     options = with(options, Options.STRICT_VALUES, new Value.Text(Options.ALL_VALUES));
     options = with(options, Options.STRICT_EFFECTS, Value.Bool.TRUE);
     options = with(options, Options.AUTO_RETRY, Value.Bool.TRUE);
-    if (mayHaveUndo(Step.all(workflow.steps()))) {
+    if (hadSteps && mayHaveUndo(Step.all(workflow.steps()))) {
       options = with(options, Options.AUTO_UNDO, Value.Bool.TRUE);
     }
     return workflow.withTaskDefaults(options);

@@ -10,6 +10,22 @@ import java.util.regex.Pattern;
 /** Prints values as YAML in block style, with an indent of two spaces. */
 public final class YamlText {
 
+  /** The keys below which a plain text is a constant, and a field needs {@code ref}. */
+  public static final Set<String> KEYS_OF_VALUES =
+      Set.of(
+          "params",
+          "output",
+          "state",
+          "labels",
+          "show",
+          "payload",
+          "start",
+          "key",
+          "idempotency_key");
+
+  private static final Pattern PATH_IN_WORKFLOW =
+      Pattern.compile("(input|message)\\.[\\w.]+|\\w+\\.result(\\.[\\w.]+)?");
+
   private static final Pattern PLAIN =
       Pattern.compile("[A-Za-z_]([A-Za-z0-9_ ./()-]*[A-Za-z0-9_)])?");
 
@@ -75,8 +91,21 @@ public final class YamlText {
       out.append(dash ? ' ' : '\n');
       block(value, path, indent + 2, dash);
     } else {
-      out.append(' ').append(inline(value)).append('\n');
+      out.append(' ').append(inline(value, path)).append('\n');
     }
+  }
+
+  /** Quotes tell the reader that a constant which looks like a field is meant as a text. */
+  private static String inline(Value value, String path) {
+    String printed = inline(value);
+    List<String> keys = List.of(path.split("/", -1));
+    boolean looksLikeField =
+        value instanceof Value.Text(String text)
+            && printed.equals(text)
+            && (text.equals(keys.getLast()) || PATH_IN_WORKFLOW.matcher(text).matches())
+            && !List.of("ref", "expr").contains(keys.getLast())
+            && keys.stream().anyMatch(KEYS_OF_VALUES::contains);
+    return looksLikeField ? "'" + printed + "'" : printed;
   }
 
   private static String inline(Value value) {

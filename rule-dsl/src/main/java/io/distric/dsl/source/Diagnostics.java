@@ -34,6 +34,11 @@ public final class Diagnostics {
     add(Severity.WARNING, code, span, pointer, message, hint);
   }
 
+  /** The name of the source. */
+  public String file() {
+    return file;
+  }
+
   /** Whether there is an error. Sources with errors are not used. */
   public boolean hasErrors() {
     return errors;

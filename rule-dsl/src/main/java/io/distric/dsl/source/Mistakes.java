@@ -42,6 +42,7 @@ public final class Mistakes {
           DiagnosticCode.CARRY_SUGGESTED,
           DiagnosticCode.START_SUGGESTED,
           DiagnosticCode.EARLIER_MEANING,
+          DiagnosticCode.OPTION_LOST,
           DiagnosticCode.UNDO_GIVES_UP,
           DiagnosticCode.KEY_IS_NO_LOCK,
           DiagnosticCode.LABEL_LIKE_FIELD,
@@ -69,20 +70,6 @@ public final class Mistakes {
           // To review: order.
           //
           // To review: graphs.
-          DiagnosticCode.DUPLICATE_STEP,
-          DiagnosticCode.WORKFLOW_CYCLE,
-          DiagnosticCode.UNKNOWN_INPUT,
-          DiagnosticCode.UNKNOWN_STEP,
-          DiagnosticCode.WITHOUT_EFFECT,
-          DiagnosticCode.WRONG_INPUT,
-          DiagnosticCode.UNREADABLE_STEP,
-          DiagnosticCode.UNDO_NEEDS_RESULT,
-          DiagnosticCode.DEADLINE_OF_TASK,
-          DiagnosticCode.LOST_BETWEEN_ROUNDS,
-          DiagnosticCode.CARRY_NOT_STRICT,
-          DiagnosticCode.OPTION_LOST,
-          DiagnosticCode.LATE_ANSWER,
-          DiagnosticCode.LOCALITY_IGNORED,
           //
           // To review: flows.
           //

@@ -20,6 +20,7 @@ public final class BehaviourChanges {
     // Messages and rules.
 
     // Options of workflows.
+    changes.addAll(WorkflowDefaults.in(model));
 
     // Schedules and times.
 

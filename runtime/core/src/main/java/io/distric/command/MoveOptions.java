@@ -19,15 +19,27 @@ import java.util.stream.Stream;
  *     {@code null} for each one that it drops
  * @param acceptsUnrecorded confirms the move and its retry, see {@link
  *     EngineFeature#CONFIRMED_RETRIES}
+ * @param upgraded whether the definitions of the move come from an upgraded catalog, see {@link
+ *     UpgradeMark}. The node sets it
  */
 public record MoveOptions(
-    List<String> run, boolean retry, SortedMap<String, String> carry, boolean acceptsUnrecorded) {
+    List<String> run,
+    boolean retry,
+    SortedMap<String, String> carry,
+    boolean acceptsUnrecorded,
+    boolean upgraded) {
 
   public static final MoveOptions NONE = new MoveOptions(List.of(), false);
 
   public MoveOptions {
     run = List.copyOf(run);
     carry = Collections.unmodifiableSortedMap(new TreeMap<>(carry));
+  }
+
+  /** Creates the options that an operator has chosen. */
+  public MoveOptions(
+      List<String> run, boolean retry, SortedMap<String, String> carry, boolean acceptsUnrecorded) {
+    this(run, retry, carry, acceptsUnrecorded, false);
   }
 
   /** Creates the options of a move without a confirmation. */
@@ -40,6 +52,11 @@ public record MoveOptions(
     this(run, retry, Collections.emptySortedMap());
   }
 
+  /** Returns a copy with or without the {@link UpgradeMark}. */
+  public MoveOptions marked(boolean isMarked) {
+    return new MoveOptions(run, retry, carry, acceptsUnrecorded, isMarked);
+  }
+
   static MoveOptions of(TaggedFields fields) {
     List<String> pairs = texts(fields, TaggedFields.Field.CARRIED_VALUES);
     SortedMap<String, String> carry = new TreeMap<>();
@@ -50,7 +67,8 @@ public record MoveOptions(
         texts(fields, TaggedFields.Field.RUN_STEPS),
         fields.text(TaggedFields.Field.THEN_RETRY) != null,
         carry,
-        fields.text(TaggedFields.Field.UNRECORDED_ACCEPTED) != null);
+        fields.text(TaggedFields.Field.UNRECORDED_ACCEPTED) != null,
+        UpgradeMark.isIn(fields));
   }
 
   private static List<String> texts(TaggedFields fields, TaggedFields.Field field) {
@@ -66,7 +84,7 @@ public record MoveOptions(
     List<String> pairs =
         carry.entrySet().stream().flatMap(it -> Stream.of(it.getKey(), it.getValue())).toList();
     TaggedFields fields =
-        TaggedFields.NONE
+        UpgradeMark.set(TaggedFields.NONE, upgraded)
             .with(TaggedFields.Field.THEN_RETRY, retry ? "" : null)
             .with(TaggedFields.Field.UNRECORDED_ACCEPTED, acceptsUnrecorded ? "" : null);
     return with(

@@ -48,8 +48,8 @@ final class ErasureFaultsTest {
         emit "placed" { who: who }
         reply { greeting: who }
       }
-      rule told { when kind == "told"  signal trip.note { text: who } with { key: who, keep: 1h } }
-      rule late { when kind == "late"  signal broken.go { text: who } with { key: who, keep: 1h } }
+      rule told { when kind == "told"  signal trip.note { text: who } with { key: who, keep: 1h } } // intended: R492
+      rule late { when kind == "late"  signal broken.go { text: who } with { key: who, keep: 1h } } // intended: R492
       rule end  { when kind == "end"  emit "end" }
       rule sent { when kind == "sent"  run plain { name: who } }
 
@@ -62,14 +62,14 @@ final class ErasureFaultsTest {
       }
       workflow plain { task copy: core.echo { name: input.name } }
       workflow broken {
-        key input.who
+        key input.who // intended: R490
         labels { customer: input.who }
         wait go: signal("go")
         task pay: core.fail { code: "declined", message: input.who, retryable: false } after go
         wait never: signal("held") after pay
       }
       workflow trip {
-        key input.who
+        key input.who // intended: R490
         labels { customer: input.who }
         task book: core.echo { name: input.who } undo { task back: no.worker { name: input.who } }
         wait end: signal("end") after book

@@ -40,11 +40,11 @@ final class SignalFailoverIT {
         - {id: placed, when: type == "placed", actions: [{workflow: order, params: {id: {ref: order}}}]}
         - id: shipped
           when: type == "shipped"
-          actions: [{signal: shipped, to: order, payload: {code: {ref: code}}, key: {ref: order}, keep: 1h}]
+          actions: [{signal: shipped, to: order, payload: {code: {ref: code}}, key: {ref: order}, keep: 1h}] # intended: R492
         - {id: closed, when: type == "closed", actions: [{signal: closed, to: order, key: {ref: order}}]}
       workflows:
         - id: order
-          key: {ref: input.id}
+          key: {ref: input.id} # intended: R490
           tasks:
             - {id: pack, task: core.noop}
             - {id: shipping, wait: {signal: shipped}, after: [pack]}

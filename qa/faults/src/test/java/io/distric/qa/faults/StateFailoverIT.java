@@ -42,7 +42,7 @@ final class StateFailoverIT {
           actions: [{signal: paid, to: loan, payload: {id: {ref: payment}}, key: {ref: loan}}]
       workflows:
         - id: loan
-          key: {ref: input.id}
+          key: {ref: input.id} # intended: R490
           tasks:
             - id: rounds
               repeat: {until: "false", every: 1ms, max: 5000}

@@ -44,7 +44,7 @@ final class UpgradeIT {
       workflow pay { task book: core.sleep { duration: 200ms } }
       workflow order {
         // intended: R378
-        key "o1"
+        key "o1" // intended: R490
         task charge: core.echo { n: 40 }
         wait shipping: signal("shipped") after charge
         output { n: charge.result.n + shipping.result.n }

@@ -47,7 +47,8 @@ final class MarkedNode implements AutoCloseable {
 
       workflow plain { task rest: core.noop }
       workflow account {
-        key input.id
+        defaults { auto_undo: false }
+        key input.id // intended: R490
         labels { customer: input.id }
         task copy: core.echo { name: input.name } undo { task back: core.echo { name: input.name } }
         foreach each: item in [input.name] after copy {

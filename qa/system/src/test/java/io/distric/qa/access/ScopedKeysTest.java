@@ -110,8 +110,8 @@ final class ScopedKeysTest {
     // given
     String workflows =
         """
-        workflow shop_order { task hold: core.echo undo { task free: core.echo }  workflow pay: bank_pay }
-        workflow bank_pay { task debit: core.echo undo { task credit: core.echo } }
+        workflow shop_order { defaults { auto_undo: false }  task hold: core.echo undo { task free: core.echo }  workflow pay: bank_pay }
+        workflow bank_pay { defaults { auto_undo: false }  task debit: core.echo undo { task credit: core.echo } }
         """;
     api.run(0, api.admin, "apply -f " + Files.writeString(dir.resolve("order.distric"), workflows));
     String path = "/instances/" + api.start("shop_order") + "?wait=result";

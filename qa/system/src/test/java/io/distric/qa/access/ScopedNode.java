@@ -27,7 +27,7 @@ final class ScopedNode implements AutoCloseable {
       workflows:
         - {id: shop_wait, tasks: [{id: rest, task: core.sleep, params: {duration: 1h}}]}
         - {id: bank_wait, tasks: [{id: rest, task: core.sleep, params: {duration: 1h}}]}
-        - {id: bank_go, key: {ref: input.id}, tasks: [{id: go, wait: {signal: go}}]}
+        - {id: bank_go, key: {ref: input.id}, tasks: [{id: go, wait: {signal: go}}]} # intended: R490
         - {id: shop_fail, tasks: [{id: fail, task: core.fail, params: {retryable: false}}]}
         - {id: bank_fail, tasks: [{id: fail, task: core.fail, params: {retryable: false}}]}
         - {id: shop_work, tasks: [{id: work, task: shop.pack}]}

@@ -29,9 +29,9 @@ final class SignalAdviceTest {
   private static final String CATALOG =
       """
       rule paid { when type == "paid"  signal loan.paid { amount: amount } with { key: loan } }
-      rule early { when type == "early"  signal loan.paid { amount: amount } with { key: loan, keep: 1h } }
+      rule early { when type == "early"  signal loan.paid { amount: amount } with { key: loan, keep: 1h } } // intended: R492
       workflow loan {
-        key input.id
+        key input.id // intended: R490
         repeat rounds: until rounds.paid >= 100 with { max: 100 } {
           carry paid: 0 then rounds.paid + payment.result.amount
           wait payment: signal("paid")
@@ -40,10 +40,10 @@ final class SignalAdviceTest {
         }
         state { paid: rounds.paid }
       }
-      rule booked { when type == "booked"  signal ledger.paid { amount: amount } with { key: loan, keep: 1h } }
+      rule booked { when type == "booked"  signal ledger.paid { amount: amount } with { key: loan, keep: 1h } } // intended: R492
       rule signed { when type == "signed"  signal contract.signed {} with { key: loan } }
       workflow ledger {
-        key input.id
+        key input.id // intended: R490
         repeat rounds: until false with { max: 100 } {
           carry paid: 0 then rounds.paid + book.result.amount
           wait payment: signal("paid")
@@ -53,7 +53,7 @@ final class SignalAdviceTest {
       }
       workflow brief {
         defaults { retention: 10s }
-        key input.id
+        key input.id // intended: R490
         repeat rounds: until false with { max: 100 } {
           carry paid: 0 then rounds.paid + payment.result.amount
           wait payment: signal("paid")
@@ -61,14 +61,15 @@ final class SignalAdviceTest {
         state { paid: rounds.paid }
       }
       workflow contract {
-        key input.id
+        key input.id with { once: 1d }
         wait ok: signal("signed") with { roles: ["admin"], separate: false }
         wait end: 1h after ok
         state { paid: 0 }
       }
       rule charged { when type == "charged"  signal card.paid { amount: amount } with { key: loan } }
       workflow card {
-        key input.id
+        defaults { auto_undo: false }
+        key input.id // intended: R490
         repeat rounds: until false with { max: 100 } {
           carry paid: 0 then rounds.paid + payment.result.amount
           wait payment: signal("paid")

@@ -33,7 +33,7 @@ final class SignalReplyTest {
       rule draw { when type == "draw"  signal tickets.drawn with { key: desk } }
       rule any { when type == "any"  signal tickets.drawn with { key: desk, start: { desk: desk } } }
       workflow tickets {
-        key input.desk
+        key input.desk // intended: R490
         repeat draws: until draws.number == 50 with { max: 50 } {
           carry number: 0 then draws.number + 1
           wait draw: signal("drawn")

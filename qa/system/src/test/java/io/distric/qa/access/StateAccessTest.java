@@ -20,11 +20,11 @@ final class StateAccessTest {
   private static final String CATALOG =
       """
       rule paid { when type == "paid"  signal loan.paid { amount: amount } with { key: loan } }
-      rule early { when type == "early"  signal loan.paid { amount: 1 } with { key: loan, keep: 1h } }
+      rule early { when type == "early"  signal loan.paid { amount: 1 } with { key: loan, keep: 1h } } // intended: R492
       rule all { when type == "all"  signal tagged.closed with { labels: { group: loan } } }
       workflow tagged { labels { group: input.id }  wait end: signal("closed") }
       workflow loan {
-        key input.id
+        key input.id // intended: R490
         allow { read: ["support"] }
         repeat rounds: until book.result.balance <= 0 with { max: 100, every: 1ms } {
           wait payment: signal("paid")
@@ -32,7 +32,7 @@ final class StateAccessTest {
         }
         state { balance: book.result.balance ?? 100 }
       }
-      workflow plain { key input.id  wait end: signal("closed") }
+      workflow plain { key input.id  wait end: signal("closed") } // intended: R490
       """;
 
   @TempDir private static Path dir;

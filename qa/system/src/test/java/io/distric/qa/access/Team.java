@@ -40,7 +40,7 @@ final class Team {
           when: {expr: 'kind == "pay" and seen.count >= 0'}
           actions: [{workflow: pay, params: {of: MARK}}, {reply: {of: MARK}}]
       workflows:
-        - {id: pay, key: {ref: input.id}, tasks: [{id: MARK, wait: {signal: go}}]}
+        - {id: pay, key: {ref: input.id}, tasks: [{id: MARK, wait: {signal: go}}]} # intended: R490
         - {id: fail, tasks: [{id: MARK, task: core.fail, params: {retryable: false}}]}
         - {id: work, tasks: [{id: work, task: pay.charge, params: {of: MARK}}]}
       """;

@@ -42,7 +42,7 @@ final class OpenApiAnswersTest {
            actions: [{emit: told}]}
       workflows:
         - {id: greet, tasks: [{id: look, task: core.echo, params: {a: 1}}]}
-        - {id: loan, key: {ref: input.id}, tasks: [{id: paid, wait: {signal: paid}}], state: {a: 1}}
+        - {id: loan, key: {ref: input.id}, tasks: [{id: paid, wait: {signal: paid}}], state: {a: 1}} # intended: R490
         - {id: fail, tasks: [{id: fail, task: core.fail, params: {code: no_luck}}]}
       tables:
         - {name: blocked, key: card, live: true}

@@ -45,7 +45,7 @@ final class ReadYourWritesTest {
   private static final String CATALOG =
       """
       rules:
-        - {id: order, when: order is present, actions: [{workflow: ship, key: {ref: order}}]}
+        - {id: order, when: order is present, actions: [{workflow: ship, key: {ref: order}}]} # intended: R490
         - {id: bad, when: bad is present, actions: [{workflow: broken}]}
         - {id: load, when: load is present, actions: [{workflow: echo}]}
       workflows:

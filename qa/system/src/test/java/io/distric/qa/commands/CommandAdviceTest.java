@@ -79,7 +79,7 @@ final class CommandAdviceTest {
     apply(
         """
         workflow ship { task look: core.noop }
-        rule keyed { when kind == "a" run ship with { key: id } }
+        rule keyed { when kind == "a" run ship with { key: id } } // intended: R490
         rule once { when kind == "b" run ship with { key: id, on_running: "skip" } }
         """);
 
@@ -98,7 +98,7 @@ final class CommandAdviceTest {
     // when
     apply(
         """
-        workflow ship { key input.id  wait look: signal("go") }
+        workflow ship { key input.id  wait look: signal("go") } // intended: R490
         rule go { when kind == "a" signal ship.go with { key: id } }
         rule end { when kind == "b" cancel ship with { key: id } }
         """);

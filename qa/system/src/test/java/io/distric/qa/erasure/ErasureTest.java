@@ -32,7 +32,7 @@ final class ErasureTest {
       }
       workflow trip {
         input { id: int, customer: string }
-        key input.id
+        key input.id // intended: R490
         labels { customer: input.customer }
         task book: core.noop undo { task back: core.noop }
         wait end: signal("end") after book

@@ -35,10 +35,10 @@ final class RestoredErasuresTest {
       rule seen { when kind == "seen"  reply { count: seen.count } }
       rule done { when kind == "done"  run order { customer: customer, iban: iban } }
       rule open { when kind == "open"  run booking { customer: customer, iban: iban } }
-      rule early { when kind == "early"  signal parcel.address { iban: iban } with { key: customer, keep: 1d } }
+      rule early { when kind == "early"  signal parcel.address { iban: iban } with { key: customer, keep: 1d } } // intended: R492
       rule parcel { when kind == "parcel"  run parcel { customer: customer } }
       workflow parcel {
-        key input.customer
+        key input.customer // intended: R490
         labels { customer: input.customer }
         wait address: signal("address")
       }

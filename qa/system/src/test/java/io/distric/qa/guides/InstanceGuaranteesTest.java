@@ -68,7 +68,7 @@ final class InstanceGuaranteesTest {
         """
         rule placed { when type == "placed"  run order { id: id } }
         rule shipped { when type == "shipped"  signal order.shipped with { key: id } }
-        workflow order { key input.id  wait shipping: signal("shipped")  output { version: %d } }
+        workflow order { key input.id  wait shipping: signal("shipped")  output { version: %d } } // intended: R490
         """;
     try (LocalNode node = LocalNode.start(dir, "rules: []")) {
       apply(node, rules.formatted(1));

@@ -25,7 +25,7 @@ final class OwnPartitionsTest {
       """
       rule placed { when type == "placed"  run order { id: id } with { on_running: "skip" } }
       rule shipped { when type == "shipped"  signal order.shipped with { key: id } }
-      workflow order { key input.id  wait shipping: signal("shipped") }
+      workflow order { key input.id  wait shipping: signal("shipped") } // intended: R490
       """;
 
   @TempDir private Path dir;

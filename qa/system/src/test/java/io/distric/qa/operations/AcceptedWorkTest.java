@@ -38,7 +38,7 @@ final class AcceptedWorkTest {
       }
       workflow ship { wait delivery: 1d }
       workflow asking {
-        key input.id
+        key input.id // intended: R490
         task ask: message.send { message: { kind: "question", id: input.id } }
         wait reply: signal("answer") after ask
       }

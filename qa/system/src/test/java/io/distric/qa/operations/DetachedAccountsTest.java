@@ -31,14 +31,14 @@ final class DetachedAccountsTest {
 
   private static final String WORKFLOWS =
       """
-      workflow account { key input.loan  wait paid: signal("paid")  fail lost: "lost" after paid }
-      // intended: R250
+      workflow account { key input.loan  wait paid: signal("paid")  fail lost: "lost" after paid } // intended: R490
       workflow unsure {
-        defaults { strict_values: "all" }
-        task book: core.echo undo { task free: core.echo { id: book.result.id } }
+        defaults { auto_undo: false }
+        task book: core.echo undo { task free: core.echo { id: input.booking } }
         fail no: "no" after book
       }
       workflow many {
+        defaults { auto_undo: false }
         foreach each: item in input.all with { parallel: 50 } {
           task book: core.echo undo { task free: core.echo }
         }
@@ -50,6 +50,7 @@ final class DetachedAccountsTest {
         output { id: life.result }
       }
       workflow payout {
+        defaults { auto_undo: false }
         task note: message.send { message: { type: "note" } }
         task pay: core.echo { amount: input.amount } after note undo { task back: core.echo }
         workflow life: account { loan: input.loan, balance: input.amount } after pay with { detached: true }

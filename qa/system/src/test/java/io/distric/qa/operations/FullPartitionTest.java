@@ -38,7 +38,7 @@ final class FullPartitionTest {
       rule placed { when type == "placed"  run order { id: order_id } }
       rule shipped {
         when type == "shipped"
-        signal order.shipped { note: note } with { key: order_id, keep: 1h }
+        signal order.shipped { note: note } with { key: order_id, keep: 1h } // intended: R492
       }
       rule dropped { when type == "dropped"  cancel order with { key: order_id } }
       rule closed { when type == "closed"  cancel order with { labels: { customer: order_id } } }
@@ -51,13 +51,13 @@ final class FullPartitionTest {
       rule relayed { when type == "relayed"  run relay { id: order_id } }
       workflow order {
         input { id: string }
-        key input.id
+        key input.id // intended: R490
         labels { customer: "of-" + input.id }
         wait shipping: signal("shipped") with { timeout: 3d }
       }
       workflow relay {
         input { id: string }
-        key input.id
+        key input.id // intended: R490
         wait go: signal("go")
         task tell: message.send { message: { type: "shipped", order_id: input.id } } after go
       }

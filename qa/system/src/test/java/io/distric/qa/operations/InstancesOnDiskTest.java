@@ -28,7 +28,7 @@ final class InstancesOnDiskTest {
       workflows:
         - id: order
           inputs: {id: {type: string}, text: {type: string}}
-          key: {ref: input.id}
+          key: {ref: input.id} # intended: R490
           labels: {order: {ref: input.id}}
           tasks:
             - {id: shipping, wait: {signal: shipped}, timeout: 1h}

@@ -33,7 +33,7 @@ final class LimitedData {
       rule bad { when kind == "bad"  run refuse { n: n } }
       workflow refuse { fail no: "declined" }
       rule open { when kind == "open"  run wait_for_go { text: text } }
-      // intended: R342
+      // intended: R342, R492
       rule early { when kind == "early"  signal wait_for_go.go { n: n } with { key: n, keep: 1d } }
       workflow wait_for_go {
         wait go: signal("go")

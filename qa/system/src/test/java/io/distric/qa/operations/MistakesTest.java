@@ -26,7 +26,7 @@ final class MistakesTest {
   private static final String LOAN =
       """
       workflow loan {
-        key input.id
+        key input.id // intended: R490
         task payout: message.send { message: { pay: input.balance } } if input.paid_out is missing
         repeat rounds: until rounds.balance <= 0 after payout with { max: 500 } {
           carry balance: input.balance then rounds.balance - payment.result.amount

@@ -25,7 +25,7 @@ final class OperatorTest {
       rules:
         - {id: fail, when: {expr: kind == "fast"}, actions: [{workflow: check}]}
         - {id: slow, when: {expr: kind == "slow"}, actions: [{workflow: pause}]}
-        - {id: keyed, when: {expr: kind == "keyed"}, actions: [{workflow: approve, key: {ref: order}}]}
+        - {id: keyed, when: {expr: kind == "keyed"}, actions: [{workflow: approve, key: {ref: order}}]} # intended: R490
         - {id: refund, when: {expr: kind == "refund"}, actions: [{workflow: refund, params: {n: 1}}]}
       workflows:
         - id: check

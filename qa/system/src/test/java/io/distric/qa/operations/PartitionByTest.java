@@ -40,7 +40,7 @@ final class PartitionByTest {
       }
       rule shipped { when type == "shipped"  signal order.shipped with { key: id } }
       rule hide { priority 9  when card is present  remove card }
-      workflow order { key input.id  wait shipping: signal("shipped") }
+      workflow order { key input.id  wait shipping: signal("shipped") } // intended: R490
       workflow carrier { task tell: message.send { message: { type: "shipped", id: input.parcel } } }
       """;
   private static final String MORE =

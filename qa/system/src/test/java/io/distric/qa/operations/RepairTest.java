@@ -182,8 +182,9 @@ final class RepairTest {
     apply(
         """
         workflow pay {
+          defaults { auto_undo: false }
           input { iban: string }
-          key input.iban
+          key input.iban // intended: R490
           task charge: core.echo undo { task refund: core.echo }
           fail invalid: "bad_iban" after charge if input.iban == "typo"
         }

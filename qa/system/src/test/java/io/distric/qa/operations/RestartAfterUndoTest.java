@@ -33,6 +33,7 @@ final class RestartAfterUndoTest {
   private static final String WORKFLOWS =
       """
       workflow pay {
+        defaults { auto_undo: false }
         input { iban: string }
         task mail: message.send { message: { type: "note" } }
         task charge: core.echo after mail undo { task refund: core.echo }
@@ -51,8 +52,8 @@ final class RestartAfterUndoTest {
           task mail: core.fail
         }
       }
-      workflow stuck { task book: core.echo undo { task free: core.fail }  fail no: "no" after book }
-      workflow slow { task hold: core.echo undo { task drop: core.noop }  fail no: "no" after hold }
+      workflow stuck { defaults { auto_undo: false }  task book: core.echo undo { task free: core.fail }  fail no: "no" after book }
+      workflow slow { defaults { auto_undo: false }  task hold: core.echo undo { task drop: core.noop }  fail no: "no" after hold }
       """;
 
   @TempDir private static Path dir;

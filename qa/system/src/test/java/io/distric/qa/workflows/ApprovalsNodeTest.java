@@ -31,6 +31,8 @@ final class ApprovalsNodeTest {
           actions: [{signal: approved, to: order, payload: {ok: {ref: ok}}, key: {ref: id}}]
       workflows:
         - id: order
+          key: {ref: input.id}
+          once: 1d
           tasks:
             - id: approval
               wait: {signal: approved}
@@ -263,8 +265,10 @@ final class ApprovalsNodeTest {
   }
 
   private static String order(String key) throws Exception {
-    String path = "/api/v1/workflows/order/run?business_key=" + key;
-    return object(post(path, gateway, "{\"amount\": 6000}")).getJsonArray("instances").getString(0);
+    String input = JsonObject.of("id", key, "amount", 6000).encode();
+    return object(post("/api/v1/workflows/order/run", gateway, input))
+        .getJsonArray("instances")
+        .getString(0);
   }
 
   /** Sends a message that becomes a signal, and returns the status of this signal. */

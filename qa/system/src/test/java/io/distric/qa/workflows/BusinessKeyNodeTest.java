@@ -86,7 +86,7 @@ final class BusinessKeyNodeTest {
     String catalog =
         """
         rules:
-          - {id: pay, actions: [{workflow: pay, key: {ref: order}, delay: {ref: delay}}]}
+          - {id: pay, actions: [{workflow: pay, key: {ref: order}, delay: {ref: delay}}]} # intended: R490
         workflows:
           - {id: pay, tasks: [{id: paid, wait: {signal: go}}]}
         """;

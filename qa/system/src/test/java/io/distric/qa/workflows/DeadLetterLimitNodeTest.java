@@ -27,9 +27,9 @@ final class DeadLetterLimitNodeTest {
 
   private static final String CATALOG =
       """
-      rule decline { when decline is present  run application {} with { key: decline } }
+      rule decline { when decline is present  run application {} with { key: decline } } // intended: R490
       rule lose { when lose is present  run loan {} }
-      rule open { when open is present  run account {} with { key: open } }
+      rule open { when open is present  run account {} with { key: open } } // intended: R490
       rule pay { when pay is present  signal account.payment { amount: amount } with { key: pay } }
       rule close { when close is present  signal account.closed with { key: close } }
       workflow application { fail declined: "declined" }

@@ -39,10 +39,10 @@ final class LabelsNodeTest {
         - {id: book, when: slot is present, actions: [{workflow: slot, params: {at: {ref: slot}, price: {ref: price}}}]}
         - {id: bill, when: bill is present, actions: [{workflow: bill, params: {n: {ref: bill}}}]}
       workflows:
-        - {id: bill, input: {n: decimal}, key: {ref: input.n}, tasks: [{id: a, task: core.fail}]}
+        - {id: bill, input: {n: decimal}, key: {ref: input.n}, tasks: [{id: a, task: core.fail}]} # intended: R490
         - id: slot
           input: {at: timestamp, price: decimal}
-          key: {ref: input.price}
+          key: {ref: input.price} # intended: R490
           labels: {at: {ref: input.at}, price: {ref: input.price}}
           tasks: [{id: end, wait: {signal: closed}}]
         - id: dunning

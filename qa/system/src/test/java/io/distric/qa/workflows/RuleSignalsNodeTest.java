@@ -35,15 +35,15 @@ final class RuleSignalsNodeTest {
         - id: shipped
           when: shipped is present
           actions:
-            - {signal: shipped, to: order, payload: {code: {ref: code}}, key: {ref: shipped}, keep: 1h}
+            - {signal: shipped, to: order, payload: {code: {ref: code}}, key: {ref: shipped}, keep: 1h} # intended: R492
         - id: brief
           when: brief is present
           actions:
-            - {signal: shipped, to: order, key: {ref: brief}, keep: 50ms}
+            - {signal: shipped, to: order, key: {ref: brief}, keep: 50ms} # intended: R492
             - {signal: shipped, to: order, key: {ref: brief}}
       workflows:
         - id: order
-          key: {ref: input.id}
+          key: {ref: input.id} # intended: R490
           tasks: [{id: shipping, wait: {signal: shipped}}]
           output: {code: {ref: shipping.result.code}}
       """;

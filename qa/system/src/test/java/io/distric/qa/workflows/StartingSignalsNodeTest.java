@@ -39,7 +39,7 @@ final class StartingSignalsNodeTest {
 
       workflow expenses {
         input { team: string }
-        key input.team
+        key input.team // intended: R490
         allow { start: [], signal: ["staff", "finance"] }
         defaults { strict_values: "all" }
         repeat claims: until claims.round == 100 with { max: 100 } {

@@ -29,10 +29,11 @@ final class WhileNodeTest {
               deadline: {ref: deadline}
         - id: paid
           when: paid is present
-          actions: [{signal: paid, to: dunning, key: {ref: paid}, keep: {ref: keep}}]
+          actions: [{signal: paid, to: dunning, key: {ref: paid}, keep: {ref: keep}}] # intended: R492
       workflows:
         - id: dunning
-          key: {ref: input.id}
+          key: {ref: input.id} # intended: R490
+          defaults: {auto_undo: false}
           tasks:
             - id: end
               wait: {signal: paid}

@@ -1,7 +1,6 @@
 package io.distric.dsl.check.workflow;
 
 import io.distric.dsl.ast.Expr;
-import io.distric.dsl.ast.Options;
 import io.distric.dsl.ast.Schema;
 import io.distric.dsl.ast.StartOptions;
 import io.distric.dsl.ast.Workflow;
@@ -163,17 +162,6 @@ public record InputChecker(
 
   private static boolean isOptional(Schema.Field field) {
     return field.optional() || field.fallback().isPresent();
-  }
-
-  /** Warns of the option {@code strict_input} in a workflow that accepts each input. */
-  static void checkStrict(Workflow workflow, ItemDiagnostics diagnostics) {
-    if (workflow.inputs().isEmpty() && workflow.taskDefaults().isSet(Options.STRICT_INPUT)) {
-      diagnostics.warning(
-          DiagnosticCode.WITHOUT_EFFECT,
-          workflow.taskDefaults().find(Options.STRICT_INPUT).orElseThrow().span(),
-          "the option 'strict_input' has no effect, because the workflow declares no inputs",
-          "declare them, as in input { amount: decimal }");
-    }
   }
 
   /**

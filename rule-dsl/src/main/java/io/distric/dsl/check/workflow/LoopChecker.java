@@ -156,12 +156,9 @@ record LoopChecker(
     }
   }
 
-  /** Whether a loop has {@code until false}, and a {@code while} or a {@code finish} ends it. */
-  private boolean endsFromElsewhere(Step.Repeat loop) {
-    return loop.until() instanceof Expr.Literal(Value.Bool(boolean holds), _)
-        && !holds
-        && (graph.around(loop.id()).stream().anyMatch(Step.Wait.class::isInstance)
-            || Step.all(loop.steps()).stream().anyMatch(Step.Finish.class::isInstance));
+  /** With {@code until false}, something else ends a loop, such as a cancellation. */
+  private static boolean endsFromElsewhere(Step.Repeat loop) {
+    return loop.until() instanceof Expr.Literal(Value.Bool(boolean holds), _) && !holds;
   }
 
   private void checkPause(Step.Repeat loop) {

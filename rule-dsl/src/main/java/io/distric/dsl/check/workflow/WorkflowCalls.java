@@ -4,7 +4,6 @@ import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.check.report.Cycle;
 import io.distric.dsl.check.report.ItemDiagnostics;
-import io.distric.dsl.check.workflow.flow.Flow;
 import io.distric.dsl.source.DiagnosticCode;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -82,41 +81,9 @@ public final class WorkflowCalls {
     return found;
   }
 
-  /** Returns the workflows that compensate, or that start below one which undoes them. */
-  public static Set<String> compensated(
-      List<Workflow> workflows, Function<String, Optional<Workflow>> find) {
-    Set<String> found = new LinkedHashSet<>();
-    for (Workflow workflow : workflows) {
-      if (Flow.undoesOnFailure(workflow) && found.add(workflow.id())) {
-        found.addAll(reachable(workflow, find));
-      }
-      for (String child : undoneOnSignal(workflow)) {
-        found.add(child);
-        find.apply(child).ifPresent(it -> found.addAll(reachable(it, find)));
-      }
-    }
-    return found;
-  }
-
-  /** Returns the ids of the workflows that steps inside a wait with {@code undo_on} start. */
-  private static Set<String> undoneOnSignal(Workflow workflow) {
-    return direct(
-        Step.all(workflow.allSteps().stream().filter(WorkflowCalls::undoesOnSignal).toList()));
-  }
-
-  /** Returns whether a step is a wait with {@code undo_on}. */
-  static boolean undoesOnSignal(Step step) {
-    return step instanceof Step.Wait pause
-        && pause.block().filter(block -> !block.undoOn().isEmpty()).isPresent();
-  }
-
   private static Set<String> direct(Workflow workflow) {
-    return direct(workflow.allSteps());
-  }
-
-  private static Set<String> direct(List<Step> steps) {
     Set<String> ids = new LinkedHashSet<>();
-    for (Step step : steps) {
+    for (Step step : workflow.allSteps()) {
       if (step instanceof Step.Child child) {
         ids.add(child.workflow());
       }

@@ -13,7 +13,6 @@ import io.distric.dsl.check.expression.Kind;
 import io.distric.dsl.check.expression.SecretChecker;
 import io.distric.dsl.check.report.Fault;
 import io.distric.dsl.check.report.ItemDiagnostics;
-import io.distric.dsl.check.workflow.flow.Accounts;
 import io.distric.dsl.check.workflow.paths.PathErrors;
 import io.distric.dsl.check.workflow.task.BodyFormats;
 import io.distric.dsl.check.workflow.task.CredentialChecker;
@@ -24,6 +23,8 @@ import io.distric.dsl.expand.Calls;
 import io.distric.dsl.expand.ElementNames;
 import io.distric.dsl.expand.ReadPaths;
 import io.distric.dsl.expand.ResultReads;
+import io.distric.dsl.expand.WorkflowConstants;
+import io.distric.dsl.hint.FixHint;
 import io.distric.dsl.order.GraphForm;
 import io.distric.dsl.order.Unnamed;
 import io.distric.dsl.print.ExpressionPrinter;
@@ -53,15 +54,7 @@ public final class WorkflowChecker {
   /** The workflow in the graph form. */
   private final Workflow lowered;
 
-  /** Whether it is one of the {@link WorkflowCalls#compensated} workflows. */
-  private final boolean isCompensated;
-
-  public WorkflowChecker(
-      Workflow workflow,
-      boolean isCompensated,
-      DeclaredNames declared,
-      ItemDiagnostics diagnostics) {
-    this.isCompensated = isCompensated;
+  public WorkflowChecker(Workflow workflow, DeclaredNames declared, ItemDiagnostics diagnostics) {
     this.workflow = workflow;
     this.declared = declared;
     this.diagnostics = diagnostics;
@@ -88,7 +81,6 @@ public final class WorkflowChecker {
     options.check(workflow.taskDefaults(), "", workflow.span());
     ComputedTimes.of(workflow.taskDefaults()).forEach(this::computedDefault);
     SchedulingOptions.computed(workflow.taskDefaults()).forEach(this::computedDefault);
-    InputChecker.checkStrict(workflow, diagnostics);
     scope.withClock(true);
     lowered.steps().forEach(this::step);
     scope.leave();
@@ -100,21 +92,44 @@ public final class WorkflowChecker {
     new ClockChecker(graph, declared, diagnostics).check(lowered);
     if (workflow.isOrdered()) {
       checkPaths();
-    } else if (diagnostics.errors() == 0) {
-      PathErrors.ofGraph(workflow).forEach(diagnostics::error);
+    } else {
+      checkGraph();
     }
+  }
+
+  private void checkGraph() {
+    if (diagnostics.errors() == 0) {
+      List<Fault> asked = PathErrors.ofGraph(workflow);
+      asked.forEach(diagnostics::error);
+      // Stored catalogs can have the faults that only the defaults reveal.
+      if (asked.isEmpty() && diagnostics.showsWarnings()) {
+        PathErrors.ofGraph(lowered)
+            .forEach(it -> diagnostics.warning(it.code(), it.span(), it.message(), it.hint()));
+      }
+    }
+    if (PathErrors.lacksUndoChoice(workflow) && hasUndo()) {
+      diagnostics.warning(
+          DiagnosticCode.UNDOS_UNDECIDED,
+          workflow.span(),
+          "workflow '%s' or one of its children has an undo, so it must say whether a failure or cancellation runs the undos"
+              .formatted(workflow.id()),
+          FixHint.CLAUSE.of("defaults { auto_undo: true }")
+              + "; in YAML, defaults: {auto_undo: true}. To keep the effects, write false");
+    }
+  }
+
+  private boolean hasUndo() {
+    return Stream.concat(
+            Stream.of(workflow),
+            WorkflowCalls.reachable(workflow, declared::workflow).stream()
+                .flatMap(it -> declared.workflow(it).stream()))
+        .flatMap(it -> Step.all(it.steps()).stream())
+        .anyMatch(it -> StepNames.undo(it).isPresent());
   }
 
   private void checkPaths() {
     workflow.allSteps().forEach(this::checkNotEmpty);
-    boolean hasUndo =
-        Stream.concat(
-                Stream.of(workflow),
-                WorkflowCalls.reachable(workflow, declared::workflow).stream()
-                    .flatMap(it -> declared.workflow(it).stream()))
-            .flatMap(it -> Step.all(it.steps()).stream())
-            .anyMatch(it -> StepNames.undo(it).isPresent());
-    PathErrors.ofStructure(workflow, hasUndo).forEach(diagnostics::error);
+    PathErrors.ofStructure(workflow, hasUndo()).forEach(diagnostics::error);
     // The paths of a workflow in the catalog were followed when it was applied.
     if (diagnostics.errors() == 0 && diagnostics.showsWarnings()) {
       PathErrors.ofPaths(workflow.withConstants(declared.constantsOf(workflow)))
@@ -301,9 +316,6 @@ public final class WorkflowChecker {
       options.check(undo.options(), undo.type(), task.span());
       checkFailIf(undo.options());
       SqlStatements.check(undo.type(), undo.params(), diagnostics);
-      if (workflow.taskDefaults().find(Options.AUTO_UNDO).isEmpty()) {
-        checkUndoRuns(task);
-      }
       options.checkUndoable(task);
       options.checkUndo(task, workflow.taskDefaults());
       checkDeadline(undo.id(), undo.options(), task.span());
@@ -356,18 +368,6 @@ public final class WorkflowChecker {
     options.checkRepeatable(own, lowered.taskDefaults());
   }
 
-  private void checkUndoRuns(Step.Task task) {
-    boolean bySignal = graph.around(task.id()).stream().anyMatch(WorkflowCalls::undoesOnSignal);
-    if (!bySignal && !Accounts.isInside(graph.around(task.id())) && !isCompensated) {
-      diagnostics.warning(
-          DiagnosticCode.WITHOUT_EFFECT,
-          task.span(),
-          "the undo of task '%s' never runs, because workflow '%s' does not compensate"
-              .formatted(task.id(), workflow.id()),
-          "add on failure { compensate }; in YAML, on_failure: {compensate: true}");
-    }
-  }
-
   private void checkDeadline(String task, Options options, Span at) {
     if (ComputedTimes.isSet(options, ComputedTimes.DEADLINE)) {
       diagnostics.warning(
@@ -379,7 +379,7 @@ public final class WorkflowChecker {
   }
 
   private void checkReadableId(Step step) {
-    if (scope.isFixed(step.id())) {
+    if (scope.isFixed(step.id()) && readsOutcome(step.id())) {
       diagnostics.warning(
           DiagnosticCode.UNREADABLE_STEP,
           step.span(),
@@ -387,6 +387,16 @@ public final class WorkflowChecker {
               .formatted(step.id()),
           "rename it");
     }
+  }
+
+  private boolean readsOutcome(String step) {
+    return WorkflowConstants.expressions(workflow).stream()
+        .flatMap(it -> ReadPaths.of(it).stream())
+        .filter(it -> it.head().equals(step) && it.segments().size() > 1)
+        .anyMatch(
+            it ->
+                it.segments().get(1) instanceof Expr.Segment.Name(String name)
+                    && (name.equals("result") || name.equals("status")));
   }
 
   private void checkUndoParameters(String task, Step.Undo undo) {

@@ -253,7 +253,7 @@ final class WorkflowScope implements Scope {
     }
   }
 
-  /** The graph form only warns of a read of a step that has not ended. */
+  /** Stored graphs can read a step that has not ended. */
   private ItemDiagnostics unfinished() {
     return workflow.isOrdered() ? diagnostics : diagnostics.asWarnings();
   }

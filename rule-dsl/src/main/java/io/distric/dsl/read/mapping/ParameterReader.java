@@ -2,12 +2,15 @@ package io.distric.dsl.read.mapping;
 
 import io.distric.dsl.ast.Effect;
 import io.distric.dsl.ast.Expr;
+import io.distric.dsl.print.YamlText;
+import io.distric.dsl.read.expression.PathTexts;
 import io.distric.dsl.read.yaml.YamlLosses;
 import io.distric.dsl.source.DiagnosticCode;
 import io.distric.dsl.task.FailIf;
 import io.distric.dsl.value.Value;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 
 /**
  * Reads values of parameters in YAML and JSON. A plain value is a constant, <code>{ref: path}
@@ -123,6 +126,54 @@ public record ParameterReader(ReadContext context) {
       }
     }
     return new Expr.MapOf(entries(fields, "a parameter"), fields.span());
+  }
+
+  /**
+   * Reports the values in a declaration that lack their {@code ref}.
+   *
+   * @param isPath says for a key and its text whether the declaration has such a path
+   */
+  void checkTexts(Node node, boolean isValue, BiPredicate<String, String> isPath) {
+    if (node instanceof Node.Items items) {
+      items.elements().forEach(it -> checkTexts(it, isValue, isPath));
+    } else if (node instanceof Node.Fields fields) {
+      for (Node.Member member : fields.members()) {
+        if (isReadAsValue(member)) {
+          checkTexts(
+              member.value(), isValue || YamlText.KEYS_OF_VALUES.contains(member.key()), isPath);
+        }
+      }
+    } else if (isValue && node instanceof Node.Scalar scalar) {
+      checkText(scalar, isPath);
+    }
+  }
+
+  /** Canonical JSON, which has no space behind a colon, does not say how a text was written. */
+  private boolean isReadAsValue(Node.Member member) {
+    int behindColon = member.keySpan().column() + member.key().length() + "\"\":".length();
+    boolean isCanonical = context.isJson() && member.value().span().column() == behindColon;
+    return !isCanonical && !member.key().equals("ref") && !member.key().equals("expr");
+  }
+
+  /** JSON has only quoted texts, so there a text must also repeat its key. */
+  private void checkText(Node.Scalar node, BiPredicate<String, String> isPath) {
+    if (!(node.value() instanceof Value.Text(String text)) || !PathTexts.hasFormOfPath(text)) {
+      return;
+    }
+    String key = node.pointer().step();
+    boolean isPlain = node.placement().column() == node.span().column();
+    if ((isPlain || (PathTexts.repeatsKey(key, text) && context.isJson()))
+        && isPath.test(key, text)) {
+      context.warning(
+          DiagnosticCode.PATH_AS_TEXT,
+          node,
+          "this passes the text \"%1$s\", not the value of %1$s".formatted(text),
+          isPlain
+              ? "write {ref: %s}; if you mean the text, put it in quotes"
+                  .formatted(text.contains("[") ? "'" + text + "'" : text)
+              : "write {\"ref\": \"%1$s\"}; if you mean the text, write {\"expr\": \"'%1$s'\"}"
+                  .formatted(text));
+    }
   }
 
   /** Reads an expression. Besides texts, numbers and booleans are allowed. */

@@ -4,6 +4,7 @@ import io.distric.dsl.ast.Decision;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Schema;
 import io.distric.dsl.ast.Workflow;
+import io.distric.dsl.print.FileFormat;
 import io.distric.dsl.read.expression.ExpressionParser;
 import io.distric.dsl.read.expression.JsonPointer;
 import io.distric.dsl.read.expression.Literals;
@@ -40,6 +41,10 @@ public final class ReadContext {
   public ReadContext(Diagnostics diagnostics, ParserLimits limits) {
     this.diagnostics = diagnostics;
     this.expressions = new ExpressionParser(limits);
+  }
+
+  boolean isJson() {
+    return FileFormat.ofFile(diagnostics.file()).orElse(FileFormat.DSL) == FileFormat.JSON;
   }
 
   PendingComments comments() {

@@ -4,6 +4,7 @@ import io.distric.dsl.ast.Clause;
 import io.distric.dsl.ast.Effect;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Rule;
+import io.distric.dsl.read.expression.PathTexts;
 import io.distric.dsl.source.DiagnosticCode;
 import io.distric.dsl.source.Span;
 import io.distric.dsl.value.Value;
@@ -25,6 +26,13 @@ record RuleReader(
   private static final Set<String> EXCEPT = Keys.of("reason", "when");
 
   Rule rule(CheckedMap section) {
+    Rule rule = read(section);
+    parameters.checkTexts(
+        section.node(), false, (key, text) -> PathTexts.isPathOf(rule, key, text));
+    return rule;
+  }
+
+  private Rule read(CheckedMap section) {
     String id = Ids.id(section, "rule_id", "the rule", context);
     String title = section.text("title");
     Optional<String> on = section.get("on").map(n -> context.name(n, "on"));

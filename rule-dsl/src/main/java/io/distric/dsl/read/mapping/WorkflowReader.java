@@ -6,6 +6,7 @@ import io.distric.dsl.ast.Control;
 import io.distric.dsl.ast.Options;
 import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.Workflow;
+import io.distric.dsl.read.expression.PathTexts;
 import io.distric.dsl.read.mapping.AllowReader.Allowed;
 import java.util.List;
 import java.util.Optional;
@@ -26,7 +27,10 @@ record WorkflowReader(
           Keys.joined(Keys.of("inputs", "tasks"), Keys.KEY_OPTIONS));
 
   Workflow workflow(CheckedMap section) {
-    return context.limited(read(section));
+    Workflow workflow = context.limited(read(section));
+    parameters.checkTexts(
+        section.node(), false, (key, text) -> PathTexts.isPathOf(workflow, key, text));
+    return workflow;
   }
 
   private Workflow read(CheckedMap section) {

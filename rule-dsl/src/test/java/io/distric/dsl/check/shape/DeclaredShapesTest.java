@@ -33,7 +33,7 @@ final class DeclaredShapesTest {
       }
       workflow typed {
         input { items: list<{ sku: string, count?: int }> }
-        key "all"
+        key "all" with { on_running: "wait" }
         wait answer: signal("paid") with { payload: { amount: "decimal", "note?": "string" } }
       }
       workflow orders { task t: core.noop if input.p > input.q }

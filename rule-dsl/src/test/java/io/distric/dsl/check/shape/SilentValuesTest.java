@@ -26,8 +26,8 @@ final class SilentValuesTest {
       table loans key loan live
       table fx key code rows [{ code: "EUR", rate: 1 }]
       workflow plain { labels { customer: input.customer }  wait w: signal("paid") }
-      workflow invoice { key "inv-${input.id}"  wait w: signal("paid") }
-      workflow dunning { key input.id  wait w: signal("paid") while { task mail: mail.send } }
+      workflow invoice { key "inv-${input.id}" with { on_running: "wait" }  wait w: signal("paid") }
+      workflow dunning { key input.id with { once: 1d }  wait w: signal("paid") while { task mail: mail.send } }
       """;
 
   private static final String DMN =

@@ -38,7 +38,6 @@ final class InputCheckerTest {
           schedule s "0 2 * * *" run remind { cents: 1, lines: [{}] }     | R409 input 'lines[0].sku' of workflow 'remind' is missing
           schedule s "0 2 * * *" run remind { cents: 1, at: planed_at }   | R463 schedule 's' reads 'planed_at', which never has a value
           workflow w { workflow x: remind { cents: 1, lines: [{ sku: 7 }] } } | R409 input 'lines[0].sku' of workflow 'remind' must be a text, not the number 7
-          workflow w { defaults { strict_input: true }  task t: core.noop } | R408 the option 'strict_input' has no effect, because the workflow declares no inputs
           """)
   void shouldWarnOfAnInputThatCanBeInvalid(String caller, String warning) {
     assertEquals(List.of(warning), findings(CATALOG + caller));

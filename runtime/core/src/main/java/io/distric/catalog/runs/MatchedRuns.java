@@ -60,7 +60,7 @@ public final class MatchedRuns {
       throws InvalidStartException {
     Entry.Definition definition = catalog.workflows().get(run.workflow());
     long version = definition == null ? Command.Run.NO_VERSION : definition.version();
-    return of(run, version, catalog.children().get(run.workflow()), now);
+    return of(run, version, catalog.children().get(run.workflow()), now).marked(catalog.upgraded());
   }
 
   /** Converts one start, for a version of its workflow. */

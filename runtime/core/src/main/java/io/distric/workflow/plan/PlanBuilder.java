@@ -6,6 +6,7 @@ import io.distric.command.Entry;
 import io.distric.dsl.ast.ComputedTimes;
 import io.distric.dsl.ast.Control;
 import io.distric.dsl.ast.Expr;
+import io.distric.dsl.ast.Locality;
 import io.distric.dsl.ast.Options;
 import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.Workflow;
@@ -70,7 +71,10 @@ public final class PlanBuilder {
 
   private PlanBuilder(Workflow written, long version, WorkflowLanguage language, int level) {
     this.written = written;
-    this.workflow = GraphForm.of(written);
+    this.workflow =
+        EngineFeature.SAFE_PLANS.isIn(level)
+            ? GraphForm.of(written)
+            : GraphForm.beforeUpgrade(written);
     this.unnamed = written.isOrdered() ? new UnnamedSteps(workflow) : null;
     this.drafts = PlanDraft.Table.of(written);
     this.version = version;
@@ -82,7 +86,7 @@ public final class PlanBuilder {
     this.around = List.of();
     this.http = HttpNeeds.of(workflow);
     this.expressions = new Expressions(language, workflow, level);
-    this.probes = new Probe.Factory(workflow.taskDefaults(), expressions, types, around);
+    this.probes = new Probe.Factory(workflow, level, expressions, types, around);
   }
 
   /** Creates the builder for the body of a loop or a wait. */
@@ -101,7 +105,7 @@ public final class PlanBuilder {
     this.http = outer.http;
     this.around = VariableTypes.inside(outer.around, loop);
     this.expressions = new Expressions(language, workflow, level);
-    this.probes = new Probe.Factory(workflow.taskDefaults(), expressions, types, around);
+    this.probes = new Probe.Factory(workflow, level, expressions, types, around);
   }
 
   /**
@@ -144,6 +148,7 @@ public final class PlanBuilder {
     Optional<Expr> limit = workflow.taskDefaults().find(ComputedTimes.DEADLINE);
     limit.ifPresent(ownNames::add);
     Optional<Supplier<CompiledExpression>> deadline = expressions.add(limit);
+    Optional<Supplier<CompiledExpression>> locality = expressions.add(localityOfChildren());
     // A move or a retry computes the labels again, and may need the message for it.
     ownNames.addEntries(workflow.labels());
     Supplier<DeclaredLabels> labels = DeclaredLabels.add(workflow.labels(), expressions);
@@ -163,11 +168,21 @@ public final class PlanBuilder {
         inputDefaults.get(),
         key.map(Supplier::get).orElse(null),
         labels.get(),
-        deadline.map(it -> new DeclaredDeadline(it.get(), language)).orElse(null),
+        deadline.map(it -> new StartValue(it.get(), language)).orElse(null),
+        locality.map(it -> new StartValue(it.get(), language)).orElse(null),
         fixed,
         types,
         null,
         "");
+  }
+
+  /** A plan with a child keeps the message, which these labels can read. */
+  private Optional<Expr> localityOfChildren() {
+    return workflow
+        .taskDefaults()
+        .find(Locality.OPTION)
+        .filter(it -> EngineFeature.SAFE_PLANS.isIn(level) && !Locality.labelsOf(it).isEmpty())
+        .map(it -> new Expr.MapOf(Locality.labelsOf(it), Span.NONE));
   }
 
   /** Creates the plan of a loop's body. Its options are those of the workflow. */
@@ -201,6 +216,7 @@ public final class PlanBuilder {
         new InputDefaults(List.of(), List.of()),
         null,
         DeclaredLabels.NONE,
+        null,
         null,
         fixed,
         types,

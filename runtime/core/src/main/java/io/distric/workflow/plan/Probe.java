@@ -7,10 +7,12 @@ import io.distric.dsl.ast.Control;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Options;
 import io.distric.dsl.ast.Step;
+import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.expand.Inspection;
 import io.distric.dsl.expand.Inspection.Use;
 import io.distric.dsl.expand.ReadPaths;
 import io.distric.dsl.expand.SecretCalls;
+import io.distric.dsl.order.OutputValues;
 import io.distric.dsl.order.Unnamed;
 import io.distric.dsl.print.ExpressionPrinter;
 import io.distric.dsl.source.Span;
@@ -52,10 +54,15 @@ public final class Probe {
 
   /** Creates the probes of a workflow, or of the body of a loop. */
   record Factory(
-      Options defaults, Expressions expressions, PlanTypes types, List<VariableTypes.Loop> loops) {
+      Workflow workflow,
+      int level,
+      Expressions expressions,
+      PlanTypes types,
+      List<VariableTypes.Loop> loops) {
 
     /** Returns the probe of a condition, of the value of a switch, or of the values of a fail. */
     Probe of(String step, Expr source, Use use) {
+      Options defaults = workflow.taskDefaults();
       boolean isStrict =
           coversParameters(use) ? defaults.hasStrictParameters() : defaults.hasStrictConditions();
       return new Probe(step, isStrict, expressions.withClock(source), use, types, loops);
@@ -110,13 +117,14 @@ public final class Probe {
           step, Stream.concat(sent.stream(), options.idempotencyKey().stream()).toList());
     }
 
-    /** A field of an output can be missing, because its step can be skipped. */
     @Nullable Probe ofOutput(String step, List<Expr.Entry> output) {
-      return ofInnerConditions(step, values(output));
+      return EngineFeature.SAFE_PLANS.isIn(level)
+          ? ofPassed(step, new OutputValues(workflow).needed(output))
+          : ofInnerConditions(step, values(output));
     }
 
     @Nullable Probe ofPassed(String step, List<Expr> values) {
-      return defaults.hasStrictParameters()
+      return workflow.taskDefaults().hasStrictParameters()
           ? ofAll(step, values, Use.PARAMETERS)
           : ofInnerConditions(step, values);
     }

@@ -7,6 +7,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,7 +37,8 @@ public final class StepConditions {
   /** Returns the conditions by the id of their step. */
   public synchronized Map<String, List<String>> byStep() {
     if (lines == null) {
-      FlowText flow = analyse(source);
+      // The source has the defaults of its plan.
+      FlowText flow = new FlowText(new Flow(source, UnaryOperator.identity()), LINES_MAX);
       Map<String, List<String>> all = new TreeMap<>();
       for (PlanNode node : nodes) {
         all.computeIfAbsent(node.id(), flow::conditions);

@@ -96,7 +96,10 @@ public final class WorkflowPlan {
   public final DeclaredLabels labels;
 
   /** The deadline in the defaults if it is an expression; else null. */
-  public final @Nullable DeclaredDeadline deadline;
+  public final @Nullable StartValue deadline;
+
+  /** The labels of the {@code locality} in the defaults, if children inherit them; else null. */
+  public final @Nullable StartValue locality;
 
   /** The option {@code retention} in milliseconds, or {@link WorkflowRetention#NONE}. */
   public final long retention;
@@ -139,7 +142,8 @@ public final class WorkflowPlan {
       InputDefaults inputDefaults,
       @Nullable CompiledExpression key,
       DeclaredLabels labels,
-      @Nullable DeclaredDeadline deadline,
+      @Nullable StartValue deadline,
+      @Nullable StartValue locality,
       FixedValues fixed,
       PlanTypes types,
       @Nullable Body body,
@@ -167,6 +171,7 @@ public final class WorkflowPlan {
     this.key = key;
     this.labels = labels;
     this.deadline = deadline;
+    this.locality = locality;
     this.retention =
         source.taskDefaults().retention().map(TaskPolicy::millis).orElse(WorkflowRetention.NONE);
     this.fixed = fixed;
@@ -211,6 +216,7 @@ public final class WorkflowPlan {
         new InputDefaults(List.of(), List.of()),
         null,
         DeclaredLabels.NONE,
+        null,
         null,
         FixedValues.NONE,
         new PlanTypes(nothing, FixedValues.NONE),

@@ -86,6 +86,8 @@ public final class DefinitionTable implements StatePart<DefinitionTable.Use> {
     /** The same source for instances with the {@link UpgradeMark}; null if this is that plan. */
     private final @Nullable PlanOnDemand upgraded;
 
+    private boolean hasRunMarked;
+
     int open;
     long lastUsed;
 
@@ -116,6 +118,11 @@ public final class DefinitionTable implements StatePart<DefinitionTable.Use> {
           : use;
     }
 
+    /** Returns whether an instance with the {@link UpgradeMark} has used this version. */
+    public boolean hasRunMarked() {
+      return hasRunMarked;
+    }
+
     /** Returns the same plans without open instances. */
     Use unused() {
       Use copy =
@@ -127,6 +134,7 @@ public final class DefinitionTable implements StatePart<DefinitionTable.Use> {
               hasOldPlan ? OLD_PLAN_LEVEL : EngineFeature.LEVEL_MAX,
               upgraded);
       copy.renewed = renewed;
+      copy.hasRunMarked = hasRunMarked;
       return copy;
     }
 
@@ -300,6 +308,7 @@ public final class DefinitionTable implements StatePart<DefinitionTable.Use> {
                 old.hasOldPlan ? Math.min(newLevel, OLD_PLAN_LEVEL) : newLevel);
         use.open = old.open;
         use.openUnrenewed = old.openUnrenewed;
+        use.hasRunMarked = old.hasRunMarked;
         changed.put(use.key(), use);
       }
     }
@@ -340,6 +349,7 @@ public final class DefinitionTable implements StatePart<DefinitionTable.Use> {
         idle--;
       }
       use.open += count;
+      use.hasRunMarked |= level >= UpgradeMark.LEVEL && UpgradeMark.isIn(instance.fields);
       use.openUnrenewed += PlanAge.of(instance.fields) == PlanAge.RENEWED ? 0 : count;
     }
   }
@@ -412,7 +422,14 @@ public final class DefinitionTable implements StatePart<DefinitionTable.Use> {
   public Copy copy() {
     List<Kept> all =
         uses.values().stream()
-            .map(use -> new Kept(use.definition, use.lastUsed, use.hasOldPlan, use.renewed))
+            .map(
+                use ->
+                    new Kept(
+                        use.definition,
+                        use.lastUsed,
+                        use.hasOldPlan,
+                        use.renewed,
+                        use.hasRunMarked))
             .toList();
     return new Copy(all.size(), snapshot -> write(all, snapshot));
   }
@@ -428,6 +445,9 @@ public final class DefinitionTable implements StatePart<DefinitionTable.Use> {
       }
       if (kept.hasOldPlan && EngineFeature.RENEWED_PLANS.isIn(snapshot.level)) {
         snapshot.block.bytesOrNull(kept.renewed == null ? null : kept.renewed.definition.source());
+      }
+      if (snapshot.level >= UpgradeMark.LEVEL) {
+        snapshot.block.flag(kept.hasRunMarked);
       }
       snapshot.flushIfFull();
     }
@@ -446,6 +466,8 @@ public final class DefinitionTable implements StatePart<DefinitionTable.Use> {
     if (renewed != null) {
       add(new Entry.Definition(definition.workflow(), definition.version(), renewed), lastUsed);
     }
+    Key key = new Key(definition.workflow(), definition.version());
+    use(key).hasRunMarked = level >= UpgradeMark.LEVEL && in.flag();
   }
 
   /**
@@ -454,7 +476,11 @@ public final class DefinitionTable implements StatePart<DefinitionTable.Use> {
    * @param lastUsed log index of the entry that last started an instance
    */
   private record Kept(
-      Entry.Definition definition, long lastUsed, boolean hasOldPlan, @Nullable Use renewed) {}
+      Entry.Definition definition,
+      long lastUsed,
+      boolean hasOldPlan,
+      @Nullable Use renewed,
+      boolean hasRunMarked) {}
 
   /** Creates the plan of a definition for instances without the {@link UpgradeMark}. */
   private Use withPlan(Entry.Definition definition, long index, int atLevel) {

@@ -34,10 +34,10 @@ final class KafkaBacklogTest {
       """
       rule placed { when type == "placed"  run work { id: id } }
       rule shipped { when type == "shipped"  signal work.shipped {} with { key: id } }
-      rule early { when type == "early"  signal work.shipped {} with { key: id, keep: 1h } }
+      rule early { when type == "early"  signal work.shipped {} with { key: id, keep: 1h } } // intended: R492
       workflow work {
         input { id: int }
-        key input.id
+        key input.id // intended: R490
         labels {
           a: input.id, b: input.id, c: input.id, d: input.id, e: input.id,
           f: input.id, g: input.id, h: input.id, i: input.id, j: input.id

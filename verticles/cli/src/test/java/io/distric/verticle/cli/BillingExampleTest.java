@@ -22,12 +22,13 @@ final class BillingExampleTest {
       const GRACE = 3d
 
       rule failed  { when type == "failed"  run dunning { invoice: invoice, customer: customer, due: due } with { on_running: "skip" } }
-      rule paid    { when type == "paid"    signal dunning.paid with { key: invoice, keep: 1h } }
+      rule paid    { when type == "paid"    signal dunning.paid with { key: invoice, keep: 1h } } // intended: R492
       rule deleted { when type == "deleted" signal dunning.closed with { labels: { customer: customer } } }
 
       workflow dunning {
+        defaults { auto_undo: false }
         input { invoice: string, customer: string, due: timestamp }
-        key input.invoice
+        key input.invoice // intended: R490
         labels { customer: input.customer }
         wait end: signal("paid", "closed") with { until: input.due + 40d, optional: true, undo_on: ["paid"] } while {
           foreach reminders: day in [1d, 3d, 7d] {

@@ -24,7 +24,7 @@ final class DisturbedStoriesTest {
       rule use { when type == "use" and cards[card] is missing  reply { ok: true }  run mark { card: card } }
       workflow mark { task save: table.put { table: "cards", key: input.card, row: {} } }
       workflow order {
-        key input.id
+        key input.id // intended: R490
         task charge: bank.charge { amount: input.amount } undo { task refund: bank.refund }
         wait shipping: signal("shipped") after charge
         on failure { compensate }

@@ -91,7 +91,7 @@ final class ExploreTest {
       rule hot { on Hot  run alarm { room: room } with { on_running: "skip" } }
       rule ack { on Ack  signal alarm.ack with { key: room } }
       workflow alarm {
-        key input.room
+        key input.room // intended: R490
         defaults { retry: { attempts: 5 } }
         wait seen: signal("ack") with { timeout: 15m }
         task mute: http.put { url: "https://siren.example" } after seen
@@ -110,7 +110,7 @@ final class ExploreTest {
       message Use match type == "use" { code: string }
       rule use { on Use  run redeem { code: code } with { on_running: "wait" } }
       workflow redeem {
-        key input.code
+        key input.code // intended: R490
         defaults { retry: { attempts: 5 } }
         task read: table.get { table: "used", key: input.code }
         finish known: {} after read if read.result.found

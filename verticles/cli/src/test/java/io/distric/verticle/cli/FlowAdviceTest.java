@@ -71,7 +71,6 @@ final class FlowAdviceTest {
           "R826",
           "R827",
           "R836",
-          "R837",
           "R850",
           "R863",
           "R864",

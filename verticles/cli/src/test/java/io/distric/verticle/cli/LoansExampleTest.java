@@ -21,7 +21,7 @@ final class LoansExampleTest {
       """
       workflow origination {
         input { loan: string, amount: decimal }
-        key input.loan
+        key input.loan // intended: R490
         task score: bureau.score { loan: input.loan }
         finish declined: { outcome: "declined" } after score if (score.result.value ?? 0) < 600
         wait documents: signal("uploaded") after declined with { until: clock() + 14d }
@@ -32,7 +32,7 @@ final class LoansExampleTest {
 
       workflow servicing {
         input { loan: string, balance: decimal, opened: timestamp }
-        key input.loan
+        key input.loan // intended: R490
         repeat rounds: until book.result.balance <= 0 with { max: 5000 } {
           wait payment: signal("paid") with { payload: { amount: "decimal" } }
           task book: core.echo { balance: (rounds.result.book.balance ?? input.balance) - payment.result.amount } after payment

@@ -29,7 +29,7 @@ final class PassingTestWarningsTest {
     String out =
         passing(
             """
-            rule begin { when n == 0  run chat with { key: "all" }  run other with { key: "all" } }
+            rule begin { when n == 0  run chat with { key: "all" }  run other with { key: "all" } } // intended: R490
             rule said { signal chat.said with { key: "all" }  signal other.said with { key: "all" } }
             workflow chat { wait user: signal("said")  task answer: bot.answer after user }
             workflow other { wait user: signal("said") }

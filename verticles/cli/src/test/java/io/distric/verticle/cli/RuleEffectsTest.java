@@ -29,7 +29,7 @@ final class RuleEffectsTest {
       workflow watch { workflow inner: tell { host: input.host } }
       workflow tell { task send: message.send { message: { type: "silent", host: input.host } } }
       workflow alert { task page: pager.call { host: input.host } }
-      workflow shift { key input.host  wait w: signal("trouble") with { timeout: 1d } }
+      workflow shift { key input.host  wait w: signal("trouble") with { timeout: 1d } } // intended: R490
       """;
 
   private static final String LOANS =

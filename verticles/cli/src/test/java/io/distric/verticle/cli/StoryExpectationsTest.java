@@ -36,7 +36,7 @@ final class StoryExpectationsTest {
 
       workflow dunning {
         input { invoice: string }
-        key input.invoice
+        key input.invoice // intended: R490
         wait end: signal("paid") with { timeout: 10d, optional: true } while {
           foreach reminders: day in [1, 3, 7] with { parallel: 3 } {
             wait pause: day * 1d
@@ -48,7 +48,7 @@ final class StoryExpectationsTest {
       }
       workflow credit {
         input { cents: int }
-        key input.cents
+        key input.cents with { once: 1d }
         allow { start: ["support"] }
         wait ok: signal("approved") with { roles: ["finance"], separate: true }
         fail high: "too_high" after ok if input.cents > 100
@@ -201,7 +201,7 @@ final class StoryExpectationsTest {
         workflow outer { input { id: int }  workflow child: inner { id: input.id } }
         workflow inner {
           input { id: int }
-          key input.id
+          key input.id // intended: R490
           wait w: signal("go") with { timeout: 1h, optional: true }
         }
         """;

@@ -92,27 +92,26 @@ final class StoryTrialsTest {
           http.post      | [200, 402] | 402 |
           shop.charge    | [200]      | 402 |
           """)
-  void shouldWarnOfAMockedStatusThatFailsOnANode(
+  void shouldFailATaskWhoseMockedStatusFailsOnANode(
       String type, String ok, int status, @Nullable String error) throws IOException {
     // given
     Files.writeString(
         folder.resolve("rules.distric"),
         """
         workflow w { task charge: %1$s { url: "https://a.example", ok: %2$s } }
-        test "it" { given workflow w {}  mock %1$s => { status: %3$d }  expect workflow w completed }
+        test "it" { given workflow w {}  mock %1$s => { status: %3$d }  expect workflow w %4$s }
         """
-            .formatted(type, ok, status));
+            .formatted(
+                type,
+                ok,
+                status,
+                error == null ? "completed" : "failed with { error: \"" + error + "\" }"));
 
     // when
     int code = console.run("test -f " + folder);
-    String text = console.out();
-    console.run("test -o json -f " + folder);
 
     // then
-    assertEquals(0, code, text);
-    assertEquals(error != null, text.contains("warning: the mock completes task 'charge'"), text);
-    assertEquals(error != null, text.contains("write error \"" + error + "\""), text);
-    assertEquals(error != null, console.out().contains("\"warnings\":["), console.out());
+    assertEquals(0, code, console.out());
   }
 
   @ParameterizedTest

@@ -34,7 +34,7 @@ final class TimedStoriesTest {
 
       workflow clean {
         input { host: string }
-        key input.host
+        key input.host // intended: R490
         task free: host.cleanup with {
           locality: require(host: input.host),
           concurrency: { key: "host/${input.host}", max: 1 },

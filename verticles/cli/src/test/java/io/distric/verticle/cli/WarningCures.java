@@ -367,17 +367,6 @@ final class WarningCures {
                 + ANSWER.formatted(", keep: 1d"),
             "completed (?!.*received)"),
         cure(
-            CHECK,
-            "R880.*compare it",
-            APPLICATION.formatted(
-                    REUSED
-                        + where
-                        + "task find: x.act after done with { read_only: true, retry: { attempts: 5"
-                        + " } }",
-                    answered)
-                + ANSWER.formatted(", keep: 1d"),
-            "completed (?!.*received)"),
-        cure(
             LINT,
             "R812.*remove the run",
             APPLICATION

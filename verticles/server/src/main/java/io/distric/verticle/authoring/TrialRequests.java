@@ -50,8 +50,7 @@ record TrialRequests(
             : Optional.ofNullable(KeyText.of(signal.key()))
                 .map(key -> engine.withKey(signal.workflow(), key));
     Sender sender = message.sender();
-    // Only a workflow with steps refuses each answer whose key can mean an earlier instance.
-    String key = isOrdered(signal) ? KeyText.of(signal.key()) : null;
+    String key = KeyText.of(signal.key());
     return receiver
         .map(
             id ->
@@ -97,9 +96,9 @@ record TrialRequests(
         message.position(), true, why + ended(operation.workflow(), operation.key()).orElse(""));
   }
 
-  /** Says why a signal has no command. With {@code steps}, a late one counts as refused. */
+  /** Says why a signal has no command. A late one counts as refused. */
   Refusal unmatched(Arrival message, Matches.Signal signal) {
-    Optional<String> ended = ended(signal.workflow(), signal.key()).filter(_ -> isOrdered(signal));
+    Optional<String> ended = ended(signal.workflow(), signal.key());
     String why =
         "signal '%s.%s' found no open instance".formatted(signal.workflow(), signal.name());
     return new Refusal(message.position(), ended.isEmpty(), why + ended.orElse(""));
@@ -120,10 +119,6 @@ record TrialRequests(
                             run.instances().find(workflow, Set.of(status), fits(key)).isPresent()))
         .findFirst()
         .map(status -> "; one has ended as " + status.name().toLowerCase(Locale.ROOT));
-  }
-
-  private boolean isOrdered(Matches.Signal signal) {
-    return Objects.requireNonNull(catalog.workflows().get(signal.workflow())).isOrdered();
   }
 
   private static Predicate<Optional<String>> fits(Value wanted) {

@@ -4,8 +4,6 @@ import io.distric.api.Event;
 import io.distric.api.ShownState;
 import io.distric.command.Command;
 import io.distric.dsl.ast.Sender;
-import io.distric.dsl.ast.Step;
-import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.compile.DecisionEvaluator;
 import io.distric.dsl.expand.SecretCalls;
 import io.distric.dsl.task.FailIf;
@@ -308,13 +306,10 @@ final class TrialRun {
             answer.get(),
             now);
       }
-      checkStatus(assignment, answer.get());
-      if (steps.hasSafeDefaults(assignment.task())
-          && command(assignment, answer.get()) instanceof Command.FailTask failed
+      if (command(assignment, answer.get()) instanceof Command.FailTask failed
           && CommandTask.hasRun(failed.code())) {
         return delayed(assignment, TaskRunner.afterEffect(failed), answer.get(), now);
       }
-      answer.get().fault().ifPresent(code -> checkExit(assignment, code));
       return delayed(assignment, command(assignment, answer.get()), answer.get(), now);
     }
     if (TaskDescriptions.types(TaskDescription.Origin.RESERVED).contains(assignment.type())
@@ -361,39 +356,8 @@ final class TrialRun {
         : new Report(now + mock.millis(), () -> results.noted(report));
   }
 
-  private boolean failsByStatus(Assignment task, Answer answer) {
-    return answer.fault().isEmpty()
-        && steps.hasSafeDefaults(task.task())
-        && MockedAttempt.errorOnNode(task, answer.result()).isPresent();
-  }
-
-  /** In other workflows, each result of a mock completes an HTTP task without a connection. */
-  private void checkStatus(Assignment task, Answer answer) {
-    if (answer.fault().isEmpty()) {
-      MockedAttempt.errorOnNode(task, answer.result())
-          .ifPresent(
-              code ->
-                  warnings.add(
-                      "the mock completes task '%s', but on a node its status would fail the task; write error \"%s\" in the mock, or list the status in 'ok'"
-                          .formatted(task.step(), code)));
-    }
-  }
-
-  /** A test cannot know whether a type is a command, or a task of a library with the same code. */
-  private void checkExit(Assignment task, String code) {
-    Workflow workflow = catalog.workflows().get(steps.workflow(task.task()));
-    if (CommandTask.hasRun(code)
-        && workflow != null
-        && Step.all(workflow.steps()).stream()
-            .anyMatch(
-                step ->
-                    step instanceof Step.Task it
-                        && it.id().equals(task.step())
-                        && it.undo().isPresent())) {
-      warnings.add(
-          "the mock fails task '%s' without an effect, but a command that fails with %s is undone; write error \"effect_unknown\" in the mock to test this"
-              .formatted(task.step(), code));
-    }
+  private static boolean failsByStatus(Assignment task, Answer answer) {
+    return answer.fault().isEmpty() && MockedAttempt.errorOnNode(task, answer.result()).isPresent();
   }
 
   private Command decide(Assignment task, long now) {

@@ -4,7 +4,6 @@ import io.distric.api.Event;
 import io.distric.api.InstanceRecord.Parent;
 import io.distric.api.Status;
 import io.distric.command.Command;
-import io.distric.dsl.ast.Options;
 import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.check.workflow.WorkflowCalls;
@@ -258,13 +257,6 @@ final class TrialSteps {
   String workflow(UUID task) {
     Started step = started.get(task);
     return step == null ? tested : step.workflow;
-  }
-
-  /** Returns whether the workflow of a task has {@code steps}, or {@code strict_effects}. */
-  boolean hasSafeDefaults(UUID task) {
-    Workflow found = workflows.get(workflow(task));
-    return found != null
-        && (found.isOrdered() || found.taskDefaults().isSet(Options.STRICT_EFFECTS));
   }
 
   /** Returns all steps that have started, in this order. */

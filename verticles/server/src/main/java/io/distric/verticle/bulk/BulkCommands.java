@@ -5,7 +5,6 @@ import io.distric.access.NamePatterns;
 import io.distric.api.Event;
 import io.distric.api.InstanceRecord;
 import io.distric.api.Status;
-import io.distric.command.Entry;
 import io.distric.command.PauseMark;
 import io.distric.command.Retry;
 import io.distric.verticle.instances.DeadLetters;
@@ -33,7 +32,7 @@ record BulkCommands(
     Instances instances,
     Signals signals,
     DeadLetters deadLetters,
-    Function<String, List<Entry.Definition>> workflows) {
+    Function<String, WorkflowMoves.Target> workflows) {
 
   /** Returns the versions that a move uses as a text; empty for other operations. */
   String versions(BulkOperation operation) {
@@ -50,7 +49,7 @@ record BulkCommands(
   }
 
   private WorkflowMoves.Target target(BulkOperation.Move move) {
-    return WorkflowMoves.Target.of(move.workflow(), workflows.apply(move.workflow()), move.to());
+    return workflows.apply(move.workflow()).at(move.workflow(), move.to());
   }
 
   /**

@@ -22,7 +22,7 @@ public final class BulkSubject implements Subject {
             instances.instances(),
             instances.signals(),
             instances.deadLetters(),
-            id -> namespace.activeCatalog().definitions(id));
+            instances::latest);
     new BulkRunner(namespace, commands, instances::reasons).start(namespace.jobs);
     actions =
         new BulkActions(

@@ -125,7 +125,8 @@ final class NamedStart {
     String original = message.start().text(TaggedFields.Field.MESSAGE);
     Client sender = message.identity();
     Command.Run run =
-        new Command.Run("", workflow, definition.version(), input, Options.NONE, fields);
+        new Command.Run("", workflow, definition.version(), input, Options.NONE, fields)
+            .marked(catalog.upgraded());
     return new Command.AcceptMessage(
         message.client(),
         id,

@@ -1,7 +1,6 @@
 package io.distric.verticle.instances;
 
 import io.distric.api.InstanceJson;
-import io.distric.command.Entry;
 import io.distric.verticle.route.BlockingReads;
 import io.distric.verticle.route.Routes;
 import io.distric.verticle.running.LateLogExpiry;
@@ -23,7 +22,7 @@ public final class InstanceSubject implements Subject {
   public InstanceSubject(RunningNamespace namespace, ConnectedWorkers workers) {
     this.namespace = namespace;
     this.workers = workers;
-    instances = new Instances(namespace.gateway, namespace.queries, this::definitions);
+    instances = new Instances(namespace.gateway, namespace.queries, this::latest);
     reading =
         new InstanceRoutes(
             namespace.queries,
@@ -46,7 +45,7 @@ public final class InstanceSubject implements Subject {
         reading,
         new InstanceRoute(instances, reading, reads, namespace.config.ingest()),
         new MoveAllRoute(
-            new WorkflowMoves(namespace.gateway, namespace.queries, this::definitions), reads),
+            new WorkflowMoves(namespace.gateway, namespace.queries, this::latest), reads),
         new WorkflowOverviewRoutes(namespace.catalog.reference(), namespace.queries, reads),
         new OperatorRoutes(
             instances, reading, new RepairWarnings(() -> namespace.model().workflows()), reads),
@@ -98,7 +97,8 @@ public final class InstanceSubject implements Subject {
         namespace.queries, new WorkerSupply(workers, namespace::reportedStatus, namespace.queries));
   }
 
-  private List<Entry.Definition> definitions(String workflow) {
-    return namespace.activeCatalog().definitions(workflow);
+  /** Returns the version of a workflow in the active catalog. */
+  public WorkflowMoves.Target latest(String workflow) {
+    return WorkflowMoves.Target.latest(namespace.activeCatalog(), workflow);
   }
 }

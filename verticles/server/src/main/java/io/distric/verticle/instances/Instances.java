@@ -11,7 +11,6 @@ import io.distric.api.Receipt;
 import io.distric.api.Status;
 import io.distric.command.Batch;
 import io.distric.command.Command;
-import io.distric.command.Entry;
 import io.distric.command.MoveOptions;
 import io.distric.command.Pause;
 import io.distric.command.Retry;
@@ -55,18 +54,17 @@ public final class Instances {
 
   private final PartitionGateway gateway;
   private final InstanceQueries queries;
-  private final Function<String, List<Entry.Definition>> workflows;
+  private final Function<String, WorkflowMoves.Target> workflows;
 
   /**
    * Creates the service.
    *
-   * @param workflows returns the current definitions of a workflow and its child workflows; an
-   *     empty list if there is no such workflow
+   * @param workflows returns the latest version of a workflow
    */
   Instances(
       PartitionGateway gateway,
       InstanceQueries queries,
-      Function<String, List<Entry.Definition>> workflows) {
+      Function<String, WorkflowMoves.Target> workflows) {
     this.gateway = gateway;
     this.queries = queries;
     this.workflows = workflows;
@@ -318,7 +316,10 @@ public final class Instances {
         detached.isEmpty()
             ? Set.of()
             : DetachedInstances.reachedBy(
-                workflows.apply(source.workflow()), DefinitionReader::read, source.input(), input);
+                workflows.apply(source.workflow()).definitions(),
+                DefinitionReader::read,
+                source.input(),
+                input);
     RestartLosses lost = losses(source);
     List<MoveEffect> losses = new ArrayList<>(lost.forgotten());
     losses.addAll(lost.withheld(input));
@@ -329,7 +330,8 @@ public final class Instances {
   }
 
   private RestartLosses losses(InstanceRecord ended) {
-    return new RestartLosses(ended, workflows.apply(ended.workflow()), DefinitionReader::read);
+    return new RestartLosses(
+        ended, workflows.apply(ended.workflow()).definitions(), DefinitionReader::read);
   }
 
   /** Throws if the receipt of a {@link #TRIAL} names an instance that prevents the start. */
@@ -443,25 +445,21 @@ public final class Instances {
   private Move prepare(
       InstanceRecord instance, OptionalLong to, MoveOptions options, Client client) {
     UUID id = instance.id();
-    List<Entry.Definition> latest = workflows.apply(instance.workflow());
-    if (latest.isEmpty()) {
-      throw new RefusedException(
-          ProblemCode.ITEM_NOT_FOUND.problem(
-              "the catalog has no workflow '%s'".formatted(instance.workflow())));
-    }
+    WorkflowMoves.Target target = workflows.apply(instance.workflow()).at(instance.workflow(), to);
     OptionalInt partition =
         instance.completedAt() == 0 ? queries.partition(id) : queries.deadLetterPartition(id);
     if (partition.isEmpty()) {
       throw refused(
           instance, "cannot be moved, because it is neither open nor in the list of dead letters");
     }
-    long newest = latest.getFirst().version();
-    long version = to.orElse(newest);
-    // The catalog has only the newest definitions, so the partition must already have others.
-    List<Entry.Definition> known = version == newest ? latest : List.of();
     return new Move(
         partition.getAsInt(),
-        new Command.MoveInstance(id, version, known, client.requester(), options));
+        new Command.MoveInstance(
+            id,
+            target.version(),
+            target.definitions(),
+            client.requester(),
+            options.marked(target.upgraded())));
   }
 
   private Changed<InstanceRecord> submit(int partition, Command command, UUID id)

@@ -5,6 +5,7 @@ import io.distric.api.InstanceFilter;
 import io.distric.api.InstanceRecord;
 import io.distric.api.Problem;
 import io.distric.api.ProblemCode;
+import io.distric.catalog.ActiveCatalog;
 import io.distric.cause.Cause;
 import io.distric.command.ChildWorkflows;
 import io.distric.command.Command.MoveInstance;
@@ -45,18 +46,15 @@ public final class WorkflowMoves {
 
   private final PartitionGateway gateway;
   private final InstanceQueries queries;
-  private final Function<String, List<Entry.Definition>> workflows;
+  private final Function<String, Target> workflows;
 
   /**
    * Creates the service.
    *
-   * @param workflows returns the current definitions of a workflow and its child workflows; an
-   *     empty list if there is no such workflow
+   * @param workflows returns the latest version of a workflow
    */
   WorkflowMoves(
-      PartitionGateway gateway,
-      InstanceQueries queries,
-      Function<String, List<Entry.Definition>> workflows) {
+      PartitionGateway gateway, InstanceQueries queries, Function<String, Target> workflows) {
     this.gateway = gateway;
     this.queries = queries;
     this.workflows = workflows;
@@ -122,19 +120,28 @@ public final class WorkflowMoves {
    * A version of a workflow.
    *
    * @param definitions those of the workflow and its child workflows, if the catalog has them
+   * @param upgraded whether the definitions come from an upgraded catalog
    */
-  public record Target(long version, List<Entry.Definition> definitions) {
-    /** Returns a version of a workflow, given its latest definitions. */
-    public static Target of(String workflow, List<Entry.Definition> latest, OptionalLong to) {
-      if (latest.isEmpty()) {
+  public record Target(long version, List<Entry.Definition> definitions, boolean upgraded) {
+
+    /** Stands for a workflow that the catalog does not have. */
+    static final Target NONE = new Target(0, List.of(), false);
+
+    /** Returns the version of a workflow that a catalog has. */
+    public static Target latest(ActiveCatalog catalog, String workflow) {
+      List<Entry.Definition> all = catalog.definitions(workflow);
+      return all.isEmpty() ? NONE : new Target(all.getFirst().version(), all, catalog.upgraded());
+    }
+
+    /** Returns a version of the workflow whose latest version this is. */
+    public Target at(String workflow, OptionalLong to) {
+      if (definitions.isEmpty()) {
         throw new RefusedException(
             ProblemCode.ITEM_NOT_FOUND.problem(
                 "the catalog has no workflow '%s'".formatted(workflow)));
       }
-      long newest = latest.getFirst().version();
-      long version = to.orElse(newest);
       // The catalog has only the newest definitions, so the partition must already have others.
-      return new Target(version, version == newest ? latest : List.of());
+      return to.orElse(version) == version ? this : new Target(to.getAsLong(), List.of(), false);
     }
 
     /** A move to the same version still changes the versions of the child workflows. */
@@ -162,8 +169,7 @@ public final class WorkflowMoves {
           ProblemCode.OVERLOADED.retry(
               "many records wait for the audit log, so nothing was moved; try again", 1));
     }
-    Target target =
-        Target.of(request.workflow(), workflows.apply(request.workflow()), request.to());
+    Target target = workflows.apply(request.workflow()).at(request.workflow(), request.to());
     InstanceQueries.Page page = open(request, target.pageSize(request.limit()));
     Map<Integer, List<MoveInstance>> moves = new TreeMap<>();
     for (InstanceRecord instance : page.instances()) {
@@ -177,7 +183,7 @@ public final class WorkflowMoves {
                     target.version(),
                     target.definitions(),
                     client.requester(),
-                    request.options()));
+                    request.options().marked(target.upgraded())));
       }
     }
     Map<UUID, MovePreview> previews = preview(moves);

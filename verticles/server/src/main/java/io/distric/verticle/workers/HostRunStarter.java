@@ -3,12 +3,14 @@ package io.distric.verticle.workers;
 import io.distric.access.Client;
 import io.distric.api.ProblemCode;
 import io.distric.api.Receipt;
+import io.distric.catalog.ActiveCatalog;
 import io.distric.command.Command;
 import io.distric.command.Entry;
 import io.distric.command.FieldChanges;
 import io.distric.command.Requester;
 import io.distric.command.SenderRoles;
 import io.distric.command.TaggedFields;
+import io.distric.command.UpgradeMark;
 import io.distric.dsl.ast.Options;
 import io.distric.protocol.Addresses;
 import io.distric.protocol.EvaluatedBatch;
@@ -23,7 +25,8 @@ record HostRunStarter(RunningNamespace namespace) {
   /** Returns the id of the instance. Refuses an idempotency key that has already started one. */
   String start(Entry.Definition definition, byte[] input, Client client, String key) {
     long now = namespace.gateway.clock().millis();
-    long catalog = namespace.activeCatalog().version();
+    ActiveCatalog active = namespace.activeCatalog();
+    long catalog = active.version();
     Requester sender = client.requester();
     Command.AcceptMessage message =
         new Command.AcceptMessage(
@@ -44,7 +47,7 @@ record HostRunStarter(RunningNamespace namespace) {
                     definition.version(),
                     input,
                     Options.NONE,
-                    TaggedFields.NONE)),
+                    UpgradeMark.set(TaggedFields.NONE, active.upgraded()))),
             List.of(),
             TaggedFields.NONE.with(TaggedFields.Field.ROLES, SenderRoles.toText(sender.roles())));
     EvaluatedBatch batch =

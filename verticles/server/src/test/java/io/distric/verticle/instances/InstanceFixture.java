@@ -28,7 +28,8 @@ public final class InstanceFixture {
     return List.of(
         reading,
         new InstanceRoute(instances, reading, reads, NodeConfig.defaults().ingest()),
-        new MoveAllRoute(new WorkflowMoves(gateway, queries, id -> List.of()), reads),
+        new MoveAllRoute(
+            new WorkflowMoves(gateway, queries, _ -> WorkflowMoves.Target.NONE), reads),
         new OperatorRoutes(instances, reading, new RepairWarnings(List::of), reads),
         new SignalRoutes(
             new Signals(gateway, queries, instances),
@@ -42,7 +43,7 @@ public final class InstanceFixture {
   }
 
   public static Instances instances(PartitionGateway gateway, InstanceQueries queries) {
-    return new Instances(gateway, queries, id -> List.of());
+    return new Instances(gateway, queries, _ -> WorkflowMoves.Target.NONE);
   }
 
   public static InstanceRoutes reading(

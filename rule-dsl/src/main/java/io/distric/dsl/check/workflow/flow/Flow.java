@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /**
@@ -46,7 +47,12 @@ public final class Flow {
 
   /** Analyses a workflow that has its {@link Workflow#constants}. */
   public Flow(Workflow written) {
-    this.workflow = GraphForm.of(written);
+    this(written, GraphForm::of);
+  }
+
+  /** Does the same with the graph form that a function returns. */
+  public Flow(Workflow written, UnaryOperator<Workflow> form) {
+    this.workflow = form.apply(written);
     this.order = new FlowOrder(workflow);
     this.subjects = new Subjects(workflow, order);
     this.steps = subjects.outcomes.size() <= FlowOrder.OUTCOMES_MAX ? order.sorted : List.of();

@@ -8,6 +8,7 @@ import io.distric.dsl.ast.Options;
 import io.distric.dsl.ast.Rule;
 import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.Workflow;
+import io.distric.dsl.check.workflow.WorkflowCalls;
 import io.distric.dsl.expand.ScheduledRule;
 import io.distric.dsl.print.ExpressionPrinter;
 import io.distric.dsl.source.DiagnosticCode;
@@ -27,7 +28,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Follows the options of rules, schedules and {@code defaults} to the tasks. A task takes each
- * option from one place only, and a child workflow does not get the defaults of its parent.
+ * option from one place only, and of the defaults of its parent, a child workflow gets only {@code
+ * locality}.
  */
 public final class InheritedOptions {
 
@@ -98,25 +100,35 @@ public final class InheritedOptions {
       for (Reach.Task task : tasks(own, name)) {
         compare(at(own, task.span()), own, task, name, defaults);
       }
+      Set<String> heirs =
+          name.equals(Locality.OPTION)
+              ? WorkflowCalls.reachable(workflow, id -> Optional.ofNullable(workflows.get(id)))
+              : Set.of();
       for (Effect.Run child : Reach.children(workflow)) {
         for (Reach inner : own.start(child.workflow(), child.params(), workflows)) {
-          checkChild(at(own, child.span()), inner, name, defaults);
+          checkChild(
+              at(own, child.span()), inner, name, defaults, heirs.contains(inner.workflow().id()));
         }
       }
     }
   }
 
-  private void checkChild(Place step, Reach child, String name, Option outer) {
+  private void checkChild(Place step, Reach child, String name, Option outer, boolean inherits) {
     for (Reach.Task task : tasks(child, name)) {
       Option used = Optional.ofNullable(own(child, task, name)).orElse(defaults(child, name));
-      if (!(used == null ? Set.of() : used.demands).containsAll(outer.demands)) {
+      if (used == null
+          ? !inherits && !outer.demands.isEmpty()
+          : !used.demands.containsAll(outer.demands)) {
         add(
             DiagnosticCode.OPTION_LOST,
             step,
             child,
             task,
             name,
-            lost(outer, child, task) + "a child workflow does not inherit defaults",
+            lost(outer, child, task)
+                + (used == null
+                    ? "that workflow does not inherit it"
+                    : "the %s of %s replaces it".formatted(name, used.owner)),
             "pass the value to '%s', and set %s there too".formatted(child.workflow().id(), name));
       }
     }

@@ -67,7 +67,7 @@ public record KeyChecker(
       BiFunction<DeclarationKind, String, ItemDiagnostics> diagnostics) {
     SecondStarts starts = new SecondStarts(declared::workflow);
     LateSignals signals =
-        new LateSignals(model.rules(), declared::workflow, it -> SignalChecker.waits(it, declared));
+        new LateSignals(declared::workflow, it -> SignalChecker.waits(it, declared));
     for (Rule rule : rules) {
       ItemDiagnostics own = diagnostics.apply(DeclarationKind.RULE, rule.id());
       report(starts.of(rule), own);
@@ -83,10 +83,11 @@ public record KeyChecker(
 
   private static void report(List<KeyFault> faults, ItemDiagnostics diagnostics) {
     for (KeyFault fault : faults) {
-      if (fault.isError()) {
-        diagnostics.error(fault.code(), fault.span(), fault.message(), fault.hint());
-      } else {
-        diagnostics.doubt(fault.code(), fault.span(), fault.message(), fault.hint());
+      switch (fault.weight()) {
+        case ERROR -> diagnostics.error(fault.code(), fault.span(), fault.message(), fault.hint());
+        case MISTAKE ->
+            diagnostics.warning(fault.code(), fault.span(), fault.message(), fault.hint());
+        case DOUBT -> diagnostics.doubt(fault.code(), fault.span(), fault.message(), fault.hint());
       }
     }
   }

@@ -4,15 +4,22 @@ import io.distric.dsl.source.DiagnosticCode;
 import io.distric.dsl.source.Span;
 
 /** A wrong use of a business key. */
-public record KeyFault(DiagnosticCode code, Span span, String message, String hint) {
+public record KeyFault(DiagnosticCode code, Span span, String message, String hint, Weight weight) {
+
+  /** How it is reported. Stored catalogs can have all but an error, and must still open. */
+  public enum Weight {
+    ERROR,
+    MISTAKE,
+    /** An author can mean it, and say so in a comment. */
+    DOUBT
+  }
+
+  KeyFault(DiagnosticCode code, Span span, String message, String hint) {
+    this(code, span, message, hint, Weight.ERROR);
+  }
 
   /** Names the item, which can be in the catalog while only its workflow is in a file. */
   KeyFault in(String kind, String id) {
-    return new KeyFault(code, span, "in %s '%s': %s".formatted(kind, id, message), hint);
-  }
-
-  /** Returns false if it only deserves a warning, because earlier releases accept the file. */
-  public boolean isError() {
-    return code != DiagnosticCode.LATE_ANSWER;
+    return new KeyFault(code, span, "in %s '%s': %s".formatted(kind, id, message), hint, weight);
   }
 }

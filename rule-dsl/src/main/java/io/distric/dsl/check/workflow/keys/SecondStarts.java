@@ -87,8 +87,8 @@ public record SecondStarts(Function<String, Optional<Workflow>> workflows) {
       String hint = "add once: 30d in place of any on_running, or remove other_input";
       return Optional.of(new KeyFault(DiagnosticCode.START_CONFLICT, key.span(), message, hint));
     }
-    return workflow.isOrdered() && options.equals(Workflow.KeyOptions.NONE)
-        ? Optional.of(undecided(name, key, "behind the key, " + CHOOSE))
+    return options.equals(Workflow.KeyOptions.NONE)
+        ? Optional.of(undecided(workflow, name, key, "behind the key, " + CHOOSE))
         : Optional.empty();
   }
 
@@ -102,11 +102,11 @@ public record SecondStarts(Function<String, Optional<Workflow>> workflows) {
     if (isOnce(id)) {
       return choices.stream().findFirst().map(it -> besideOnce(id, it.value().span(), it.key()));
     }
-    if (started.isOrdered() && started.key().isEmpty() && choices.isEmpty()) {
+    if (started.key().isEmpty() && choices.isEmpty()) {
       String hint = "add on_running, or declare the key in the workflow: key input.id " + CHOOSE;
       return options
           .find(StartOptions.KEY)
-          .map(key -> undecided("the key for workflow '" + id + "'", key, hint));
+          .map(key -> undecided(started, "the key for workflow '" + id + "'", key, hint));
     }
     return started.keyOptions().onRunning().flatMap(word -> besideOnRunning(id, word, options));
   }
@@ -133,9 +133,15 @@ public record SecondStarts(Function<String, Optional<Workflow>> workflows) {
     return workflows.apply(id).flatMap(it -> it.keyOptions().once()).isPresent();
   }
 
-  private static KeyFault undecided(String name, Expr key, String hint) {
+  /** A graph can mean that instances with one key run side by side, which no option says. */
+  private static KeyFault undecided(Workflow started, String name, Expr key, String hint) {
     String message = name + " does not say what a second start does";
-    return new KeyFault(DiagnosticCode.SECOND_START_UNDECIDED, key.span(), message, hint);
+    return new KeyFault(
+        DiagnosticCode.SECOND_START_UNDECIDED,
+        key.span(),
+        message,
+        hint,
+        started.isOrdered() ? KeyFault.Weight.ERROR : KeyFault.Weight.DOUBT);
   }
 
   private static KeyFault besideOnce(String id, Span span, String option) {

@@ -20,10 +20,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * Suggests {@code carry} for each value that a loop passes on with {@code LOOP.result… ??}, and
- * strict values for each loop with {@code carry}.
- */
+/** Suggests {@code carry} for each value that a loop passes on with {@code LOOP.result… ??}. */
 public record CarryLint(Workflow workflow, Findings findings) {
 
   private static final Pattern USABLE_NAME =
@@ -34,7 +31,6 @@ public record CarryLint(Workflow workflow, Findings findings) {
     for (Step step : workflow.allSteps()) {
       if (step instanceof Step.Repeat loop) {
         check(loop);
-        checkStrict(loop);
       }
     }
   }
@@ -56,22 +52,6 @@ public record CarryLint(Workflow workflow, Findings findings) {
           && reported.add(read.segments())) {
         suggest(loop, read, first, freeName(read, names));
       }
-    }
-  }
-
-  private void checkStrict(Step.Repeat loop) {
-    if (!loop.values().isEmpty()
-        && !workflow.isOrdered()
-        && !workflow.taskDefaults().hasStrictParameters()) {
-      findings.add(
-          DeclarationKind.WORKFLOW,
-          workflow.id(),
-          DiagnosticCode.CARRY_NOT_STRICT,
-          Severity.WARNING,
-          loop.values().getFirst().span(),
-          "a missing value or a wrong type can change the values of '%s' without a failure"
-              .formatted(loop.id()),
-          "add defaults { strict_values: \"all\" } to the workflow");
     }
   }
 

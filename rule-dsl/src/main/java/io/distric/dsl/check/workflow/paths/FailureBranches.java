@@ -77,7 +77,7 @@ final class FailureBranches {
             path, remedy.formatted(task.id()) + forLoop + ". A lookup needs only read_only: true"));
   }
 
-  /** Checks the optional tasks of the graph form that ask for it with {@code strict_effects}. */
+  /** Checks the optional tasks of the graph form that have {@code strict_effects}. */
   static List<Fault> ofGraph(Workflow workflow) {
     Set<String> untested =
         workflow.allSteps().stream()
@@ -103,7 +103,8 @@ final class FailureBranches {
           found.add(
               fault(
                   path,
-                  "also test %s.effect_stands, and stop if it is true".formatted(path.head())));
+                  "also test %s.effect_stands, and stop if it is true. A lookup needs only read_only: true"
+                      .formatted(path.head())));
         }
       }
     }

@@ -36,7 +36,7 @@ public final class PathErrors {
     GraphForm.misplacedContinues(workflow).forEach(errors::reportContinue);
     workflow.onFailure().ifPresent(it -> Step.all(it.steps()).forEach(errors::checkAfterFailure));
     WrittenOrder.check(workflow, errors.faults);
-    if (hasUndo) {
+    if (hasUndo && lacksUndoChoice(workflow)) {
       errors.checkUndoChoice();
     }
     return errors.list();
@@ -63,7 +63,7 @@ public final class PathErrors {
     }
   }
 
-  /** Finds the errors for which a workflow in the graph form has asked with an option. */
+  /** Finds the errors that follow from the options of a workflow in the graph form. */
   public static List<Fault> ofGraph(Workflow workflow) {
     return FailureBranches.ofGraph(workflow);
   }
@@ -127,11 +127,13 @@ public final class PathErrors {
     faults.add(new Fault(DiagnosticCode.BAD_BLOCK, span, message, hint));
   }
 
+  /** Returns whether a workflow has neither {@code auto_undo} nor {@code compensate}. */
+  public static boolean lacksUndoChoice(Workflow workflow) {
+    return workflow.taskDefaults().find(Options.AUTO_UNDO).isEmpty()
+        && workflow.onFailure().filter(Workflow.OnFailure::compensate).isEmpty();
+  }
+
   private void checkUndoChoice() {
-    if (workflow.taskDefaults().find(Options.AUTO_UNDO).isPresent()
-        || workflow.onFailure().filter(Workflow.OnFailure::compensate).isPresent()) {
-      return;
-    }
     Step.all(workflow.steps()).stream()
         .filter(
             it ->

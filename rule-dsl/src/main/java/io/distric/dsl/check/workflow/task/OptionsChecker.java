@@ -218,7 +218,7 @@ public record OptionsChecker(ExpressionChecker expressions, ItemDiagnostics diag
         && task.type().startsWith("host.")
         && Locality.isRequired(used)
         && Locality.labelsOf(used).stream().noneMatch(it -> it.key().equals("host"))) {
-      diagnostics.warning(
+      diagnostics.doubt(
           DiagnosticCode.LOCALITY_IGNORED,
           task.span(),
           "the attempts of '%s' and its undo '%s' can run on different hosts"
@@ -231,8 +231,8 @@ public record OptionsChecker(ExpressionChecker expressions, ItemDiagnostics diag
             .find(Locality.OPTION)
             .or(() -> defaults.find(Locality.OPTION))
             .isEmpty()) {
-      diagnostics.warning(
-          DiagnosticCode.LOCALITY_IGNORED,
+      diagnostics.doubt(
+          DiagnosticCode.OPTION_LOST,
           own.span(),
           "the undo '%s' can run on any worker, unless an agent runs the task and offers the undo"
               .formatted(undo.id()),

@@ -5,8 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.check.Checker;
 import io.distric.dsl.check.Sources;
-import io.distric.dsl.lint.LintBudget;
-import io.distric.dsl.lint.Linter;
 import io.distric.dsl.source.Diagnostic;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -180,16 +178,6 @@ final class FlowMistakesTest {
     assertEquals(List.of(), codes(steps.formatted("R804")));
   }
 
-  @ParameterizedTest
-  @CsvSource({"true, 1", "\"all\", 0"})
-  void shouldAskForStrictValuesBesideACarry(String strict, long expected) {
-    Model model = model("defaults { strict_values: " + strict + " } CARRY r.n + AMOUNT PAID }", "");
-
-    List<Diagnostic> found = Linter.lint(model, Sources.of("a.distric"), LintBudget.standard());
-
-    assertEquals(expected, found.stream().filter(it -> it.code().equals("R837")).count());
-  }
-
   private static List<String> codes(String steps) {
     String others =
         """
@@ -209,7 +197,8 @@ final class FlowMistakesTest {
 
   private static Model model(String steps, String others) {
     String text =
-        ("workflow w { " + steps + " }\n" + others)
+        ("workflow w { defaults { auto_undo: false } " + steps + " }\n" + others)
+            .replace("key input.id", "key input.id // intended: R490\n")
             .replace(
                 "HOLD with { optional: true }", "task hold: shop.hold with { optional: true } FREE")
             .replace("HOLD", "task hold: shop.hold FREE")

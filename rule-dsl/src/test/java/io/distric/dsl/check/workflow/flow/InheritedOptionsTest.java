@@ -55,7 +55,7 @@ final class InheritedOptionsTest {
           ''   | DB   | task a: t with { EAST }                     | ''   | R850
           ''   | EAST | task a: t with { DB }                       | ''   | ''
           ''   | EAST | task a: t with { DB } undo { task b: u }    | ''   | R850
-          ''   | ''   | task a: t with { DB } undo { task b: u }    | ''   | R801
+          ''   | ''   | task a: t with { DB } undo { task b: u }    | ''   | R850
           ''   | ''   | task a: t with { DB } undo { task b: u with { EAST } } | '' | R850
           ''   | ''   | task a: t with { DB } undo { task b: u with { DB } }   | '' | ''
           ''   | ''   | task a: host.t with { ROLE } undo { task b: host.u }   | '' | R801
@@ -66,7 +66,8 @@ final class InheritedOptionsTest {
           ''   | OWN  | foreach f: host in [1] { workflow a: child { host: host } } | OWN | R850
           locality: require(host: host) | '' | foreach f: host in [1] { workflow a: child { host: host } } | OWN | R850
           ''   | LOCK | task a: t with { ONE }                      | ''   | R850
-          ''   | DB   | workflow a: child                           | ''   | R850
+          ''   | DB   | workflow a: child                           | ''   | ''
+          ''   | DB   | workflow a: child                           | WEB  | R850
           ''   | DB   | workflow a: child with { detached: true }   | ''   | R850
           ''   | DB   | workflow a: child { host: "db9" }           | OWN  | ''
           ''   | OWN  | workflow a: child { host: input.other }     | OWN  | R850

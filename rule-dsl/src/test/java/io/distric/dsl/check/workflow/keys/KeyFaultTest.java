@@ -20,7 +20,9 @@ final class KeyFaultTest {
       textBlock =
           """
           R490 | %s steps { WAIT } | '' | key input.id | ONCE
-          R490 | key input.id %s | '' | steps { WAIT } | WAIT
+          R490 | key input.id %s | '' | steps { WAIT } | with { once: 1d } WAIT
+          R490 | %s WAIT | '' | key input.id | ONCE
+          R490 | WAIT | RUN with { key: id %s } } | '' | , on_running: "wait"
           R490 | steps { WAIT } | RUN with { key: id %s } } | '' | , on_running: "wait"
           R491 | key input.id with { once: 1d %s } WAIT | '' | , on_running: "skip" | ''
           R491 | key input.id with { %s, other_input: "fail" } WAIT | '' | on_running: "skip" | once: 1d
@@ -35,10 +37,10 @@ final class KeyFaultTest {
           R492 | %s steps { WAIT } | SEND, keep: 1h } } | SKIP | ONCE
           R492 | SKIP steps { WAIT %s } | SEND, keep: 1h } } | '' | with { where: a.result.id == input.id }
           R492 | SKIP steps { %s } | SEND } } | ASK } | WAIT
-          R880 | key input.id ASK %s } | SEND } } | '' | , where: a.result.id == input.id
-          R880 | %s ASK } | SEND } } | key input.id | ONCE
-          R880 | key input.id wait a: %s("ok") with { roles: ["bank"], payload: { id: "string" } } | SEND } } | approval | signal
-          R880 | key input.id WAIT | SEND, keep: 1h } } RUN %s } | with { on_running: "replace" } | ''
+          R492 | SKIP ASK %s } | SEND } } | '' | , where: a.result.id == input.id
+          R492 | %s ASK } | SEND } } | SKIP | ONCE
+          R492 | %s wait a: signal("ok") with { roles: ["bank"], payload: { id: "string" } } | SEND } } | SKIP | ONCE
+          R492 | %s WAIT | SEND, keep: 1h } } | SKIP | ONCE
           """)
   void shouldReportAKeyThatIsTakenForAnInstance(
       String code, String workflow, String caller, String wrong, String right) {
@@ -46,7 +48,7 @@ final class KeyFaultTest {
 
     List<String> found = codes(text.replace("%s", wrong));
 
-    assertEquals(List.of(code), found.stream().filter(it -> it.matches("R49.|R880")).toList());
+    assertEquals(List.of(code), found.stream().filter(it -> it.matches("R49.")).toList());
     assertEquals(List.of(), codes(text.replace("%s", right)));
   }
 

@@ -4,6 +4,7 @@ import io.distric.command.ChildWorkflows;
 import io.distric.command.Command;
 import io.distric.command.EngineFeature;
 import io.distric.command.TaggedFields;
+import io.distric.command.UpgradeMark;
 import io.distric.workflow.decide.draft.Decision;
 import io.distric.workflow.outcome.Outcome;
 import io.distric.workflow.plan.PlanNode;
@@ -26,13 +27,20 @@ import org.jspecify.annotations.Nullable;
  * @param plan the plan of that version
  * @param open false for a dead letter
  * @param age the age of the instance after the move
+ * @param isMarked whether it has the {@link UpgradeMark} after the move
  */
 record Move(
     Command.MoveInstance command,
     InstanceState instance,
     WorkflowPlan plan,
     boolean open,
-    PlanAge age) {
+    PlanAge age,
+    boolean isMarked) {
+
+  /** Returns the fields of the instance or a nested one, so that they select the new plans. */
+  TaggedFields marked(TaggedFields fields) {
+    return UpgradeMark.set(age.mark(fields), isMarked);
+  }
 
   /** Returns the fields that name the child workflows of the new version. */
   TaggedFields children() {

@@ -88,7 +88,7 @@ final class MovedFamily {
     InstanceHeader old = instance.header;
     byte[] input = move.plan().inputDefaults.complete(old.input, decision.context().language());
     InstanceHeader target =
-        old.with(old.deadline, move.age().mark(old.fields))
+        old.with(old.deadline, move.marked(old.fields))
             .movedTo(move.plan(), move.children(), old.history)
             .withInput(input);
     carries.given.checkNames(old, target);
@@ -232,7 +232,7 @@ final class MovedFamily {
         fresh.plan.body == null
             ? old.fields.with(TaggedFields.Field.CHILD_WORKFLOWS, children)
             : fresh.fields;
-    add(nested, old.movedLike(fresh, move.age().mark(fields)));
+    add(nested, old.movedLike(fresh, move.marked(fields)));
   }
 
   private InstanceState skipInserted(InstanceState old, InstanceState moved) {

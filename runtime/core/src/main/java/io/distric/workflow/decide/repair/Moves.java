@@ -1,13 +1,17 @@
 package io.distric.workflow.decide.repair;
 
+import io.distric.command.ChildWorkflows;
 import io.distric.command.Command;
 import io.distric.command.EngineFeature;
+import io.distric.command.TaggedFields;
+import io.distric.command.UpgradeMark;
 import io.distric.workflow.decide.draft.Decider;
 import io.distric.workflow.decide.draft.Decision;
 import io.distric.workflow.outcome.Outcome;
 import io.distric.workflow.state.DefinitionTable;
 import io.distric.workflow.state.EngineState;
 import io.distric.workflow.state.PlanAge;
+import io.distric.workflow.state.instance.InstanceHeader;
 import io.distric.workflow.state.instance.InstanceState;
 
 /**
@@ -51,19 +55,42 @@ public final class Moves {
             instance.header, command.version(), Move.children(command), added);
     DefinitionTable.Use known =
         decision.context().definitions().get(instance.header.plan.workflow, command.version());
-    DefinitionTable.Use use = known == null ? null : known.at(age.mark(instance.header.fields));
+    boolean isMarked = known != null && isMarked(instance.header, command, known);
+    TaggedFields fields = UpgradeMark.set(age.mark(instance.header.fields), isMarked);
+    DefinitionTable.Use use = known == null ? null : known.at(fields);
     if (use == null || use.plan == null) {
       String why = use == null ? "is unknown" : "cannot be run: " + use.fault;
       decision.answer(refused(instance, command, "this version " + why));
       return;
     }
     Move move =
-        new Move(command, instance, use.plan, state.instances.get(command.instance()) != null, age);
+        new Move(
+            command,
+            instance,
+            use.plan,
+            state.instances.get(command.instance()) != null,
+            age,
+            isMarked);
     if (state.has(EngineFeature.SAFE_MOVES)) {
       new SafeMoves(state).decide(decision, move, added.keySet());
     } else {
       SingleMoves.decide(decision, state, move, added.keySet());
     }
+  }
+
+  /**
+   * An instance gets the plan for which its new version is meant. The command cannot say this of a
+   * version that the catalog has replaced.
+   */
+  private static boolean isMarked(
+      InstanceHeader instance, Command.MoveInstance move, DefinitionTable.Use target) {
+    boolean keepsVersions =
+        instance.plan.version == move.version()
+            && ChildWorkflows.of(instance.fields)
+                .equals(ChildWorkflows.of(instance.fields.with(Move.children(move))));
+    return keepsVersions
+        ? UpgradeMark.isIn(instance.fields)
+        : move.options().upgraded() || target.hasRunMarked();
   }
 
   public static Outcome notFound(Command.MoveInstance move) {

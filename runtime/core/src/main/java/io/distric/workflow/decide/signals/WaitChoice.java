@@ -1,5 +1,6 @@
 package io.distric.workflow.decide.signals;
 
+import io.distric.command.EngineFeature;
 import io.distric.workflow.decide.draft.Decision;
 import io.distric.workflow.decide.draft.Failures;
 import io.distric.workflow.decide.guards.Senders;
@@ -116,10 +117,10 @@ record WaitChoice(
         && wait.where() == null;
   }
 
-  /** The graph form takes such an answer, as in earlier releases. */
+  /** Without the upgrade mark, the graph form takes such an answer. */
   private boolean isByReusedKey() {
     return address == Address.KEY
-        && receiver.header.plan.isOrdered
+        && (receiver.header.plan.isOrdered || receiver.header.plan.has(EngineFeature.SAFE_PLANS))
         && !DeclaredKey.isOnce(receiver.header.plan);
   }
 

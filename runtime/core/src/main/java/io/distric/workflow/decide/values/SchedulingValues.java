@@ -11,6 +11,7 @@ import io.distric.dsl.value.Functions;
 import io.distric.dsl.value.Value;
 import io.distric.protocol.Partner;
 import io.distric.workflow.decide.draft.InstanceDraft;
+import io.distric.workflow.plan.DeclaredKey;
 import io.distric.workflow.plan.Mix;
 import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.plan.TaskPolicy;
@@ -18,6 +19,8 @@ import io.distric.workflow.plan.UrlTemplate;
 import io.distric.workflow.state.effects.Effect;
 import io.distric.workflow.state.effects.EffectRecord;
 import io.distric.workflow.state.effects.Site;
+import io.distric.workflow.state.instance.InstanceHeader;
+import io.distric.workflow.state.instance.InstanceState;
 import io.distric.workflow.state.steps.Scheduling;
 import java.math.BigDecimal;
 import java.time.Duration;
@@ -51,7 +54,9 @@ public final class SchedulingValues {
     boolean computes =
         instance.header().policy(ordinal).computesScheduling()
             || instance.task(ordinal).scheduling() != null
-            || inherited(instance, instance.node(ordinal)) != null;
+            || inherited(instance, instance.node(ordinal)) != null
+            || (instance.header().policy(ordinal).locality() == null
+                && parentWithLocality(instance) != null);
     if (!computes || !instance.has(EngineFeature.COMPUTED_SCHEDULING)) {
       return;
     }
@@ -82,7 +87,11 @@ public final class SchedulingValues {
   }
 
   private Scheduling all() {
-    Locality locality = find(Locality.OPTION).map(this::locality).orElse(inherited(instance, node));
+    Locality locality =
+        find(Locality.OPTION)
+            .or(this::localityOfParent)
+            .map(this::locality)
+            .orElse(inherited(instance, node));
     long startMillis =
         find(Options.START_TIMEOUT)
             .filter(_ -> !SchedulingOptions.hasNoStartLimit(node.task().options()))
@@ -102,6 +111,33 @@ public final class SchedulingValues {
         Long.MAX_VALUE,
         before.stops(),
         before.partner());
+  }
+
+  private Optional<Found> localityOfParent() {
+    InstanceHeader parent = parentWithLocality(instance);
+    if (parent == null) {
+      return Optional.empty();
+    }
+    var start =
+        new DeclaredKey.Start(parent.input, parent.message, parent.receivedAt, parent.age());
+    Value labels = Objects.requireNonNull(parent.plan.locality).evaluate(parent.plan, start);
+    return parent.plan.defaults.find(Locality.OPTION).map(it -> new Found(it, labels));
+  }
+
+  /** Returns the nearest instance around a nested one that passes on a locality, or null. */
+  private static @Nullable InstanceHeader parentWithLocality(InstanceDraft instance) {
+    InstanceHeader header = instance.header();
+    while (header.nesting != null) {
+      InstanceState outer = instance.decision().instances.get(header.nesting.outer());
+      if (outer == null) {
+        return null;
+      }
+      header = outer.header;
+      if (header.plan.locality != null) {
+        return header;
+      }
+    }
+    return null;
   }
 
   /**

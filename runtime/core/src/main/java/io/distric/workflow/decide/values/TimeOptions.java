@@ -9,8 +9,8 @@ import io.distric.dsl.value.Scope;
 import io.distric.dsl.value.Value;
 import io.distric.workflow.decide.draft.Failures;
 import io.distric.workflow.decide.draft.InstanceDraft;
-import io.distric.workflow.plan.DeclaredDeadline;
 import io.distric.workflow.plan.PlanNode;
+import io.distric.workflow.plan.StartValue;
 import io.distric.workflow.plan.TaskPolicy;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -81,7 +81,7 @@ public final class TimeOptions {
 
   /** Returns why the deadline of an instance has no valid value, or null. */
   public static Event.@Nullable Failure refusal(InstanceDraft instance) {
-    DeclaredDeadline deadline = instance.plan().deadline;
+    StartValue deadline = instance.plan().deadline;
     if (deadline == null || instance.header().limitMillis() != Long.MAX_VALUE) {
       return null;
     }

@@ -252,6 +252,7 @@ final class FailIfTest {
             workflow order {
               task charge: bank.charge with { fail_if: not result.ok, optional: true, retry: 1 }
               task again: bank.charge after charge if (charge.error.code ?? "") == "bad_result"
+                and (charge.effect_stands or input.always is missing)
             }
             test "one charge" {
               given workflow order {}

@@ -24,7 +24,7 @@ final class MockedExitTest {
         given workflow patch {}
         mock host.patch => error "CODE" OPTIONS
         mock host.revert => {}
-        expect workflow patch STATUS
+        expect workflow patch compensated
       }
       """;
 
@@ -32,18 +32,12 @@ final class MockedExitTest {
   @TempDir private Path dir;
 
   @ParameterizedTest
-  @CsvSource({
-    "exit_1,failed,true,''",
-    "exit_1,failed,true,with { takes: 1m }",
-    "effect_unknown,compensated,false,''"
-  })
-  void shouldWarnIfANodeWouldUndoTheTask(String code, String status, boolean warns, String options)
-      throws IOException {
+  @CsvSource({"exit_1,''", "exit_1,with { takes: 1m }", "effect_unknown,''"})
+  void shouldUndoTheTaskAsANodeWould(String code, String options) throws IOException {
     // given
     Path file =
         Files.writeString(
-            dir.resolve("a.distric"),
-            STORY.replace("CODE", code).replace("STATUS", status).replace("OPTIONS", options));
+            dir.resolve("a.distric"), STORY.replace("CODE", code).replace("OPTIONS", options));
 
     // when
     int exit = console.run("test -f " + file);
@@ -51,6 +45,5 @@ final class MockedExitTest {
     // then
     String printed = console.out() + console.err();
     assertEquals(0, exit, printed);
-    assertEquals(warns, printed.contains("a command that fails with exit_1 is undone"), printed);
   }
 }

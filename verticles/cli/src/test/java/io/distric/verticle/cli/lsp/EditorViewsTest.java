@@ -186,6 +186,7 @@ final class EditorViewsTest {
             """
             workflow one { task x: core.noop }
             workflow two {
+              defaults { auto_undo: false }
               task a: core.noop
                 undo { task back: core.noop }
               foreach each: item in ITEMS after a {
