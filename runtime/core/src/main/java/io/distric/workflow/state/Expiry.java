@@ -1,6 +1,5 @@
 package io.distric.workflow.state;
 
-import io.distric.command.AgeLimits;
 import io.distric.workflow.state.messages.RefusedRecords;
 import java.util.List;
 import java.util.UUID;

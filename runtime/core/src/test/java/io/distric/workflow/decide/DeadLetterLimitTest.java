@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.api.Event;
-import io.distric.command.AgeLimits;
 import io.distric.command.Command;
 import io.distric.command.EngineFeature;
 import io.distric.command.Retry;
@@ -12,6 +11,7 @@ import io.distric.workflow.EngineRig;
 import io.distric.workflow.TestWorld;
 import io.distric.workflow.decide.draft.EntryBudget;
 import io.distric.workflow.outcome.Outcome;
+import io.distric.workflow.state.AgeLimits;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;

@@ -1,7 +1,6 @@
 package io.distric.workflow.pinned;
 
 import io.distric.api.InstanceRecord;
-import io.distric.command.AgeLimits;
 import io.distric.command.Command;
 import io.distric.command.EngineLimits;
 import io.distric.command.Entry.AttemptProgress;
@@ -15,6 +14,7 @@ import io.distric.command.Requester;
 import io.distric.command.Retry;
 import io.distric.command.Retry.Repair;
 import io.distric.command.TaskLimit;
+import io.distric.workflow.state.AgeLimits;
 import io.distric.workflow.state.messages.UsedKey;
 import java.util.ArrayDeque;
 import java.util.List;

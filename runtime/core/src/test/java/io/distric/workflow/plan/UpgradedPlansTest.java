@@ -147,6 +147,8 @@ final class UpgradedPlansTest {
             """
                 .formatted(child));
     world.rig.marksStarts = isMarked;
+    world.rig.reservations =
+        List.of(new Entry.SlotReservation("w", "w/1", List.of("x.y"), 100, 10_000));
 
     world.start("{'host':'db9'}");
 

@@ -1,6 +1,5 @@
 package io.distric.verticle.coordinate;
 
-import io.distric.command.AgeLimits;
 import io.distric.command.Command;
 import io.distric.command.EngineLimits;
 import io.distric.command.KeyLimit;
@@ -11,6 +10,7 @@ import io.distric.config.StoredLimit;
 import io.distric.message.PartitionFields;
 import io.distric.partition.PartitionMachine;
 import io.distric.storage.journal.StoredRetention;
+import io.distric.workflow.state.AgeLimits;
 import io.distric.workflow.state.EngineGauges;
 import io.distric.workflow.state.KeyOrigin;
 import java.util.ArrayList;

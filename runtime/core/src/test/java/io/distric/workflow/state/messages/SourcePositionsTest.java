@@ -4,7 +4,6 @@ import static io.distric.workflow.FlowSketch.flow;
 import static io.distric.workflow.TaskSketch.task;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.distric.command.AgeLimits;
 import io.distric.command.Command;
 import io.distric.command.RefusedRecord;
 import io.distric.command.SourceOffset;
@@ -12,6 +11,7 @@ import io.distric.command.TaggedFields;
 import io.distric.dsl.ast.Options;
 import io.distric.workflow.EngineRig;
 import io.distric.workflow.outcome.Applied;
+import io.distric.workflow.state.AgeLimits;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -1,5 +1,6 @@
-package io.distric.command;
+package io.distric.workflow.state;
 
+import io.distric.command.Command;
 import java.nio.ByteBuffer;
 import java.util.Map;
 
