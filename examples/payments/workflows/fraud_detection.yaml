@@ -9,11 +9,11 @@ workflows:
       - id: score
         task: http.post
         params:
-          url: "${message.bank.url}/score"
+          url: "${raw(message.bank.url)}/score"
           body: {user: {ref: message.user_id}, amount: {ref: message.amount_eur}, threshold: {ref: input.threshold}}
       - id: history
         task: http.get
-        params: {url: "${message.bank.url}/accounts/${message.user_id}"}
+        params: {url: "${raw(message.bank.url)}/accounts/${message.user_id}"}
 
       # Freeze the account, then create a case. If that fails, the account is unfrozen.
       - id: freeze
@@ -21,18 +21,18 @@ workflows:
         after: [score, history]
         if: {expr: "score.result.body.verdict == 'block'"}
         params:
-          url: "${message.bank.url}/accounts/${message.user_id}/freeze"
+          url: "${raw(message.bank.url)}/accounts/${message.user_id}/freeze"
           body: {score: {ref: score.result.body.score}}
         undo:
           id: thaw
           task: http.post
-          params: {url: "${message.bank.url}/accounts/${message.user_id}/thaw", body: {}}
+          params: {url: "${raw(message.bank.url)}/accounts/${message.user_id}/thaw", body: {}}
       - id: book
         task: http.post
         after: [freeze]
         if: {expr: "score.result.body.verdict == 'block'"}
         params:
-          url: "${message.bank.url}/cases"
+          url: "${raw(message.bank.url)}/cases"
           body: {user: {ref: message.user_id}, payments: {ref: history.result.body.payments}}
 
       # Release the payment.
@@ -45,7 +45,7 @@ workflows:
         task: notify.webhook
         after: [book, pass]
         params:
-          url: "${message.bank.url}/hooks/fraud"
+          url: "${raw(message.bank.url)}/hooks/fraud"
           user: {ref: message.user_id}
           verdict: {ref: score.result.body.verdict}
     on_failure:
@@ -53,7 +53,7 @@ workflows:
       tasks:
         - id: alert
           task: notify.webhook
-          params: {url: "${message.bank.url}/hooks/alert", user: {ref: message.user_id}}
+          params: {url: "${raw(message.bank.url)}/hooks/alert", user: {ref: message.user_id}}
     output:
       verdict: {ref: score.result.body.verdict}
       score: {ref: score.result.body.score}

@@ -5,5 +5,5 @@ workflows:
       - id: post
         task: notify.webhook
         timeout: 5s
-        params: {url: "${message.bank.url}/hooks/${input.channel}", text: {ref: input.text}}
+        params: {url: "${raw(message.bank.url)}/hooks/${input.channel}", text: {ref: input.text}}
     output: {channel: {ref: input.channel}}

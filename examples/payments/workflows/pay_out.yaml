@@ -6,5 +6,5 @@ workflows:
       # The bank refuses unknown accounts. Then the workflow fails, and nothing has to be undone.
       - id: transfer
         task: http.post
-        params: {url: "${message.bank.url}/transfer", body: {iban: {ref: input.iban}, amount: {ref: input.amount}}}
+        params: {url: "${raw(message.bank.url)}/transfer", body: {iban: {ref: input.iban}, amount: {ref: input.amount}}}
     output: {transfer: {ref: transfer.result.body.transfer}}

@@ -5,11 +5,11 @@ workflows:
     tasks:
       - id: profile
         task: http.get
-        params: {url: "${message.bank.url}/accounts/${input.subject}"}
+        params: {url: "${raw(message.bank.url)}/accounts/${input.subject}"}
       - id: case
         task: http.post
         after: [profile]
         params:
-          url: "${message.bank.url}/cases"
+          url: "${raw(message.bank.url)}/cases"
           body: {reason: {ref: input.reason}, user: {ref: input.subject}, tier: {ref: profile.result.body.tier}}
     output: {case: {ref: case.result.body.case}}

@@ -44,6 +44,7 @@ import io.distric.dsl.check.workflow.flow.InheritedOptions;
 import io.distric.dsl.check.workflow.keys.KeyChecker;
 import io.distric.dsl.check.workflow.task.DecisionSteps;
 import io.distric.dsl.check.workflow.task.TableSteps;
+import io.distric.dsl.check.workflow.text.TextChecker;
 import io.distric.dsl.expand.Connections;
 import io.distric.dsl.expand.Expansion;
 import io.distric.dsl.expand.WorkflowConstants;
@@ -123,6 +124,7 @@ public final class Checker {
       }
       // Unchanged rules matter only for the warnings of workflows, and reading them all is slow.
       Model read = checker.warnsOfAny(model.workflows()) ? model : model.withRules(fresh.rules());
+      new TextChecker(read, checker.declared, checker::diagnosticsOf).check(tasks);
       checker.checkFlows(read);
       InheritedOptions.of(read).forEach(checker::warn);
     }

@@ -278,8 +278,10 @@ public enum DiagnosticCode {
   END_BEHIND_POINT("R881", "a fail or cancellation comes behind a point of no return"),
   REFUSAL_SUGGESTED("R882", "the failure of an optional task decides a branch"),
   REPEATED_BY_REPLACE("R884", "a replacing start repeats a task that has no undo"),
-  RAW_VALUE_IN_BODY("R885", "a value in a body of JSON or XML text is not escaped"),
-  BODY_FORMAT("R886", "a body does not fit its format");
+  RAW_VALUE_IN_BODY("R885", "a value in the text of a structured body is not escaped"),
+  BODY_FORMAT("R886", "a body does not fit its format"),
+  UNESCAPABLE_VALUE("R887", "a value stands where it cannot be escaped"),
+  MIXED_TEXT("R888", "a task gets a text in which values are already mixed with written text");
 
   private final String code;
   private final String title;

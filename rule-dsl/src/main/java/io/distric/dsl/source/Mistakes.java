@@ -50,16 +50,6 @@ public final class Mistakes {
           DiagnosticCode.REFUSAL_SUGGESTED,
           DiagnosticCode.REPEATED_BY_REPLACE,
           // To review: values.
-          DiagnosticCode.VALUE_IN_SQL,
-          DiagnosticCode.MISPLACED_SECRET,
-          DiagnosticCode.LITERAL_CREDENTIAL,
-          DiagnosticCode.UNKNOWN_CONNECTION,
-          DiagnosticCode.BAD_PATH,
-          DiagnosticCode.SECRET_ON_COORDINATOR,
-          DiagnosticCode.BAD_READING_TASK,
-          DiagnosticCode.RAW_VALUE_IN_BODY,
-          DiagnosticCode.BODY_FORMAT,
-          DiagnosticCode.BAD_PARAMETERS,
           //
           // To review: consent.
           //

@@ -74,7 +74,7 @@ final class MessageDescriptions {
         .required("to", ANY, "one address, or a list of them")
         .required("subject", TEXT, "at most 1000 characters; line breaks become spaces")
         .required("text", TEXT, "the body, as plain text")
-        .optional("html", TEXT, "none", "the same body as HTML; put values into `escape_xml`")
+        .optional("html", TEXT, "none", "the same body as HTML, in which values are escaped")
         .optional("from_name", TEXT, "none", "the name of the sender")
         .optional("cc", ANY, "none", "like `to`")
         .optional("bcc", ANY, "none", "like `to`, but hidden from the recipients")

@@ -116,8 +116,8 @@ public final class TaskDescriptions {
   }
 
   /**
-   * Returns the code for a warning that assumes the built-in task of a type. A file that means a
-   * user's type with a {@linkplain #isRecent recent} name must still pass {@code check --strict}.
+   * Returns the code for a warning that assumes the built-in task of a type. With this one code, a
+   * file says that it means a user's type with a {@linkplain #isRecent recent} name.
    */
   public static DiagnosticCode warningCode(String type, DiagnosticCode usual) {
     return isRecent(type) ? DiagnosticCode.BAD_READING_TASK : usual;

@@ -13,6 +13,7 @@ public final class BehaviourChanges {
   public static List<BehaviourChange> in(Model model) {
     List<BehaviourChange> changes = new ArrayList<>();
     // Values in requests.
+    changes.addAll(EscapedValues.in(model));
 
     // Approvals and guards.
     changes.addAll(ApprovalChanges.in(model));

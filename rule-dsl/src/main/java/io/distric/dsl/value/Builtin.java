@@ -96,6 +96,7 @@ public enum Builtin {
   PUT(3, 3, (_, arguments) -> Functions.put(arguments[0], arguments[1], arguments[2])),
   REMOVE(2, 2, (_, arguments) -> Functions.remove(arguments[0], arguments[1])),
   ESCAPE_XML(1, 1, (_, arguments) -> TextFunctions.escapeXml(arguments[0])),
+  RAW(1, 1, (_, arguments) -> Functions.text(arguments[0])),
   ADD_DAYS(2, 3, (_, arguments) -> TimeFunctions.addDays(arguments)),
   ADD_WORKING_DAYS(2, 4, (_, arguments) -> TimeFunctions.addWorkingDays(arguments)),
   FORMAT_NUMBER(2, 4, (_, arguments) -> TextFunctions.formatNumber(arguments)),

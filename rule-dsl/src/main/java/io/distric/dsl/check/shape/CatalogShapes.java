@@ -21,6 +21,7 @@ import io.distric.dsl.expand.WindowDefinition;
 import io.distric.dsl.expand.WorkflowConstants;
 import io.distric.dsl.source.Diagnostic;
 import io.distric.dsl.source.DiagnosticCode;
+import io.distric.dsl.source.Mistakes;
 import io.distric.dsl.task.TaskDescription;
 import io.distric.dsl.task.TaskDescriptions;
 import io.distric.dsl.window.Aggregate;
@@ -190,9 +191,12 @@ public final class CatalogShapes {
           checkWorkflow(
               workflow, new ShapeWarnings(usual.file(), found, reported, usual.comments()));
       for (Diagnostic it : found) {
+        String hint = DiagnosticCode.BAD_READING_TASK.unlessIntended(it.hint());
         diagnostics.add(
-            new Diagnostic(
-                code, it.severity(), it.message(), it.file(), it.span(), it.pointer(), it.hint()));
+            Mistakes.isMistake(it)
+                ? new Diagnostic(
+                    code, it.severity(), it.message(), it.file(), it.span(), it.pointer(), hint)
+                : it);
       }
     }
   }

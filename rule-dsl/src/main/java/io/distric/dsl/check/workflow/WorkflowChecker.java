@@ -17,10 +17,7 @@ import io.distric.dsl.check.workflow.paths.PathErrors;
 import io.distric.dsl.check.workflow.task.BodyFormats;
 import io.distric.dsl.check.workflow.task.CredentialChecker;
 import io.distric.dsl.check.workflow.task.OptionsChecker;
-import io.distric.dsl.check.workflow.task.RawBodyValues;
-import io.distric.dsl.check.workflow.task.SqlStatements;
 import io.distric.dsl.expand.Calls;
-import io.distric.dsl.expand.ElementNames;
 import io.distric.dsl.expand.ReadPaths;
 import io.distric.dsl.expand.ResultReads;
 import io.distric.dsl.expand.WorkflowConstants;
@@ -33,7 +30,6 @@ import io.distric.dsl.source.Span;
 import io.distric.dsl.source.Suggestion;
 import io.distric.dsl.task.FailIf;
 import io.distric.dsl.task.SchedulingOptions;
-import io.distric.dsl.value.Builtin;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -307,7 +303,6 @@ public final class WorkflowChecker {
     parameters(task.type(), task.params(), task.span());
     options.check(task.options(), task.type(), task.span());
     checkFailIf(task.options());
-    SqlStatements.check(task.type(), task.params(), diagnostics);
     if (task.undo().isPresent()) {
       Step.Undo undo = task.undo().get();
       // An undo runs after all other steps, and may read any result.
@@ -315,7 +310,6 @@ public final class WorkflowChecker {
       parameters(undo.type(), undo.params(), task.span());
       options.check(undo.options(), undo.type(), task.span());
       checkFailIf(undo.options());
-      SqlStatements.check(undo.type(), undo.params(), diagnostics);
       options.checkUndoable(task);
       options.checkUndo(task, workflow.taskDefaults());
       checkDeadline(undo.id(), undo.options(), task.span());
@@ -331,27 +325,6 @@ public final class WorkflowChecker {
     for (Fault fault : BodyFormats.of(type, params, declared::connectionSettings)) {
       diagnostics.doubt(fault.code(), fault.span(), fault.message(), fault.hint());
     }
-    for (RawBodyValues.Finding found : RawBodyValues.of(type, params, this::isPlain)) {
-      Fault raw = found.fault();
-      if (!found.mayBeMeant() && workflow.isOrdered() && diagnostics.showsWarnings()) {
-        diagnostics.error(raw);
-      } else {
-        diagnostics.doubt(raw.code(), raw.span(), raw.message(), raw.hint());
-      }
-    }
-  }
-
-  /** Returns whether a value comes from the catalog, or has a type without special characters. */
-  private boolean isPlain(Expr value) {
-    Optional<Kind> kind =
-        switch (value) {
-          case Expr.Path path -> scope.type(path).map(Kind::of);
-          case Expr.Call call -> Builtin.named(call.function()).map(Kind::of);
-          default -> Optional.empty();
-        };
-    return kind.filter(it -> it.isOneOf(Kind.NUMBER, Kind.BOOLEAN) || it.isTemporal()).isPresent()
-        || (ElementNames.free(value).isEmpty()
-            && ReadPaths.of(value).stream().allMatch(it -> scope.isConstant(it.head())));
   }
 
   private void checkFailIf(Options own) {

@@ -197,6 +197,10 @@ public final class FunctionDocs {
               "escape_xml(value): string",
               "The value as a text that is safe in an element or a quoted attribute of XML."),
           doc(
+              Builtin.RAW,
+              "raw(value): string",
+              "The value as a text that a task does not escape, as if the author had written it."),
+          doc(
               Builtin.FORMAT_NUMBER,
               "format_number(x: decimal, places: int, point?: string, separator?: string): string",
               "The rounded number with exactly these places. `format_number(1234.5, 2)` is"

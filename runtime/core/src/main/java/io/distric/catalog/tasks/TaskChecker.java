@@ -35,6 +35,12 @@ public final class TaskChecker {
   /** Prefixes of the built-in task types, which are known everywhere. */
   private static final List<String> BUILT_IN = List.of("core.", "http.", "notify.");
 
+  private static final List<DiagnosticCode> OF_PARAMETERS =
+      List.of(
+          DiagnosticCode.BAD_PARAMETERS,
+          DiagnosticCode.BAD_READING_TASK,
+          DiagnosticCode.SECRET_ON_COORDINATOR);
+
   private final TaskTypes types;
   private final String file;
   private final boolean onNode;
@@ -78,7 +84,27 @@ public final class TaskChecker {
             .ifPresent(undo -> task(undo.type(), undo.params(), undo.options(), task.span()));
       }
     }
-    return diagnostics;
+    return diagnostics.stream().flatMap(found -> unlessIntended(found, workflow)).toList();
+  }
+
+  /** A worker that is not connected yet can have the type, with other parameters. */
+  private static Stream<Diagnostic> unlessIntended(Diagnostic found, Workflow workflow) {
+    DiagnosticCode code = DiagnosticCode.ofCode(found.code()).orElseThrow();
+    if (found.severity() != Severity.WARNING || !OF_PARAMETERS.contains(code)) {
+      return Stream.of(found);
+    }
+    String hint = code.unlessIntended(found.hint().isEmpty() ? "correct it" : found.hint());
+    return workflow.comments().intends(found.code())
+        ? Stream.empty()
+        : Stream.of(
+            new Diagnostic(
+                found.code(),
+                found.severity(),
+                found.message(),
+                found.file(),
+                found.span(),
+                "",
+                hint));
   }
 
   private void task(String type, List<Expr.Entry> params, Options options, Span span) {

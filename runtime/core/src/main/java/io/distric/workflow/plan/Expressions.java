@@ -6,9 +6,13 @@ import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.compile.CompiledExpression;
 import io.distric.dsl.compile.Quotients;
 import io.distric.dsl.meaning.DateReading;
+import io.distric.dsl.text.TaskText;
+import io.distric.dsl.text.TextReader;
 import io.distric.dsl.value.EarlierMeaning;
 import io.distric.dsl.value.Value;
 import io.distric.dsl.value.ValueTooLargeException;
+import io.distric.workflow.plan.text.EscapingPlan;
+import io.distric.workflow.plan.text.TextPlan;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -90,6 +94,20 @@ final class Expressions {
                         new Expr.Binary(Expr.BinaryOperator.COALESCE, it.value(), none, span)))
             .toList(),
         span);
+  }
+
+  /** Adds the texts in the parameters of a task or undo into which values are inserted. */
+  Supplier<List<TextPlan>> addTexts(
+      Workflow workflow, int level, String id, String type, List<Expr.Entry> params) {
+    List<Supplier<TextPlan>> texts = new ArrayList<>();
+    if (EngineFeature.SAFE_PLANS.isIn(level)) {
+      for (TaskText text : TaskText.of(type, params)) {
+        EscapingPlan.add(text, TextReader.of(workflow, id), this::add).ifPresent(texts::add);
+      }
+    } else {
+      Optional.ofNullable(UrlTemplate.add(type, params, this)).ifPresent(texts::add);
+    }
+    return () -> texts.stream().map(Supplier::get).toList();
   }
 
   /** Adds the expressions of parameters. Call the supplier only after {@link #compile}. */

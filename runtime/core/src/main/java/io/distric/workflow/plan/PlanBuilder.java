@@ -23,6 +23,7 @@ import io.distric.dsl.task.TaskDescriptions;
 import io.distric.protocol.HttpNeeds;
 import io.distric.workflow.plan.PlanNode.Branch;
 import io.distric.workflow.plan.PlanNode.Part;
+import io.distric.workflow.plan.text.TextPlan;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -392,14 +393,15 @@ public final class PlanBuilder {
     List<Expr.Entry> params = TaskSettings.addTo(given, type, options);
     List<Expr.Entry> hidden = SecretCalls.replace(params, _ -> SecretCalls.HIDDEN);
     Supplier<Binding> input = bind(draft, hidden);
-    @Nullable Supplier<UrlTemplate> url = UrlTemplate.add(type, hidden, expressions);
+    ReferencePlan.Texts texts = it -> expressions.addTexts(workflow, level, draft.id, type, it);
+    Supplier<List<TextPlan>> shown = texts.add(hidden);
     @Nullable Supplier<CompiledExpression> labels =
         type.equals(TaskDescriptions.WORKERS_LIST)
             ? expressions.addWithNulls(hidden, "labels")
             : null;
     Supplier<ReferencePlan> references =
         ReferencePlan.add(
-            type, params, options, http.of(draft.id, type, params, options), expressions);
+            type, params, options, http.of(draft.id, type, params, options), expressions, texts);
     @Nullable Supplier<CompiledExpression> key = compile(draft, options.idempotencyKey());
     ComputedOptions computed =
         new ComputedOptions(options, workflow.taskDefaults(), level, draft, ownNames, expressions);
@@ -415,7 +417,7 @@ public final class PlanBuilder {
         new PlanNode.RunTask(
             type,
             input.get(),
-            url == null ? null : url.get(),
+            shown.get(),
             labels == null ? null : labels.get(),
             references.get(),
             options,

@@ -11,6 +11,7 @@ import io.distric.dsl.compile.CompiledExpression;
 import io.distric.dsl.order.Unnamed;
 import io.distric.dsl.order.UnnamedSteps;
 import io.distric.dsl.value.Scope;
+import io.distric.workflow.plan.text.TextPlan;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -190,7 +191,7 @@ public record PlanNode(
    *
    * @param type task type, which selects the plugin
    * @param input input of the task, in which the values in its URL are not encoded
-   * @param url the URL of an HTTP task if values are inserted into it, else null
+   * @param texts its URL and other texts into which values are inserted
    * @param labels the parameter of {@code workers.list}, with null for missing values; null if it
    *     is not written
    * @param references its secrets and its connection
@@ -210,7 +211,7 @@ public record PlanNode(
   public record RunTask(
       String type,
       Binding input,
-      @Nullable UrlTemplate url,
+      List<TextPlan> texts,
       @Nullable CompiledExpression labels,
       ReferencePlan references,
       Options options,

@@ -9,6 +9,7 @@ import io.distric.dsl.expand.SecretCalls;
 import io.distric.dsl.expand.TaskSettings;
 import io.distric.protocol.Partner;
 import io.distric.protocol.SecretText;
+import io.distric.workflow.plan.text.TextPlan;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -25,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param secrets names of the secrets in the parameters
  * @param marked the input with the markers of the secrets, see {@link SecretText}; null without
  *     secrets
- * @param markedUrl the URL in this input if values are inserted into it
+ * @param markedTexts the texts in this input into which values are inserted
  * @param connection name of the connection, or null
  * @param connections the names among which {@code connection} chooses
  * @param needs what a worker must support to get the task
@@ -35,11 +36,16 @@ import org.jspecify.annotations.Nullable;
 public record ReferencePlan(
     List<String> secrets,
     @Nullable Binding marked,
-    @Nullable UrlTemplate markedUrl,
+    List<TextPlan> markedTexts,
     @Nullable CompiledExpression connection,
     List<String> connections,
     List<WorkerFeature> needs,
     @Nullable String partner) {
+
+  /** Adds the texts in the parameters of one task. */
+  interface Texts {
+    Supplier<List<TextPlan>> add(List<Expr.Entry> params);
+  }
 
   /** Adds the expressions of a task. Call the supplier only after {@link Expressions#compile}. */
   static Supplier<ReferencePlan> add(
@@ -47,7 +53,8 @@ public record ReferencePlan(
       List<Expr.Entry> params,
       Options options,
       List<WorkerFeature> otherNeeds,
-      Expressions expressions) {
+      Expressions expressions,
+      Texts texts) {
     List<String> names = SecretCalls.names(params);
     Optional<Supplier<CompiledExpression>> connection =
         expressions.add(TaskConnection.of(type, params));
@@ -55,7 +62,8 @@ public record ReferencePlan(
     boolean settings = TaskConnection.find(params, TaskSettings.KEY).isPresent();
     String partner = UrlTemplate.partner(type, params);
     if (names.isEmpty() && connection.isEmpty() && !settings && otherNeeds.isEmpty()) {
-      return () -> new ReferencePlan(List.of(), null, null, null, List.of(), List.of(), partner);
+      return () ->
+          new ReferencePlan(List.of(), null, List.of(), null, List.of(), List.of(), partner);
     }
     List<WorkerFeature> needs = new ArrayList<>();
     if (!names.isEmpty() || settings) {
@@ -70,13 +78,12 @@ public record ReferencePlan(
     needs.addAll(otherNeeds);
     List<Expr.Entry> markers = SecretCalls.replace(params, name -> SecretText.marker(names, name));
     @Nullable Supplier<Binding> marked = names.isEmpty() ? null : expressions.addParams(markers);
-    @Nullable Supplier<UrlTemplate> url =
-        names.isEmpty() ? null : UrlTemplate.add(type, markers, expressions);
+    Supplier<List<TextPlan>> markedTexts = names.isEmpty() ? List::of : texts.add(markers);
     return () ->
         new ReferencePlan(
             names,
             marked == null ? null : marked.get(),
-            url == null ? null : url.get(),
+            markedTexts.get(),
             connection.map(Supplier::get).orElse(null),
             TaskConnection.names(type, params),
             List.copyOf(needs),

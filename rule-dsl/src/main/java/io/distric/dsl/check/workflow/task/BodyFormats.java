@@ -3,11 +3,11 @@ package io.distric.dsl.check.workflow.task;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.TaskConnection;
 import io.distric.dsl.check.report.Fault;
+import io.distric.dsl.check.workflow.text.BodySyntax;
 import io.distric.dsl.source.DiagnosticCode;
 import io.distric.dsl.source.Suggestion;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -16,9 +16,6 @@ public final class BodyFormats {
   private static final String BINARY = "response_bytes";
   private static final List<String> PART_KEYS =
       List.of("body", "bytes", "filename", "content_type");
-
-  /** Stands for a content type that is computed. */
-  private static final String UNKNOWN = "?";
 
   private final List<Fault> faults = new ArrayList<>();
 
@@ -34,30 +31,10 @@ public final class BodyFormats {
     if (!TaskConnection.isSupportedBy(type)) {
       return List.of();
     }
-    List<String> names = TaskConnection.names(type, params);
-    String shared =
-        switch (names.size()) {
-          case 0 -> "";
-          case 1 -> header(connections.apply(names.getFirst())).orElse("");
-          default -> UNKNOWN;
-        };
     BodyFormats formats = new BodyFormats();
-    formats.checkType(params, header(params).orElse(shared));
+    formats.checkType(params, BodySyntax.contentType(type, params, connections));
     TaskConnection.find(params, "multipart").ifPresent(parts -> formats.checkParts(params, parts));
     return formats.faults;
-  }
-
-  /** Returns the header {@code Content-Type} in lower case; empty if it is certainly not set. */
-  static Optional<String> header(List<Expr.Entry> params) {
-    return switch (TaskConnection.find(params, "headers").orElse(null)) {
-      case null -> Optional.empty();
-      case Expr.MapOf headers ->
-          headers.entries().stream()
-              .filter(it -> it.key().equalsIgnoreCase("Content-Type"))
-              .map(it -> RawBodyValues.literal(it.value()).orElse(UNKNOWN).toLowerCase(Locale.ROOT))
-              .findFirst();
-      default -> Optional.of(UNKNOWN);
-    };
   }
 
   private void checkType(List<Expr.Entry> params, String header) {
@@ -77,7 +54,7 @@ public final class BodyFormats {
           map.get(),
           "this map is sent as JSON, although the header Content-Type names XML",
           "write the XML as a text, with each value in escape_xml()");
-    } else if (header.isEmpty() && body.isPresent() && RawBodyValues.isXml(body.get())) {
+    } else if (header.isEmpty() && body.isPresent() && BodySyntax.isXml(body.get())) {
       report(
           body.get(),
           "this XML text is sent as application/json",

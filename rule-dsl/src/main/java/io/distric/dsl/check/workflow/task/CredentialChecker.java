@@ -13,6 +13,7 @@ import io.distric.dsl.source.Span;
 import io.distric.dsl.source.Suggestion;
 import io.distric.dsl.task.TaskDescription;
 import io.distric.dsl.task.TaskDescriptions;
+import io.distric.dsl.text.TextReader;
 import io.distric.dsl.value.Value;
 import java.util.List;
 import java.util.Optional;
@@ -23,18 +24,6 @@ public record CredentialChecker(DeclaredNames declared, ItemDiagnostics diagnost
   private static final List<String> HEADERS = List.of("Authorization", "Proxy-Authorization");
 
   public void check(String type, List<Expr.Entry> params, Span at) {
-    if (!SecretCalls.names(params).isEmpty()
-        && TaskDescriptions.of(type)
-            .filter(it -> it.origin() == TaskDescription.Origin.COORDINATOR)
-            .isPresent()) {
-      diagnostics.warning(
-          TaskDescriptions.warningCode(type, DiagnosticCode.MISPLACED_SECRET),
-          at,
-          type
-              + " stores its parameters in the cluster and gets no secrets, so the task never"
-              + " starts",
-          "remove the secret");
-    }
     if (type.equals(TaskDescriptions.SMTP_SEND) && !SecretCalls.names(params).isEmpty()) {
       TaskConnection.find(params, "server").ifPresent(server -> checkServer(type, server));
     }
@@ -72,7 +61,7 @@ public record CredentialChecker(DeclaredNames declared, ItemDiagnostics diagnost
     if (!empty
         && Calls.in(value).stream().noneMatch(it -> it.function().equals(SecretCalls.FUNCTION))
         && ReadPaths.of(value).stream().allMatch(this::isInCatalog)) {
-      diagnostics.warning(
+      diagnostics.doubt(
           DiagnosticCode.LITERAL_CREDENTIAL,
           value.span(),
           subject + " is written in the catalog, where every viewer can read it",
@@ -87,11 +76,17 @@ public record CredentialChecker(DeclaredNames declared, ItemDiagnostics diagnost
   /** Warns if a value from outside stands before the end of the host. */
   private void checkServer(String type, Expr url) {
     StringBuilder before = new StringBuilder();
-    for (Expr part : url instanceof Expr.Template text ? text.parts() : List.of(url)) {
+    for (Expr given : url instanceof Expr.Template text ? text.parts() : List.of(url)) {
+      Expr part =
+          given instanceof Expr.Call(var function, var arguments, _)
+                  && function.equals(TextReader.RAW)
+                  && arguments.size() == 1
+              ? arguments.getFirst()
+              : given;
       if (part instanceof Expr.Path path && List.of("input", "message").contains(path.head())) {
         if (before.toString().matches("(\\w+://[^/?]*)?")) {
           diagnostics.warning(
-              TaskDescriptions.warningCode(type, DiagnosticCode.SECRET_TO_ANY_HOST),
+              DiagnosticCode.SECRET_TO_ANY_HOST,
               part.span(),
               ExpressionPrinter.path(path)
                   + " chooses the server that gets the secrets of the task",
@@ -140,12 +135,17 @@ public record CredentialChecker(DeclaredNames declared, ItemDiagnostics diagnost
             : path.get();
     if (first instanceof Expr.Literal(Value.Text(String text), _)
         && !text.matches("(?s)([/?].*|https?://.*)?")) {
-      report(type, DiagnosticCode.BAD_PATH, first.span(), "the path must begin with /", "");
+      report(
+          type,
+          DiagnosticCode.BAD_PATH,
+          first.span(),
+          "the path must begin with /",
+          "write / before it");
     }
   }
 
   private void reportUnused(Expr.Entry param, boolean hasUrl) {
-    diagnostics.warning(
+    diagnostics.doubt(
         DiagnosticCode.BAD_PATH,
         param.value().span(),
         "the parameter '%s' has no effect, because the task has %s"
@@ -153,13 +153,13 @@ public record CredentialChecker(DeclaredNames declared, ItemDiagnostics diagnost
         "use either url, or connection and path");
   }
 
-  /** Only warns for a type that can be a user's own, with other meanings of its parameters. */
+  /** A type that is not reserved can be a user's own, with other meanings of its parameters. */
   private void report(String type, DiagnosticCode code, Span at, String message, String hint) {
     if (TaskDescriptions.of(type).map(TaskDescription::origin).orElseThrow()
         == TaskDescription.Origin.RESERVED) {
       diagnostics.error(code, at, message, hint);
     } else {
-      diagnostics.warning(code, at, message, hint);
+      diagnostics.doubt(code, at, message, hint);
     }
   }
 }

@@ -95,6 +95,6 @@ public record EntryContext(
 
   /** Returns whether a task type means the built-in task, and not a user's type with its name. */
   public boolean isBuiltIn(String type) {
-    return !TaskOwners.TYPES.contains(type) || TaskOwners.allowsBuiltIn(type, level, values);
+    return !TaskOwners.ALL.contains(type) || TaskOwners.allowsBuiltIn(type, level, values);
   }
 }

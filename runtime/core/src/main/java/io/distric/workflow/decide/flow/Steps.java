@@ -35,7 +35,7 @@ public final class Steps {
     } else {
       instance.step(ordinal).ready();
     }
-    TaskInputs.checkUrl(instance, ordinal);
+    TaskInputs.checkTexts(instance, ordinal);
     TaskInputs.checkLabels(instance, ordinal);
     TimeOptions.check(instance, ordinal);
     SchedulingValues.compute(instance, ordinal);

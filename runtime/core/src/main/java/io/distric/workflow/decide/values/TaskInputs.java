@@ -15,6 +15,8 @@ import io.distric.workflow.plan.Binding;
 import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.plan.ReferencePlan;
 import io.distric.workflow.plan.UrlTemplate;
+import io.distric.workflow.plan.text.JoinedUrl;
+import io.distric.workflow.plan.text.TextPlan;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -24,28 +26,34 @@ public final class TaskInputs {
 
   private TaskInputs() {}
 
-  /** Returns the input of a task, with encoded values in its URL. */
+  /** Returns the input of a task, with escaped values in its texts. */
   public static byte[] of(InstanceDraft instance, PlanNode node) {
-    return bind(instance, node, node.task().input(), node.task().url());
+    return bind(instance, node, node.task().input(), node.task().texts());
   }
 
   private static byte[] bind(
-      InstanceDraft instance, PlanNode node, Binding input, @Nullable UrlTemplate url) {
+      InstanceDraft instance, PlanNode node, Binding input, List<TextPlan> texts) {
     String type = node.task().type();
     EntryContext context = instance.context();
-    if (url == null || !context.has(UrlTemplate.encoding(type)) || !context.isBuiltIn(type)) {
-      return input.bind(UndoValues.scope(instance, node));
+    Binding escaped = input;
+    if (!texts.isEmpty() && context.has(UrlTemplate.encoding(type)) && context.isBuiltIn(type)) {
+      for (TextPlan text : texts) {
+        String parameter = text.parameter();
+        if (parameter != null) {
+          escaped = escaped.with(parameter, scope -> text.evaluate(scope, protection(context)));
+        }
+      }
     }
-    return url.encodeIn(input, protection(context)).bind(UndoValues.scope(instance, node));
+    return escaped.bind(UndoValues.scope(instance, node));
   }
 
-  private static UrlTemplate.Protection protection(EntryContext context) {
+  private static JoinedUrl.Protection protection(EntryContext context) {
     if (context.has(EngineFeature.DECODED_PATH_PROTECTION)) {
-      return UrlTemplate.Protection.DECODED;
+      return JoinedUrl.Protection.DECODED;
     }
     return context.has(EngineFeature.URL_PATH_PROTECTION)
-        ? UrlTemplate.Protection.AS_SENT
-        : UrlTemplate.Protection.NONE;
+        ? JoinedUrl.Protection.AS_SENT
+        : JoinedUrl.Protection.NONE;
   }
 
   /** Returns the references to secrets and to a connection for the result of {@link #of}. */
@@ -60,7 +68,7 @@ public final class TaskInputs {
         marked == null
             ? List.of()
             : SecretText.between(
-                input, bind(instance, node, marked, plan.markedUrl()), plan.secrets());
+                input, bind(instance, node, marked, plan.markedTexts()), plan.secrets());
     return new TaskReferences(
         texts,
         connection != null
@@ -80,29 +88,21 @@ public final class TaskInputs {
         : 0;
   }
 
-  /**
-   * Fails a task that has become ready if a value adds a dot segment or an empty one to its URL.
-   */
-  public static void checkUrl(InstanceDraft instance, int ordinal) {
+  /** Fails a task that has become ready if a value cannot be inserted into one of its texts. */
+  public static void checkTexts(InstanceDraft instance, int ordinal) {
     PlanNode node = instance.node(ordinal);
     PlanNode.RunTask task = node.task();
-    UrlTemplate template = task.url();
-    if (template == null
+    if (task.texts().isEmpty()
         || !instance.context().isBuiltIn(task.type())
         || !instance.has(EngineFeature.URL_PATH_PROTECTION)) {
       return;
     }
-    String fault = template.fault(UndoValues.scope(instance, node), protection(instance.context()));
-    if (fault != null) {
-      String message =
-          "a value in '"
-              + template.parameter()
-              + "' "
-              + fault
-              + ", which would lead to another"
-              + " address; the request was not sent. Correct the value";
-      Event.Failure cause = new Event.Failure(TaskError.BAD_INPUT.code(), message);
-      instance.step(ordinal).failLater(cause);
+    for (TextPlan text : task.texts()) {
+      String fault = text.fault(UndoValues.scope(instance, node), protection(instance.context()));
+      if (fault != null) {
+        instance.step(ordinal).failLater(new Event.Failure(TaskError.BAD_INPUT.code(), fault));
+        return;
+      }
     }
   }
 
