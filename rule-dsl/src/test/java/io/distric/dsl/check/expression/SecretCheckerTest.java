@@ -36,7 +36,6 @@ final class SecretCheckerTest {
           R420 | a.b if secret("a") == "x"
           R420 | a.b with { idempotency_key: secret("a") }
           R420 | a.b output { x: secret("a") }
-          R420 | message.send { message: { x: secret("a") } }
           R421 | a.b { x: secret(input.name) }
           R421 | a.b { x: secret("a${input.name}") }
           R421 | a.b { x: secret("../a") }
@@ -51,7 +50,7 @@ final class SecretCheckerTest {
           R425 | http.get { connection: "pay", path: "orders/${input.id}" }
           R425 | http.get { url: "http://a", connection: "other" }
                | notify.webhook { url: "http://a", connection: "only data" }
-          R426 | http.get { url: "https://${input.host}/a", query: { key: secret("a") } }
+          R426 | http.get { url: "https://${raw(input.host)}/a", query: { key: secret("a") } }
                | http.get { url: "${BASE}/${input.id}", query: { key: secret("a") } }
           """)
   void shouldCheckTasks(String codes, String task) {

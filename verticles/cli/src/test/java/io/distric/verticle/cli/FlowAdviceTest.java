@@ -77,6 +77,8 @@ final class FlowAdviceTest {
           "R870",
           "R885",
           "R886",
+          "R887",
+          "R888",
           "FOUND invalid",
           "FOUND race");
 

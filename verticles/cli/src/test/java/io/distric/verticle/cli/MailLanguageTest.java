@@ -56,6 +56,7 @@ final class MailLanguageTest {
         macro add_days(n) = n + 1
         const TWO = add_days(1)
         connection smtp { url "https://mail.example.com" }
+        // intended: R816
         workflow own {
           task command: smtp.send { to: "Ann", days: TWO } with { ok: [3] }
           task plugin: smtp.send { connection: "other", server: 7 } after command with { isolation: "process" }
@@ -88,7 +89,7 @@ final class MailLanguageTest {
           @2027-03-26 | "26.3." | is no date
           , 2, | , 2.5, | a whole number of days
           , 2, | , 2000, | at most 1000 days
-          text: | html: "Hi ${input.to}", text: | not escaped in this HTML text
+          text: | html: input.to, text: | is the whole HTML
           UTC | Berlin | no time zone
           """)
   void shouldNameAMistake(String right, String wrong, String expected) throws IOException {

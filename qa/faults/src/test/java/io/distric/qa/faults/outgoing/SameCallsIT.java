@@ -24,7 +24,7 @@ final class SameCallsIT {
       http.get { url: "@url" }
       http.get { url: "@url/a b/ä/../%2F//?x=[1]#part", query: { q: ["ü &", 2] } }
       http.get { url: "@url/?", headers: { "User-Agent": "shop", Cookie: ["a=1", "b=2"], E: "" } }
-      http.get { url: "@url/", headers: { A: " b ", "Proxy-Authorization": "Bearer x" } }
+      http.get { url: "@url/", headers: { A: " b ", "Proxy-Authorization": secret("password") } }
       http.get { url: "@url/long?n=9000", headers: { "Accept-Encoding": "gzip" } }
       http.post { url: "@url/", body: { name: "Zoë" } } with { idempotency_key: "!key 1" }
       http.post { url: "@url/", body: "" } with { idempotency_key: "!Zoë" }

@@ -34,7 +34,7 @@ final class BodyWarningsTest {
           plain | multipart: { f: { body: { a: 1 }, filename: "a" } } | ''
           plain | multipart: { a: 1 }, body: input.s | cannot have 'body' too
           """)
-  void shouldWarnWithoutFailingAStrictCheck(String connection, String params, String warning)
+  void shouldRefuseABodyThatDoesNotFitItsFormat(String connection, String params, String warning)
       throws IOException {
     String source =
         """
@@ -49,8 +49,8 @@ final class BodyWarningsTest {
     int exit = console.run("check --strict -f " + file);
 
     String output = console.out() + console.err();
-    assertEquals(0, exit, output);
-    assertEquals(!warning.isEmpty(), output.contains("warning R88"), output);
+    assertEquals(warning.isEmpty() ? 0 : 1, exit, output);
+    assertEquals(!warning.isEmpty(), output.contains("error R88"), output);
     assertTrue(output.contains(warning), output);
   }
 }

@@ -179,11 +179,11 @@ final class FailIfTest {
     String task = "task t: http.post { url: \"https://a.example\", body: " + body + " }";
 
     // when
-    String graph = expect(0, "check --strict", head + task + " }");
+    String graph = expect(isRaw ? 1 : 0, "check", head + task + " }");
     String steps = expect(isRaw ? 1 : 0, "check", head + "steps { " + task + " } }");
 
     // then
-    assertEquals(isRaw, graph.contains("warning R885"), graph);
+    assertEquals(isRaw, graph.contains("error R885"), graph);
     assertEquals(isRaw, steps.contains("error R885"), steps);
   }
 
@@ -225,13 +225,11 @@ final class FailIfTest {
       delimiter = '|',
       textBlock =
           """
-          body: "<key>${secret("key")}</key>" | store the secret in its escaped form
-          body: "{\\"key\\": \\"${secret("key")}\\"}" | write the body as a map
           form: { a: 1 }, headers: { "Content-Type": "multipart/form-data" } | the parameter 'multipart'
           """)
-  void shouldWarnOfABodyWithoutFailingAStrictCheck(String params, String hint) throws IOException {
+  void shouldRefuseABodyThatDoesNotFitItsHeader(String params, String hint) throws IOException {
     String task = "task t: http.post { url: \"https://a.example\", " + params + " }";
-    String output = expect(0, "check --strict", "workflow w { steps { " + task + " } }");
+    String output = expect(1, "check", "workflow w { steps { " + task + " } }");
     assertTrue(output.contains(hint), output);
   }
 
