@@ -49,8 +49,6 @@ public final class Mistakes {
           DiagnosticCode.END_BEHIND_POINT,
           DiagnosticCode.REFUSAL_SUGGESTED,
           DiagnosticCode.REPEATED_BY_REPLACE,
-          // To review: values.
-          //
           // To review: consent.
           //
           // To review: limits.

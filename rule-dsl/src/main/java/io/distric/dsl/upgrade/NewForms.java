@@ -20,7 +20,7 @@ import java.util.Set;
 public final class NewForms {
 
   private static final Set<String> FUNCTIONS =
-      Set.of("raw", "raw", "format_number", "format_time", "pad_left", "pad_right");
+      Set.of("raw", "format_number", "format_time", "pad_left", "pad_right");
 
   private NewForms() {}
 

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.distric.task.PlainJson;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Step;
 import io.distric.dsl.compile.CompiledExpression;
@@ -15,6 +14,7 @@ import io.distric.dsl.text.TaskText;
 import io.distric.dsl.text.TextReader;
 import io.distric.dsl.value.Value;
 import io.distric.qa.random.Seed;
+import io.distric.task.PlainJson;
 import io.distric.workflow.plan.text.EscapingPlan;
 import io.distric.workflow.plan.text.JoinedUrl;
 import io.distric.workflow.plan.text.TextPlan;

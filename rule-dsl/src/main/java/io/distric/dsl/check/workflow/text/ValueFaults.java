@@ -37,9 +37,8 @@ final class ValueFaults {
     if (place == Place.CODE || place == Place.CDATA) {
       return inTag(value);
     }
-    return value.mark() == Mark.NONE && hidesText(value.expr(), format)
-        ? hidden(value)
-        : Optional.empty();
+    Expr shown = value.expr() instanceof Expr.Element ? value.meant() : value.expr();
+    return value.mark() == Mark.NONE && hidesText(shown, format) ? hidden(value) : Optional.empty();
   }
 
   static Optional<Fault> wholeHtml(TextPart.Inserted value) {

@@ -4,9 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.distric.task.PlainJson;
+import io.distric.command.TaskOwners;
 import io.distric.protocol.SecretText;
 import io.distric.qa.random.Seed;
+import io.distric.task.PlainJson;
 import io.distric.workflow.EngineRig;
 import io.distric.workflow.TestWorld;
 import io.distric.workflow.outcome.Applied;
@@ -203,6 +204,8 @@ final class EscapingPlanTest {
   }
 
   private static Applied start(TestWorld world, String value) {
+    TaskOwners.ALL.forEach(type -> world.rig.apply(TaskOwners.mark(type, false)));
+    TaskOwners.decided(world.rig.engine.values()).forEach(world.rig::apply);
     Map<String, Object> input = Map.of("v", value, "n", 2, "k", "a", "list", List.of(value, "z"));
     return world.rig.start("main", EngineRig.text(PlainJson.write(input)));
   }

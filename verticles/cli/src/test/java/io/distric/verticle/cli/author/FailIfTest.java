@@ -166,9 +166,9 @@ final class FailIfTest {
           "[${input.s}]" | true
           "<a>${input.s}</a>" | true
           "<a>${join(map([input.s], s => "<b>${s}</b>"), "")}</a>" | true
-          "a ${input.s}", headers: { "content-type": "text/xml" } | true
-          "<a>${join(map([input.s], s => "<b>${escape_xml(s)}</b>"), "")}</a>" | false
-          "<a n='${input.n}'>${escape_xml(input.s)}</a>" | false
+          "a ${input.s}", XML | true
+          "<a>${join(map([input.s], s => "<b>${escape_xml(s)}</b>"), "")}</a>", XML | false
+          "<a n='${input.n}'>${escape_xml(input.s)}</a>", XML | false
           "{\\"a\\": ${input.n * 2}, \\"b\\": ${[input.s]}}" | false
           "[alert] ${input.s}" | false
           { a: "<${input.s}>" } | false
@@ -176,7 +176,8 @@ final class FailIfTest {
   void shouldFindRawValuesInABody(String body, boolean isRaw) throws IOException {
     // given
     String head = "workflow w { input { s: string n: int } ";
-    String task = "task t: http.post { url: \"https://a.example\", body: " + body + " }";
+    String params = body.replace("XML", "headers: { \"Content-Type\": \"text/xml\" }");
+    String task = "task t: http.post { url: \"https://a.example\", body: " + params + " }";
 
     // when
     String graph = expect(isRaw ? 1 : 0, "check", head + task + " }");
@@ -210,7 +211,6 @@ final class FailIfTest {
           """
           body: 1 | { when: result.body.busy, retry: true } | only one attempt
           body: 1 | not result.ok | 'ok'
-          fail_if: true | false | move it into with
           """)
   void shouldWarnOfLikelyMistakes(String params, String failIf, String message) throws IOException {
     String text =
@@ -226,8 +226,9 @@ final class FailIfTest {
       textBlock =
           """
           form: { a: 1 }, headers: { "Content-Type": "multipart/form-data" } | the parameter 'multipart'
+          fail_if: true | move it into with
           """)
-  void shouldRefuseABodyThatDoesNotFitItsHeader(String params, String hint) throws IOException {
+  void shouldRefuseAParameterThatDoesNotFit(String params, String hint) throws IOException {
     String task = "task t: http.post { url: \"https://a.example\", " + params + " }";
     String output = expect(1, "check", "workflow w { steps { " + task + " } }");
     assertTrue(output.contains(hint), output);

@@ -106,9 +106,11 @@ final class ValuesInTextsTest {
           """)
   void shouldRefuseAUrlThatIsBuiltBeforeItsTask(
       String code, String caller, String before, String url) throws IOException {
+    String task = "task t: http.get { url: " + url + " }";
+    String steps = before == null ? "%s" : "steps { " + before + " %s }";
     String source =
-        "%s %s\nworkflow w { steps { %s task t: http.get { url: %s } } }"
-            .formatted(DECLARED, caller == null ? "" : caller, before == null ? "" : before, url);
+        "%s %s\nworkflow w { %s }"
+            .formatted(DECLARED, caller == null ? "" : caller, steps.formatted(task));
 
     assertEquals(code == null ? "" : code, codes(source));
   }
