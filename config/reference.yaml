@@ -98,9 +98,10 @@ ingest:
   # Memory for messages that matched no rule, so that `/api/v1/messages/ID/explain` can show the
   # reason; the oldest are removed first. `distric dev` uses 8Mi.
   unmatchedBytesMax: 0
-  # What happens to messages that violate their schema. `flag`: their receipts list the violations,
-  # and rules can test `is_valid()`; `strict`: they are refused; `off`: messages are not checked.
-  validation: flag
+  # What happens to messages that violate their schema. `refuse`: they are refused, unless a rule
+  # for the schema tests `is_valid()`; `strict`: they are always refused; `flag`: they reach the
+  # rules, and their receipts list the violations; `off`: messages are not checked.
+  validation: refuse
   # How long a message should wait for its reply at most. A client whose queue stays longer, and
   # who keeps sending, gets status 429 for the excess. A burst can wait for several times as long.
   # Raise it if replies take more than 400 ms even without load.

@@ -3,6 +3,7 @@ package io.distric.dsl.ast;
 import io.distric.dsl.source.Span;
 import io.distric.dsl.value.Paths;
 import io.distric.dsl.value.Value;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -33,6 +34,11 @@ public record DmnSource(
   /** The field of {@link Translation#withFaults} with nulls and the reasons of a failure. */
   public static final String FAULTS = "faults";
 
+  /** The function that a rule calls if a decision has no result, see {@link #checked}. */
+  public static final String FAILURE = FactNames.ofDecision("");
+
+  private static final String NAME = "name";
+
   public DmnSource {
     inputs = List.copyOf(inputs);
   }
@@ -54,6 +60,30 @@ public record DmnSource(
             .filter(Value.Text.class::isInstance)
             .map(reason -> ((Value.Text) reason).value())
             .findFirst()
+        : Optional.empty();
+  }
+
+  /** Returns the result of a decision as an expression that notices a failure. */
+  public Expr checked(String decision) {
+    Translation compiled = translation.orElseThrow();
+    List<Expr.Entry> entries = new ArrayList<>();
+    entries.add(new Expr.Entry(NAME, new Expr.Literal(new Value.Text(decision), Span.NONE)));
+    if (compiled.withFaults() instanceof Expr.MapOf(var all, _)) {
+      all.stream().filter(it -> it.key().equals(FAULTS)).forEach(entries::add);
+    }
+    Expr call = new Expr.Call(FAILURE, List.of(new Expr.MapOf(entries, Span.NONE)), Span.NONE);
+    return new Expr.Binary(Expr.BinaryOperator.COALESCE, compiled.value(), call, Span.NONE);
+  }
+
+  /** Whether an expression is a result of {@link #checked}. */
+  public static boolean isRead(Expr expr) {
+    return expr instanceof Expr.Binary(_, _, Expr.Call call, _) && call.function().equals(FAILURE);
+  }
+
+  /** Returns a sentence about a failure, for the argument of {@link #FAILURE}. */
+  public static Optional<String> failure(Value argument) {
+    return Paths.field(argument, NAME) instanceof Value.Text(var name)
+        ? fault(argument).map(why -> "decision '" + name + "' has failed: " + why)
         : Optional.empty();
   }
 

@@ -94,6 +94,12 @@ public record Rule(
         span);
   }
 
+  public Rule withEffects(List<Effect> others) {
+    return new Rule(
+        id, title, on, priority, enabled, shadow, tags, lets, when, excepts, others, comments,
+        span);
+  }
+
   public Rule withPriority(int other) {
     return new Rule(
         id, title, on, other, enabled, shadow, tags, lets, when, excepts, effects, comments, span);

@@ -35,6 +35,25 @@ public record Schema(
     fields = List.copyOf(fields);
   }
 
+  /** Describes the values of a type, such as "a whole number". */
+  public static String words(Type type) {
+    return switch (type) {
+      case Type.Scalar scalar ->
+          switch (scalar) {
+            case STRING -> "a text";
+            case INT -> "a whole number";
+            case DECIMAL -> "a number";
+            case BOOLEAN -> "true or false";
+            case TIMESTAMP -> "a timestamp such as 2026-01-15T12:00:00Z";
+            case DURATION -> "a duration such as 30s";
+            case ANY -> "anything";
+          };
+      case Type.Enumeration(var texts) -> "one of " + String.join(", ", texts);
+      case Type.ListType _ -> "a list";
+      case Type.MapType _, Type.ObjectType _ -> "an object";
+    };
+  }
+
   /** Returns a copy with another {@link #match}. */
   public Schema withMatch(Optional<Expr> condition) {
     return new Schema(name, isMessage, fields, condition, key, subject, comments, span);

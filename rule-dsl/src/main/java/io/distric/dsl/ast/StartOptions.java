@@ -1,8 +1,11 @@
 package io.distric.dsl.ast;
 
+import io.distric.dsl.value.Value;
 import java.util.Collections;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The options of {@code run} that decide when an instance starts. They are among the {@link
@@ -65,6 +68,24 @@ public final class StartOptions {
     return NAMES.contains(option)
         || ComputedTimes.NAMES.contains(option)
         || Options.SCHEDULING.contains(option);
+  }
+
+  /** Returns the computed options without whose values a start would avoid its time or limit. */
+  public static List<Expr.Entry> required(Options options) {
+    boolean limitsKey =
+        Stream.of(ON_RUNNING, PARALLEL, COOLDOWN).anyMatch(it -> options.find(it).isPresent());
+    return options.more().stream()
+        .filter(it -> it.key().equals(START_AT) || (limitsKey && it.key().equals(KEY)))
+        .filter(it -> !(it.value() instanceof Expr.Literal))
+        .toList();
+  }
+
+  /** Whether an option can have a value. */
+  public static boolean isValue(Value value) {
+    return switch (value) {
+      case Value.Missing _, Value.Null _, Value.Items _, Value.Fields _ -> false;
+      case Value.Text _, Value.Num _, Value.Bool _, Value.Time _, Value.Length _ -> true;
+    };
   }
 
   /** Returns only the options that apply to tasks. */

@@ -11,8 +11,14 @@ import io.distric.dsl.match.rule.CompiledMatcher;
  * @param slots the numbered message fields that the code reads
  * @param slotsWhenCompiled number of slots when all rules were last compiled; edits only add slots
  * @param facts the windows and live tables, and how rules use them
+ * @param demands what the rules demand of messages
  */
-record CodeBasis(Environment environment, SlotTable slots, int slotsWhenCompiled, FactUses facts) {
+record CodeBasis(
+    Environment environment,
+    SlotTable slots,
+    int slotsWhenCompiled,
+    FactUses facts,
+    RuleDemands demands) {
 
   static CodeBasis of(CompiledMatcher matcher) {
     return (CodeBasis) matcher.basis();
@@ -24,17 +30,18 @@ record CodeBasis(Environment environment, SlotTable slots, int slotsWhenCompiled
         ? this
         : new CodeBasis(
             new Environment(
-                model, environment.dialects(), environment.validates(), environment.isUpgraded()),
+                model, environment.dialects(), environment.validation(), environment.isUpgraded()),
             slots,
             slotsWhenCompiled,
-            facts);
+            facts,
+            demands);
   }
 
   CodeBasis withSlots(SlotTable more) {
-    return new CodeBasis(environment, more, slotsWhenCompiled, facts);
+    return new CodeBasis(environment, more, slotsWhenCompiled, facts, demands);
   }
 
-  CodeBasis withFacts(FactUses others) {
-    return new CodeBasis(environment, slots, slotsWhenCompiled, others);
+  CodeBasis withUses(FactUses others, RuleDemands more) {
+    return new CodeBasis(environment, slots, slotsWhenCompiled, others, more);
   }
 }

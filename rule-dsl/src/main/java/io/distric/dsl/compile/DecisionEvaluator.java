@@ -32,7 +32,7 @@ public final class DecisionEvaluator {
 
   private final Model model;
   private final long version;
-  private final Map<String, Compiled> compiled = new ConcurrentHashMap<>();
+  private final Map<Key, Compiled> compiled = new ConcurrentHashMap<>();
 
   /** How a task ends. */
   public sealed interface Outcome {}
@@ -43,6 +43,8 @@ public final class DecisionEvaluator {
 
   /** The task cannot use its parameters. */
   public record Refused(String reason) implements Outcome {}
+
+  private record Key(String decision, boolean checked) {}
 
   private sealed interface Compiled {}
 
@@ -71,13 +73,16 @@ public final class DecisionEvaluator {
     if (model.decisions().stream().noneMatch(it -> it.name().equals(name))) {
       return new Refused("version " + version + " of the catalog has no decision '" + name + "'");
     }
-    return switch (compiled.computeIfAbsent(name, this::compile)) {
+    boolean checked = Paths.field(parameters, DecisionStep.CHECKED).equals(Value.Bool.TRUE);
+    return switch (compiled.computeIfAbsent(new Key(name, checked), this::compile)) {
       case Unusable(var reason) -> new Refused(reason);
       case Ready ready -> decide(name, ready, Json.write(inputs), now);
     };
   }
 
-  private Compiled compile(String name) {
+  private Compiled compile(Key key) {
+    String name = key.decision();
+    MatcherCompiler compiler = key.checked() ? COMPILER : COMPILER.beforeUpgrade();
     boolean isDmn = model.decisions().stream().anyMatch(it -> isDmn(it, name));
     List<Decision> decisions =
         model.decisions().stream()
@@ -87,7 +92,7 @@ public final class DecisionEvaluator {
     return step.obstacle()
         .<Compiled>map(
             why -> new Unusable("decision '" + name + "' " + why + ", so only rules can use it"))
-        .orElseGet(() -> new Ready(COMPILER.compile(step.model(), version), isDmn));
+        .orElseGet(() -> new Ready(compiler.compile(step.model(), version), isDmn));
   }
 
   private static boolean isDmn(Decision decision, String name) {
@@ -102,6 +107,10 @@ public final class DecisionEvaluator {
     try {
       view.readData(inputs, 0, inputs.length, now, null);
       matcher.match(view, matches);
+      if (view.isRefused()) {
+        String why = view.violations().getFirst().sentence();
+        return new Refused("decision '" + name + "' cannot use its inputs: " + why);
+      }
       reply = Objects.requireNonNull(matches.reply());
     } catch (MalformedMessage | ValueTooLargeException e) {
       return new Refused("decision '" + name + "' cannot use its inputs: " + e.getMessage());

@@ -5,6 +5,7 @@ import io.distric.dsl.ast.Rule;
 import io.distric.dsl.ast.Scores;
 import io.distric.dsl.match.WindowPlan;
 import io.distric.dsl.match.message.SlotTable;
+import io.distric.dsl.match.rule.Admission;
 import io.distric.dsl.match.rule.ChainMembers;
 import io.distric.dsl.match.rule.CompiledMatcher;
 import io.distric.dsl.match.rule.PlannedRule;
@@ -41,14 +42,17 @@ final class EditCompiler {
     List<Rule> enabled =
         basis.environment().expanded(model.withRules(changed)).rules().stream()
             .filter(Rule::enabled)
-            .map(basis.environment().times()::rule)
+            .map(basis.environment()::prepared)
             .toList();
     SlotTable slots = new SlotTable(basis.slots());
+    slots.setMarked(basis.environment().marked());
     FactUses facts = basis.facts().after(model, replaced, enabled);
-    List<PlannedRule> compiled =
-        RuleCompiler.compile(facts.resolved(enabled), basis.environment(), slots);
+    List<Rule> resolved = facts.resolved(enabled);
+    List<PlannedRule> compiled = RuleCompiler.compile(resolved, basis.environment(), slots);
     WindowPlan windows = WindowCompiler.compile(basis.environment(), facts, slots);
-    CodeBasis next = basis.withSlots(slots).withFacts(facts);
+    RuleDemands demands = basis.demands().after(replaced, resolved, basis.environment(), slots);
+    Admission admission = demands.admission(basis.environment(), facts, slots);
+    CodeBasis next = basis.withSlots(slots).withUses(facts, demands);
     // Windows, and rules with a schema, need the schema of each message.
     boolean needed = !windows.isEmpty() || enabled.stream().anyMatch(rule -> rule.on().isPresent());
     CompiledMatcher matcher =
@@ -61,7 +65,7 @@ final class EditCompiler {
                 schemas(previous.schemas(), before, basis, slots, needed),
                 ChainMembers.of(model),
                 next)
-            .withWindows(windows);
+            .with(windows, admission);
     // If there are too many layers, all changed rules are put into a single one.
     return LayerPolicy.hasTooManyLayers(matcher)
         ? matcher.with(slots, matcher.changed(), next)

@@ -5,12 +5,14 @@ import io.distric.dsl.ast.Dialects;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.FactNames;
 import io.distric.dsl.ast.Model;
+import io.distric.dsl.ast.Rule;
 import io.distric.dsl.ast.Schema;
 import io.distric.dsl.ast.TrainedModel;
 import io.distric.dsl.expand.Expansion;
 import io.distric.dsl.expand.FieldPaths;
 import io.distric.dsl.expand.RuleTimes;
 import io.distric.dsl.expand.TableRows;
+import io.distric.dsl.input.OptionalFields;
 import io.distric.dsl.match.message.ConstantSet;
 import io.distric.dsl.match.rule.CompiledDecision;
 import io.distric.dsl.match.rule.CompiledModel;
@@ -22,6 +24,7 @@ import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
@@ -34,9 +37,10 @@ final class Environment {
   private final List<Schema> schemas;
   private final List<Decision> tables;
   private final Set<String> messages = new TreeSet<>();
+  private final Map<String, List<Schema.Field>> fields = new HashMap<>();
   private final Dialects dialects;
   private final RuleTimes times;
-  private final boolean validates;
+  private final Validation validation;
   private final boolean upgraded;
   private final Map<String, Value> values = new HashMap<>();
   private final Map<String, CompiledDecision> decisions = new ConcurrentHashMap<>();
@@ -48,18 +52,18 @@ final class Environment {
   /**
    * Evaluates the declarations of a model whose macros are not expanded yet.
    *
-   * @param validates whether messages are checked against their schemas
    * @param upgraded false for a catalog below engine level 13
    */
-  Environment(Model model, Dialects dialects, boolean validates, boolean upgraded) {
+  Environment(Model model, Dialects dialects, Validation validation, boolean upgraded) {
     this.upgraded = upgraded;
     this.dialects = dialects;
-    this.validates = validates;
+    this.validation = validation;
     this.shared = shared(model);
     Model expanded = expanded(shared);
     this.tables = expanded.decisions();
     this.schemas = expanded.schemas();
     schemas.stream().filter(Schema::isMessage).map(Schema::name).forEach(messages::add);
+    schemas.forEach(it -> fields.putIfAbsent(it.name(), it.fields()));
     this.times = new RuleTimes(shared);
     Scope scope = name -> values.getOrDefault(name, Value.Missing.MISSING);
     shared.tables().forEach(table -> values.put(table.name(), TableRows.of(table)));
@@ -108,7 +112,7 @@ final class Environment {
 
   /** Returns a model as it is compiled. */
   Model expanded(Model model) {
-    return Expansion.of(upgraded ? Quotients.settled(model) : model);
+    return Expansion.of(upgraded ? Quotients.settled(model) : model, upgraded);
   }
 
   boolean isUpgraded() {
@@ -116,7 +120,50 @@ final class Environment {
   }
 
   boolean validates() {
-    return validates;
+    return validation != Validation.OFF;
+  }
+
+  Validation validation() {
+    return validation;
+  }
+
+  /** Returns an expanded rule with the meanings that its schema gives to its fields. */
+  Rule prepared(Rule rule) {
+    return times.rule(upgraded ? new OptionalFields(fields(rule.on())).rule(rule) : rule);
+  }
+
+  /** Does the same for a condition. */
+  Expr prepared(Optional<String> schema, Expr condition) {
+    return times.expression(
+        schema, upgraded ? new OptionalFields(fields(schema)).rewritten(condition) : condition);
+  }
+
+  /** The fields that a schema declares. */
+  List<Schema.Field> fields(Optional<String> schema) {
+    return schema.map(fields::get).orElse(List.of());
+  }
+
+  /** The declarations that a message can have besides the one that its sender names. */
+  List<String> marked() {
+    return schemas.stream()
+        .filter(it -> it.isMessage() || (upgraded && it.match().isPresent()))
+        .map(Schema::name)
+        .sorted()
+        .toList();
+  }
+
+  /** Whether a call must have inputs of the right types. The tables of DMN have their own rules. */
+  boolean checksInputsOf(String function) {
+    String name = FactNames.written(function);
+    return upgraded
+        && (models.containsKey(function)
+            || shared.decisions().stream()
+                .anyMatch(it -> it.dmn().isEmpty() && it.name().equals(name)));
+  }
+
+  /** The constants, lists and tables. */
+  Map<String, Value> values() {
+    return values;
   }
 
   /** The model with only the shared declarations, before macros are expanded. */
@@ -174,10 +221,8 @@ final class Environment {
 
   /** The type that a schema declares for a field, or null. */
   Schema.@Nullable Type type(String schema, List<Expr.Segment> path) {
-    return schemas().stream()
-        .filter(candidate -> candidate.name().equals(schema))
-        .findFirst()
-        .flatMap(found -> FieldPaths.type(found.fields(), path))
-        .orElse(null);
+    return fields.containsKey(schema)
+        ? FieldPaths.type(fields.get(schema), path).orElse(null)
+        : null;
   }
 }

@@ -8,11 +8,13 @@ import io.distric.dsl.match.DecoderLimits;
 import io.distric.dsl.match.Matcher;
 import io.distric.dsl.match.WindowPlan;
 import io.distric.dsl.match.message.SlotTable;
+import io.distric.dsl.match.rule.Admission;
 import io.distric.dsl.match.rule.ChainMembers;
 import io.distric.dsl.match.rule.CompiledMatcher;
 import io.distric.dsl.match.rule.PlannedRule;
 import io.distric.dsl.match.rule.SchemaSelector;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,7 +25,7 @@ public final class MatcherCompiler {
 
   private final DecoderLimits limits;
   private final Dialects dialects;
-  private final boolean validates;
+  private final Validation validation;
   private final boolean upgraded;
 
   /** Creates a compiler for rules without dialects. */
@@ -48,20 +50,28 @@ public final class MatcherCompiler {
    *     is always true. A declaration {@code message} is enforced in any case
    */
   public MatcherCompiler(DecoderLimits limits, Dialects dialects, boolean validates) {
-    this(limits, dialects, validates, true);
+    this(limits, dialects, validates ? Validation.UNLESS_TESTED : Validation.OFF, true);
   }
 
   private MatcherCompiler(
-      DecoderLimits limits, Dialects dialects, boolean validates, boolean upgraded) {
+      DecoderLimits limits, Dialects dialects, Validation validation, boolean upgraded) {
     this.upgraded = upgraded;
     this.limits = limits;
     this.dialects = dialects;
-    this.validates = validates;
+    this.validation = validation;
   }
 
   /** Returns the compiler for a catalog whose upgrade to engine level 13 is not finished. */
   public MatcherCompiler beforeUpgrade() {
-    return new MatcherCompiler(limits, dialects, validates, false);
+    return new MatcherCompiler(limits, dialects, validation, false);
+  }
+
+  /**
+   * Returns a compiler whose matchers list the violations of a {@code schema}, and never refuse a
+   * message for them.
+   */
+  public MatcherCompiler flagging() {
+    return new MatcherCompiler(limits, dialects, Validation.FLAG, upgraded);
   }
 
   /**
@@ -71,25 +81,28 @@ public final class MatcherCompiler {
    * @param catalogVersion the catalog version that the matcher reports
    */
   public Matcher compile(Model model, long catalogVersion) {
-    Environment environment = new Environment(model, dialects, validates, upgraded);
+    Environment environment = new Environment(model, dialects, validation, upgraded);
     Model expanded = environment.expanded(model);
     SlotTable slots = new SlotTable();
     Scores.of(model.rules()).forEach(slots::addScore);
-    environment.messages().forEach(slots::addMessage);
+    slots.setMarked(environment.marked());
     List<Rule> enabled =
-        expanded.rules().stream().filter(Rule::enabled).map(environment.times()::rule).toList();
+        expanded.rules().stream().filter(Rule::enabled).map(environment::prepared).toList();
     FactUses facts = FactUses.of(model, enabled);
-    List<PlannedRule> rules = RuleCompiler.compile(facts.resolved(enabled), environment, slots);
+    List<Rule> resolved = facts.resolved(enabled);
+    List<PlannedRule> rules = RuleCompiler.compile(resolved, environment, slots);
     WindowPlan windows = WindowCompiler.compile(environment, facts, slots);
     boolean needed =
         !windows.isEmpty()
             || enabled.stream().anyMatch(rule -> rule.on().isPresent())
             || model.schemas().stream().anyMatch(schema -> schema.subject().isPresent());
     SchemaSelector schemas = RuleCompiler.schemas(environment, slots, needed);
-    CodeBasis basis = new CodeBasis(environment, slots, slots.size(), facts);
+    RuleDemands demands = RuleDemands.NONE.after(Set.of(), resolved, environment, slots);
+    Admission admission = demands.admission(environment, facts, slots);
+    CodeBasis basis = new CodeBasis(environment, slots, slots.size(), facts, demands);
     return CompiledMatcher.of(
             catalogVersion, limits, slots, rules, schemas, ChainMembers.of(expanded), basis)
-        .withWindows(windows);
+        .with(windows, admission);
   }
 
   /**

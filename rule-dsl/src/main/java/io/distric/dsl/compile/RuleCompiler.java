@@ -7,6 +7,7 @@ import io.distric.dsl.ast.Rule;
 import io.distric.dsl.ast.Schema;
 import io.distric.dsl.match.message.MessageSlots;
 import io.distric.dsl.match.message.SchemaCheck;
+import io.distric.dsl.match.message.SchemaMark;
 import io.distric.dsl.match.message.SlotTable;
 import io.distric.dsl.match.rule.DeclaredMessage;
 import io.distric.dsl.match.rule.PlannedRule;
@@ -65,9 +66,9 @@ final class RuleCompiler {
     List<Schema> plain = environment.schemas().stream().filter(s -> !s.isMessage()).toList();
     Map<String, SchemaCheck> checks = new HashMap<>();
     if (environment.validates()) {
-      plain.forEach(s -> checks.put(s.name(), SchemaCheck.of(s, slots)));
+      plain.forEach(s -> checks.put(s.name(), SchemaCheck.of(s, slots, environment.isUpgraded())));
     }
-    boolean needed = used || !checks.isEmpty() || !environment.messages().isEmpty();
+    boolean needed = used || !checks.isEmpty() || !environment.marked().isEmpty();
     List<Schema> conditional = plain.stream().filter(s -> needed && s.match().isPresent()).toList();
     DispatchClassWriter writer = new DispatchClassWriter(SLOTS);
     conditional.forEach(schema -> writeMatch(schema, writer, environment, slots));
@@ -79,10 +80,15 @@ final class RuleCompiler {
               : writeMatch(schema, writer, environment, slots);
       messages.add(
           new DeclaredMessage(
-              schema.name(), condition, slots.mark(schema.name()), SchemaCheck.of(schema, slots)));
+              schema.name(),
+              condition,
+              slots.mark(schema.name()),
+              SchemaCheck.of(schema, slots, environment.isUpgraded())));
     }
-    return new SchemaSelector(
-        conditional.stream().map(Schema::name).toList(), load(writer), needed, checks, messages);
+    List<String> names = conditional.stream().map(Schema::name).toList();
+    List<SchemaMark> marks =
+        environment.isUpgraded() ? names.stream().map(slots::mark).toList() : List.of();
+    return new SchemaSelector(names, marks, load(writer), needed, checks, messages);
   }
 
   /** Writes the condition of a schema, and returns its number. */

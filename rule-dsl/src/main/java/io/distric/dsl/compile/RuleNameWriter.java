@@ -4,12 +4,15 @@ import static io.distric.dsl.compile.ClassDescriptors.INT;
 import static io.distric.dsl.compile.ClassDescriptors.SLOTS;
 import static io.distric.dsl.compile.ClassDescriptors.VALUE;
 
+import io.distric.dsl.ast.DmnSource;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Schema;
+import io.distric.dsl.ast.Sender;
 import io.distric.dsl.expand.Constants;
 import io.distric.dsl.expand.FieldPaths;
+import io.distric.dsl.match.message.SenderFunctions;
 import io.distric.dsl.match.message.SlotTable;
-import io.distric.dsl.match.rule.CompiledDecision;
+import io.distric.dsl.match.rule.Admission;
 import io.distric.dsl.match.rule.CompiledModel;
 import io.distric.dsl.plan.FieldResolver;
 import io.distric.dsl.value.Builtin;
@@ -44,6 +47,7 @@ record RuleNameWriter(
     Map<String, Integer> scores)
     implements NameWriter, FieldResolver {
 
+  private static final ClassDesc SENDER = ClassDescriptors.of(Sender.class);
   private static final MethodTypeDesc SLOT_VALUE = MethodTypeDesc.of(VALUE, INT);
   private static final MethodTypeDesc LET_VALUE = MethodTypeDesc.of(VALUE, SLOTS);
 
@@ -117,19 +121,23 @@ record RuleNameWriter(
 
   @Override
   public void decide(ExpressionWriter code, Expr.Call call) {
-    CompiledModel model = environment.model(call.function());
-    if (model != null) {
-      ClassDesc own = ClassDesc.of(CompiledModel.class.getName());
-      code.constant(model, own);
-      code.values(call.arguments());
-      code.builder()
-          .invokevirtual(own, "predict", MethodTypeDesc.of(VALUE, ClassDescriptors.VALUES));
+    if (call.function().equals(DmnSource.FAILURE)) {
+      code.value(call.arguments().getFirst());
+      code.builder().aload(0);
+      code.invoke(ClassDescriptors.of(Admission.class), "withoutResult", VALUE, VALUE, SLOTS);
       return;
     }
-    ClassDesc type = ClassDesc.of(CompiledDecision.class.getName());
-    code.constant(environment.decision(call.function()), type);
+    CompiledModel model = environment.model(call.function());
+    Object target = model == null ? environment.decision(call.function()) : model;
+    ClassDesc type = ClassDescriptors.of(target.getClass());
+    code.constant(target, type);
     code.values(call.arguments());
-    code.builder().invokevirtual(type, "decide", MethodTypeDesc.of(VALUE, ClassDescriptors.VALUES));
+    MethodTypeDesc method = MethodTypeDesc.of(VALUE, ClassDescriptors.VALUES);
+    if (environment.checksInputsOf(call.function())) {
+      code.builder().aload(0);
+      method = method.insertParameterTypes(1, SLOTS);
+    }
+    code.builder().invokevirtual(type, model == null ? "decide" : "predict", method);
   }
 
   @Override
@@ -158,15 +166,20 @@ record RuleNameWriter(
 
   @Override
   public void fromSender(ExpressionWriter code, Builtin function, List<Expr> arguments) {
-    code.builder().aload(0);
+    code.builder().aload(0).invokevirtual(SLOTS, "sender", MethodTypeDesc.of(SENDER));
     code.constant(function, ClassDescriptors.BUILTIN);
     if (arguments.isEmpty()) {
       code.constant(Value.Missing.MISSING, VALUE);
     } else {
       code.value(arguments.getFirst());
     }
-    code.builder()
-        .invokevirtual(SLOTS, "isFrom", MethodTypeDesc.of(VALUE, ClassDescriptors.BUILTIN, VALUE));
+    code.invoke(
+        ClassDescriptors.of(SenderFunctions.class),
+        "apply",
+        VALUE,
+        SENDER,
+        ClassDescriptors.BUILTIN,
+        VALUE);
   }
 
   /** Returns the slot that holds exactly this field, or -1 if there is none. */

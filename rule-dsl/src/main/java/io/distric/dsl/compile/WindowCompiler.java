@@ -69,7 +69,7 @@ final class WindowCompiler {
     int where =
         window
             .where()
-            .map(it -> environment.times().expression(window.on(), it))
+            .map(it -> environment.prepared(window.on(), it))
             .map(it -> writer.test(names, code -> code.conditions().returnIs(it, Truth.TRUE)))
             .orElse(CompiledWindows.ANY);
     List<Expr> inputs = window.inputs().stream().map(WindowDefinition.Input::value).toList();

@@ -11,6 +11,8 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
@@ -24,6 +26,9 @@ public final class DecisionCall {
   /** The position among the arguments for each expression of a cell. */
   private final IdentityHashMap<Expr, Integer> positions = new IdentityHashMap<>();
 
+  /** The columns with which arguments are compared, by the positions of the arguments. */
+  private final SortedMap<Integer, Decision.Column> compared = new TreeMap<>();
+
   /** Takes a decision that may have errors. */
   public DecisionCall(Decision decision) {
     this.decision = decision;
@@ -36,6 +41,13 @@ public final class DecisionCall {
       positions.put(written, known.get(written));
     }
     this.arguments = List.copyOf(all);
+    for (int row = 0; !positions.isEmpty() && row < decision.rows().size(); row++) {
+      List<Cell> cells = decision.rows().get(row).when();
+      for (int at = 0; at < Math.min(cells.size(), decision.when().size()); at++) {
+        Decision.Column column = decision.when().get(at);
+        cells.get(at).computed().forEach(it -> compared.put(position(it.value()), column));
+      }
+    }
   }
 
   private static List<Expr> written(Decision decision) {
@@ -74,6 +86,11 @@ public final class DecisionCall {
   /** All that the decision reads. */
   public List<Expr> arguments() {
     return arguments;
+  }
+
+  /** The columns whose cells have expressions, by the positions of these among the arguments. */
+  public SortedMap<Integer, Decision.Column> compared() {
+    return compared;
   }
 
   /** Returns the position among the arguments for an expression in a cell of this decision. */

@@ -8,6 +8,7 @@ import io.distric.dsl.ast.Rule;
 import io.distric.dsl.ast.Table;
 import io.distric.dsl.source.Span;
 import io.distric.dsl.value.Builtin;
+import io.distric.dsl.value.Value;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -24,6 +25,9 @@ public final class DecisionStep {
   /** The field of the reply, and of the result of the task. */
   public static final String VALUE = "value";
 
+  /** The parameter with which a plan of engine level 13 lets the task refuse a wrong type. */
+  public static final String CHECKED = "checked";
+
   private final Model model;
   private final Model expanded;
   private final List<Expr.Path> paths;
@@ -34,6 +38,12 @@ public final class DecisionStep {
         catalog.withRules(List.of(rule(decision))).withSchemas(List.of()).withChains(List.of());
     this.expanded = Expansion.of(model);
     this.paths = List.copyOf(ReadPaths.of(expanded.rules().getFirst()));
+  }
+
+  /** Adds {@link #CHECKED} to the parameters of a task. */
+  public static List<Expr.Entry> checked(List<Expr.Entry> params) {
+    Expr.Entry checked = new Expr.Entry(CHECKED, new Expr.Literal(Value.Bool.TRUE, Span.NONE));
+    return Stream.concat(params.stream(), Stream.of(checked)).toList();
   }
 
   private static Rule rule(String decision) {

@@ -1,6 +1,7 @@
 package io.distric.dsl.expand;
 
 import io.distric.dsl.ast.Decision;
+import io.distric.dsl.ast.DmnSource;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.FactNames;
 import io.distric.dsl.ast.KeyMatch;
@@ -46,7 +47,10 @@ public final class Expansion {
   private final Map<String, Expr> bodies = new HashMap<>();
   private final Map<String, Set<String>> freeNames = new HashMap<>();
 
-  private Expansion(Model model, NegativeConstants constants) {
+  private final boolean checksDmn;
+
+  private Expansion(Model model, NegativeConstants constants, boolean checksDmn) {
+    this.checksDmn = checksDmn;
     this.constants = constants;
     reads = new DecisionReads(model);
     model.decisionsAndModels().stream()
@@ -67,6 +71,15 @@ public final class Expansion {
    * @param model a checked model, whose macros do not call each other in a cycle
    */
   public static Model of(Model model) {
+    return of(model, false);
+  }
+
+  /**
+   * Does the same as {@link #of(Model)}.
+   *
+   * @param checksDmn whether DMN decisions become {@link DmnSource#checked} expressions
+   */
+  public static Model of(Model model, boolean checksDmn) {
     NegativeConstants constants = new NegativeConstants(model.constants());
     if (!constants.mayHaveAny()
         && model.macros().isEmpty()
@@ -75,7 +88,7 @@ public final class Expansion {
         && model.models().isEmpty()) {
       return model;
     }
-    Expansion expansion = new Expansion(model, constants);
+    Expansion expansion = new Expansion(model, constants, checksDmn);
     List<Rule> rules = model.rules().stream().map(expansion::rule).toList();
     return model
         .withRules(rules)
@@ -185,8 +198,12 @@ public final class Expansion {
 
   /** Replaces a path that begins with a decision. Its columns get the position of the path. */
   private Expr decided(Decision decision, Expr.Path path) {
+    List<Expr> arguments = reads.arguments(decision);
+    if (checksDmn && decision.dmn().isPresent() && !arguments.isEmpty()) {
+      arguments = List.of(decision.dmn().get().checked(decision.name()));
+    }
     List<Expr> inputs =
-        reads.arguments(decision).stream()
+        arguments.stream()
             .map(input -> substituted(expand(input, Set.of()), Map.of(), path.span(), Set.of()))
             .toList();
     Expr call =

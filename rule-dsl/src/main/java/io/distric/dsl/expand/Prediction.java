@@ -65,6 +65,15 @@ public final class Prediction {
     return trees.hasCategoryNames(positions[input]);
   }
 
+  /** Whether an input can have a value. An unknown category counts as missing. */
+  public boolean accepts(int input, Value value) {
+    return switch (value) {
+      case Value.Num _, Value.Bool _, Value.Missing _, Value.Null _ -> true;
+      case Value.Text _ -> takesText(input);
+      case Value.Time _, Value.Length _, Value.Items _, Value.Fields _ -> false;
+    };
+  }
+
   /** Returns a value as the trees take it; NaN if it counts as missing. */
   public double number(int input, Value value) {
     boolean named = !trees.takesNumbers(positions[input]);

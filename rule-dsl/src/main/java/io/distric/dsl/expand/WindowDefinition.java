@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
@@ -53,6 +54,9 @@ public record WindowDefinition(
 
   /** The longest sliding window. */
   public static final Duration LENGTH_MAX = Duration.ofDays(3660);
+
+  private static final Set<Aggregate> OF_NUMBERS =
+      Set.of(Aggregate.SUM, Aggregate.AVG, Aggregate.MIN, Aggregate.MAX, Aggregate.STDDEV);
 
   private static final Duration LATE_DEFAULT = Duration.ofHours(1);
 
@@ -184,6 +188,34 @@ public record WindowDefinition(
     List<Effect> effects = List.of(new Effect.Emit("", values, span));
     return new Rule(
         name, "", on, 0, true, false, List.of(), List.of(), where, List.of(), effects, span);
+  }
+
+  /** Returns a rule that matches the counted messages, and adds the values that are numbers. */
+  public Rule asCountingRule() {
+    Expr counts = where.orElse(new Expr.Literal(Value.Bool.TRUE, span));
+    for (Expr key : keys) {
+      // A comparison is unknown if the key is missing or null.
+      Expr hasValue = new Expr.Binary(Expr.BinaryOperator.EQUAL, key, key, span);
+      counts = new Expr.Binary(Expr.BinaryOperator.AND, counts, hasValue, span);
+    }
+    List<Effect> sums =
+        inputs.stream()
+            .filter(it -> OF_NUMBERS.contains(it.aggregate()))
+            .<Effect>map(it -> new Effect.Add("", it.value(), span))
+            .toList();
+    return new Rule(
+        name,
+        "",
+        on,
+        0,
+        true,
+        false,
+        List.of(),
+        List.of(),
+        Optional.of(counts),
+        List.of(),
+        sums,
+        span);
   }
 
   /**

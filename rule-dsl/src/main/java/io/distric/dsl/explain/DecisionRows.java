@@ -8,6 +8,8 @@ import io.distric.dsl.ast.Rule;
 import io.distric.dsl.expand.Calls;
 import io.distric.dsl.expand.DecisionCall;
 import io.distric.dsl.expand.SubExpressions;
+import io.distric.dsl.input.ColumnTypes;
+import io.distric.dsl.input.Misfit;
 import io.distric.dsl.print.CellText;
 import io.distric.dsl.print.ExpressionPrinter;
 import io.distric.dsl.value.Comparison;
@@ -50,32 +52,16 @@ record DecisionRows(Decision decision, DecisionCall call, List<Value> inputs) {
       return "";
     }
     Set<String> sentences = new LinkedHashSet<>();
-    collect(SubExpressions.of(withEffects(rule, List.of()), _ -> true), before, sentences);
+    collect(SubExpressions.of(rule.withEffects(List.of()), _ -> true), before, sentences);
     RuleVariables names = before;
     for (Effect effect : acts ? rule.effects() : List.<Effect>of()) {
-      Rule own = withEffects(rule, List.of(effect));
+      Rule own = rule.withEffects(List.of(effect));
       List<Expr> exprs = new ArrayList<>(SubExpressions.of(own, _ -> true));
-      SubExpressions.of(withEffects(rule, List.of()), _ -> true).forEach(exprs::remove);
+      SubExpressions.of(rule.withEffects(List.of()), _ -> true).forEach(exprs::remove);
       collect(exprs, names, sentences);
       names = names.after(List.of(effect));
     }
     return sentences.stream().map(sentence -> "; " + sentence).collect(Collectors.joining());
-  }
-
-  static Rule withEffects(Rule rule, List<Effect> effects) {
-    return new Rule(
-        rule.id(),
-        "",
-        rule.on(),
-        0,
-        true,
-        false,
-        List.of(),
-        rule.lets(),
-        rule.when(),
-        rule.excepts(),
-        effects,
-        rule.span());
   }
 
   private static void collect(List<Expr> exprs, RuleVariables names, Set<String> sentences) {
@@ -91,6 +77,10 @@ record DecisionRows(Decision decision, DecisionCall call, List<Value> inputs) {
 
   Value result() {
     return call.result(hits(), inputs.toArray(Value[]::new));
+  }
+
+  Optional<Misfit> misfit() {
+    return ColumnTypes.misfit(decision, call, hits(), inputs.toArray(Value[]::new));
   }
 
   private int[] hits() {

@@ -70,7 +70,7 @@ final class DmnFailures {
 
   private String failures(Rule rule, List<Effect> effects, RuleVariables names, Set<String> seen) {
     StringBuilder text = new StringBuilder();
-    for (Expr.Path path : ReadPaths.of(DecisionRows.withEffects(rule, effects))) {
+    for (Expr.Path path : ReadPaths.of(rule.withEffects(effects))) {
       String name = path.head();
       if (decisions.containsKey(name) && seen.add(name)) {
         Rule probe = probes.computeIfAbsent(new Read(name, rule.on()), this::probe);

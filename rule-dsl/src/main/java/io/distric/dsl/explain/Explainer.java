@@ -18,13 +18,14 @@ import io.distric.dsl.expand.FactReads;
 import io.distric.dsl.expand.RuleTimes;
 import io.distric.dsl.expand.TableRows;
 import io.distric.dsl.explain.Explanation.Outcome;
+import io.distric.dsl.input.OptionalFields;
 import io.distric.dsl.match.MalformedMessage;
 import io.distric.dsl.match.Matcher;
 import io.distric.dsl.match.Matches;
 import io.distric.dsl.match.MessageView;
 import io.distric.dsl.match.rule.ChainMembers;
 import io.distric.dsl.match.rule.ChainProgress;
-import io.distric.dsl.value.Json;
+import io.distric.dsl.match.rule.CompiledMatcher;
 import io.distric.dsl.value.Truth;
 import io.distric.dsl.value.Value;
 import io.distric.dsl.value.Value.Fields;
@@ -82,7 +83,8 @@ public final class Explainer {
     this.chains = new ChainProgress(ChainMembers.of(expanded));
     this.reads = new FactReads(model);
     RuleTimes times = new RuleTimes(model);
-    UnaryOperator<Rule> resolve = rule -> reads.resolved(times.rule(rule));
+    model.schemas().forEach(schema -> schemas.put(schema.name(), schema));
+    UnaryOperator<Rule> resolve = rule -> reads.resolved(times.rule(withOptionalFields(rule)));
     this.failures = new DmnFailures(model, resolve);
     this.order = expanded.rules().stream().map(resolve).sorted(Rule.ORDER).toList();
     order.forEach(rule -> rules.put(rule.id(), rule));
@@ -90,7 +92,6 @@ public final class Explainer {
         .flatMap(it -> it.tables().stream())
         .forEach(it -> decisions.put(FactNames.ofDecision(it.name()), it));
     model.models().forEach(it -> models.put(FactNames.ofDecision(it.name()), it));
-    model.schemas().forEach(schema -> schemas.put(schema.name(), schema));
     Fields nothing = new Fields(new LinkedHashMap<>());
     Evaluator before =
         new Evaluator(new RuleVariables(shared, nothing, Value.Missing.MISSING, true, false));
@@ -98,6 +99,13 @@ public final class Explainer {
     model.tables().forEach(table -> shared.put(table.name(), TableRows.of(table)));
     expanded.constants().forEach(e -> shared.put(e.key(), before.value(e.value())));
     expanded.lists().forEach(e -> shared.put(e.key(), before.value(e.value())));
+  }
+
+  private Rule withOptionalFields(Rule rule) {
+    Schema schema = rule.on().map(schemas::get).orElse(null);
+    return schema != null && matcher instanceof CompiledMatcher compiled && compiled.isUpgraded()
+        ? new OptionalFields(schema.fields()).rule(rule)
+        : rule;
   }
 
   /**
@@ -239,7 +247,7 @@ public final class Explainer {
     view.setFacts(facts);
     Matches matches = matcher.newMatches();
     matcher.match(view, matches);
-    Fields message = withFacts((Fields) Json.trusted(json, 0, json.length), facts);
+    Fields message = withFacts(CompiledMatcher.beforeRules(view), facts);
     Value time = new Value.Time(Instant.ofEpochMilli(now));
     RuleVariables names =
         new RuleVariables(shared, message, time, view.violations().isEmpty(), mvel)
@@ -254,28 +262,31 @@ public final class Explainer {
     Set<String> matched =
         IntStream.range(0, matches.size()).mapToObj(matches::ruleId).collect(Collectors.toSet());
     List<Explanation> explained = new ArrayList<>();
-    // The rule that stopped the evaluation, if there is one.
-    Rule stopped = null;
+    List<Rule> stopping = new ArrayList<>();
     for (Rule rule : requested.isEmpty() ? order : matchedAnd(requested, matched)) {
       if (requested.isEmpty() || requested.contains(rule.id())) {
         RuleVariables seen = names;
         observer.accept(rule.id(), seen);
         explained.add(
-            stopped == null || !stops(stopped, rule, view)
-                ? ValueBudget.call(bytesMax, () -> explain(rule, seen, view))
-                : stopped(rule, stopped));
+            stopping.stream()
+                .filter(it -> stops(it, rule, view))
+                .findFirst()
+                .map(it -> stopped(rule, it))
+                .orElseGet(() -> ValueBudget.call(bytesMax, () -> explain(rule, seen, view))));
       }
       if (matched.contains(rule.id())) {
         RuleVariables own = inRule(rule, names);
         names = ValueBudget.call(bytesMax, () -> own.after(rule.effects()));
         chains.recordMatch(rule.id());
-        stopped = rule.effects().stream().anyMatch(Effect.Stop.class::isInstance) ? rule : stopped;
+        if (rule.effects().stream().anyMatch(Effect.Stop.class::isInstance)) {
+          stopping.add(rule);
+        }
       }
     }
     return explained;
   }
 
-  private static boolean stops(Rule earlier, Rule later, MessageView view) {
+  static boolean stops(Rule earlier, Rule later, MessageView view) {
     return !view.isSecondary(earlier.on().orElse(null)) || earlier.on().equals(later.on());
   }
 
@@ -284,6 +295,10 @@ public final class Explainer {
     reads.liveTables().stream()
         .map(reads::factName)
         .forEach(name -> shared.put(name, facts.value(name)));
+    return withWindows(message, facts);
+  }
+
+  static Fields withWindows(Fields message, Facts facts) {
     LinkedHashMap<String, Value> fields = new LinkedHashMap<>(message.fields());
     facts.windows().fields().forEach((name, it) -> fields.put(FactNames.ofWindow(name), it));
     return new Fields(fields);

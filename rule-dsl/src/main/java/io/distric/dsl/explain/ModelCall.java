@@ -3,6 +3,7 @@ package io.distric.dsl.explain;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.TrainedModel;
 import io.distric.dsl.expand.Prediction;
+import io.distric.dsl.input.Misfit;
 import io.distric.dsl.value.Comparison;
 import io.distric.dsl.value.Paths;
 import io.distric.dsl.value.Value;
@@ -27,6 +28,21 @@ record ModelCall(TrainedModel model, Prediction prediction, List<Value> inputs) 
 
   Value result() {
     return prediction.of(inputs.toArray(Value[]::new));
+  }
+
+  Optional<Misfit> misfit() {
+    return IntStream.range(0, inputs.size())
+        .filter(input -> !prediction.accepts(input, inputs.get(input)))
+        .mapToObj(
+            input ->
+                new Misfit(
+                    input,
+                    "must be %s, for input '%s' of model '%s'"
+                        .formatted(
+                            prediction.takesText(input) ? "a category" : "a number",
+                            model.inputs().get(input).key(),
+                            model.name())))
+        .findFirst();
   }
 
   String sentence() {

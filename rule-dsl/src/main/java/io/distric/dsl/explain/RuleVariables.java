@@ -4,6 +4,7 @@ import io.distric.dsl.ast.Decision;
 import io.distric.dsl.ast.Effect;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Expr.Segment;
+import io.distric.dsl.ast.FactNames;
 import io.distric.dsl.ast.Schema;
 import io.distric.dsl.ast.Scores;
 import io.distric.dsl.ast.Sender;
@@ -164,6 +165,11 @@ record RuleVariables(
   /** Whether a path starts with a constant, a list or a table. */
   boolean isShared(Expr.Path path) {
     return !lets.containsKey(path.head()) && shared.containsKey(path.head());
+  }
+
+  /** Whether a path names a field of the message. */
+  boolean isField(Expr.Path path) {
+    return named(path) == null && !FactNames.isFact(path.head());
   }
 
   static boolean isMany(Expr expr) {

@@ -48,7 +48,6 @@ public final class Linter {
     Model expanded = Expansion.of(model);
     checkItems(expanded, budget, findings);
     checkUses(model, findings);
-    new ValidityLint(expanded, findings).check();
     model.workflows().forEach(workflow -> new CarryLint(workflow, findings).check());
     model.workflows().forEach(workflow -> new RefusalLint(workflow, findings).check());
     new ReplaceLint(expanded, findings).check();

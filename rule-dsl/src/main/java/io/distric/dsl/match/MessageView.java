@@ -81,21 +81,22 @@ public interface MessageView {
 
   /**
    * Returns the names of all declarations {@code message} to which the message belongs, followed by
-   * its other schema or declared type. {@link Matcher#match} selects them.
+   * its schema and its declared type. {@link Matcher#match} selects them.
    */
   List<String> schemas();
 
   /**
-   * Returns whether the message has a schema or declared type only in addition to a declaration
-   * {@code message} whose {@code match} is true. A {@code stop} of a rule on such a schema skips
-   * only the rules on that schema. Call it after {@link Matcher#match}.
+   * Returns whether the message has a schema only in addition to a declaration {@code message}
+   * whose {@code match} is true, or a declared type only in addition to any such declaration. A
+   * {@code stop} of a rule on such a schema skips only the rules on that schema. Call it after
+   * {@link Matcher#match}.
    */
   boolean isSecondary(@Nullable String name);
 
   /**
-   * Returns whether the message violates a declaration {@code message}. No window counts it then,
-   * no rule matches it, and {@link #violations} has the wrong fields. Call it after {@link
-   * Matcher#match}.
+   * Returns whether the message violates its declaration, or has a value that a window or rule
+   * cannot judge. No rule matches it then, and {@link #violations} has the wrong fields. Call it
+   * after {@link Matcher#match}.
    */
   boolean isRefused();
 

@@ -3,9 +3,9 @@ package io.distric.dsl.match;
 import java.util.List;
 
 /**
- * A field of a message that does not have the type that the schema declares.
+ * A field of a message that does not have the type that a schema or rule needs.
  *
- * @param pointer JSON pointer to the field
+ * @param pointer JSON pointer to the field; empty if the reason is about no single field
  * @param reason the fault, for example {@code is missing}
  */
 public record Violation(String pointer, String reason) {
@@ -17,6 +17,6 @@ public record Violation(String pointer, String reason) {
 
   /** Returns the field with its fault, such as {@code /amount is missing}. */
   public String sentence() {
-    return pointer + " " + reason;
+    return pointer.isEmpty() ? reason : pointer + " " + reason;
   }
 }

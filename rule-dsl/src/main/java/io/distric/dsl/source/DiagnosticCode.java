@@ -240,7 +240,6 @@ public enum DiagnosticCode {
   UNUSED("R708", "the declaration is not used"),
   MIXED_TYPES("R709", "rules compare the same field with values of different types"),
   LINT_BUDGET("R710", "not all rules were compared"),
-  VALIDITY_UNTESTED("R711", "no rule uses is_valid()"),
   DECISION_GAP("R712", "a decision table has no row for some messages"),
   ROWS_OVERLAP("R713", "two rows of a decision table match the same messages"),
   ROW_UNREACHED("R714", "a row of a decision table is never used"),

@@ -34,6 +34,7 @@ public final class Mistakes {
           DiagnosticCode.ALWAYS_HOLDS,
           DiagnosticCode.SAID_ALREADY,
           DiagnosticCode.TWINS,
+          DiagnosticCode.MIXED_TYPES,
           DiagnosticCode.UNUSED,
           DiagnosticCode.LINT_BUDGET,
           DiagnosticCode.DECISION_GAP,
@@ -52,8 +53,6 @@ public final class Mistakes {
           // To review: consent.
           //
           // To review: limits.
-          DiagnosticCode.VALIDITY_UNTESTED,
-          DiagnosticCode.MIXED_TYPES,
           //
           // To review: order.
           //

@@ -19,6 +19,7 @@ public final class BehaviourChanges {
     changes.addAll(ApprovalChanges.in(model));
 
     // Messages and rules.
+    changes.addAll(MessageChanges.in(model));
 
     // Options of workflows.
     changes.addAll(WorkflowDefaults.in(model));

@@ -45,6 +45,21 @@ public final class Times {
     return COMPLETE_ONLY.isBound() ? completeInstant(text) : usualInstant(text);
   }
 
+  /** Whether a text that {@link #instant} accepts has a time of day, but no offset. */
+  public static boolean lacksOffset(String text) {
+    for (int at = text.length() - 1; at > DATE_LENGTH; at--) {
+      if ("Zz+-".indexOf(text.charAt(at)) >= 0) {
+        return false;
+      }
+    }
+    return text.length() > DATE_LENGTH;
+  }
+
+  /** Whether a text looks like a date, a time or a duration. */
+  public static boolean resemblesTime(String text) {
+    return beginsWithDate(text) || text.indexOf(':') > 0 || length(text).isPresent();
+  }
+
   /** Reads a timestamp with seconds and an offset: {@code 2026-01-15T12:00:00Z}. */
   static Optional<Instant> completeInstant(String text) {
     if (text.length() < COMPLETE_LENGTH_MIN || text.charAt(DATE_LENGTH) != 'T') {

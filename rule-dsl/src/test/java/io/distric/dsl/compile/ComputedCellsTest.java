@@ -57,15 +57,16 @@ final class ComputedCellsTest {
     "9, DE, 9, 7",
     "1, AT, 9, 2",
     "9, DE, null, 2",
-    "9, DE, true, 2"
+    "9, DE, true,"
   })
-  void shouldTakeTheFirstRowWhoseComparisonsHold(int n, String c, String limit, int expected)
+  void shouldTakeTheFirstRowWhoseComparisonsHold(int n, String c, String limit, String expected)
       throws MalformedMessage {
     String message =
         "{\"order\":{\"n\":%s},\"c\":\"%s\",\"home\":\"DE\",\"limit\":%s}".formatted(n, c, limit);
 
     assertEquals(
-        "{\"p\":" + expected + ",\"l\":0}", reply(COMPILER.compile(checked(TABLE), 1), message));
+        expected == null ? "refused /limit" : "{\"p\":" + expected + ",\"l\":0}",
+        reply(COMPILER.compile(checked(TABLE), 1), message));
   }
 
   @Test
@@ -142,7 +143,7 @@ final class ComputedCellsTest {
                 + RULE);
 
     String reason =
-        new Explainer(model, COMPILER.compile(model, 1), Dialects.NONE)
+        new Explainer(model, COMPILER.beforeUpgrade().compile(model, 1), Dialects.NONE)
             .one("r", "{\"n\":3,\"a\":4}".getBytes(UTF_8), 0, null)
             .reason();
 

@@ -46,8 +46,8 @@ final class DecisionTest {
       "decision d { when { n: int } then { p: int } hit first row < 5 => 1 row any => 2 }\n";
 
   @ParameterizedTest
-  @CsvSource({"PT12H, 1", "P1D, 2", "P1M, 3"})
-  void shouldMatchADurationInIso8601(String duration, int expected) throws MalformedMessage {
+  @CsvSource({"PT12H, 1", "P1D, 2", "P1M,"})
+  void shouldMatchADurationInIso8601(String duration, String expected) throws MalformedMessage {
     Model model =
         checked(
             """
@@ -57,7 +57,7 @@ final class DecisionTest {
             """);
 
     assertEquals(
-        "{\"p\":" + expected + "}",
+        expected == null ? "refused /t" : "{\"p\":" + expected + "}",
         reply(COMPILER.compile(model, 1), "{\"t\":\"" + duration + "\"}"));
   }
 
@@ -146,9 +146,10 @@ final class DecisionTest {
   }
 
   @Test
-  void shouldExplainTheRowAndValuesOfAnotherType() throws MalformedMessage {
+  void shouldExplainValuesOfAnotherTypeBeforeTheUpgrade() throws MalformedMessage {
     Model model = checked(SMALL + "rule r { when d.p == 1  stop }");
-    Explainer explainer = new Explainer(model, COMPILER.compile(model, 1), Dialects.NONE);
+    Explainer explainer =
+        new Explainer(model, COMPILER.beforeUpgrade().compile(model, 1), Dialects.NONE);
 
     assertEquals(
         "d.p is 2 (n is \"3\"), needs == 1; decision table 'd' uses row 2 (n counts as missing,"
@@ -312,8 +313,8 @@ final class DecisionTest {
           2001:db8::7       | [3,4]
           2001:db8::8       | [4]
           2001:db8::9       | [2,4]
-          10.0.0.0/8        | [5]
-          localhost         | [5]
+          10.0.0.0/8        |
+          localhost         |
           """)
   void shouldMatchAddressesWithNetworks(String address, String rows) throws MalformedMessage {
     Model model =
@@ -332,7 +333,8 @@ final class DecisionTest {
 
     String reply = reply(COMPILER.compile(model, 1), "{\"client\":\"" + address + "\"}");
 
-    assertEquals("{\"p\":" + rows + "}", reply);
+    assertEquals(rows == null ? "refused /client" : "{\"p\":" + rows + "}", reply);
+    assertEquals("{\"p\":[5]}", reply(COMPILER.compile(model, 1), "{}"));
   }
 
   @Test
@@ -403,7 +405,9 @@ final class DecisionTest {
     view.setFacts(new Facts(new LocalWindows().count(matcher, view, 0), LiveRows.NONE));
     Matches matches = matcher.newMatches();
     matcher.match(view, matches);
-    return new String(Objects.requireNonNull(matches.reply()), UTF_8);
+    return view.isRefused()
+        ? "refused " + view.violations().getFirst().pointer()
+        : new String(Objects.requireNonNull(matches.reply()), UTF_8);
   }
 
   static Model checked(String text) {

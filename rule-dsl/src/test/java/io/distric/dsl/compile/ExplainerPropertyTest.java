@@ -10,6 +10,7 @@ import io.distric.dsl.ast.Rule;
 import io.distric.dsl.expand.Expansion;
 import io.distric.dsl.explain.Explainer;
 import io.distric.dsl.explain.Explanation;
+import io.distric.dsl.match.DecoderLimits;
 import io.distric.dsl.match.MalformedMessage;
 import io.distric.dsl.match.Matcher;
 import io.distric.dsl.print.ExpressionPrinter;
@@ -43,7 +44,9 @@ final class ExplainerPropertyTest {
       // given
       Model model = new RandomCatalogs(random).next();
       List<Rule> rules = model.rules();
-      Matcher matcher = Matching.compile(model);
+      // An upgraded catalog would refuse most random messages.
+      Matcher matcher =
+          new MatcherCompiler(DecoderLimits.STANDARD).beforeUpgrade().compile(model, 1);
       Explainer explainer = new Explainer(model, matcher, Dialects.NONE);
       RandomMessages messages = new RandomMessages(random);
       for (int i = 0; i < MESSAGES; i++) {

@@ -27,7 +27,8 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tests that after random edits and merges, a matcher gives the same results as a compilation of
@@ -40,8 +41,7 @@ final class LayersPropertyTest {
 
   private final long seed = Seed.get();
   private final Random random = new Random(seed);
-  private final MatcherCompiler compiler =
-      new MatcherCompiler(DecoderLimits.STANDARD, Dialects.NONE);
+  private MatcherCompiler compiler = new MatcherCompiler(DecoderLimits.STANDARD, Dialects.NONE);
   private final RandomCatalogs source = new RandomCatalogs(random);
 
   private Model model = source.next();
@@ -55,8 +55,12 @@ final class LayersPropertyTest {
 
   private @Nullable Matcher merged;
 
-  @Test
-  void shouldMatchTheSameRulesAsAFullCompilation() {
+  /** Only before the upgrade, the results for values of a wrong type are compared too. */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void shouldMatchTheSameRulesAsAFullCompilation(boolean upgraded) {
+    compiler = upgraded ? compiler : compiler.beforeUpgrade();
+    matcher = compiler.compile(model, 0);
     int layers = 0;
     int compiledAnew = 0;
     int edges = 0;

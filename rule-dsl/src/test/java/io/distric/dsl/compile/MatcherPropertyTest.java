@@ -11,8 +11,10 @@ import io.distric.dsl.match.MalformedMessage;
 import io.distric.dsl.match.Matcher;
 import io.distric.dsl.match.Matches;
 import io.distric.dsl.match.MessageView;
+import io.distric.dsl.match.rule.CompiledMatcher;
 import io.distric.dsl.value.Json;
 import io.distric.dsl.value.MalformedJson;
+import io.distric.dsl.value.Value;
 import io.distric.qa.random.Cases;
 import io.distric.qa.random.Seed;
 import java.nio.charset.StandardCharsets;
@@ -20,7 +22,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tests with random rules and messages that the compiled matcher gives the same results as the
@@ -34,9 +37,10 @@ final class MatcherPropertyTest {
   private final long seed = Seed.get();
   private final RandomGenerator random = new java.util.Random(seed);
 
-  @Test
-  void shouldAgreeWithTheOracle() throws MalformedMessage, MalformedJson {
-    MatcherCompiler compiler = new MatcherCompiler(DecoderLimits.STANDARD);
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void shouldAgreeWithTheOracle(boolean upgraded) throws MalformedMessage, MalformedJson {
+    MatcherCompiler compiler = compiler(upgraded);
     Model before = Model.EMPTY;
     Matcher previous = null;
     List<Rule> rules = new ArrayList<>();
@@ -54,9 +58,11 @@ final class MatcherPropertyTest {
     }
   }
 
-  @Test
-  void shouldAgreeWithTheOracleOnMacrosTablesAndChains() throws MalformedMessage, MalformedJson {
-    MatcherCompiler compiler = new MatcherCompiler(DecoderLimits.STANDARD);
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void shouldAgreeWithTheOracleOnMacrosTablesAndChains(boolean upgraded)
+      throws MalformedMessage, MalformedJson {
+    MatcherCompiler compiler = compiler(upgraded);
     Model before = Model.EMPTY;
     RandomCatalogs source = new RandomCatalogs(random);
     Matcher previous = null;
@@ -69,9 +75,11 @@ final class MatcherPropertyTest {
     }
   }
 
-  @Test
-  void shouldAgreeWithTheOracleOnSharedExpressions() throws MalformedMessage, MalformedJson {
-    MatcherCompiler compiler = new MatcherCompiler(DecoderLimits.STANDARD);
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void shouldAgreeWithTheOracleOnSharedExpressions(boolean upgraded)
+      throws MalformedMessage, MalformedJson {
+    MatcherCompiler compiler = compiler(upgraded);
     for (int catalog = 0; catalog < CATALOGS / 10; catalog++) {
       RandomRules source = new RandomRules(random, catalog % 2 == 0).sharing();
       // A rule that stops would hide the results of most others.
@@ -89,6 +97,12 @@ final class MatcherPropertyTest {
     }
   }
 
+  /** Before the upgrade no message is refused, so the results for wrong types are compared too. */
+  private static MatcherCompiler compiler(boolean upgraded) {
+    MatcherCompiler compiler = new MatcherCompiler(DecoderLimits.STANDARD);
+    return upgraded ? compiler : compiler.beforeUpgrade();
+  }
+
   private void check(Model model, Matcher matcher) throws MalformedMessage, MalformedJson {
     RandomMessages messages = new RandomMessages(random);
     MessageView view = matcher.newView();
@@ -100,9 +114,10 @@ final class MatcherPropertyTest {
       int length = bytes.length - i % 9 - i % 3;
       view.readJson(bytes, i % 9, length, Matching.NOW.toEpochMilli(), null);
       matcher.match(view, matches);
-      Matching expected =
-          OracleMatcher.match(
-              model, json.getBytes(StandardCharsets.UTF_8), Json.parse(bytes, i % 9, length));
+      Value sent = Json.parse(bytes, i % 9, length);
+      Value kept = CompiledMatcher.beforeRules(view);
+      byte[] text = kept.equals(sent) ? json.getBytes(StandardCharsets.UTF_8) : Json.write(kept);
+      Matching expected = OracleMatcher.match(view.isRefused() ? Model.EMPTY : model, text, kept);
       Matching found = Matching.of(matches);
       assertTrue(
           expected.equals(found),

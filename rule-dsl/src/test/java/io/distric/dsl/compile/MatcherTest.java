@@ -180,8 +180,10 @@ final class MatcherTest {
     assertEquals(List.of("p"), matched(matcher, "{\"iban\":\"x\"," + times));
     assertEquals(List.of(), matched(matcher, "{" + times));
     assertEquals(List.of("p"), Matching.of(matcher, "{" + times, "Payment").matched());
-    assertEquals(List.of("o"), Matching.of(matcher, "{\"iban\":\"x\"," + times, "Other").matched());
-    assertEquals(List.of(), Matching.of(matcher, "{\"iban\":\"x\"," + times, "Unheard").matched());
+    assertEquals(
+        List.of("o", "p"), Matching.of(matcher, "{\"iban\":\"x\"," + times, "Other").matched());
+    assertEquals(
+        List.of("p"), Matching.of(matcher, "{\"iban\":\"x\"," + times, "Unheard").matched());
   }
 
   @Test

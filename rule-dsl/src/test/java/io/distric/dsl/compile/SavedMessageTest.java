@@ -30,7 +30,7 @@ final class SavedMessageTest {
       rule echo { priority 3  reply { a: a, b: b, c: c.d, at: now(), from: from_endpoint("shop") } }
       rule large { priority 2  when a > 12345678901234567890.4  remove b }
       rule text { priority 1  when b == "x\\ny"  remove a }
-      rule typed { on Pay  emit "e" }
+      rule typed { on Pay  when not is_valid()  emit "e" }
       """;
   private static final String OTHER = "{'message_id':'o','a':7e40,'b':'\\tother','c':{'d':[9]}}";
 

@@ -48,7 +48,7 @@ class ScoresTest {
           {"amount":101}                 | {"decision":"allow","risk":40}
           {"amount":101,"points":10.5}   | {"decision":"deny","risk":50.5}
           {"amount":101,"points":-40}    | {"decision":"allow","risk":0}
-          {"amount":101,"points":"10"}   | {"decision":"allow","risk":40}
+          {"amount":101,"points":"10"}   |
           {"amount":101,"points":null}   | {"decision":"allow","risk":40}
           {"amount":1,"risk":99}         | {"decision":"allow","risk":0,"sent":99}
           {"points":50,"risk":-99}       | {"decision":"deny","risk":50}

@@ -98,7 +98,8 @@ final class SharedExpressionsTest {
       List<CompiledExpression> code =
           ExpressionCompiler.compile(
               model.rules().stream().map(rule -> rule.when().orElseThrow()).toList());
-      Matcher matcher = compiler.compile(model, 1);
+      // An upgraded catalog would refuse most of these messages.
+      Matcher matcher = compiler.beforeUpgrade().compile(model, 1);
       MessageView view = matcher.newView();
       assertTrue(slots(matcher) > 20, "slots: " + slots(matcher));
 

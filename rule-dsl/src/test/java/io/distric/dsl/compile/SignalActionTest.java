@@ -129,7 +129,7 @@ final class SignalActionTest {
         read(
             """
             rule first { priority 3  let c = id + 1  signal order.a with { labels: { a: c, b: none } } }
-            rule second { priority 2  set id = 9  cancel shop.order with { labels: { a: id } } }
+            rule second { priority 2  set id = id + 2  cancel shop.order with { labels: { a: id } } }
             rule tried { priority 1  shadow true  cancel order with { key: id } }
             """);
 

@@ -163,7 +163,7 @@ class WindowsTest {
   }
 
   @Test
-  void shouldNotCountMessagesWithoutAKeyAndIgnoreValuesOfOtherTypes() throws MalformedMessage {
+  void shouldNotCountMessagesWithoutAKeyOrWithValuesOfOtherTypes() throws MalformedMessage {
     // given
     apply(
         """
@@ -177,8 +177,7 @@ class WindowsTest {
     }
 
     // then
-    assertEquals(
-        "{\"w\":{\"count\":5,\"m\":6,\"d\":2,\"p\":[],\"s\":12}}", Json.text(facts.windows()));
+    assertEquals("{\"w\":{\"count\":3,\"m\":6,\"d\":2,\"s\":12}}", Json.text(facts.windows()));
     for (String keyless : List.of("{'a':1}", "{'a':1,'b':null}", "{'a':1,'b':{}}")) {
       assertEquals(List.of(), send(0, keyless));
       assertEquals("{}", Json.text(facts.windows()));

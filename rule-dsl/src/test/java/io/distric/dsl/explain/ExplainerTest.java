@@ -45,10 +45,8 @@ class ExplainerTest {
         "items[*].sku == \"x\" | {\"items\":[{\"sku\":\"y\"}]}"
             + " | items[*].sku is [\"y\"], needs == \"x\"",
         "a == 1 and b == 2 and c == 3 | {\"a\":1,\"b\":9} | b is 9, needs == 2",
-        "a > 1000 | {\"a\":\"5000\"}"
-            + " | a is \"5000\", needs > 1000; the value is a text, not a number",
-        "zip == 1234 | {\"zip\":\"01234\"}"
-            + " | zip is \"01234\", needs == 1234; the value is a text, not a number",
+        "zip == 1235 | {\"zip\":\"01234\"}"
+            + " | zip is \"01234\", needs == 1235; the value is a text, not a number",
         "due > @2024-09-06 | {\"due\":\"2024-09-05\"}"
             + " | due is \"2024-09-05\", needs > @2024-09-06T00:00:00Z",
         "items.sku == \"x\" | {\"items\":[{\"sku\":\"x\"}]}"
@@ -66,6 +64,17 @@ class ExplainerTest {
     // then
     assertEquals(Outcome.CONDITION, explanation.outcome());
     assertEquals(reason, explanation.reason());
+  }
+
+  @Test
+  void shouldShowWhyAMessageIsRefused() throws MalformedMessage {
+    // given
+    Explainer explainer = explainer("rules: [{id: r, when: {expr: a > 1000}}]");
+
+    // then
+    assertEquals(
+        "the message is refused: /a must be a number, because rule 'r' uses it as one",
+        explainer.one("r", bytes("{\"a\":\"5000\"}"), NOW, null).reason());
   }
 
   @Test

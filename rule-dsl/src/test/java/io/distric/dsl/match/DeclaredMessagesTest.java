@@ -38,7 +38,10 @@ final class DeclaredMessagesTest {
       rule placed { on Placed  when is_valid()  emit "e" }
       rule urgent { on Urgent  emit "e" }
       """;
-  private static final MatcherCompiler COMPILER = new MatcherCompiler(DecoderLimits.STANDARD);
+
+  /** Most messages violate the schema, which must have no effect on a {@code message}. */
+  private static final MatcherCompiler COMPILER = Judged.COMPILER.flagging();
+
   private static final String INVALID = "{'type':'placed','amount':'1'}";
 
   @ParameterizedTest
@@ -48,11 +51,11 @@ final class DeclaredMessagesTest {
       textBlock =
           """
           {'type':'placed','amount':1}                        |        | all early placed
-          {'type':'placed','amount':1}                        | Other  | all placed
+          {'type':'placed','amount':1}                        | Other  | all early placed
           {'type':'placed','amount':1}                        | Early  | all early placed
-          {'type':'placed','amount':1,'name':'a'}             | Named  | all named placed
+          {'type':'placed','amount':1,'name':'a'}             | Named  | all early named placed
           {'type':'placed','amount':1,'urgent':true,'by':'a'} |        | all early placed urgent
-          {'amount':1}                                        | Placed | all placed
+          {'amount':1}                                        | Placed | all early placed
           {'amount':'1'}                                      |        | all early
           {'amount':'1'}                                      | Placed | refused /amount
           {'type':'placed','amount':'1'}                      |        | refused /amount
@@ -64,10 +67,10 @@ final class DeclaredMessagesTest {
   void shouldApplyEachDeclarationThatSelectsAMessage(
       String json, @Nullable String type, String expected) throws MalformedMessage {
     Model model = model(RULES);
-    for (boolean validates : List.of(true, false)) {
+    MatcherCompiler unchecked = new MatcherCompiler(DecoderLimits.STANDARD, Dialects.NONE, false);
+    for (MatcherCompiler compiler : List.of(COMPILER, unchecked)) {
       // given
-      Matcher matcher =
-          new MatcherCompiler(DecoderLimits.STANDARD, Dialects.NONE, validates).compile(model, 1);
+      Matcher matcher = compiler.compile(model, 1);
 
       // when
       String outcome = outcome(matcher, read(matcher.newView(), json, type));
@@ -89,11 +92,11 @@ final class DeclaredMessagesTest {
   @CsvSource({
     "Early, placed, , first all placed",
     "Early, placed, Early, first all placed",
-    "Named, placed, Named, first all placed",
+    "Named, placed, Named, first all early placed",
     "Placed, placed, , first",
     "Placed, placed, Placed, first",
     "Placed, placed, Named, first",
-    "Placed, other, Placed, first",
+    "Placed, other, Placed, first all early",
     "Early, other, , first"
   })
   void shouldLetNoHeaderAndNoSchemaStopTheRulesOfAMessage(

@@ -105,7 +105,7 @@ final class KnownFieldsTest {
       double nearest = value instanceof Value.Num(var number) ? number.doubleValue() : Double.NaN;
       assertEquals(nearest + 0.0, slots.number(slot) + 0.0, () -> shown(json));
       long hash = value instanceof Value.Null ? 0 : SlotHash.of(value);
-      assertEquals(hash, slots.hash(slot), () -> shown(json));
+      assertEquals(hash, SlotHash.of(slots, slot), () -> shown(json));
     }
     assertEquals(wanted, found, () -> shown(json));
   }

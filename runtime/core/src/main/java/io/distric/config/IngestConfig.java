@@ -27,9 +27,10 @@ import java.time.Duration;
  * @param unmatchedBytesMax memory for messages that matched no rule, so that {@code
  *     /api/v1/messages/ID/explain} can show the reason; the oldest are removed first. {@code
  *     distric dev} uses 8Mi
- * @param validation what happens to messages that violate their schema. {@code flag}: their
- *     receipts list the violations, and rules can test {@code is_valid()}; {@code strict}: they are
- *     refused; {@code off}: messages are not checked
+ * @param validation what happens to messages that violate their schema. {@code refuse}: they are
+ *     refused, unless a rule for the schema tests {@code is_valid()}; {@code strict}: they are
+ *     always refused; {@code flag}: they reach the rules, and their receipts list the violations;
+ *     {@code off}: messages are not checked
  * @param queueAgeMax how long a message should wait for its reply at most. A client whose queue
  *     stays longer, and who keeps sending, gets status 429 for the excess. A burst can wait for
  *     several times as long. Raise it if replies take more than 400 ms even without load
@@ -53,7 +54,7 @@ public record IngestConfig(
     @Default("0") int ratePerSecond,
     @Default("1000") int rateBurst,
     @Default("0") long unmatchedBytesMax,
-    @Default("flag") String validation,
+    @Default("refuse") String validation,
     @Default("1s") Duration queueAgeMax,
     @Default("") String priorities,
     @Default("*") String endpointRoles) {
@@ -77,7 +78,7 @@ public record IngestConfig(
         .notNegative("ratePerSecond", ratePerSecond)
         .positive("rateBurst", rateBurst)
         .notNegative("unmatchedBytesMax", unmatchedBytesMax)
-        .oneOf("validation", validation, "flag", "strict", "off")
+        .oneOf("validation", validation, "refuse", "flag", "strict", "off")
         .positive("queueAgeMax", queueAgeMax)
         .require(
             ClientPriorities.isValid(priorities),

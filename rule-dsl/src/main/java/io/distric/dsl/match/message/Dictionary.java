@@ -60,7 +60,7 @@ public final class Dictionary {
     if (slots.kind(slot) <= MessageSlots.NULL) {
       return MISSING;
     }
-    long hash = slots.hash(slot);
+    long hash = SlotHash.of(slots, slot);
     int at = start(hash);
     while (codes[at] != 0 && !(hashes[at] == hash && isSame(slots, slot, at))) {
       at = at + 1 & codes.length - 1;

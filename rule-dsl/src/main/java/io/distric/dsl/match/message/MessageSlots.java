@@ -3,8 +3,6 @@ package io.distric.dsl.match.message;
 import io.distric.dsl.ast.Sender;
 import io.distric.dsl.decimal.Decimal128;
 import io.distric.dsl.json.LazyJson;
-import io.distric.dsl.match.text.TextKey;
-import io.distric.dsl.value.Builtin;
 import io.distric.dsl.value.JsonScanner;
 import io.distric.dsl.value.JsonWriter;
 import io.distric.dsl.value.Utf8;
@@ -72,6 +70,7 @@ public final class MessageSlots {
 
   private final MessageBudget budget = new MessageBudget();
   private boolean inexact;
+  private boolean doubted;
 
   /** Whether a slot has lost its value, so that it is missing but registered. */
   private boolean hasRemoved;
@@ -140,6 +139,7 @@ public final class MessageSlots {
     sender = Sender.UNKNOWN;
     ownLength = 0;
     inexact = false;
+    doubted = false;
     hasRemoved = false;
     for (int i = 0; i < filled.numbers(); i++) {
       forget(filled.number(i));
@@ -183,13 +183,21 @@ public final class MessageSlots {
     return budget;
   }
 
-  public void setSender(Sender from) {
-    sender = from;
+  /** Notes that a decision, a model or an option has got a value that it cannot use. */
+  public void doubt() {
+    doubted = true;
   }
 
-  /** Returns the result of a function that asks about the sender, see {@link SenderFunctions}. */
-  public Value isFrom(Builtin function, Value argument) {
-    return SenderFunctions.apply(sender, function, argument);
+  public boolean isDoubted() {
+    return doubted;
+  }
+
+  public Sender sender() {
+    return sender;
+  }
+
+  public void setSender(Sender from) {
+    sender = from;
   }
 
   private void forget(int slot) {
@@ -433,17 +441,6 @@ public final class MessageSlots {
   public String string(int slot) {
     int from = from(slot);
     return new String(source(slot), from, to(slot) - from, StandardCharsets.UTF_8);
-  }
-
-  /** Returns {@link SlotHash#of} the value of a slot. */
-  public long hash(int slot) {
-    return switch (kind(slot)) {
-      case TEXT, OWN_TEXT -> TextKey.of(source(slot), from(slot), to(slot));
-      case NUMBER -> SlotHash.number(digits(slot), scale(slot));
-      case FALSE, TRUE -> SlotHash.bool(kind(slot) == TRUE);
-      case VALUE -> SlotHash.of(value(slot));
-      default -> 0;
-    };
   }
 
   public long nowMillis() {

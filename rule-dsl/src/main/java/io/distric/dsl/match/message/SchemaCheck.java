@@ -22,6 +22,7 @@ import java.util.stream.Stream;
 public final class SchemaCheck {
 
   private final List<Field> fields;
+  private final boolean needsOffset;
 
   /**
    * A declared field.
@@ -33,13 +34,18 @@ public final class SchemaCheck {
   private record Field(
       String pointer, int slot, Schema.Type type, boolean optional, List<Field> inner) {}
 
-  private SchemaCheck(List<Field> fields) {
+  private SchemaCheck(List<Field> fields, boolean needsOffset) {
+    this.needsOffset = needsOffset;
     this.fields = fields;
   }
 
-  /** Creates the check for a schema. Assigns slots to its fields. */
-  public static SchemaCheck of(Schema schema, SlotTable slots) {
-    return new SchemaCheck(fields(schema.fields(), "", List.of(), slots));
+  /**
+   * Creates the check for a schema. Assigns slots to its fields.
+   *
+   * @param needsOffset whether a timestamp with a time of day needs an offset
+   */
+  public static SchemaCheck of(Schema schema, SlotTable slots, boolean needsOffset) {
+    return new SchemaCheck(fields(schema.fields(), "", List.of(), slots), needsOffset);
   }
 
   private static List<Field> fields(
@@ -58,11 +64,13 @@ public final class SchemaCheck {
     return List.copyOf(fields);
   }
 
-  /** Returns the fields that violate the schema, and sets the slot {@link SlotTable#VALID}. */
+  /** Returns the fields that violate the schema. If any does, {@code is_valid()} becomes false. */
   public List<Violation> check(MessageSlots slots) {
-    boolean valid = fit(fields, slots);
-    slots.setKind(SlotTable.VALID, valid ? TRUE : FALSE);
-    return valid ? List.of() : describe(slots);
+    List<Violation> found = violations(slots);
+    if (!found.isEmpty()) {
+      slots.setKind(SlotTable.VALID, FALSE);
+    }
+    return found;
   }
 
   /** Returns the fields that violate the schema, and changes no slot. */
@@ -71,20 +79,19 @@ public final class SchemaCheck {
   }
 
   private List<Violation> describe(MessageSlots slots) {
-    TypeCheck check = new TypeCheck();
+    TypeCheck check = new TypeCheck(needsOffset);
     for (Field field : fields) {
       check.field(slots.value(field.slot), field.type, field.optional, field::pointer);
     }
     return check.violations();
   }
 
-  /** Marks a message without a schema as valid. It violates nothing. */
-  public static List<Violation> skip(MessageSlots slots) {
+  /** Marks a message as valid, before its schemas are checked. */
+  public static void begin(MessageSlots slots) {
     slots.setKind(SlotTable.VALID, TRUE);
-    return List.of();
   }
 
-  private static boolean fit(List<Field> fields, MessageSlots slots) {
+  private boolean fit(List<Field> fields, MessageSlots slots) {
     for (int i = 0; i < fields.size(); i++) {
       if (!fits(fields.get(i), slots)) {
         return false;
@@ -93,7 +100,7 @@ public final class SchemaCheck {
     return true;
   }
 
-  private static boolean fits(Field field, MessageSlots slots) {
+  private boolean fits(Field field, MessageSlots slots) {
     int slot = field.slot;
     byte kind = slots.kind(slot);
     if (kind == MISSING || kind == NULL) {
@@ -106,12 +113,12 @@ public final class SchemaCheck {
             case DECIMAL -> !Double.isNaN(slots.number(slot));
             case BOOLEAN -> kind == TRUE || kind == FALSE;
             case ANY -> true;
-            case INT, TIMESTAMP, DURATION -> TypeCheck.fits(slots.value(slot), scalar);
+            case INT, TIMESTAMP, DURATION -> TypeCheck.fits(slots.value(slot), scalar, needsOffset);
           };
       case Schema.Type.ObjectType _ ->
           kind == RAW && isObject(field, slots) && fit(field.inner, slots);
       case Schema.Type.Enumeration _, Schema.Type.ListType _, Schema.Type.MapType _ ->
-          TypeCheck.fits(slots.value(slot), field.type);
+          TypeCheck.fits(slots.value(slot), field.type, needsOffset);
     };
   }
 

@@ -42,4 +42,16 @@ public final class SlotHash {
         ? KeyHash.mix(number.stripTrailingZeros().hashCode(), 7) | Long.MIN_VALUE
         : number(shortened.unscaledValue().longValueExact(), shortened.scale());
   }
+
+  /** Returns the hash of the value in a slot. */
+  public static long of(MessageSlots slots, int slot) {
+    return switch (slots.kind(slot)) {
+      case MessageSlots.TEXT, MessageSlots.OWN_TEXT ->
+          TextKey.of(slots.source(slot), slots.from(slot), slots.to(slot));
+      case MessageSlots.NUMBER -> number(slots.digits(slot), slots.scale(slot));
+      case MessageSlots.FALSE, MessageSlots.TRUE -> bool(slots.kind(slot) == MessageSlots.TRUE);
+      case MessageSlots.VALUE -> of(slots.value(slot));
+      default -> 0;
+    };
+  }
 }

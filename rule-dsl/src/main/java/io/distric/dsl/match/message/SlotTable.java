@@ -3,6 +3,7 @@ package io.distric.dsl.match.message;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 
@@ -86,9 +87,10 @@ public final class SlotTable {
     return own == null ? new SchemaMark(SCHEMA, schema(name)) : own;
   }
 
-  /** Assigns a slot to a declaration {@code message}. Call it before {@link #mark}. */
-  public void addMessage(String name) {
-    messages.put(name, new SchemaMark(addComputed(), 1));
+  /** Gives these schemas, and no others, slots of their own. Call it before {@link #mark}. */
+  public void setMarked(List<String> names) {
+    messages.keySet().retainAll(new HashSet<>(names));
+    names.forEach(name -> messages.computeIfAbsent(name, _ -> new SchemaMark(addComputed(), 1)));
   }
 
   /** Assigns a slot to the total of a score. It is no field of the message. */

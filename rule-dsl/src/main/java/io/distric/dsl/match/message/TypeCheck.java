@@ -33,8 +33,15 @@ final class TypeCheck {
   private final List<Violation> violations = new ArrayList<>();
   private int pointersLength;
 
-  static boolean fits(Value value, Schema.Type type) {
-    TypeCheck check = new TypeCheck();
+  /** Whether a timestamp with a time of day needs an offset. */
+  private final boolean needsOffset;
+
+  TypeCheck(boolean needsOffset) {
+    this.needsOffset = needsOffset;
+  }
+
+  static boolean fits(Value value, Schema.Type type, boolean needsOffset) {
+    TypeCheck check = new TypeCheck(needsOffset);
     check.value(value, type, () -> "");
     return check.violations.isEmpty();
   }
@@ -81,6 +88,11 @@ final class TypeCheck {
     }
     switch (type) {
       case Schema.Type.Scalar scalar when isScalar(value, scalar) -> {}
+      case Schema.Type.Scalar scalar
+          when needsOffset
+              && scalar == Schema.Type.Scalar.TIMESTAMP
+              && fits(value, scalar, false) ->
+          add(pointer, "must have an offset, such as Z or +01:00, after its time");
       case Schema.Type.Enumeration(var texts)
           when value instanceof Value.Text(var text) && texts.contains(text) -> {}
       case Schema.Type.ListType(var element) when value instanceof Value.Items(var elements) -> {
@@ -104,12 +116,12 @@ final class TypeCheck {
           Schema.Type.ListType _,
           Schema.Type.MapType _,
           Schema.Type.ObjectType _ ->
-          add(pointer, "must be " + words(type) + ", not " + words(value));
+          add(pointer, "must be " + Schema.words(type) + ", not " + words(value));
     }
   }
 
   /** Checks indexed JSON without building its objects and lists. False can also mean unknown. */
-  private static boolean tokenFits(JsonIndex index, int token, Schema.Type type) {
+  private boolean tokenFits(JsonIndex index, int token, Schema.Type type) {
     char kind = index.kind(token);
     return switch (type) {
       case Schema.Type.Scalar scalar ->
@@ -127,7 +139,7 @@ final class TypeCheck {
     };
   }
 
-  private static boolean membersFit(JsonIndex index, int container, Schema.Type type) {
+  private boolean membersFit(JsonIndex index, int container, Schema.Type type) {
     int keyTokens = index.kind(container) == '{' ? 1 : 0;
     int end = index.next(container);
     for (int at = index.first(container); at < end; at = index.next(at + keyTokens)) {
@@ -138,7 +150,7 @@ final class TypeCheck {
     return true;
   }
 
-  private static boolean fieldsFit(JsonIndex index, int object, List<Schema.Field> declared) {
+  private boolean fieldsFit(JsonIndex index, int object, List<Schema.Field> declared) {
     int key = index.first(object);
     for (Schema.Field field : declared) {
       // Fields usually come in the order of their declaration.
@@ -161,13 +173,16 @@ final class TypeCheck {
     return field.optional() || field.fallback().isPresent();
   }
 
-  private static boolean isScalar(Value value, Schema.Type.Scalar type) {
+  private boolean isScalar(Value value, Schema.Type.Scalar type) {
     return switch (type) {
       case STRING -> value instanceof Value.Text;
       case INT -> value instanceof Value.Num(var number) && number.scale() <= 0;
       case DECIMAL -> value instanceof Value.Num;
       case BOOLEAN -> value instanceof Value.Bool;
-      case TIMESTAMP -> value instanceof Value.Text(var text) && Times.instant(text).isPresent();
+      case TIMESTAMP ->
+          value instanceof Value.Text(var text)
+              && Times.instant(text).isPresent()
+              && !(needsOffset && Times.lacksOffset(text));
       case DURATION -> value instanceof Value.Text(var text) && Times.length(text).isPresent();
       case ANY -> true;
     };
@@ -179,24 +194,6 @@ final class TypeCheck {
       violations.add(violation);
       pointersLength += violation.pointer().length();
     }
-  }
-
-  private static String words(Schema.Type type) {
-    return switch (type) {
-      case Schema.Type.Scalar scalar ->
-          switch (scalar) {
-            case STRING -> "a text";
-            case INT -> "a whole number";
-            case DECIMAL -> "a number";
-            case BOOLEAN -> "true or false";
-            case TIMESTAMP -> "a timestamp such as 2026-01-15T12:00:00Z";
-            case DURATION -> "a duration such as 30s";
-            case ANY -> "anything";
-          };
-      case Schema.Type.Enumeration(var texts) -> "one of " + String.join(", ", texts);
-      case Schema.Type.ListType _ -> "a list";
-      case Schema.Type.MapType _, Schema.Type.ObjectType _ -> "an object";
-    };
   }
 
   private static String words(Value value) {

@@ -10,6 +10,15 @@ public final class Violations {
 
   private Violations() {}
 
+  /**
+   * Does the same as {@link #of(List, Value)}.
+   *
+   * @param needsOffset whether a timestamp with a time of day needs an offset
+   */
+  public static List<Violation> of(List<Schema.Field> declared, Value object, boolean needsOffset) {
+    return of(object, new Schema.Type.ObjectType(declared), new TypeCheck(needsOffset));
+  }
+
   /** Returns the first fields that are missing or have another type. Ignores undeclared fields. */
   public static List<Violation> of(List<Schema.Field> declared, Value object) {
     return of(object, new Schema.Type.ObjectType(declared));
@@ -17,7 +26,7 @@ public final class Violations {
 
   /** Does the same, and also returns the first fields that are not declared. */
   public static List<Violation> ofClosed(List<Schema.Field> declared, Value object) {
-    TypeCheck check = new TypeCheck();
+    TypeCheck check = new TypeCheck(false);
     check.field(object, new Schema.Type.ObjectType(declared), declared.isEmpty(), () -> "");
     check.undeclared(object, declared, "");
     return check.violations();
@@ -25,7 +34,10 @@ public final class Violations {
 
   /** Returns the first parts of a value that do not have their types. */
   public static List<Violation> of(Value value, Schema.Type type) {
-    TypeCheck check = new TypeCheck();
+    return of(value, type, new TypeCheck(false));
+  }
+
+  private static List<Violation> of(Value value, Schema.Type type, TypeCheck check) {
     check.field(value, type, false, () -> "");
     return check.violations();
   }

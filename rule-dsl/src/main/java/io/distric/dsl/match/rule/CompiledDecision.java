@@ -5,6 +5,7 @@ import io.distric.dsl.ast.Decision;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.expand.ColumnScale;
 import io.distric.dsl.expand.DecisionCall;
+import io.distric.dsl.input.ColumnTypes;
 import io.distric.dsl.match.index.IndexScratch;
 import io.distric.dsl.match.index.RuleIndex;
 import io.distric.dsl.match.message.MessageSlots;
@@ -12,6 +13,7 @@ import io.distric.dsl.match.message.SlotTable;
 import io.distric.dsl.plan.Choice;
 import io.distric.dsl.plan.IndexCondition;
 import io.distric.dsl.plan.Literal;
+import io.distric.dsl.value.Comparison;
 import io.distric.dsl.value.Value;
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -42,6 +44,7 @@ public final class CompiledDecision {
     final IndexScratch scratch;
     Value[] inputs = {};
     Value result = Value.Missing.MISSING;
+    boolean misfits;
 
     Memory(RuleIndex index, int size) {
       slots = new MessageSlots(size);
@@ -61,18 +64,37 @@ public final class CompiledDecision {
         ThreadLocal.withInitial(() -> new Memory(index, FIRST_SLOT + decision.when().size()));
   }
 
+  /** Does the same as {@link #decide(Value[])}, and notes a value that does not fit its column. */
+  public Value decide(Value[] inputs, MessageSlots message) {
+    Memory own = memory.get();
+    Value result = decide(inputs, own);
+    if (own.misfits) {
+      message.doubt();
+    }
+    return result;
+  }
+
   /** Returns the result for the values of {@link DecisionCall#arguments}. */
   public Value decide(Value[] inputs) {
-    Memory own = memory.get();
+    return decide(inputs, memory.get());
+  }
+
+  private Value decide(Value[] inputs, Memory own) {
     if (Arrays.equals(inputs, own.inputs)) {
       return own.result;
     }
     own.slots.begin(NO_MESSAGE, 0);
+    own.misfits = false;
     for (int i = 0; i < decision.when().size(); i++) {
-      own.slots.set(FIRST_SLOT + i, ColumnScale.key(decision.when().get(i).tested(inputs[i])));
+      Value tested = decision.when().get(i).tested(inputs[i]);
+      own.misfits |= tested instanceof Value.Missing && !Comparison.isAbsent(inputs[i]);
+      own.slots.set(FIRST_SLOT + i, ColumnScale.key(tested));
     }
     index.find(own.slots, own.scratch);
-    own.result = call.result(hits(own.scratch, inputs), inputs);
+    int[] hits = hits(own.scratch, inputs);
+    boolean computes = inputs.length > decision.when().size();
+    own.misfits |= computes && ColumnTypes.misfit(decision, call, hits, inputs).isPresent();
+    own.result = call.result(hits, inputs);
     own.inputs = inputs;
     return own.result;
   }

@@ -1,5 +1,6 @@
 package io.distric.dsl.match.rule;
 
+import io.distric.dsl.ast.Rule;
 import io.distric.dsl.match.DecoderLimits;
 import io.distric.dsl.match.Matcher;
 import io.distric.dsl.match.Matches;
@@ -13,7 +14,9 @@ import io.distric.dsl.value.ValueTooLargeException;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -35,6 +38,7 @@ public final class CompiledMatcher implements Matcher {
   private final ChainMembers chains;
   private final Object basis;
   private final WindowPlan windows;
+  private final Admission admission;
   private final SlotReaders reads = new SlotReaders();
   private final int size;
 
@@ -46,7 +50,9 @@ public final class CompiledMatcher implements Matcher {
       SchemaSelector schemas,
       ChainMembers chains,
       Object basis,
-      WindowPlan windows) {
+      WindowPlan windows,
+      Admission admission) {
+    this.admission = admission;
     this.windows = windows;
     this.catalogVersion = catalogVersion;
     this.limits = limits;
@@ -82,7 +88,15 @@ public final class CompiledMatcher implements Matcher {
       Object basis) {
     List<Layer> base = List.of(Layer.base(rules));
     return new CompiledMatcher(
-        catalogVersion, limits, slots.snapshot(), base, schemas, chains, basis, WindowPlan.none());
+        catalogVersion,
+        limits,
+        slots.snapshot(),
+        base,
+        schemas,
+        chains,
+        basis,
+        WindowPlan.none(),
+        Admission.NONE);
   }
 
   /**
@@ -149,13 +163,19 @@ public final class CompiledMatcher implements Matcher {
       Object next) {
     boolean sameSlots = slots.size() == trie.size() && slots.schemas() == trie.schemas();
     PathTrie paths = sameSlots ? trie : slots.snapshot();
-    return new CompiledMatcher(version, limits, paths, all, selector, members, next, windows);
+    return new CompiledMatcher(
+        version, limits, paths, all, selector, members, next, windows, admission);
   }
 
-  /** Returns the same rules with another plan, whose code uses the slots of this matcher. */
-  public CompiledMatcher withWindows(WindowPlan plan) {
+  /** Returns the same rules with other windows and checks, which use the slots of this matcher. */
+  public CompiledMatcher with(WindowPlan plan, Admission checks) {
     return new CompiledMatcher(
-        catalogVersion, limits, trie, List.of(layers), schemas, chains, basis, plan);
+        catalogVersion, limits, trie, List.of(layers), schemas, chains, basis, plan, checks);
+  }
+
+  /** Whether the catalog has engine level 13. */
+  public boolean isUpgraded() {
+    return admission.isUpgraded();
   }
 
   @Override
@@ -218,7 +238,7 @@ public final class CompiledMatcher implements Matcher {
       IndexScratch taken = known.get(segment);
       scratches[i] = taken == null ? segment.index().newScratch(trie.size()) : taken;
     }
-    return new SlotView(this, limits, trie, reads, scratches);
+    return new SlotView(this, admission, limits, trie, reads, scratches);
   }
 
   @Override
@@ -239,15 +259,52 @@ public final class CompiledMatcher implements Matcher {
     } finally {
       view.slots().budget().end(begun);
     }
+    if (admission.checksActions()) {
+      found.computeBodies();
+    }
+    if (isUpgraded() && !view.isRefused() && (view.isSuspect() || view.slots().isDoubted())) {
+      judge(view, found);
+    }
+  }
+
+  /** Returns a matched message as the first rule has seen it. */
+  public static Value.Fields beforeRules(MessageView message) {
+    return ((SlotView) message).received().fields();
+  }
+
+  /** Selects the schemas of a message, and checks it before windows or rules use it. */
+  void admit(SlotView view) {
+    schemas.select(view);
+    admission.inspect(view);
+  }
+
+  /** Drops the results if they depend on a value that a rule cannot judge. */
+  private void judge(SlotView view, MatchBuffer found) {
+    Set<String> matched = found.rules().stream().map(CompiledRule::id).collect(Collectors.toSet());
+    boolean all = view.slots().isDoubted();
+    List<Rule> rules =
+        Stream.of(layers)
+            .flatMap(Layer::rules)
+            .filter(it -> !it.isShadow())
+            .filter(it -> all || it.readsAny(view.suspects()) || matched.contains(it.id()))
+            .sorted()
+            .map(CompiledRule::source)
+            .toList();
+    admission.judge(view, rules, matched, chains);
+    if (view.isRefused()) {
+      found.begin(view);
+      view.undo();
+    }
   }
 
   private void matchWithinBudget(SlotView view, MatchBuffer found) {
     found.begin(view);
-    schemas.select(view);
+    admit(view);
     view.beginScores();
     if (view.isRefused()) {
       return;
     }
+    admission.removeReserved(view);
     findCandidates(view);
     boolean noChains = chains.members() == 0;
     if (noChains && layers.length == 1 && layers[0].segment().isPlain()) {
@@ -259,19 +316,21 @@ public final class CompiledMatcher implements Matcher {
     for (int i = 0; i < layers.length; i++) {
       next[i] = view.scratches()[i].candidates.next(0);
     }
-    boolean skipsSecondary = false;
+    // The secondary schemas whose rules have stopped.
+    List<String> stopped = List.of();
     for (int layer = nextLayer(next); layer >= 0; layer = nextLayer(next)) {
       int number = next[layer];
       CompiledRule rule = layers[layer].segment().rule(number);
       next[layer] = view.scratches()[layer].candidates.next(number + 1);
-      boolean applies = !skipsSecondary || !view.isSecondary(rule.schema());
+      boolean applies = stopped.isEmpty() || !stopped.contains(rule.schema());
       if (applies && noChains && layers[layer].segment().isPlain(number)) {
         found.add(rule);
       } else if (applies && found.chains().admits(rule.id()) && !applyMatch(rule, view, found)) {
         if (!view.isSecondary(rule.schema())) {
           return;
         }
-        skipsSecondary = true;
+        stopped = new ArrayList<>(stopped);
+        stopped.add(Objects.requireNonNull(rule.schema()));
       }
       if (view.stalePriority() != SlotReaders.NONE && reachesStale(view)) {
         findCandidatesAgain(rule, layer, number, view);

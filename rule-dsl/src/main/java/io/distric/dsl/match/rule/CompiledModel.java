@@ -2,6 +2,7 @@ package io.distric.dsl.match.rule;
 
 import io.distric.dsl.ast.TrainedModel;
 import io.distric.dsl.expand.Prediction;
+import io.distric.dsl.match.message.MessageSlots;
 import io.distric.dsl.value.Value;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
@@ -22,6 +23,16 @@ public final class CompiledModel {
   /** Takes a checked model. */
   public CompiledModel(TrainedModel model) {
     prediction = new Prediction(model);
+  }
+
+  /** Does the same as {@link #predict(Value[])}, and notes an input of a wrong type. */
+  public Value predict(Value[] inputs, MessageSlots message) {
+    for (int i = 0; i < inputs.length; i++) {
+      if (!prediction.accepts(i, inputs[i])) {
+        message.doubt();
+      }
+    }
+    return predict(inputs);
   }
 
   /** Returns the result for the values of the inputs, in the order of the declaration. */

@@ -5,6 +5,7 @@ import io.distric.dsl.match.message.MessageSlots;
 import io.distric.dsl.value.Comparison;
 import io.distric.dsl.value.Value;
 import io.distric.dsl.value.ValueTooLargeException;
+import java.util.BitSet;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -14,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CompiledRule implements Comparable<CompiledRule> {
 
+  private final Rule source;
   private final String id;
   private final @Nullable String schema;
   private final int priority;
@@ -45,6 +47,7 @@ public final class CompiledRule implements Comparable<CompiledRule> {
       List<Integer> lets,
       List<RuleEffect> effects,
       int[] slots) {
+    this.source = rule;
     this.id = rule.id();
     this.schema = rule.on().orElse(null);
     this.priority = rule.priority();
@@ -106,6 +109,19 @@ public final class CompiledRule implements Comparable<CompiledRule> {
 
   int priority() {
     return priority;
+  }
+
+  Rule source() {
+    return source;
+  }
+
+  boolean readsAny(BitSet some) {
+    for (int slot : slots) {
+      if (some.get(slot)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   void collectSlots(SlotReaders readers) {

@@ -91,7 +91,7 @@ public record CompiledWindows(List<Source> sources, RuleCode code, Set<String> l
   }
 
   private WindowRequest requestWithinBudget(SlotView view, WindowHasher hasher) {
-    ((CompiledMatcher) view.owner()).schemas().select(view);
+    ((CompiledMatcher) view.owner()).admit(view);
     if (view.isRefused()) {
       return WindowRequest.NONE;
     }

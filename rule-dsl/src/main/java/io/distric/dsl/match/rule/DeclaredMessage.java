@@ -3,7 +3,6 @@ package io.distric.dsl.match.rule;
 import io.distric.dsl.match.message.MessageSlots;
 import io.distric.dsl.match.message.SchemaCheck;
 import io.distric.dsl.match.message.SchemaMark;
-import io.distric.dsl.value.Value;
 
 /**
  * A compiled declaration {@code message}.
@@ -19,12 +18,10 @@ public record DeclaredMessage(String name, int condition, SchemaMark mark, Schem
     MessageSlots slots = view.slots();
     slots.budget().next();
     boolean fitsMatch = condition != NO_CONDITION && code.test(condition, slots);
-    if (fitsMatch || name.equals(view.type())) {
-      slots.setNumber(mark.slot(), mark.number(), 0);
+    boolean belongs = fitsMatch || name.equals(view.type());
+    mark.put(slots, belongs);
+    if (belongs) {
       view.addMessage(name, fitsMatch, check.violations(slots));
-    } else if (mark.isIn(slots)) {
-      // The windows have selected it, at another time than that of the rules.
-      slots.set(mark.slot(), Value.Missing.MISSING);
     }
   }
 }

@@ -6,6 +6,8 @@ import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -68,6 +70,11 @@ record Layer(
 
   boolean isDead(int rule) {
     return dead != null && (dead[rule >>> 6] >>> rule & 1) != 0;
+  }
+
+  /** Returns the rules that were not removed or replaced. */
+  Stream<CompiledRule> rules() {
+    return IntStream.range(0, segment.size()).filter(it -> !isDead(it)).mapToObj(segment::rule);
   }
 
   /** Returns the layer without some rules. */

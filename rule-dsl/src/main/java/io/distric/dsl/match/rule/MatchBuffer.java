@@ -78,6 +78,10 @@ final class MatchBuffer implements Matches {
     rules.add(rule);
   }
 
+  List<CompiledRule> rules() {
+    return rules;
+  }
+
   void addShadow(CompiledRule rule) {
     shadows.add(rule);
   }
@@ -215,8 +219,11 @@ final class MatchBuffer implements Matches {
           || option.name().equals(Options.CONCURRENCY)) {
         Expr written = options.find(option.name()).orElseThrow();
         more.add(new Expr.Entry(option.name(), SchedulingOptions.withValues(written, value)));
-      } else {
-        literal(value).ifPresent(it -> more.add(new Expr.Entry(option.name(), it)));
+      } else if (StartOptions.isValue(value)) {
+        more.add(new Expr.Entry(option.name(), new Expr.Literal(value, Span.NONE)));
+      } else if (StartOptions.required(options).stream()
+          .anyMatch(it -> it.key().equals(option.name()))) {
+        slots.doubt();
       }
     }
     return options.withMore(more);
@@ -224,11 +231,9 @@ final class MatchBuffer implements Matches {
 
   /** Returns the value of an option; empty for types that options cannot have. */
   private static Optional<Expr> literal(Value value) {
-    return switch (value) {
-      case Value.Missing _, Value.Null _, Value.Items _, Value.Fields _ -> Optional.empty();
-      case Value.Text _, Value.Num _, Value.Bool _, Value.Time _, Value.Length _ ->
-          Optional.of(new Expr.Literal(value, Span.NONE));
-    };
+    return StartOptions.isValue(value)
+        ? Optional.of(new Expr.Literal(value, Span.NONE))
+        : Optional.empty();
   }
 
   private byte[] json(RuleEffect.Body body, CompiledRule rule, MessageSlots slots) {

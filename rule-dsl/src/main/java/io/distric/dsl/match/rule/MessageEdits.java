@@ -73,6 +73,15 @@ public final class MessageEdits {
     return root;
   }
 
+  /** Returns the message with its first changes. */
+  Fields after(int count) {
+    Fields root = (Fields) LazyJson.copyOf(bytes, offset, length);
+    for (Matches.Edit edit : all.subList(0, count)) {
+      root = with(root, edit.path(), edit.value());
+    }
+    return root;
+  }
+
   /** Returns the message with all changes as JSON in UTF-8. */
   byte[] payload() {
     return all.isEmpty() ? Arrays.copyOfRange(bytes, offset, offset + length) : Json.write(tree());

@@ -18,11 +18,14 @@ import io.distric.dsl.value.Paths;
 import io.distric.dsl.value.Value;
 import io.distric.dsl.window.Facts;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,6 +35,7 @@ import org.jspecify.annotations.Nullable;
 final class SlotView implements MessageView {
 
   private final Matcher owner;
+  private final Admission admission;
   private final DecoderLimits limits;
   private final PathTrie trie;
   private final MessageSlots slots;
@@ -48,7 +52,10 @@ final class SlotView implements MessageView {
   private long stalePriority = SlotReaders.NONE;
   private final MessageEdits edits = new MessageEdits();
   private @Nullable String type;
+
+  /** The first declaration {@code schema} whose {@code match} is true. */
   private @Nullable String schema;
+
   private List<Violation> violations = List.of();
 
   /** The names of the declarations {@code message} to which the message belongs. */
@@ -59,6 +66,13 @@ final class SlotView implements MessageView {
 
   private List<String> excused = List.of();
   private boolean refused;
+  private Facts facts = Facts.NONE;
+
+  /** The slots within the fields that hold a value of a wrong type. */
+  private final BitSet suspects = new BitSet();
+
+  /** Number of edits that removed a field of the sender before the first rule. */
+  private int removed;
 
   /** The slots that read from one window or live table. */
   @SuppressWarnings("ArrayRecordComponent") // never compared
@@ -82,11 +96,13 @@ final class SlotView implements MessageView {
 
   SlotView(
       Matcher owner,
+      Admission admission,
       DecoderLimits limits,
       PathTrie trie,
       SlotReaders reads,
       IndexScratch[] scratches) {
     this.owner = owner;
+    this.admission = admission;
     this.limits = limits;
     this.trie = trie;
     this.reads = reads;
@@ -114,7 +130,11 @@ final class SlotView implements MessageView {
 
   private void begin(byte[] source, int from, int count, long now, @Nullable String declaredType) {
     type = declaredType;
-    schema = declaredType;
+    schema = null;
+    facts = Facts.NONE;
+    suspects.clear();
+    removed = 0;
+    violations = List.of();
     excused = List.of();
     refused = false;
     slots.begin(source, now);
@@ -129,7 +149,8 @@ final class SlotView implements MessageView {
   }
 
   @Override
-  public void setFacts(Facts facts) {
+  public void setFacts(Facts given) {
+    facts = given;
     for (FactSlots fact : factSlots) {
       Value root = fact.source().apply(facts);
       for (int slot : fact.slots()) {
@@ -168,24 +189,33 @@ final class SlotView implements MessageView {
 
   @Override
   public @Nullable String schema() {
-    return schema == null && !messages.isEmpty() ? messages.getFirst() : schema;
+    String own = schema == null ? type : schema;
+    return own == null && !messages.isEmpty() ? messages.getFirst() : own;
   }
 
   @Override
   public List<String> schemas() {
-    if (messages.isEmpty()) {
-      return schema == null ? List.of() : List.of(schema);
-    }
     List<String> all = new ArrayList<>(messages);
-    if (schema != null && !all.contains(schema)) {
+    if (schema != null) {
       all.add(schema);
+    }
+    if (type != null && !all.contains(type)) {
+      all.add(type);
     }
     return all;
   }
 
   @Override
   public boolean isSecondary(@Nullable String name) {
-    return !fitting.isEmpty() && name != null && name.equals(schema) && !fitting.contains(name);
+    return name != null && (name.equals(schema) ? !fitting.isEmpty() : isAddedBySender(name));
+  }
+
+  /** Whether only the sender has named a type, and the {@code match} of another one is true. */
+  boolean isAddedBySender(String name) {
+    return name.equals(type)
+        && !name.equals(schema)
+        && !fitting.contains(name)
+        && (schema != null || !fitting.isEmpty());
   }
 
   @Override
@@ -207,6 +237,7 @@ final class SlotView implements MessageView {
     schema = selected;
     messages.clear();
     fitting.clear();
+    violations = List.of();
     refused = false;
   }
 
@@ -216,6 +247,24 @@ final class SlotView implements MessageView {
     if (fitsMatch) {
       fitting.add(name);
     }
+    refuse(found);
+  }
+
+  /** Adds the violations of a declaration {@code schema}. */
+  void addViolations(String name, List<Violation> found) {
+    if (found.isEmpty()) {
+      return;
+    }
+    if (admission.enforces(name)) {
+      refuse(found);
+    }
+    if (!refused) {
+      violations = Stream.concat(violations.stream(), found.stream()).distinct().toList();
+    }
+  }
+
+  /** Refuses the message, unless the violations are excused. */
+  void refuse(List<Violation> found) {
     if (refused || found.isEmpty()) {
       return;
     }
@@ -226,8 +275,38 @@ final class SlotView implements MessageView {
     }
   }
 
-  void setViolations(List<Violation> found) {
-    violations = found;
+  /** Notes that a slot holds a value of a wrong type. */
+  void suspect(int slot) {
+    IntStream.of(trie.slotsUnder((String) trie.steps(slot)[0])).forEach(suspects::set);
+  }
+
+  boolean isSuspect() {
+    return !suspects.isEmpty();
+  }
+
+  BitSet suspects() {
+    return suspects;
+  }
+
+  /** Removes a field before the first rule. */
+  void removeReserved(List<String> path) {
+    edit(path, Value.Missing.MISSING);
+    removed++;
+  }
+
+  /** Returns the message as the first rule sees it. */
+  Judge.Received received() {
+    Value.Fields fields = edits.after(removed);
+    return new Judge.Received(
+        this, fields, edits.source().length(), facts, slots.sender(), slots.now());
+  }
+
+  /** Takes back the changes of the rules, after a refusal. */
+  void undo() {
+    MessageEdits.Source source = edits.source();
+    edits.begin(source.bytes(), source.offset(), source.length());
+    removed = 0;
+    beginScores();
   }
 
   Matcher owner() {
@@ -287,6 +366,7 @@ final class SlotView implements MessageView {
       // Each text that is set takes memory until the next message.
       if (path.size() == 1 || !(part instanceof Value.Text) || !part.equals(slots.value(slot))) {
         slots.set(slot, part);
+        admission.inspect(this, slot);
       }
       stalePriority = Math.max(stalePriority, reads.priority(slot));
     }

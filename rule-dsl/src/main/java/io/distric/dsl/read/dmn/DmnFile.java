@@ -166,7 +166,7 @@ public final class DmnFile {
           "",
           declaration.file() + ": " + overlap + ", but the hit policy is UNIQUE",
           code.unlessIntended(
-              "narrow one of the rules; for such messages, '" + decision.name() + "' is missing"));
+              "narrow one of the rules; for such messages, '" + decision.name() + "' fails"));
     }
   }
 

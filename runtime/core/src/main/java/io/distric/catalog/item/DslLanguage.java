@@ -45,7 +45,7 @@ public final class DslLanguage implements CatalogLanguage {
   public DslLanguage(IngestConfig config, Dialects dialects) {
     this.checker = new RepeatedChecker(dialects);
     DecoderLimits standard = DecoderLimits.STANDARD;
-    this.compiler =
+    MatcherCompiler checking =
         new MatcherCompiler(
             new DecoderLimits(
                 config.depthMax(),
@@ -54,6 +54,7 @@ public final class DslLanguage implements CatalogLanguage {
                 standard.messageIdMax()),
             dialects,
             !config.validation().equals("off"));
+    this.compiler = config.validation().equals("flag") ? checking.flagging() : checking;
   }
 
   private DslLanguage(RepeatedChecker checker, MatcherCompiler compiler) {

@@ -5,6 +5,7 @@ import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.compile.CompiledExpression;
 import io.distric.dsl.compile.Quotients;
+import io.distric.dsl.input.OptionalFields;
 import io.distric.dsl.meaning.DateReading;
 import io.distric.dsl.text.TaskText;
 import io.distric.dsl.text.TextReader;
@@ -32,6 +33,7 @@ final class Expressions {
 
   private final WorkflowLanguage language;
   private final UnaryOperator<Expr> settled;
+  private final OptionalFields inputs;
   private final List<Expr> sources = new ArrayList<>();
   private List<CompiledExpression> compiled = List.of();
 
@@ -40,20 +42,22 @@ final class Expressions {
 
   Expressions(WorkflowLanguage language, Workflow workflow, int level) {
     boolean divides = Quotients.divides(workflow);
-    this.settled =
-        EngineFeature.SAFE_PLANS.isIn(level) ? it -> Quotients.settled(it, divides) : it -> it;
+    boolean safe = EngineFeature.SAFE_PLANS.isIn(level);
+    this.settled = safe ? it -> Quotients.settled(it, divides) : it -> it;
+    this.inputs = OptionalFields.ofInputs(safe ? workflow.inputs() : List.of());
     this.language = language;
   }
 
   /** Adds an expression. Call the supplier only after {@link #compile}. */
   Supplier<CompiledExpression> add(Expr source) {
     int position = sources.size();
-    sources.add(settled.apply(withClock(source)));
+    sources.add(settled.apply(prepared(source)));
     return () -> compiled.get(position);
   }
 
-  /** Lets {@code clock()} read the time of {@link #step}. */
-  Expr withClock(Expr source) {
+  /** Lets {@code clock()} read the time of {@link #step}, and takes a null input as missing. */
+  Expr prepared(Expr written) {
+    Expr source = inputs.rewritten(written);
     if (!ClockCalls.isIn(source)) {
       return source;
     }

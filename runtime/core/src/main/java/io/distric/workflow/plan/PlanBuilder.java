@@ -11,6 +11,7 @@ import io.distric.dsl.ast.Options;
 import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.compile.CompiledExpression;
+import io.distric.dsl.expand.DecisionStep;
 import io.distric.dsl.expand.Inspection.Use;
 import io.distric.dsl.expand.ResultReads;
 import io.distric.dsl.expand.SecretCalls;
@@ -391,6 +392,9 @@ public final class PlanBuilder {
   private Supplier<PlanNode.Work> task(
       PlanDraft draft, String type, List<Expr.Entry> given, Options options, List<Expr> reads) {
     List<Expr.Entry> params = TaskSettings.addTo(given, type, options);
+    if (type.equals(TaskDescriptions.DECISION_EVALUATE) && EngineFeature.SAFE_PLANS.isIn(level)) {
+      params = DecisionStep.checked(params);
+    }
     List<Expr.Entry> hidden = SecretCalls.replace(params, _ -> SecretCalls.HIDDEN);
     Supplier<Binding> input = bind(draft, hidden);
     ReferencePlan.Texts texts = it -> expressions.addTexts(workflow, level, draft.id, type, it);

@@ -65,7 +65,7 @@ public final class Probe {
       Options defaults = workflow.taskDefaults();
       boolean isStrict =
           coversParameters(use) ? defaults.hasStrictParameters() : defaults.hasStrictConditions();
-      return new Probe(step, isStrict, expressions.withClock(source), use, types, loops);
+      return new Probe(step, isStrict, expressions.prepared(source), use, types, loops);
     }
 
     /** Returns the cases of {@code fail_if}, and adds the variables that they read to two lists. */
@@ -83,7 +83,7 @@ public final class Probe {
     Probe ofChoice(Step.Switch choice) {
       return Unnamed.is(choice)
           ? new Probe(
-              choice.id(), true, expressions.withClock(choice.on()), Use.CONDITION, types, loops)
+              choice.id(), true, expressions.prepared(choice.on()), Use.CONDITION, types, loops)
           : of(choice.id(), ConditionExpressions.isAnyCase(choice), Use.CONDITION);
     }
 

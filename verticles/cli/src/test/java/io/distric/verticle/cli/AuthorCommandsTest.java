@@ -59,25 +59,6 @@ final class AuthorCommandsTest {
   }
 
   @Test
-  void shouldRecommendATestOfValidityWithoutFailing() throws IOException {
-    // given
-    Path file =
-        write(
-            "schema.distric",
-            """
-            schema Payment match id is present { id: string, amount: decimal }
-            rule large { on Payment when amount > 5 emit "large" }
-            """);
-
-    // when
-    int code = console.run("lint -f " + file);
-
-    // then
-    assertEquals(0, code);
-    assertTrue(console.out().contains("hint R711: rules compare field 'amount'"), console.out());
-  }
-
-  @Test
   void shouldReportFailedTestsWithTheirPosition() throws IOException {
     // given
     write("rules.yaml", RULES);

@@ -48,7 +48,7 @@ record MessageTrial(
     for (Command.Run run : runs) {
       List<Schema.Field> declared = inputs.getOrDefault(run.workflow(), List.of());
       if (!declared.isEmpty()) {
-        Violations.of(declared, Json.trusted(run.input()))
+        Violations.of(declared, Json.trusted(run.input()), catalog.upgraded())
             .forEach(
                 it -> found.add(new InputViolation(run.workflow(), it.pointer(), it.reason())));
       }

@@ -21,6 +21,7 @@ import io.distric.dsl.match.MalformedMessage;
 import io.distric.dsl.match.Matcher;
 import io.distric.dsl.match.Matches;
 import io.distric.dsl.match.MessageView;
+import io.distric.dsl.match.Violation;
 import io.distric.dsl.value.ValueTooLargeException;
 import io.distric.message.JsonHash;
 import io.distric.partition.DeclaredKeys;
@@ -335,6 +336,11 @@ public final class ScheduledRuns {
     Matches matches = matcher.newMatches();
     view.readJson(payload, 0, payload.length, planned, null);
     matcher.match(view, matches);
+    if (view.isRefused()) {
+      Violation first = view.violations().getFirst();
+      throw new MalformedMessage(
+          MalformedMessage.Kind.WRONG_TYPE, first.sentence(), 0, first.pointer());
+    }
     return MatchedRuns.of(matches, catalog, planned);
   }
 

@@ -71,8 +71,11 @@ final class NamedStart {
   }
 
   /** Inputs with another type than the declared one start the workflow too, as messages do. */
-  private static List<Violation> violations(List<Schema.Field> inputs, byte[] input) {
-    return inputs.isEmpty() ? List.of() : Violations.of(inputs, LazyJson.trusted(input));
+  private static List<Violation> violations(ActiveCatalog catalog, String workflow, byte[] input) {
+    List<Schema.Field> inputs = inputs(catalog, workflow);
+    return inputs.isEmpty()
+        ? List.of()
+        : Violations.of(inputs, LazyJson.trusted(input), catalog.upgraded());
   }
 
   private static @Nullable Problem fault(
@@ -143,7 +146,7 @@ final class NamedStart {
             ? List.of(run)
             : KeyedRuns.of(List.of(run), namespace, message, id, null),
         List.of(),
-        Command.AcceptMessage.fields(message.sender(), violations(inputs(catalog, workflow), input))
+        Command.AcceptMessage.fields(message.sender(), violations(catalog, workflow, input))
             .with(TaggedFields.Field.TRACE, message.trace())
             .with(
                 TaggedFields.Field.ROLES,

@@ -5,6 +5,7 @@ import io.distric.api.StartReceipt;
 import io.distric.api.StartReceipt.Effect;
 import io.distric.command.Command.AcceptMessage;
 import io.distric.command.Command.Run;
+import io.distric.command.EngineFeature;
 import io.distric.command.KeyLimit;
 import io.distric.command.Starter;
 import io.distric.command.TaggedFields.Field;
@@ -22,7 +23,7 @@ import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** Decides about the runs of a message whose workflows have a key with {@code once}. */
+/** Decides about the runs of a message whose workflows have a key with {@code once} or a limit. */
 record OnceStarts(EngineState state, EntryContext context, AcceptMessage message) {
 
   /** Maximum length of a key in a message. */
@@ -37,6 +38,11 @@ record OnceStarts(EngineState state, EntryContext context, AcceptMessage message
       String why = "another partition has not confirmed that the key is free; try again";
       return new Outcome.Rejection(Outcome.Reason.OVERLOADED, explained(header, why));
     }
+    if (lacksKeyOfLimit(header)) {
+      String why =
+          "workflow '" + header.plan.workflow + "' has a limit for each business key, but ";
+      return new Outcome.Rejection(Outcome.Reason.BAD_KEY, why + NO_KEY);
+    }
     if (!DeclaredKey.isOnce(header.plan) || isScheduled(header)) {
       return null;
     }
@@ -44,6 +50,16 @@ record OnceStarts(EngineState state, EntryContext context, AcceptMessage message
     String why = ended == null ? faultOfStart(header) : faultOfRestart(ended, run, header);
     Outcome.Reason reason = ended == null ? Outcome.Reason.BAD_KEY : Outcome.Reason.NOT_POSSIBLE;
     return why == null ? null : new Outcome.Rejection(reason, explained(header, why));
+  }
+
+  private boolean lacksKeyOfLimit(InstanceHeader header) {
+    return header.start.key() == null
+        && header.plan.has(EngineFeature.SAFE_PLANS)
+        && header.plan.source.key().isPresent()
+        && KeyLimit.of(header.fields) != null
+        && !DeclaredKey.isOnce(header.plan)
+        && !isScheduled(header)
+        && restarted() == null;
   }
 
   /** Returns why a new instance fails at once, or null. A schedule cannot get a refusal. */

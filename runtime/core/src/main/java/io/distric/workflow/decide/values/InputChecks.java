@@ -3,6 +3,7 @@ package io.distric.workflow.decide.values;
 import io.distric.api.Event;
 import io.distric.api.InputViolation;
 import io.distric.cause.ReleasedTexts;
+import io.distric.command.EngineFeature;
 import io.distric.command.TaggedFields;
 import io.distric.command.TaggedFields.Field;
 import io.distric.command.ViolationText;
@@ -44,7 +45,8 @@ public final class InputChecks {
   }
 
   private static List<Violation> violations(EntryContext context, WorkflowPlan plan, byte[] input) {
-    return Violations.of(plan.inputs, context.language().parse(input));
+    return Violations.of(
+        plan.inputs, context.language().parse(input), plan.has(EngineFeature.SAFE_PLANS));
   }
 
   /**

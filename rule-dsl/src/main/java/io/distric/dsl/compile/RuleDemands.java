@@ -1,0 +1,112 @@
+package io.distric.dsl.compile;
+
+import io.distric.dsl.ast.Effect;
+import io.distric.dsl.ast.FactNames;
+import io.distric.dsl.ast.Rule;
+import io.distric.dsl.ast.Schema;
+import io.distric.dsl.ast.Scores;
+import io.distric.dsl.ast.StartOptions;
+import io.distric.dsl.expand.Calls;
+import io.distric.dsl.explain.RuleJudge;
+import io.distric.dsl.input.NumberField;
+import io.distric.dsl.input.NumberFields;
+import io.distric.dsl.input.SetField;
+import io.distric.dsl.input.ValidityTests;
+import io.distric.dsl.match.message.SlotTable;
+import io.distric.dsl.match.rule.Admission;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/**
+ * What the rules of a catalog demand of messages. Immutable.
+ *
+ * @param numbers the fields that rules use as numbers. Edits only add fields
+ * @param special the rules that set a field, test validity, or have actions to check, by their ids
+ */
+record RuleDemands(Set<NumberField> numbers, Map<String, Rule> special) {
+
+  static final RuleDemands NONE = new RuleDemands(Set.of(), Map.of());
+
+  /**
+   * Returns the demands in the next version of the catalog.
+   *
+   * @param replaced ids of removed and changed rules
+   * @param rules new and changed rules, in the form that is compiled
+   */
+  RuleDemands after(
+      Set<String> replaced, List<Rule> rules, Environment environment, SlotTable slots) {
+    if (!environment.isUpgraded()) {
+      return NONE;
+    }
+    Set<NumberField> fields = new HashSet<>(numbers);
+    Map<String, Rule> kept = new HashMap<>(special);
+    replaced.forEach(kept::remove);
+    Function<Rule, Set<NumberField>> search = search(environment, slots);
+    for (Rule rule : rules) {
+      if (!rule.shadow()) {
+        fields.addAll(search.apply(rule));
+        if (!SetField.of(rule).isEmpty() || ValidityTests.isOne(rule) || checksActions(rule)) {
+          kept.put(rule.id(), rule);
+        }
+      }
+    }
+    return new RuleDemands(fields, kept);
+  }
+
+  private static Function<Rule, Set<NumberField>> search(Environment environment, SlotTable slots) {
+    Set<String> scores = Set.copyOf(slots.scores().keySet());
+    return rule ->
+        NumberFields.of(
+            rule,
+            environment.fields(rule.on()),
+            name -> scores.contains(name) ? Scores.START : environment.constant(name));
+  }
+
+  private static boolean checksActions(Rule rule) {
+    return Calls.names(rule).stream().anyMatch(FactNames::isDecision)
+        || rule.effects().stream()
+            .anyMatch(
+                it ->
+                    it instanceof Effect.Run run
+                        && !StartOptions.required(run.options()).isEmpty());
+  }
+
+  /** Returns the checks of a matcher, and assigns slots to their fields. */
+  Admission admission(Environment environment, FactUses uses, SlotTable slots) {
+    if (!environment.isUpgraded()) {
+      return Admission.NONE;
+    }
+    List<Rule> windows =
+        uses.facts().windows().stream()
+            .map(it -> environment.prepared(it.asCountingRule()))
+            .toList();
+    Function<Rule, Set<NumberField>> search = search(environment, slots);
+    Set<NumberField> fields = new HashSet<>(numbers);
+    windows.forEach(window -> fields.addAll(search.apply(window)));
+    Set<String> enforced =
+        environment.schemas().stream()
+            .filter(_ -> environment.validation() == Validation.UNLESS_TESTED)
+            .map(Schema::name)
+            .filter(name -> !ValidityTests.cover(special.values(), name))
+            .collect(Collectors.toSet());
+    return new Admission(
+        new RuleJudge(
+            environment.shared(),
+            environment.values(),
+            slots.scores().keySet(),
+            uses.facts(),
+            windows,
+            search),
+        environment.schemas(),
+        enforced,
+        fields,
+        special.values().stream().flatMap(rule -> SetField.of(rule).stream()).toList(),
+        special.values().stream().anyMatch(RuleDemands::checksActions),
+        slots);
+  }
+}

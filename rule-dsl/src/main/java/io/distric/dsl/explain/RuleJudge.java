@@ -1,0 +1,133 @@
+package io.distric.dsl.explain;
+
+import io.distric.dsl.ast.Decision;
+import io.distric.dsl.ast.Effect;
+import io.distric.dsl.ast.FactNames;
+import io.distric.dsl.ast.Model;
+import io.distric.dsl.ast.Rule;
+import io.distric.dsl.ast.Schema;
+import io.distric.dsl.ast.Scores;
+import io.distric.dsl.ast.TrainedModel;
+import io.distric.dsl.expand.FactReads;
+import io.distric.dsl.input.NumberField;
+import io.distric.dsl.match.MessageView;
+import io.distric.dsl.match.Violation;
+import io.distric.dsl.match.rule.ChainProgress;
+import io.distric.dsl.match.rule.Judge;
+import io.distric.dsl.value.Value;
+import io.distric.dsl.value.ValueBudget;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+
+/** Follows the evaluation of a message with the interpreter, to find its {@link RuleDoubts}. */
+public final class RuleJudge implements Judge {
+
+  private final Map<String, Schema> schemas = new HashMap<>();
+  private final Map<String, Decision> decisions = new HashMap<>();
+  private final Map<String, TrainedModel> models = new HashMap<>();
+  private final Map<String, Value> values;
+  private final FactReads reads;
+  private final List<Rule> windows;
+  private final Set<String> scores;
+  private final Function<Rule, Set<NumberField>> numbers;
+
+  /**
+   * Creates the judge of a catalog.
+   *
+   * @param shared has the schemas, decisions and models
+   * @param values the constants, lists and tables
+   * @param windows a rule for each window
+   */
+  public RuleJudge(
+      Model shared,
+      Map<String, Value> values,
+      Set<String> scores,
+      FactReads reads,
+      List<Rule> windows,
+      Function<Rule, Set<NumberField>> numbers) {
+    shared.schemas().forEach(it -> schemas.put(it.name(), it));
+    shared.decisions().stream()
+        .flatMap(it -> it.tables().stream())
+        .forEach(it -> decisions.put(FactNames.ofDecision(it.name()), it));
+    shared.models().forEach(it -> models.put(FactNames.ofDecision(it.name()), it));
+    this.values = Map.copyOf(values);
+    this.reads = reads;
+    this.windows = List.copyOf(windows);
+    this.scores = Set.copyOf(scores);
+    this.numbers = numbers;
+  }
+
+  @Override
+  public List<Violation> ofWindows(Received message) {
+    return windows.stream()
+        .filter(window -> sees(window, message.view()))
+        .flatMap(window -> doubt("window", window, names(message), message).stream())
+        .limit(1)
+        .toList();
+  }
+
+  @Override
+  public List<Violation> ofRules(
+      Received message, List<Rule> rules, Set<String> matched, ChainProgress chains) {
+    RuleVariables names = names(message);
+    for (String score : scores) {
+      names = names.withScore(score, Scores.START);
+    }
+    List<Rule> stopping = new ArrayList<>();
+    for (Rule rule : rules) {
+      if (!sees(rule, message.view())
+          || !chains.admits(rule.id())
+          || stopping.stream().anyMatch(it -> Explainer.stops(it, rule, message.view()))) {
+        continue;
+      }
+      Optional<Violation> doubt = doubt("rule", rule, names, message);
+      if (doubt.isPresent()) {
+        return List.of(doubt.get());
+      }
+      if (matched.contains(rule.id())) {
+        RuleVariables before = names;
+        names =
+            ValueBudget.call(
+                bytesMax(message),
+                () -> before.with(rule.lets(), rule.on().map(schemas::get)).after(rule.effects()));
+        chains.recordMatch(rule.id());
+        if (rule.effects().stream().anyMatch(Effect.Stop.class::isInstance)) {
+          stopping.add(rule);
+        }
+      }
+    }
+    return List.of();
+  }
+
+  private RuleVariables names(Received message) {
+    Map<String, Value> shared = new HashMap<>(values);
+    reads.liveTables().stream()
+        .map(reads::factName)
+        .forEach(name -> shared.put(name, message.facts().value(name)));
+    Value.Fields fields = Explainer.withWindows(message.fields(), message.facts());
+    boolean valid = message.view().violations().isEmpty();
+    return new RuleVariables(shared, fields, message.now(), valid, true)
+        .from(message.sender())
+        .withDecisions(decisions, models);
+  }
+
+  private static boolean sees(Rule rule, MessageView view) {
+    return rule.on().map(view.schemas()::contains).orElse(true);
+  }
+
+  private Optional<Violation> doubt(String kind, Rule rule, RuleVariables names, Received message) {
+    RuleVariables typed = names.with(List.of(), rule.on().map(schemas::get));
+    RuleDoubts doubts = new RuleDoubts(kind + " '" + rule.id() + "'", numbers.apply(rule), typed);
+    return ValueBudget.call(bytesMax(message), () -> doubts.in(rule));
+  }
+
+  /** Some values are computed several times. */
+  private static long bytesMax(Received message) {
+    return 4 * ValueBudget.bytesMax(message.bytes());
+  }
+}

@@ -1,0 +1,79 @@
+package io.distric.dsl.input;
+
+import io.distric.dsl.ast.Expr.Segment;
+import io.distric.dsl.value.Comparison;
+import io.distric.dsl.value.Json;
+import io.distric.dsl.value.Paths;
+import io.distric.dsl.value.Times;
+import io.distric.dsl.value.Value;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * An undeclared field that a rule uses as a number.
+ *
+ * @param path begins with a name, and can contain {@code [*]}
+ */
+public record NumberField(List<Segment> path, Use use) {
+
+  /** How certain it is that the field must be a number. */
+  public enum Use {
+    /** As in {@code amount > 1000}. */
+    NUMBER,
+    /** As in {@code amount > limit}, where both can also be times. */
+    ORDERED,
+    /** As in {@code code == 17}, which is simply false for {@code "none"}. */
+    EQUAL;
+
+    /** Whether a value can be a number in a wrong form. */
+    public boolean suspects(Value value) {
+      if (value instanceof Value.Num || Comparison.isAbsent(value)) {
+        return false;
+      }
+      return switch (this) {
+        case NUMBER -> true;
+        case ORDERED -> !(value instanceof Value.Text(var text) && Times.resemblesTime(text));
+        case EQUAL -> value instanceof Value.Text(var text) && isNumeral(text);
+      };
+    }
+
+    private static boolean isNumeral(String text) {
+      for (int at = 0; at < text.length(); at++) {
+        if ("0123456789.+-eE ".indexOf(text.charAt(at)) < 0) {
+          return false;
+        }
+      }
+      return !text.isEmpty();
+    }
+  }
+
+  public NumberField {
+    path = List.copyOf(path);
+  }
+
+  /** Adds the values of this field that are no numbers, each with its first JSON pointer. */
+  public void collect(Value message, Map<Value, String> suspects) {
+    collect(message, 0, "", suspects);
+  }
+
+  private void collect(Value value, int step, String pointer, Map<Value, String> suspects) {
+    if (step == path.size()) {
+      if (use.suspects(value)) {
+        suspects.putIfAbsent(value, pointer);
+      }
+      return;
+    }
+    switch (path.get(step)) {
+      case Segment.Name(var name) ->
+          collect(Paths.field(value, name), step + 1, pointer + Json.pointerTo(name), suspects);
+      case Segment.Index(int at) ->
+          collect(Paths.element(value, at), step + 1, pointer + "/" + at, suspects);
+      case Segment.Any _ -> {
+        List<Value> all = value instanceof Value.Items(var elements) ? elements : List.of();
+        for (int at = 0; at < all.size(); at++) {
+          collect(all.get(at), step + 1, pointer + "/" + at, suspects);
+        }
+      }
+    }
+  }
+}

@@ -1,0 +1,275 @@
+package io.distric.dsl.input;
+
+import io.distric.dsl.ast.DmnSource;
+import io.distric.dsl.ast.Effect;
+import io.distric.dsl.ast.Expr;
+import io.distric.dsl.ast.Expr.Segment;
+import io.distric.dsl.ast.FactNames;
+import io.distric.dsl.ast.Rule;
+import io.distric.dsl.ast.Schema;
+import io.distric.dsl.expand.FieldPaths;
+import io.distric.dsl.expand.SubExpressions;
+import io.distric.dsl.input.NumberField.Use;
+import io.distric.dsl.value.Builtin;
+import io.distric.dsl.value.Value;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Finds the undeclared fields that a rule compares with numbers, or calculates with. Used once. */
+public final class NumberFields {
+
+  /** Only the first elements of a constant list are searched for a number. */
+  private static final int SEARCHED_MAX = 100;
+
+  private final List<Schema.Field> declared;
+  private final Function<String, @Nullable Value> names;
+  private final Map<String, Origin> lets = new HashMap<>();
+  private final Set<NumberField> found = new LinkedHashSet<>();
+
+  /** The type of a value, or of the elements of a list. */
+  private enum Kind {
+    NUMBER,
+    OTHER,
+    UNKNOWN
+  }
+
+  /** The fields from which a value can come, and those from which its elements can come. */
+  private record Origin(Kind kind, List<List<Segment>> fields, List<List<Segment>> elements) {
+
+    static Origin of(Kind kind) {
+      return new Origin(kind, List.of(), List.of());
+    }
+
+    Origin or(Origin other) {
+      return new Origin(
+          kind == Kind.UNKNOWN ? other.kind : kind,
+          Stream.concat(fields.stream(), other.fields.stream()).distinct().toList(),
+          Stream.concat(elements.stream(), other.elements.stream()).distinct().toList());
+    }
+
+    Origin asList() {
+      return new Origin(kind, List.of(), fields);
+    }
+  }
+
+  private NumberFields(List<Schema.Field> declared, Function<String, @Nullable Value> names) {
+    this.declared = declared;
+    this.names = names;
+  }
+
+  /**
+   * Returns the fields of a rule.
+   *
+   * @param declared the fields of the rule's schema
+   * @param names returns a value for each name that is no field, such as a constant or a score
+   */
+  public static Set<NumberField> of(
+      Rule rule, List<Schema.Field> declared, Function<String, @Nullable Value> names) {
+    NumberFields search = new NumberFields(declared, names);
+    rule.lets().forEach(let -> search.lets.put(let.key(), search.visit(let.value(), Map.of())));
+    SubExpressions.of(rule, _ -> true).stream()
+        .skip(rule.lets().size())
+        .forEach(expr -> search.visit(expr, Map.of()));
+    for (Effect effect : rule.effects()) {
+      if (effect instanceof Effect.Add add) {
+        search.note(search.visit(add.points(), Map.of()), Use.NUMBER);
+      }
+    }
+    return search.found;
+  }
+
+  /** Whether a function takes only numbers, or lists of numbers. */
+  public static boolean takesNumbers(Builtin function) {
+    return switch (function) {
+      case SETTLE, ROUND, FLOOR, CEIL, ABS, SQRT, DISTANCE, SUM, AVG -> true;
+      default -> false;
+    };
+  }
+
+  private Origin visit(Expr expr, Map<String, Origin> elements) {
+    if (DmnSource.isRead(expr)) {
+      return Origin.of(Kind.UNKNOWN);
+    }
+    if (expr instanceof Expr.Call call) {
+      return call(call, elements);
+    }
+    List<Origin> parts = SubExpressions.of(expr).stream().map(it -> visit(it, elements)).toList();
+    return switch (expr) {
+      case Expr.Literal(var value, _) -> Origin.of(kind(value));
+      case Expr.Path path -> path(path);
+      case Expr.Element(var name, _) -> elements.getOrDefault(name, Origin.of(Kind.UNKNOWN));
+      case Expr.Member(_, var name, _) -> at(parts.getFirst(), List.of(new Segment.Name(name)));
+      case Expr.At _ -> element(parts.getFirst());
+      case Expr.Conditional _ -> parts.get(1).or(parts.get(2));
+      case Expr.ListOf _ -> any(parts).asList();
+      case Expr.Binary binary -> binary(binary.operator(), parts.get(0), parts.get(1));
+      case Expr.Between _ -> {
+        ordered(parts.get(0), parts.get(1));
+        ordered(parts.get(0), parts.get(2));
+        yield Origin.of(Kind.OTHER);
+      }
+      case Expr.Unary(var operator, _, _) when operator == Expr.UnaryOperator.NEGATE ->
+          calculated(parts);
+      case Expr.Unary _, Expr.Is _, Expr.Template _ -> Origin.of(Kind.OTHER);
+      case Expr.MapOf _, Expr.Lambda _, Expr.Call _ -> Origin.of(Kind.UNKNOWN);
+    };
+  }
+
+  private Origin path(Expr.Path path) {
+    Origin let = lets.get(path.head());
+    if (let != null) {
+      return at(let, path.segments().subList(1, path.segments().size()));
+    }
+    Value named = names.apply(path.head());
+    if (named != null) {
+      return Origin.of(path.segments().size() == 1 ? kind(named) : Kind.UNKNOWN);
+    }
+    return FactNames.isFact(path.head())
+        ? Origin.of(Kind.UNKNOWN)
+        : at(fields(List.of(List.of())), path.field());
+  }
+
+  private Origin at(Origin outer, List<Segment> steps) {
+    if (steps.isEmpty()) {
+      return outer;
+    }
+    Origin inner = fields(extended(outer.fields, steps));
+    // A path with [*] is a list, but a comparison tests each of its values.
+    return steps.contains(Segment.Any.ANY)
+        ? new Origin(inner.kind, inner.fields, inner.fields)
+        : inner;
+  }
+
+  private Origin element(Origin list) {
+    return list.elements.isEmpty() ? Origin.of(Kind.UNKNOWN) : fields(list.elements);
+  }
+
+  private Origin fields(List<List<Segment>> paths) {
+    Kind kind = paths.size() == 1 ? kind(paths.getFirst()) : Kind.UNKNOWN;
+    return new Origin(kind, paths, extended(paths, List.of(Segment.Any.ANY)));
+  }
+
+  private static List<List<Segment>> extended(List<List<Segment>> paths, List<Segment> steps) {
+    return paths.stream().map(it -> Stream.concat(it.stream(), steps.stream()).toList()).toList();
+  }
+
+  private Origin binary(Expr.BinaryOperator operator, Origin left, Origin right) {
+    switch (operator) {
+      case COALESCE -> {
+        return left.or(right);
+      }
+      case MULTIPLY, DIVIDE, REMAINDER, POWER -> {
+        return calculated(List.of(left, right));
+      }
+      case ADD, SUBTRACT -> {
+        Origin both = left.or(right);
+        if (operator == Expr.BinaryOperator.ADD && both.kind == Kind.UNKNOWN) {
+          note(both, Use.EQUAL);
+        } else {
+          ordered(left, right);
+        }
+        return Origin.of(both.kind);
+      }
+      case LESS, LESS_OR_EQUAL, GREATER, GREATER_OR_EQUAL -> ordered(left, right);
+      case EQUAL, NOT_EQUAL, IN, NOT_IN, CONTAINS -> {
+        if (left.kind == Kind.NUMBER) {
+          boolean isList =
+              operator == Expr.BinaryOperator.IN || operator == Expr.BinaryOperator.NOT_IN;
+          note(isList ? element(right) : right, Use.EQUAL);
+        } else if (right.kind == Kind.NUMBER) {
+          note(operator == Expr.BinaryOperator.CONTAINS ? element(left) : left, Use.EQUAL);
+        }
+      }
+      case AND, OR, STARTS_WITH, ENDS_WITH, MATCHES -> {}
+    }
+    return Origin.of(Kind.OTHER);
+  }
+
+  private void ordered(Origin left, Origin right) {
+    if (left.kind == Kind.NUMBER || right.kind == Kind.NUMBER) {
+      note(left.or(right), Use.NUMBER);
+    } else if (left.kind == Kind.UNKNOWN && right.kind == Kind.UNKNOWN) {
+      note(left.or(right), Use.ORDERED);
+    }
+  }
+
+  private Origin calculated(List<Origin> operands) {
+    operands.forEach(it -> note(it, Use.NUMBER));
+    // A duration can be multiplied too.
+    boolean isOther = operands.stream().anyMatch(it -> it.kind == Kind.OTHER);
+    return Origin.of(isOther ? Kind.OTHER : Kind.NUMBER);
+  }
+
+  private Origin call(Expr.Call call, Map<String, Origin> elements) {
+    List<Origin> arguments = call.arguments().stream().map(it -> visitList(it, elements)).toList();
+    Builtin function = Builtin.named(call.function()).orElse(null);
+    if (function == null || arguments.isEmpty()) {
+      return Origin.of(function == null ? Kind.UNKNOWN : Kind.OTHER);
+    }
+    Origin each = element(arguments.getFirst());
+    boolean isList = function.takesLambda() && arguments.size() == 1;
+    if (call.arguments().getLast() instanceof Expr.Lambda(var name, var body, _)) {
+      Map<String, Origin> inner = new HashMap<>(elements);
+      inner.put(name, each);
+      each = visit(body, inner);
+      isList = true;
+    }
+    List<Origin> operands = isList ? List.of(each) : arguments;
+    return switch (function) {
+      case MIN, MAX -> {
+        operands.forEach(it -> ordered(it, any(operands)));
+        yield any(operands);
+      }
+      case MAP -> each.asList();
+      case FILTER, SORT, SLICE, REVERSE, CONCAT, APPEND -> any(arguments);
+      case NUMBER, LENGTH, COUNT, HOUR, MINUTE, WEEKDAY, EPOCH_SECONDS, EPOCH_MILLIS ->
+          Origin.of(Kind.NUMBER);
+      default -> takesNumbers(function) ? calculated(operands) : Origin.of(Kind.OTHER);
+    };
+  }
+
+  /** Leaves out a lambda, whose element is known only after its list. */
+  private Origin visitList(Expr argument, Map<String, Origin> elements) {
+    return argument instanceof Expr.Lambda ? Origin.of(Kind.UNKNOWN) : visit(argument, elements);
+  }
+
+  private static Origin any(Collection<Origin> origins) {
+    return origins.stream().reduce(Origin.of(Kind.UNKNOWN), Origin::or);
+  }
+
+  private void note(Origin origin, Use use) {
+    for (List<Segment> path : origin.fields) {
+      if (!path.isEmpty()
+          && path.getFirst() instanceof Segment.Name
+          && kind(path) == Kind.UNKNOWN) {
+        found.add(new NumberField(path, use));
+      }
+    }
+  }
+
+  private Kind kind(List<Segment> path) {
+    Schema.Type type = FieldPaths.type(declared, path).orElse(Schema.Type.Scalar.ANY);
+    if (type == Schema.Type.Scalar.INT || type == Schema.Type.Scalar.DECIMAL) {
+      return Kind.NUMBER;
+    }
+    return type == Schema.Type.Scalar.ANY ? Kind.UNKNOWN : Kind.OTHER;
+  }
+
+  private static Kind kind(Value value) {
+    return switch (value) {
+      case Value.Num _ -> Kind.NUMBER;
+      case Value.Items(var all)
+          when all.stream().limit(SEARCHED_MAX).anyMatch(Value.Num.class::isInstance) ->
+          Kind.NUMBER;
+      case Value.Missing _, Value.Null _, Value.Fields _ -> Kind.UNKNOWN;
+      case Value.Text _, Value.Bool _, Value.Time _, Value.Length _, Value.Items _ -> Kind.OTHER;
+    };
+  }
+}

@@ -1,0 +1,189 @@
+package io.distric.dsl.match.rule;
+
+import io.distric.dsl.ast.DmnSource;
+import io.distric.dsl.ast.Expr;
+import io.distric.dsl.ast.Rule;
+import io.distric.dsl.ast.Schema;
+import io.distric.dsl.expand.FieldPaths;
+import io.distric.dsl.input.NumberField;
+import io.distric.dsl.input.SetField;
+import io.distric.dsl.match.message.FilledSlots;
+import io.distric.dsl.match.message.MessageSlots;
+import io.distric.dsl.match.message.SlotTable;
+import io.distric.dsl.value.Paths;
+import io.distric.dsl.value.Value;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the rules and windows of a catalog demand of a message. It removes the fields that only
+ * rules may set, and notices values of a wrong type. Only for such a value it asks the {@link
+ * Judge}, which is slow. Immutable.
+ */
+public final class Admission {
+
+  /** Demands nothing, as a catalog below engine level 13 does. */
+  public static final Admission NONE =
+      new Admission(null, List.of(), Set.of(), List.of(), List.of(), false, new SlotTable());
+
+  private final @Nullable Judge judge;
+  private final List<Schema> schemas;
+  private final Set<String> enforced;
+  private final Reserved[] reserved;
+  private final boolean checksActions;
+
+  /** For each slot, the places in its value that are used as numbers. */
+  private final Place[][] numbers;
+
+  @SuppressWarnings("ArrayRecordComponent") // never compared
+  private record Place(Object[] steps, NumberField.Use use) {}
+
+  /** A field with the rules that set it, in {@link SetField#ORDER}. */
+  private record Reserved(int slot, List<String> names, List<SetField> setters) {}
+
+  /**
+   * Assigns slots to the fields.
+   *
+   * @param enforced the declarations {@code schema} that refuse an invalid message
+   * @param checksActions whether an action can lack a value, or read a decision or model
+   */
+  public Admission(
+      @Nullable Judge judge,
+      List<Schema> schemas,
+      Set<String> enforced,
+      Collection<NumberField> numberFields,
+      List<SetField> setFields,
+      boolean checksActions,
+      SlotTable slots) {
+    this.judge = judge;
+    this.schemas = List.copyOf(schemas);
+    this.enforced = Set.copyOf(enforced);
+    this.checksActions = checksActions;
+    this.reserved = reserved(setFields, slots);
+    this.numbers = numbers(numberFields, slots);
+  }
+
+  private static Reserved[] reserved(List<SetField> fields, SlotTable slots) {
+    Map<List<Expr.Segment>, List<SetField>> byPath = new LinkedHashMap<>();
+    fields.stream()
+        .distinct()
+        .sorted(SetField.ORDER)
+        .forEach(it -> byPath.computeIfAbsent(it.path(), _ -> new ArrayList<>()).add(it));
+    List<Reserved> all = new ArrayList<>();
+    byPath.forEach(
+        (path, setters) -> {
+          List<Object> steps = List.of(FieldPaths.steps(path));
+          List<String> names = steps.stream().map(String::valueOf).toList();
+          all.add(new Reserved(slots.slot(steps), names, setters));
+        });
+    all.sort((one, other) -> one.names.toString().compareTo(other.names.toString()));
+    return all.toArray(Reserved[]::new);
+  }
+
+  private static Place[][] numbers(Collection<NumberField> fields, SlotTable slots) {
+    Map<Integer, List<Place>> bySlot = new LinkedHashMap<>();
+    for (NumberField field : fields) {
+      List<Object> steps = List.of(FieldPaths.steps(field.path()));
+      int reach = SlotTable.reach(steps);
+      bySlot
+          .computeIfAbsent(slots.slot(steps.subList(0, reach)), _ -> new ArrayList<>())
+          .add(new Place(steps.subList(reach, steps.size()).toArray(), field.use()));
+    }
+    Place[][] places = new Place[bySlot.keySet().stream().reduce(-1, Math::max) + 1][];
+    Arrays.fill(places, new Place[0]);
+    bySlot.forEach((slot, all) -> places[slot] = all.toArray(Place[]::new));
+    return places;
+  }
+
+  /** Notes the failure of a DMN decision that has no result. Compiled rules call this method. */
+  public static Value withoutResult(Value faults, MessageSlots slots) {
+    if (DmnSource.fault(faults).isPresent()) {
+      slots.doubt();
+    }
+    return Value.Missing.MISSING;
+  }
+
+  /** Whether the catalog has engine level 13. */
+  public boolean isUpgraded() {
+    return judge != null;
+  }
+
+  boolean enforces(String schema) {
+    return enforced.contains(schema);
+  }
+
+  boolean checksActions() {
+    return checksActions;
+  }
+
+  /** Notes the fields with a wrong type, and refuses a message that a window cannot count. */
+  void inspect(SlotView view) {
+    FilledSlots filled = view.slots().filled();
+    for (int i = 0; numbers.length > 0 && i < filled.others(); i++) {
+      inspect(view, filled.other(i));
+    }
+    if (judge != null && view.isSuspect() && !view.isRefused()) {
+      view.refuse(judge.ofWindows(view.received()));
+    }
+  }
+
+  /** Notes a slot whose value has a wrong type. */
+  void inspect(SlotView view, int slot) {
+    if (slot >= numbers.length) {
+      return;
+    }
+    for (Place place : numbers[slot]) {
+      if (isSuspect(view.slots(), slot, place)) {
+        view.suspect(slot);
+      }
+    }
+  }
+
+  private static boolean isSuspect(MessageSlots slots, int slot, Place place) {
+    if (place.steps.length == 0) {
+      return place.use.suspects(slots.value(slot));
+    }
+    for (Value value : Paths.all(slots.value(slot), place.steps)) {
+      if (place.use.suspects(value)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Removes the fields that the sender must not supply. */
+  void removeReserved(SlotView view) {
+    for (Reserved field : reserved) {
+      if (view.slots().kind(field.slot) != MessageSlots.MISSING && isReserved(field, view)) {
+        view.removeReserved(field.names);
+      }
+    }
+  }
+
+  /** A schema that only the sender has added cannot allow a field. */
+  private boolean isReserved(Reserved field, SlotView view) {
+    List<String> own = view.schemas().stream().filter(it -> !view.isAddedBySender(it)).toList();
+    if (schemas.stream()
+        .anyMatch(it -> own.contains(it.name()) && field.setters.getFirst().isIn(it))) {
+      return false;
+    }
+    return field.setters.stream()
+        .filter(it -> it.on().map((it.isRead() ? own : view.schemas())::contains).orElse(true))
+        .findFirst()
+        .filter(it -> !it.isRead())
+        .isPresent();
+  }
+
+  /** Refuses a message on whose wrong or missing value one of these rules depends. */
+  void judge(SlotView view, List<Rule> rules, Set<String> matched, ChainMembers chains) {
+    if (judge != null) {
+      view.refuse(judge.ofRules(view.received(), rules, matched, new ChainProgress(chains)));
+    }
+  }
+}

@@ -1,0 +1,225 @@
+package io.distric.dsl.match;
+
+import static io.distric.dsl.match.Judged.COMPILER;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.distric.dsl.ast.Model;
+import io.distric.dsl.compile.DecisionEvaluator;
+import io.distric.dsl.compile.RuleChange;
+import io.distric.dsl.value.Json;
+import io.distric.dsl.window.WindowHasher;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Tests that a rule, window or decision refuses a message that it cannot judge, and no other. */
+final class WrongTypesTest {
+
+  private static final String NAMES =
+      """
+      const MAX = 1000
+      list CODES = [17, 18]
+      macro large(x) = x > MAX
+      table limits key tier rows [{ tier: "gold", max: 1000, zip: "10000" }]
+      """;
+
+  private static final String FEE =
+      """
+      decision fee {
+        when { n: int }
+        then { points: int }
+        hit first
+        row < 100 => 1
+        row any => 2
+      }
+      """;
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          a > 1000                                | {'a':'9000'}              | refused /a
+          a > 1000                                | {'a':'9.000,00 EUR'}      | refused /a
+          a > 1000                                | {'a':[9000]}              | refused /a
+          a > 1000                                | {'a':true}                | refused /a
+          a > 1000                                | {'a':null}                |
+          a > 1000                                | {'a':9000}                | r
+          not a <= MAX                            | {'a':'9000'}              | refused /a
+          large(u.a)                              | {'u':{'a':'9000'}}        | refused /u/a
+          a in 1000..9999                         | {'a':'9000'}              | refused /a
+          (a ?? 0) > 1000                         | {'a':'9000'}              | refused /a
+          a * 2 > 1000                            | {'a':'9000'}              | refused /a
+          a + b > 1000                            | {'a':1,'b':'9000'}        | refused /b
+          a + b > 1000                            | {'a':'1','b':'9000'}      | refused /a
+          round(a) > 1000                         | {'a':'9000'}              | refused /a
+          max(a, b) > 1000                        | {'a':1,'b':'9000'}        | refused /b
+          a > limits[t].max                       | {'a':'9000','t':'gold'}   | refused /a
+          a > b                                   | {'a':'10000','b':'900'}   | refused /a
+          a > b                                   | {'a':'b','b':'a'}         | r
+          a > limits[t].zip                       | {'a':'20000','t':'gold'}  | r
+          a > "10000"                             | {'a':'20000'}             | r
+          a + b == "12"                           | {'a':'1','b':'2'}         | r
+          a < now()                               | {'a':'1960-01-01'}        | r
+          number(a) > 1000                        | {'a':'9000'}              | r
+          a == 17                                 | {'a':'17.0'}              | refused /a
+          a != 17                                 | {'a':'17'}                | refused /a
+          a in CODES                              | {'a':'18'}                | refused /a
+          a contains 17                           | {'a':['17']}              | refused /a/0
+          a != 17                                 | {'a':'19'}                | r
+          a in [17, "17"]                         | {'a':'17'}                | r
+          a == "all" or a > 5                     | {'a':'all'}               | r
+          a > 1000 and t == "pay"                 | {'a':'a lot','t':'note'}  |
+          a > 1000 and t == "pay"                 | {'a':'a lot'}             |
+          a > 1000 and lower(t) == "pay"          | {'a':'9000','t':'PAY'}    | refused /a
+          a > 1000 and b > 5                      | {'a':'9000','b':'7'}      | refused /a
+          a > 1000  except t == "test"            | {'a':'9000','t':'test'}   |
+          t == "pay"  except a > 1000             | {'a':'9000','t':'pay'}    | refused /a
+          t == "n" ? a > 5 : true                 | {'a':'x','t':'s'}         | r
+          x[*].p > 5                              | {'x':[{'p':1},{'p':'9'}]} | refused /x/1/p
+          sum(x[*].p) > 5                         | {'x':[{'p':1},{'p':'9'}]} | refused /x/1/p
+          sum(x, e => e.p) > 5                    | {'x':[{'p':1},{'p':'9'}]} | refused /x/1/p
+          any(x, e => e.p > 5)                    | {'x':[{'p':'9'}]}         | refused /x/0/p
+          any(x, e => e.k == "size" and e.p > 5)  | {'x':[{'k':'c','p':'9'}]} |
+          """)
+  void shouldRefuseOnlyIfTheConditionDependsOnTheNumber(String when, String json, String result)
+      throws MalformedMessage {
+    // given
+    String rules = NAMES + "rule r { when " + when + "  emit \"x\" }";
+
+    // then
+    assertEquals(result == null ? "" : result, Judged.of(rules, json).result());
+    assertEquals("", Judged.of(COMPILER.beforeUpgrade(), rules, json, null).reason());
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          set a = number(a)                            | first limit
+          stop                                         | first
+          set b = a  set a = 1                         | refused /b
+          add risk a                                   | refused /a
+          let x = a  when x < 5  stop                  | refused /a
+          reply { deny: a / 2 > 5 }  stop              | refused /a
+          shadow true  when a < 5 and b > 1  emit "y"  | refused /a
+          """)
+  void shouldJudgeTheMessageAsEarlierRulesLeaveIt(String first, String result)
+      throws MalformedMessage {
+    // given
+    String rules =
+        "rule first { priority 1  %s }\nrule limit { when (b ?? a) > 1000  emit \"x\" }"
+            .formatted(first);
+
+    // then
+    assertEquals(result, Judged.of(rules, "{'a':'9000'}").result());
+  }
+
+  @Test
+  void shouldNameTheRuleAlsoAfterAnEdit() throws MalformedMessage {
+    // given
+    Model before = Judged.model("rule other { when b == \"x\"  emit \"x\" }");
+    Model after =
+        Judged.model(
+            "rule other { when b == \"x\"  emit \"x\" }  rule r { when a > 5  emit \"x\" }");
+
+    // when
+    Matcher matcher =
+        COMPILER.compile(after, 2, RuleChange.between(before, after), COMPILER.compile(before, 1));
+
+    // then
+    assertEquals(
+        "/a must be a number, because rule 'r' uses it as one",
+        Judged.of(after, matcher, "{'a':'9'}", null).reason());
+  }
+
+  @Test
+  void shouldLetNoShadowRuleRefuseAMessage() throws MalformedMessage {
+    assertEquals(
+        "", Judged.of("rule r { shadow true  when a > 5  emit \"x\" }", "{'a':'9'}").result());
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          sum s: a                | {'card':'c','a':'9'} | true
+          sum s: a * 2            | {'card':'c','a':'9'} | true
+          where a > 5             | {'card':'c','a':'9'} | true
+          sum s: a                | {'a':'9'}            | false
+          where t == 1  sum s: a  | {'card':'c','a':'9'} | false
+          distinct s: a           | {'card':'c','a':'9'} | false
+          """)
+  void shouldRefuseBeforeAWindowCounts(String clauses, String message, boolean refused)
+      throws MalformedMessage {
+    // given
+    String rules = "window w { key card  over 1h  " + clauses + " }";
+    Matcher matcher = COMPILER.compile(Judged.model(rules), 1);
+    MessageView view = matcher.newView();
+    byte[] json = message.replace('\'', '"').getBytes(UTF_8);
+    view.readJson(json, 0, json.length, 0, null);
+
+    // when
+    WindowRequest request = matcher.windows().request(view, new WindowHasher(new byte[16]));
+
+    // then
+    assertEquals(refused, view.isRefused());
+    assertTrue(!refused || request.accesses().isEmpty());
+    assertEquals(refused ? "refused /a" : "", Judged.of(rules, message).result());
+  }
+
+  @Test
+  void shouldRefuseAValueThatDoesNotFitItsColumn() throws MalformedMessage {
+    // given
+    String rules = FEE + "rule r { when t == \"pay\"  reply { points: fee.points } }";
+
+    // then
+    assertEquals(
+        "/n must be a whole number, for column 'n' of decision 'fee'",
+        Judged.of(rules, "{'t':'pay','n':99.5}").reason());
+    assertEquals("r", Judged.of(rules, "{'t':'pay','n':null}").result());
+    assertEquals("", Judged.of(rules, "{'t':'note','n':99.5}").result());
+  }
+
+  @Test
+  void shouldFailADecisionStepOnlyIfItsPlanAsksForIt() {
+    // given
+    DecisionEvaluator evaluator = new DecisionEvaluator(Judged.model(FEE), 1);
+    String task = "{\"decision\":\"fee\",\"inputs\":{\"n\":99.5}";
+
+    // then
+    assertInstanceOf(
+        DecisionEvaluator.Decided.class,
+        evaluator.evaluate(Json.trusted((task + "}").getBytes(UTF_8)), 0));
+    assertInstanceOf(
+        DecisionEvaluator.Refused.class,
+        evaluator.evaluate(Json.trusted((task + ",\"checked\":true}").getBytes(UTF_8)), 0));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          start_at: v                  | {}         | refused /v
+          start_at: v                  | {'v':null} | refused /v
+          start_at: v ?? now()         | {}         | r
+          key: v, on_running: "skip"   | {}         | refused /v
+          key: v, cooldown: 1h         | {'v':[1]}  | refused /v
+          key: v, on_running: "skip"   | {'v':7}    | r
+          key: v                       | {}         | r
+          """)
+  void shouldRefuseAStartWhoseTimeOrKeyHasNoValue(String options, String json, String result)
+      throws MalformedMessage {
+    assertEquals(result, Judged.of("rule r { run w with { " + options + " } }", json).result());
+  }
+}
