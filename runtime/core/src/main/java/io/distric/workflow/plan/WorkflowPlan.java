@@ -294,6 +294,11 @@ public final class WorkflowPlan {
     return feature.isIn(level);
   }
 
+  /** Returns false only for a graph whose instances lack the {@link UpgradeMark}. */
+  public boolean hasSafeDefaults() {
+    return isOrdered || has(EngineFeature.SAFE_PLANS);
+  }
+
   /** Returns whether the workflow cannot run. */
   public boolean isUnusable() {
     return !fault.isEmpty();

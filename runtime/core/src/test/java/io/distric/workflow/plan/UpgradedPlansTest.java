@@ -72,6 +72,7 @@ final class UpgradedPlansTest {
           output { n: a.result.none ?? null }                         | completed
           output { n: a.result.none } defaults { strict_values: true } | completed
           task b: x.y if false output { n: b.result.n }               | completed
+          repeat r: until true if false with { every: 1s, max: 2 } { task b: x.y } fail no: "no" after r if b.status == "failed" | completed
           input { n: string, note?: string } output { n: input.note } | completed
           """)
   void shouldGiveAGraphTheSafeDefaults(String clauses, String status) {

@@ -24,7 +24,7 @@ final class AnswerSlipsTest {
           """
           R841 | foreach f: x in input.xs with { parallel: %s } { wait a: signal("ok") } | 2 | 1
           R841 | foreach f: x in input.xs with { parallel: 2 } { wait a: signal("ok") %s } | '' | with { where: a.result.id == x }
-          R842 | foreach f: x in input.xs { wait a: approval("sent") %s } | ROLES | with { separate: true, payload: { "id?": "int" }, where: a.result.id == x }
+          R842 | key input.id with { once: 1d } foreach f: x in input.xs { wait a: approval("sent") %s } | ROLES | with { separate: true, payload: { "id?": "int" }, where: a.result.id == x }
           """)
   void shouldWarnOfAnAmbiguousSignal(String code, String steps, String wrong, String right) {
     assertEquals(List.of(code), codes(steps.formatted(wrong)));

@@ -42,7 +42,7 @@ final class FlowMistakesTest {
           R803 | HOLD task s: x.y after hold finish no: {} after s if %s UNDO | s.result.gone | input.gone
           R803 | HOLD task s: x.y after hold finish no: {} after s if %s UNDO | s.result.gone | hold.result.gone
           R803 | HOLD task s: x.y after hold task t: %s after s finish no: {} after t if s.result.gone UNDO | x.y | shop.free
-          R803 | HOLD with { optional: true } task s: x.y after hold finish no: {} after s if s.result.gone and hold.status == %s UNDO | "completed" | "failed"
+          R803 | HOLD with { optional: true, strict_effects: false } task s: x.y after hold finish no: {} after s if s.result.gone and hold.status == %s UNDO | "completed" | "failed"
           R803 | workflow k: holds task s: x.y after k %s after s if s.result.gone UNDO | finish no: {} | fail no: "no"
           R803 | HOLD %s { task s: x.y finish no: {} after s if s.result.gone } UNDO | foreach f: x in input.xs after hold | repeat r: until r.round > 3 after hold with { every: 1s, max: 9 }
           R804 | foreach f: x in input.xs { %s } | finish no: {} if x == 0 task t: x.y after no | task t: x.y finish no: {} after t if t.result.found

@@ -46,7 +46,7 @@ final class FlowWarningsTest {
           wait a: signal("abort") with { ends_with_steps: true } while { GET } PAY after a    | R528 pay
           wait a: signal("s") with { payload: { approved: "boolean" } } PAY after a           | R528 pay
           wait a: signal("s") with { timeout: 1d, optional: true } PAY after a                | R528 pay
-          LATE switch s: a.signal after a { case "rejected" { GET } else { PAY } }            | R528 pay
+          LAX LATE switch s: a.signal after a { case "rejected" { GET } else { PAY } }            | R528 pay
           EITHER TELL if a.signal == "rejected" PAY after tell                                | R528 pay
           EITHER TELL if a.signal == "rejected" PAY after tell wait b: signal("s") after pay  | R528 pay
           wait a: signal("approved") with { timeout: 1d, optional: true } TELL if a.status == "failed" PAY after tell | R528 pay
@@ -64,7 +64,7 @@ final class FlowWarningsTest {
           EITHER GET after a                                                                  | ''
           foreach each: n in [1] { EITHER PAY after a if a.signal == "approved" } task z: x.y after each | ''
           wait a: signal("card", "transfer") PAY after a                                      | ''
-          wait a: signal("cancel") with { timeout: 1h, optional: true } fail no: "no" after a if a.signal == "cancel" PAY after no | ''
+          LAX wait a: signal("cancel") with { timeout: 1h, optional: true } fail no: "no" after a if a.signal == "cancel" PAY after no | ''
           wait a: signal("s") with { timeout: 1d, optional: true } PAY after a output { r: a.result } | ''
           EITHER PAY after a undo { task u: x.z } fail no: "no" after pay if a.signal == "rejected" on failure { compensate } | ''
           """)
@@ -120,32 +120,32 @@ final class FlowWarningsTest {
       delimiter = '|',
       textBlock =
           """
-          LATE fail no: "no" after a if a.signal == "rejected" PAY after no                       | R530 no
-          GET with { optional: true } NO PAY after no                                             | R530 no
-          DECIDE fail no: "no" after d if not d.result.value.ok PAY after no                      | R530 no
-          DECIDE switch s: d.result.value.ok after d { case false { fail no: "no" } else { PAY } } | R530 s
-          input { n?: int } fail no: "no" if input.n > 3 PAY after no                             | R530 no
-          LATE PAY after a if a.signal != "approved"                                              | R530 pay
-          LATE PAY after a if not (a.signal in ["approved"])                                      | R530 pay
-          LATE PAY after a if (a.signal ?? "") != "approved"                                      | ''
-          LATE fail no: "no" after a if a.signal == "rejected" or a.status == "failed" PAY after no | ''
-          LATE fail no: "no" after a if a.signal == "rejected" PAY after no if a.signal is present | ''
-          defaults { strict_values: true } GET with { optional: true } NO PAY after no            | ''
-          STRICT COOL finish no: {} after a if a.signal == "cancel" PAY after no                  | R530 no
-          STRICT COOL switch s: a.signal after a { case "cancel" { finish no: {} } } PAY after s  | R530 s
-          STRICT COOL finish no: {} after a if (a.signal ?? "") == "cancel" PAY after no          | ''
-          STRICT COOL finish no: {} after a if (a.signal == "cancel") ?? false PAY after no       | ''
-          STRICT COOL finish no: {} after a if a.status == "completed" and a.signal == "cancel" PAY after no | ''
-          STRICT LATE fail no: "no" after a if a.signal == "rejected" or a.status == "failed" PAY after no | R530 no
-          STRICT LATE fail no: "no" after a if a.status == "failed" or a.signal == "rejected" PAY after no | ''
-          STRICT LATE fail no: "no" after a if a.signal == "rejected" or a.signal is missing PAY after no | ''
-          STRICT LATE fail late: "no" after a if a.status == "failed" PAY after late if a.signal == "approved" | ''
-          GET if input.big NO PAY after no                                                        | ''
-          DECIDE fail no: "no" after d if not (d.result.value.ok ?? true) PAY after no            | ''
-          DECIDE fail none: "no" after d if d.result.value is missing fail no: "no" after none if not d.result.value.ok PAY after no | ''
-          DECIDE PAY after d if d.result.value.ok                                                 | ''
-          task d: decision.evaluate { decision: "total", inputs: { n: 1 } } fail no: "no" after d if not d.result.value.ok PAY after no | ''
-          input { n: int = 1 } fail no: "no" if input.n > 3 PAY after no                          | ''
+          LAX LATE fail no: "no" after a if a.signal == "rejected" PAY after no                       | R530 no
+          LAX GET with { optional: true } NO PAY after no                                             | R530 no
+          LAX DECIDE fail no: "no" after d if not d.result.value.ok PAY after no                      | R530 no
+          LAX DECIDE switch s: d.result.value.ok after d { case false { fail no: "no" } else { PAY } } | R530 s
+          LAX input { n?: int } fail no: "no" if input.n > 3 PAY after no                             | R530 no
+          LAX LATE PAY after a if a.signal != "approved"                                              | R530 pay
+          LAX LATE PAY after a if not (a.signal in ["approved"])                                      | R530 pay
+          LAX LATE PAY after a if (a.signal ?? "") != "approved"                                      | ''
+          LAX LATE fail no: "no" after a if a.signal == "rejected" or a.status == "failed" PAY after no | ''
+          LAX LATE fail no: "no" after a if a.signal == "rejected" PAY after no if a.signal is present | ''
+          GET with { optional: true } NO PAY after no            | ''
+          COOL finish no: {} after a if a.signal == "cancel" PAY after no                  | R530 no
+          COOL switch s: a.signal after a { case "cancel" { finish no: {} } } PAY after s  | R530 s
+          COOL finish no: {} after a if (a.signal ?? "") == "cancel" PAY after no          | ''
+          COOL finish no: {} after a if (a.signal == "cancel") ?? false PAY after no       | ''
+          COOL finish no: {} after a if a.status == "completed" and a.signal == "cancel" PAY after no | ''
+          LATE fail no: "no" after a if a.signal == "rejected" or a.status == "failed" PAY after no | R530 no
+          LATE fail no: "no" after a if a.status == "failed" or a.signal == "rejected" PAY after no | ''
+          LATE fail no: "no" after a if a.signal == "rejected" or a.signal is missing PAY after no | ''
+          LATE fail late: "no" after a if a.status == "failed" PAY after late if a.signal == "approved" | ''
+          LAX GET if input.big NO PAY after no                                                        | ''
+          LAX DECIDE fail no: "no" after d if not (d.result.value.ok ?? true) PAY after no            | ''
+          LAX DECIDE fail none: "no" after d if d.result.value is missing fail no: "no" after none if not d.result.value.ok PAY after no | ''
+          LAX DECIDE PAY after d if d.result.value.ok                                                 | ''
+          LAX task d: decision.evaluate { decision: "total", inputs: { n: 1 } } fail no: "no" after d if not d.result.value.ok PAY after no | ''
+          LAX input { n: int = 1 } fail no: "no" if input.n > 3 PAY after no                          | ''
           """)
   void shouldWarnOfConditionsThatLackTheirValue(String steps, String expected) {
     assertEquals(expected, warnings(steps));
@@ -213,8 +213,8 @@ final class FlowWarningsTest {
           GET NO PAY after get                                     | write 'after get, no' in 'pay'.
           GET NO task hold: x.y after get PAY after hold           | ends the workflow; so does 'pay':
           wait w: 1d PAY task b: x.y task c: x.y task d: x.y       | without it; so do 'b' and 'c':
-          GET with { optional: true } NO PAY after no              | begin its condition with 'get.status == "failed" or'
-          GET with { optional: true } NO PAY after no              | a default with '??' for which 'no' ends the workflow
+          LAX GET with { optional: true } NO PAY after no              | begin its condition with 'get.status == "failed" or'
+          LAX GET with { optional: true } NO PAY after no              | a default with '??' for which 'no' ends the workflow
           """)
   void shouldSayWhatToWrite(String steps, String expected) {
     FlowWarnings.Warning warning = found(steps).getFirst();
@@ -261,7 +261,7 @@ final class FlowWarningsTest {
     String text =
         ("workflow w { " + steps + " }\n")
             .replace('~', '\n')
-            .replace("STRICT", "defaults { strict_values: true }")
+            .replace("LAX", "defaults { strict_values: false }")
             .replace("COOL", "wait a: signal(\"cancel\") with { timeout: 1h, optional: true }")
             .replace("LATE", "EITHER with { timeout: 1d, optional: true }")
             .replace("EITHER", "wait a: signal(\"approved\", \"rejected\")")

@@ -23,7 +23,7 @@ final class KeyMistakesTest {
   private static final String OTHERS =
       """
       table cards key card live
-      workflow bill { key "inv-${input.id}"  wait w: signal("paid") }
+      workflow bill { key "inv-${input.id}" with { on_running: "skip" }  wait w: signal("paid") }
       workflow plain { wait w: signal("paid") }
       rule begin { when kind == "begin"  run plain }
       """;

@@ -266,7 +266,7 @@ public final class InstanceScope implements Scope, ChildPlans {
       Value inside = LastRound.step(task.runs(), name, draft.language());
       boolean isPassed =
           task.stage() == TaskState.Stage.SKIPPED || task.stage() == TaskState.Stage.COMPLETED;
-      if (inside == Value.Missing.MISSING && isPassed && draft.plan().isOrdered) {
+      if (inside == Value.Missing.MISSING && isPassed && draft.plan().hasSafeDefaults()) {
         // A signal that comes before its wait must not fail the conditions behind the block.
         LinkedHashMap<String, Value> skipped = new LinkedHashMap<>();
         skipped.put("status", new Value.Text("skipped"));

@@ -1,6 +1,5 @@
 package io.distric.workflow.decide.signals;
 
-import io.distric.command.EngineFeature;
 import io.distric.workflow.decide.draft.Decision;
 import io.distric.workflow.decide.draft.Failures;
 import io.distric.workflow.decide.guards.Senders;
@@ -120,7 +119,7 @@ record WaitChoice(
   /** Without the upgrade mark, the graph form takes such an answer. */
   private boolean isByReusedKey() {
     return address == Address.KEY
-        && (receiver.header.plan.isOrdered || receiver.header.plan.has(EngineFeature.SAFE_PLANS))
+        && receiver.header.plan.hasSafeDefaults()
         && !DeclaredKey.isOnce(receiver.header.plan);
   }
 
