@@ -9,6 +9,7 @@ import io.distric.dsl.ast.Scores;
 import io.distric.dsl.check.condition.AtomReader;
 import io.distric.dsl.check.condition.Conjunction;
 import io.distric.dsl.check.report.Findings;
+import io.distric.dsl.check.rule.Claims;
 import io.distric.dsl.expand.ReadPaths;
 import io.distric.dsl.source.DiagnosticCode;
 import java.util.ArrayList;
@@ -66,7 +67,7 @@ final class OrderLint {
       order.add(
           new Ranked(
               rank, rule, atoms.when(rule), members.contains(rule.id()), findings.shows(rule)));
-      for (Expr.Path path : changedFields(rule)) {
+      for (Expr.Path path : Claims.changed(rule)) {
         settersByField.computeIfAbsent(topField(path), _ -> new ArrayList<>()).add(rank);
       }
       for (String score : Scores.of(List.of(rule))) {
@@ -187,26 +188,6 @@ final class OrderLint {
         pairs % 1024 == 0 && budget.nanoClock().getAsLong() - begin > budget.timeMax().toNanos();
     exhausted |= late || pairs > budget.pairsMax();
     return !exhausted;
-  }
-
-  private static List<Expr.Path> changedFields(Rule rule) {
-    List<Expr.Path> paths = new ArrayList<>();
-    for (Effect effect : rule.effects()) {
-      switch (effect) {
-        case Effect.SetField set -> paths.add(set.path());
-        case Effect.RemoveField remove -> paths.add(remove.path());
-        case Effect.Run _,
-            Effect.Emit _,
-            Effect.Signal _,
-            Effect.StartingSignal _,
-            Effect.Cancel _,
-            Effect.Reply _,
-            Effect.Add _,
-            Effect.Uncount _,
-            Effect.Stop _ -> {}
-      }
-    }
-    return paths;
   }
 
   /** The first name of a path after {@code msg}. */

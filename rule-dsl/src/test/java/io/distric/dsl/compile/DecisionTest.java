@@ -98,8 +98,8 @@ final class DecisionTest {
           rule r { let d = { p: 9 }  reply { p: d.p } }                          | {"p":9}
           macro m = d.p  rule r { let n = 7  reply { p: m(), n: n } }            | {"p":1,"n":7}
           rule r { reply { a: d.p }  set n = 8  reply { b: d.p } }               | {"a":1,"b":2}
-          rule a { set n = 8 }  rule b { when d.p == 2  reply { p: d.p } }       | {"p":2}
-          rule a { add n 8 }  rule b { when d.p == 2  reply { p: d.p } }         | {"p":2}
+          rule a { priority 1  set n = 8 }  rule b { reply { p: d.p } }          | {"p":2}
+          rule a { priority 1  add n 8 }  rule b { reply { p: d.p } }            | {"p":2}
           rule r { reply { p: map([1, 2], n => n * d.p) } }                      | {"p":[1,2]}
           """)
   void shouldReadColumnsWhenTheRuleReadsTheDecision(String rules, String expected)

@@ -265,7 +265,7 @@ final class ExpressionFilesTest {
           s in "10.0.0.0/33"                        | R241
           in_network(s, ["10.0.0.256"])             | R241
           s in "a, b"                               | R204
-          s in ["10.0.0.0/8"]                       | R212
+          s in ["10.0.0.0/8"]                       | R255
           split(s, "")[0] == "a"                    | R242
           t[s] is present                           | R243
           t["a"] is present                         | R243

@@ -18,12 +18,13 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Lists the things that rules share, such as a field of the reply, and what each rule does to them.
  * The order of two rules can only matter if they do different things to the same target.
  */
-final class Claims {
+public final class Claims {
 
   /** The kinds of shared things. */
   enum Kind {
@@ -66,9 +67,12 @@ final class Claims {
    */
   Map<Target, List<Claim>> ofTied(List<Rule> rules, Map<String, Chain> firstChains) {
     Map<Target, List<Claim>> claims = new LinkedHashMap<>();
+    Set<Set<Object>> ofStops =
+        rules.stream().filter(Claims::stops).map(this::results).collect(Collectors.toSet());
     for (Rule rule : rules) {
-      boolean stops = rule.effects().stream().anyMatch(Effect.Stop.class::isInstance);
-      add(claims, Kind.STOP, "", rule, stops, stops ? results(rule) : DEPENDS);
+      // A rule with the results of a stop needs no comparison with each of those stops.
+      boolean isAlike = stops(rule) || (!repeats(rule) && ofStops.contains(results(rule)));
+      add(claims, Kind.STOP, "", rule, stops(rule), isAlike ? results(rule) : DEPENDS);
       Chain chain = firstChains.get(rule.id());
       if (chain != null) {
         boolean ends = rule.effects().stream().anyMatch(Claims::endsChain);
@@ -78,6 +82,16 @@ final class Claims {
     }
     addFields(rules, claims);
     return claims;
+  }
+
+  private static boolean stops(Rule rule) {
+    return rule.effects().stream().anyMatch(Effect.Stop.class::isInstance);
+  }
+
+  /** Whether a rule has an action whose effect doubles if two rules have it. */
+  private static boolean repeats(Rule rule) {
+    return rule.effects().stream()
+        .anyMatch(it -> !(it instanceof Effect.Reply) && changed(it).isEmpty());
   }
 
   private static boolean endsChain(Effect effect) {
@@ -91,10 +105,7 @@ final class Claims {
 
   /** Whether a rule that ends the evaluation changes the result by coming before another one. */
   boolean hides(Claim stop, Claim other) {
-    boolean repeats =
-        !other.changes()
-            && other.rule().effects().stream()
-                .anyMatch(it -> !(it instanceof Effect.Reply) && changed(it).isEmpty());
+    boolean repeats = !other.changes() && repeats(other.rule());
     return stop.changes() && (repeats || !results(stop.rule()).containsAll(results(other.rule())));
   }
 
@@ -182,7 +193,8 @@ final class Claims {
     return names;
   }
 
-  static List<Expr.Path> changed(Rule rule) {
+  /** The fields that a rule sets or removes. */
+  public static List<Expr.Path> changed(Rule rule) {
     return rule.effects().stream().flatMap(it -> changed(it).stream()).toList();
   }
 

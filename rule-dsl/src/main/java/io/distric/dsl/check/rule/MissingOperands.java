@@ -49,6 +49,9 @@ public final class MissingOperands {
   /** The rows and fields that the conditions of the rule test. */
   private final Set<Expr> tested = new HashSet<>();
 
+  /** For the element that a function such as {@code any} names, its declared fields. */
+  private final Map<String, List<Schema.Field>> elements = new HashMap<>();
+
   /** The number of rules between this one and the rule that is checked. */
   private int depth;
 
@@ -181,8 +184,7 @@ public final class MissingOperands {
                     DiagnosticCode.START_WITHOUT_VALUE,
                     option.span(),
                     "if %s is missing, the start has no value for %s".formatted(value, name),
-                    "test in 'when' that %s is present, or give it a default with ??"
-                        .formatted(value)));
+                    "test in 'when' that %s is present, or use ?? for a default".formatted(value)));
   }
 
   /** Only a schema tells which fields are optional. */
@@ -206,18 +208,8 @@ public final class MissingOperands {
   }
 
   private void checkSum(Expr.Call sum, ItemDiagnostics diagnostics) {
-    if (!(sum.arguments().getFirst() instanceof Expr.Path list)
-        || !(sum.arguments().getLast() instanceof Expr.Lambda each)
-        || lets.containsKey(list.head())) {
-      return;
-    }
-    List<Schema.Field> fields = elementFields(list);
-    for (Expr operand : operands(each.body())) {
-      if (operand instanceof Expr.Member(Expr.Element(String element, _), String name, _)
-          && element.equals(each.name())
-          && named(fields, name)
-              .filter(it -> it.optional() && it.fallback().isEmpty())
-              .isPresent()) {
+    for (Expr operand : bindElement(sum).map(MissingOperands::operands).orElse(List.of())) {
+      if (operand instanceof Expr.Member(Expr.Element _, _, _) && uncertain(operand).isPresent()) {
         String shown = ExpressionPrinter.shown(operand);
         diagnostics.doubt(
             DiagnosticCode.SUM_CAN_BE_MISSING,
@@ -226,6 +218,19 @@ public final class MissingOperands {
             "give it a default, as in (%s ?? 0)".formatted(shown));
       }
     }
+  }
+
+  /** Notes the fields of {@code item} in {@code any(items, item => body)}, and returns the body. */
+  Optional<Expr> bindElement(Expr.Call call) {
+    if (call.arguments().size() != 2 || !(call.arguments().getLast() instanceof Expr.Lambda each)) {
+      return Optional.empty();
+    }
+    elements.put(
+        each.name(),
+        call.arguments().getFirst() instanceof Expr.Path list && !lets.containsKey(list.head())
+            ? elementFields(list)
+            : List.of());
+    return Optional.of(each.body());
   }
 
   /** Returns the values without which a calculation has no result. */
@@ -267,6 +272,7 @@ public final class MissingOperands {
   }
 
   void addTested(Expr condition) {
+    tested.add(condition);
     tested.addAll(needed(condition));
   }
 
@@ -280,6 +286,8 @@ public final class MissingOperands {
       }
     } else if (expr instanceof Expr.At) {
       values.add(expr);
+    } else if (expr instanceof Expr.Is is) {
+      values.add(is.operand());
     }
     if (!isDefaulted(expr)) {
       SubExpressions.of(expr).forEach(part -> values.addAll(needed(part)));
@@ -313,6 +321,10 @@ public final class MissingOperands {
       case Expr.At row -> isRow(row) && !isKnown(row) ? Optional.of(row) : Optional.empty();
       // A decision can have a row for a missing input.
       case Expr.Call call when FactNames.isDecision(call.function()) -> Optional.empty();
+      case Expr.Member(Expr.Element(String element, _), String name, _) ->
+          named(elements.getOrDefault(element, List.of()), name)
+              .filter(it -> it.optional() && it.fallback().isEmpty() && !isKnown(expr))
+              .map(_ -> expr);
       case Expr.Member cell -> uncertain(cell.target()).map(_ -> cell);
       case Expr.Binary binary when isDefaulted(binary) -> uncertain(binary.right());
       case Expr.Binary binary when !ArithmeticKinds.isArithmetic(binary) -> Optional.empty();
@@ -321,7 +333,11 @@ public final class MissingOperands {
         yield first(List.of(choice.then(), choice.otherwise()));
       }
       case Expr.Binary _, Expr.Unary _, Expr.Call _ -> first(SubExpressions.of(expr));
-      case Expr.Lambda lambda -> uncertain(lambda.body());
+      case Expr.Lambda lambda -> {
+        // A sum has its own finding, and other functions have a value without these fields.
+        elements.remove(lambda.name());
+        yield uncertain(lambda.body());
+      }
       case Expr.Literal _,
           Expr.Between _,
           Expr.Element _,

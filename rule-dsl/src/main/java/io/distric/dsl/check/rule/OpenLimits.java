@@ -54,13 +54,27 @@ public record OpenLimits(Rule written, MissingOperands operands, ItemDiagnostics
     deciding.forEach(it -> limits.check(it, false));
   }
 
-  /** A condition with a missing value chooses the second result. */
+  /** A condition with a missing value is left out of a reply, or chooses the second result. */
   private static void addConditions(Expr value, List<Expr> conditions) {
+    if (isCondition(value)) {
+      conditions.add(value);
+      return;
+    }
     for (Expr part : SubExpressions.deep(value)) {
       if (part instanceof Expr.Conditional choice) {
         conditions.add(choice.condition());
       }
     }
+  }
+
+  private static boolean isCondition(Expr value) {
+    return switch (value) {
+      case Expr.Unary unary -> unary.operator() == Expr.UnaryOperator.NOT;
+      case Expr.Binary(var operator, _, _, _)
+          when operator == BinaryOperator.AND || operator == BinaryOperator.OR ->
+          true;
+      default -> isLimit(value, false);
+    };
   }
 
   /** Notes the values for which the author has chosen what happens without them. */
@@ -95,6 +109,9 @@ public record OpenLimits(Rule written, MissingOperands operands, ItemDiagnostics
       check(SubExpressions.of(expr).getLast(), negated);
       return;
     }
+    if (expr instanceof Expr.Call call) {
+      operands.bindElement(call);
+    }
     boolean not = expr instanceof Expr.Unary unary && unary.operator() == Expr.UnaryOperator.NOT;
     SubExpressions.of(expr).forEach(part -> check(part, negated != not));
     if (isLimit(expr, negated)) {
@@ -117,8 +134,6 @@ public record OpenLimits(Rule written, MissingOperands operands, ItemDiagnostics
     operands.addTested(value);
     String shown = ExpressionPrinter.print(value);
     String matching = negated ? " is present and " : " is missing or ";
-    String others =
-        "if such a message may pass, test that it is present; or give it a default with ??";
     diagnostics.doubt(
         DiagnosticCode.LIMIT_WITHOUT_VALUE,
         limit.span(),
@@ -131,8 +146,8 @@ public record OpenLimits(Rule written, MissingOperands operands, ItemDiagnostics
                         FixHint.INSTEAD.of(
                             "(" + shown + matching + ExpressionPrinter.print(it) + ")"))
                 .orElse("test whether " + shown + " is missing")
-            + "; "
-            + others);
+            + "; or test that it is present, so that such a message passes; or use ?? for a"
+            + " default");
   }
 
   /** Empty for a comparison inside a macro, which has the position of the call. */

@@ -141,6 +141,7 @@ public final class RuleOrder {
     }
     rules.stream()
         .filter(it -> priorities.contains(it.priority()) && !it.shadow() && !it.effects().isEmpty())
+        .filter(it -> !it.comments().intends(DiagnosticCode.OVERLAPPING.code()))
         .collect(Collectors.groupingBy(Rule::priority, TreeMap::new, Collectors.toList()))
         .forEach((_, tied) -> order.claims.ofTied(tied, chains).forEach(order::check));
   }

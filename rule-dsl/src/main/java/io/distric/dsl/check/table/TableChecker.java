@@ -11,6 +11,7 @@ import io.distric.dsl.expand.TableRows;
 import io.distric.dsl.print.ColumnText;
 import io.distric.dsl.source.DiagnosticCode;
 import io.distric.dsl.source.Span;
+import io.distric.dsl.value.Network;
 import io.distric.dsl.window.BadKeyException;
 import io.distric.dsl.window.KeyIndex;
 import java.util.HashSet;
@@ -37,6 +38,7 @@ public final class TableChecker {
   public static void check(Table table, ItemDiagnostics diagnostics) {
     checkSearchedKeys(table, diagnostics);
     checkTypes(table, diagnostics);
+    checkNetworks(table, diagnostics);
     if (table.rows().isEmpty() && table.from().isPresent()) {
       reportNoRows(table, diagnostics);
     } else if (!(table.rows() instanceof CompactRows rows && rows.hasUniqueKeys(table.keys()))) {
@@ -89,6 +91,27 @@ public final class TableChecker {
                       "in row %d of table '%s', %s".formatted(number, table.name(), it.problem()),
                       it.hint()));
     }
+  }
+
+  /** The reader of a file checks the keys of that file. */
+  private static void checkNetworks(Table table, ItemDiagnostics diagnostics) {
+    if (table.by() != KeyMatch.EXACT
+        || table.from().isPresent()
+        || table.columns().stream().anyMatch(it -> it.name().equals(table.key()))) {
+      return;
+    }
+    table.rows().stream()
+        .flatMap(row -> TableRows.key(table, row).stream())
+        .filter(key -> key.contains("/") && Network.parse(key) != null)
+        .findFirst()
+        .ifPresent(
+            key ->
+                diagnostics.warning(
+                    DiagnosticCode.NETWORK_AS_TEXT,
+                    table.span(),
+                    "table '%s' compares the network \"%s\" as a text, so no address finds it"
+                        .formatted(table.name(), key),
+                    "add 'by network' to the key, or declare its column as string"));
   }
 
   private static void checkSearchedKeys(Table table, ItemDiagnostics diagnostics) {

@@ -17,7 +17,7 @@ class OpenLimitsTest {
       """
       message M {
         amount: decimal  currency: string  shop?: string  known: enum("EUR")  ip: string  country?: string
-        at?: timestamp  coupon?: { kind: string, value: int }
+        at?: timestamp  items: list<{ qty: int, price?: int }>  coupon?: { kind: string, value: int }
       }
       table fx key currency rows [{ currency: "EUR", rate: 1 }]
       const CAPS = { EUR: 5 }
@@ -42,6 +42,12 @@ class OpenLimitsTest {
           when coupon.value in 1..5  stop                                        | R253
           let rate = fx[currency].rate  when amount * rate > 9  stop             | R253
           reply { d: coupon.value > 5 ? "deny" : "allow" }                       | R253
+          reply { deny: amount > 5 and coupon.value > 5 }                        | R253
+          when any(items, i => i.price > 5)  stop                                | R253
+          when any(items, i => i.price is present and i.price > 5)  stop         | -
+          when count(items, i => (i.price ?? 0) > i.qty) > 1  stop               | -
+          when sum(items, i => i.price) > 5  stop                                | R863
+          reply { value: coupon.value, large: (coupon.value > 5) ?? true }       | -
           when country != "DE"  emit "foreign"                                   | -
           when country == "KP"  stop                                             | -
           when amount > 5  except coupon.value > 5  stop                         | -
@@ -68,6 +74,14 @@ class OpenLimitsTest {
           """)
   void shouldRefuseOnlyRulesThatCannotJudgeAValue(String rule, String codes) {
     assertEquals(codes, codes(NAMES + "rule r { on M  " + rule + " }"));
+  }
+
+  @Test
+  void shouldRefuseNetworksAsExactKeys() {
+    String table = "table t key net %s rows [{ net: \"10.0.0.1\" }, { net: \"10.1.0.0/16\" }]";
+    assertEquals("R255", codes(table.formatted("")));
+    assertEquals("-", codes(table.formatted("by network")));
+    assertEquals("-", codes(table.formatted("{ net: string }")));
   }
 
   @Test

@@ -340,14 +340,14 @@ final class OfflineTest {
   @Test
   void shouldExitWithThreeForLintFindings() throws IOException {
     // given
-    Path never =
+    Path twice =
         write(
-            "never.yaml", "rules: [{id: a, when: {expr: b > 2 and b < 1}, actions: [{emit: x}]}]");
+            "twice.yaml", "rules: [{id: a, when: {expr: b > 2 and b > 1}, actions: [{emit: x}]}]");
     Path well = write("well.yaml", "rules: [{id: a, when: {expr: b > 2}, actions: [{emit: x}]}]");
 
     // when, then
-    assertEquals(3, console.run("lint -f " + never));
-    assertTrue(console.out().contains("R701"), console.out());
+    assertEquals(3, console.run("lint -f " + twice));
+    assertTrue(console.out().contains("R703"), console.out());
     assertEquals(0, console.run("lint -f " + well));
   }
 

@@ -23,6 +23,7 @@ final class SecondStartStoriesTest {
         message Due match type == "due" { id: string }
         rule due { on Due  run fee { id: id, n: 1 } }
         workflow late { steps { workflow f: fee { id: "a", n: 1 } with { detached: true } } }
+        // intended: R254
         workflow fee {
           input { id?: string  n: int }
           key input.id with { once: 30d }

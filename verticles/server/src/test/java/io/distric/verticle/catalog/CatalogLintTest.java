@@ -63,25 +63,26 @@ final class CatalogLintTest {
     Reply reply = server.send("POST", "/catalog", "text/x-distric", text);
 
     // then: the new rule hides the stored one
-    assertEquals(List.of("R708 in 1", "R701 in 2", "R704 in 3", "R701 in 5"), findings(reply));
+    assertEquals(List.of("R708 in 1", "R701 in 2", "R704 in 3", "R701 in 5"), findings(reply, 422));
   }
 
   @Test
   void shouldNotReportUnusedNamesIfItReadsOnlySomeRules() {
     // given
-    StringBuilder rules = new StringBuilder("const MAX = 1\nrule uses { when m > MAX  stop }\n");
+    StringBuilder rules =
+        new StringBuilder("const MAX = 1\nrule uses { when m > MAX  emit \"m\" }\n");
     for (int i = 0; i < 2_000; i++) {
       rules.append("rule r%1$d { when n == %1$d  emit \"e\" }\n".formatted(i));
     }
     assertEquals(
         List.of(), findings(server.send("POST", "/catalog", "text/x-distric", "" + rules)));
-    String text = "const MAX = 2\nrule never { when n > 5 and n < 3  stop }";
+    String text = "const MAX = 2\nrule never { when n > 5 and n < 3  emit \"n\" }";
 
     // when
     Reply reply = server.send("POST", "/catalog", "text/x-distric", text);
 
     // then
-    assertEquals(List.of("R701 in 2"), findings(reply));
+    assertEquals(List.of("R701 in 2"), findings(reply, 422));
   }
 
   @Test
@@ -108,7 +109,11 @@ final class CatalogLintTest {
   }
 
   private static List<String> findings(Reply reply) {
-    assertEquals(200, reply.status(), reply.response().body());
+    return findings(reply, 200);
+  }
+
+  private static List<String> findings(Reply reply, int status) {
+    assertEquals(status, reply.status(), reply.response().body());
     return reply.json().getJsonArray("diagnostics", new JsonArray()).stream()
         .map(JsonObject.class::cast)
         .map(it -> it.getString("code") + " in " + it.getInteger("line"))
