@@ -26,7 +26,7 @@ final class PackageSizes {
           entry("io.distric.dsl.read.mapping", 37),
           entry("io.distric.dsl.value", 43),
           entry("io.distric.facts", 38),
-          entry("io.distric.verticle.cli.client", 44));
+          entry("io.distric.verticle.cli.client", 41));
 
   private static final String MAIN = "src/main/java/";
 

@@ -2,8 +2,8 @@ package io.distric.catalog;
 
 import io.distric.access.Proposal;
 import io.distric.catalog.change.ProposedEdits;
-import io.distric.catalog.change.StoredMistakes;
 import io.distric.catalog.change.UpgradeEntry;
+import io.distric.catalog.change.UpgradeList;
 import io.distric.catalog.item.CatalogItem;
 import io.distric.catalog.item.CatalogLanguage;
 import io.distric.catalog.item.ItemKey;
@@ -19,7 +19,6 @@ import io.distric.dsl.ast.RulesById;
 import io.distric.dsl.meaning.Meaning;
 import io.distric.dsl.print.LanguagePrinter;
 import io.distric.dsl.source.SourceText;
-import io.distric.dsl.upgrade.BehaviourChanges;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -193,8 +192,7 @@ public final class CatalogQueries {
   /** Returns the mistakes of all items, and what the upgrade will change. May take seconds. */
   public List<UpgradeEntry> upgradeEntries(TaskTypes types) {
     Model model = loader.model(view);
-    StoredMistakes mistakes = new StoredMistakes(model, language, types);
-    CatalogItems.current(view).each(item -> mistakes.read(item, loader.inherited()));
-    return mistakes.entries(view.manifest().upgraded() ? List.of() : BehaviourChanges.in(model));
+    return new UpgradeList(language, types, loader.inherited(), view.manifest().upgraded())
+        .entries(model, model, CatalogItems.current(view)::each);
   }
 }

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 /** Tests the engine level of a catalog, and which mistakes refuse a change. */
 final class CatalogUpgradeTest {
 
-  private static final String WORKFLOW = "workflow w { task t: core.noop }\n";
+  private static final String WORKFLOW = "workflow w { steps { task t: core.noop } }\n";
 
   /** Has the mistake R335. */
   private static final String OLD = WORKFLOW + "schedule s \"0 10 1 1 1\" zone \"UTC\" run w\n";
@@ -112,7 +112,7 @@ final class CatalogUpgradeTest {
 
     // when, then
     assertEquals(2, harness.done(apply(OLD + SAME_KEY)).catalogVersion());
-    harness.done(apply(OLD + SAME_KEY + "workflow other { task t: core.noop }"));
+    harness.done(apply(OLD + SAME_KEY + "workflow other { steps { task t: core.noop } }"));
     assertError("R378", harness.refused(apply(OLD + SAME_KEY.replace("> 1", "> 2"))));
     harness.done(new CatalogChange.Disable(List.of("r")));
     harness.done(apply(SAME_KEY));
@@ -154,7 +154,7 @@ final class CatalogUpgradeTest {
     // given
     String comment = "// Does nothing.\n";
     storeBeforeUpgrade(folder(comment + OLD));
-    String more = CORRECTED + "workflow added { task t: core.noop }";
+    String more = CORRECTED + "workflow added { steps { task t: core.noop } }";
 
     // when
     Done done = harness.done(upgrade(more));

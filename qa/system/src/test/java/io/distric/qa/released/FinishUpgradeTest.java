@@ -161,7 +161,8 @@ final class FinishUpgradeTest {
   void shouldFinishByItselfWhenNoNamespaceHasAnEntry() throws Exception {
     // given
     Path plain =
-        Files.writeString(dir.resolve("plain.distric"), "workflow w { task t: core.noop }");
+        Files.writeString(
+            dir.resolve("plain.distric"), "workflow w { steps { task t: core.noop } }");
     run(0, "apply --prune -f " + plain);
     assertEquals(List.of(12, 2), levelAndVersion());
 

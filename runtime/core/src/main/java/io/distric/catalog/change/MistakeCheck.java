@@ -12,11 +12,7 @@ import io.distric.dsl.source.Diagnostic;
 import io.distric.dsl.source.Mistakes;
 import io.distric.dsl.source.Severity;
 import io.distric.dsl.source.Span;
-import io.distric.dsl.upgrade.BehaviourChange;
-import io.distric.dsl.upgrade.BehaviourChanges;
 import io.distric.dsl.upgrade.NewForms;
-import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.function.BiPredicate;
 
@@ -81,21 +77,14 @@ record MistakeCheck(
     escalate(diagnostics, (key, found) -> isEdited(key) && !old.has(key, found));
   }
 
-  /**
-   * Returns the mistakes that the change leaves, and the changes of behaviour that both the stored
-   * and the corrected items have.
-   */
+  /** Returns what the change leaves to correct or accept. */
   List<UpgradeEntry> entries(boolean wasUpgraded) {
-    StoredMistakes all = new StoredMistakes(after, language, types);
-    meanings
-        .base()
-        .each(item -> all.read(edits.stored(item.key()).orElse(item), meanings.inherited()));
-    if (wasUpgraded) {
-      return all.entries(List.of());
-    }
-    List<BehaviourChange> changes = new ArrayList<>(BehaviourChanges.in(after));
-    changes.retainAll(new HashSet<>(BehaviourChanges.in(before)));
-    return all.entries(changes);
+    return new UpgradeList(language, types, meanings.inherited(), wasUpgraded)
+        .entries(
+            before,
+            after,
+            reader ->
+                meanings.base().each(item -> reader.accept(edits.stored(item.key()).orElse(item))));
   }
 
   private void refuseFresh(StoredMistakes old, StoredMistakes all, List<Diagnostic> diagnostics) {

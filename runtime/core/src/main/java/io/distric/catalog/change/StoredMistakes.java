@@ -15,10 +15,7 @@ import io.distric.dsl.ast.Rule;
 import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.source.Diagnostic;
 import io.distric.dsl.source.Mistakes;
-import io.distric.dsl.upgrade.BehaviourChange;
 import java.util.ArrayList;
-import java.util.Collection;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -30,7 +27,7 @@ import java.util.function.BiConsumer;
 import java.util.stream.Gatherers;
 
 /** The {@link Mistakes} in all items of a catalog. Confined to one thread. */
-public final class StoredMistakes {
+final class StoredMistakes {
 
   /** The linter reads this number of rules at once. */
   static final int LINTED_RULES_MAX = 2_000;
@@ -42,7 +39,7 @@ public final class StoredMistakes {
   private final SortedMap<ItemKey, Set<Diagnostic>> byItem = new TreeMap<>();
 
   /** Finds the mistakes that the checker and the linter know. */
-  public StoredMistakes(Model model, CatalogLanguage language, TaskTypes types) {
+  StoredMistakes(Model model, CatalogLanguage language, TaskTypes types) {
     this.language = language;
     // Each item gets a file of its own, so that a diagnostic names its item.
     Map<ItemKey, String> files = new HashMap<>();
@@ -71,7 +68,7 @@ public final class StoredMistakes {
   }
 
   /** Adds the mistakes that only the reader finds in an item. */
-  public void read(CatalogItem item, InheritedMeaning inherited) {
+  void read(CatalogItem item, InheritedMeaning inherited) {
     if (item.key().kind() != ItemKind.DESCRIPTOR && item.content().length() <= READ_CHARS_MAX) {
       DeclaredItems.reread(List.of(item), inherited, language)
           .diagnostics()
@@ -97,19 +94,5 @@ public final class StoredMistakes {
 
   void each(BiConsumer<ItemKey, Diagnostic> taker) {
     byItem.forEach((key, all) -> all.forEach(found -> taker.accept(key, found)));
-  }
-
-  /** Returns the entries for these mistakes and for some changes of behaviour, by item. */
-  public List<UpgradeEntry> entries(Collection<BehaviourChange> changes) {
-    List<UpgradeEntry> entries = new ArrayList<>();
-    each(
-        (key, it) ->
-            entries.add(
-                new UpgradeEntry(key.kind().word(), key.id(), it.code(), it.message(), it.hint())));
-    for (BehaviourChange it : changes) {
-      String kind = ItemKind.valueOf(it.kind().name()).word();
-      entries.add(new UpgradeEntry(kind, it.id(), "", it.change(), it.remedy()));
-    }
-    return entries.stream().distinct().sorted(Comparator.comparing(UpgradeEntry::name)).toList();
   }
 }

@@ -11,14 +11,12 @@ import io.distric.verticle.cli.backup.BackupCommand;
 import io.distric.verticle.cli.catalog.ApplyCommand;
 import io.distric.verticle.cli.catalog.ApprovalCommand;
 import io.distric.verticle.cli.catalog.CatalogCommand;
-import io.distric.verticle.cli.catalog.CatalogUpgrades;
 import io.distric.verticle.cli.catalog.EmergencyCommand;
 import io.distric.verticle.cli.catalog.GetCommand;
 import io.distric.verticle.cli.catalog.ProposalCommand;
 import io.distric.verticle.cli.catalog.SchemaCommand;
 import io.distric.verticle.cli.client.AuditCommand;
 import io.distric.verticle.cli.client.BulkCommand;
-import io.distric.verticle.cli.client.ClusterCommand;
 import io.distric.verticle.cli.client.DeadLetterCommand;
 import io.distric.verticle.cli.client.EraseCommand;
 import io.distric.verticle.cli.client.EventCommand;
@@ -33,6 +31,7 @@ import io.distric.verticle.cli.client.TokenCommand;
 import io.distric.verticle.cli.client.WebhookCommand;
 import io.distric.verticle.cli.client.WorkCommand;
 import io.distric.verticle.cli.client.WorkflowCommand;
+import io.distric.verticle.cli.cluster.ClusterCommand;
 import io.distric.verticle.cli.data.DataCommand;
 import io.distric.verticle.cli.demo.DemoCommand;
 import io.distric.verticle.cli.demo.TrainCommand;
@@ -180,7 +179,7 @@ enum CommandName {
   }
 
   private static Verbs cluster() {
-    return HostCommands.addTo(ClusterCommand.verbs(CatalogUpgrades::new));
+    return HostCommands.addTo(ClusterCommand.verbs());
   }
 
   static Optional<CommandName> find(String word) {

@@ -10,7 +10,6 @@ import io.distric.client.model.CatalogChange;
 import io.distric.client.model.Namespace;
 import io.distric.verticle.cli.author.RuleFiles;
 import io.distric.verticle.cli.client.NodeOption;
-import io.distric.verticle.cli.client.UpgradeSteps;
 import io.distric.verticle.cli.session.AnswerJson;
 import io.distric.verticle.cli.session.CliException;
 import io.distric.verticle.cli.session.ExitCode;
@@ -28,7 +27,7 @@ import picocli.CommandLine.Option;
  * Checks the catalogs of all namespaces, then raises the engine level of the partitions, and then
  * gives each catalog this level together with its corrected files. Each step can be repeated.
  */
-public final class CatalogUpgrades implements UpgradeSteps {
+public final class CatalogUpgrades {
 
   private static final Duration FOLLOW_TIMEOUT = Duration.ofSeconds(10);
 
@@ -55,7 +54,7 @@ public final class CatalogUpgrades implements UpgradeSteps {
   private record Part(
       String name, String prefix, Client client, Bundle files, List<String> accepted) {}
 
-  @Override
+  /** Prints what is left to correct or accept, and changes nothing. */
   public void list(Terminal terminal, OutputOption output, NodeOption node)
       throws IOException, CliException {
     for (Part part : parts(terminal, node, true)) {
@@ -66,7 +65,7 @@ public final class CatalogUpgrades implements UpgradeSteps {
     }
   }
 
-  @Override
+  /** Upgrades partitions and catalogs. Returns false if a catalog is not upgraded after that. */
   public boolean finish(Terminal terminal, OutputOption output, NodeOption node)
       throws IOException, CliException {
     List<Part> all = parts(terminal, node, false);

@@ -413,7 +413,7 @@ public final class NamespaceCommand implements CliCommand {
   }
 
   /** Prints namespaces with their placement and limits. */
-  static void print(Terminal terminal, OutputOption output, List<Namespace> namespaces) {
+  public static void print(Terminal terminal, OutputOption output, List<Namespace> namespaces) {
     JsonArray rows = new JsonArray();
     for (Namespace namespace : namespaces) {
       JsonObject row = AnswerJson.of(namespace);

@@ -1,4 +1,4 @@
-package io.distric.verticle.cli.client;
+package io.distric.verticle.cli.cluster;
 
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;

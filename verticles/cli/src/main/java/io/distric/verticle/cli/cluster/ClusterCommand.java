@@ -1,4 +1,4 @@
-package io.distric.verticle.cli.client;
+package io.distric.verticle.cli.cluster;
 
 import io.distric.client.Cluster;
 import io.distric.client.json.JsonMap;
@@ -8,6 +8,9 @@ import io.distric.client.model.MemberList;
 import io.distric.client.model.Namespace;
 import io.distric.client.model.ReplicatedLog;
 import io.distric.command.Hold;
+import io.distric.verticle.cli.catalog.CatalogUpgrades;
+import io.distric.verticle.cli.client.NamespaceCommand;
+import io.distric.verticle.cli.client.NodeOption;
 import io.distric.verticle.cli.clock.ClockConfirmation;
 import io.distric.verticle.cli.session.AnswerJson;
 import io.distric.verticle.cli.session.CliCommand;
@@ -25,7 +28,6 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiFunction;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -138,7 +140,7 @@ public final class ClusterCommand implements CliCommand {
   @Mixin private final NodeOption node = new NodeOption();
   @Mixin private final OutputOption output = new OutputOption();
   @Mixin private final ClockConfirmation clock = new ClockConfirmation();
-  @Mixin private final UpgradeSteps upgrade;
+  @Mixin private final CatalogUpgrades upgrade = new CatalogUpgrades();
 
   @Parameters(index = "0", arity = "0..1", paramLabel = "NAME", hidden = true)
   private @Nullable String name;
@@ -158,15 +160,14 @@ public final class ClusterCommand implements CliCommand {
 
   private final Verb verb;
 
-  private ClusterCommand(Verb verb, UpgradeSteps upgrade) {
-    this.upgrade = upgrade;
+  private ClusterCommand(Verb verb) {
     this.verb = verb;
   }
 
-  public static Verbs verbs(Supplier<UpgradeSteps> upgrade) {
+  public static Verbs verbs() {
     return Verbs.of(
             Verb.values(),
-            verb -> new ClusterCommand(verb, upgrade.get()),
+            ClusterCommand::new,
             "Sets up a cluster, shows it, or changes its nodes.")
         .ignoring("node --accept-loss ARGUMENTS");
   }

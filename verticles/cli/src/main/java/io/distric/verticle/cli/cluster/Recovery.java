@@ -1,4 +1,4 @@
-package io.distric.verticle.cli.client;
+package io.distric.verticle.cli.cluster;
 
 import io.distric.backup.LineageFiles;
 import io.distric.backup.RecoveredFolder;
