@@ -64,7 +64,8 @@ def _upgrade(chart: Installation) -> None:
 
     with _replacing(chart, 3):
         chart.upgrade("coordinators.podLabels.team=shop,workers.podLabels.team=shop")
-    chart.run("kubectl -n distric exec distric-coordinator-0 -- distric cluster finish-upgrade")
+    finish = "distric cluster finish-upgrade --accept-all"
+    chart.run(f"kubectl -n distric exec distric-coordinator-0 -- {finish}")
     wait_until("the cluster uses the newest engine level", has_newest_level)
 
 

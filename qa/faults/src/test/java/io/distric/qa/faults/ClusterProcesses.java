@@ -229,8 +229,16 @@ final class ClusterProcesses implements AutoCloseable {
     awaitReady(i);
   }
 
-  /** Lets all coordinators use what only the release under test supports. */
+  /**
+   * Lets all coordinators use what only the release under test supports, and accepts each change.
+   */
   void finishUpgrade() throws IOException, InterruptedException {
+    post(url(0) + "/api/v1/cluster/finish-upgrade?keep_catalogs=true");
+    for (Object it :
+        new ClusterRequests(this, "default").get("namespaces").getJsonArray("namespaces")) {
+      new ClusterRequests(this, ((JsonObject) it).getString("name"))
+          .post("catalog/upgrade?accept_all=true", "application/json", "{}");
+    }
     post(url(0) + "/api/v1/cluster/finish-upgrade");
   }
 

@@ -122,8 +122,8 @@ final class ModelsNodeTest {
     Files.writeString(file, Files.readString(file).replace("float", "c"));
     String finding = "model 'risk' can give wrong results: its input 'seen' has categories";
 
-    // when
-    try (LocalNode node = LocalNode.start(dir, "", "catalog.dir", rules.toString())) {
+    // when: only a catalog from before the upgrade can have such a model
+    try (LocalNode node = LocalNode.start(12, dir, "", "catalog.dir", rules.toString())) {
 
       // then
       assertEquals(5, risk(node, "m1"));

@@ -82,7 +82,7 @@ final class FinishUpgradeTest {
   void shouldBehaveAsBeforeUntilEachEntryIsCorrectedOrAccepted() throws Exception {
     // when, then
     assertEquals("/api/users/old/7", requestOf(startFor("old/7")));
-    assertHas(run(0, "apply -f " + STORED), "\"changes\":[]", "warning R335");
+    assertHas(run(0, "apply -f " + STORED), "\"changes\":[]");
     assertHas(run(1, "apply -f " + corrected), "R821", "finish-upgrade -f");
     assertHas(run(1, "doctor"), "schedule/monthly", "namespace 'shop'", "finish-upgrade -f DIR");
 
@@ -117,7 +117,7 @@ final class FinishUpgradeTest {
         node.json("/api/v1/instances")
             .getJsonArray("instances")
             .getJsonObject(0)
-            .getString("instance_id");
+            .getString("workflow_instance_id");
     String accepted = " --accept workflow/remove --accept shop=remove --accept shop=monthly";
 
     // when

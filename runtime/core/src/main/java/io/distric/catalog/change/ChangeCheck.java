@@ -43,7 +43,9 @@ record ChangeCheck(
       if (!CatalogFault.isWrongResult(fault)) {
         found.add(fault);
       } else {
-        diagnostics.add(isUpload(change) ? fault : CatalogFault.asWarning(fault));
+        boolean isUnchanged =
+            declared.at(fault).filter(key -> !edits.changesContent(key)).isPresent();
+        diagnostics.add(isUpload(change) && !isUnchanged ? fault : CatalogFault.asWarning(fault));
       }
     }
     diagnostics.addAll(CatalogFault.anyError(found) ? withoutOldErrors(found) : found);

@@ -15,6 +15,7 @@ import io.distric.dsl.ast.Rule;
 import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.source.Diagnostic;
 import io.distric.dsl.source.Mistakes;
+import io.distric.dsl.source.Severity;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -26,7 +27,7 @@ import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.stream.Gatherers;
 
-/** The {@link Mistakes} in all items of a catalog. Confined to one thread. */
+/** The {@link Mistakes} and errors in all items of a catalog. Confined to one thread. */
 final class StoredMistakes {
 
   /** The linter reads this number of rules at once. */
@@ -77,7 +78,7 @@ final class StoredMistakes {
   }
 
   private void add(ItemKey key, Diagnostic found) {
-    if (Mistakes.isMistake(found)) {
+    if (Mistakes.asError(found).severity() == Severity.ERROR) {
       byItem.computeIfAbsent(key, _ -> new LinkedHashSet<>()).add(found);
     }
   }

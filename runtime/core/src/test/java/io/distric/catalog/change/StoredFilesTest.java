@@ -46,7 +46,7 @@ final class StoredFilesTest {
   }
 
   @Test
-  void shouldRefuseAnUploadWhileAStoredModelIsDoubtful() {
+  void shouldRefuseADoubtfulStoredModelOnlyIfItIsEdited() {
     String trees =
         """
         tree
@@ -73,7 +73,8 @@ final class StoredFilesTest {
       node.done(bundle(model));
       isEarlierRelease.set(false);
 
-      Problem refused = node.refused(bundle(model + "tables: [{name: y, key: k, live: true}]"));
+      node.done(bundle(model + "tables: [{name: y, key: k, live: true}]"));
+      Problem refused = node.refused(bundle(model.replace("{a: a}", "{a: b}")));
 
       assertTrue(refused.detail().contains("R291"), refused.detail());
     }
