@@ -10,7 +10,7 @@ import io.distric.dsl.read.SourceReader;
 import io.distric.dsl.source.Diagnostic;
 import io.distric.dsl.source.Severity;
 import io.distric.dsl.source.SourceText;
-import io.distric.verticle.launch.Main;
+import io.distric.verticle.cli.Console;
 import java.io.IOException;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -18,7 +18,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.BinaryOperator;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,6 +32,31 @@ final class ReleasedLanguageTest {
 
   private static final Path RELEASED = Path.of("../released");
   private static final Path PROGRAMS = RELEASED.resolve("programs");
+  private static final Pattern ERROR = Pattern.compile(": error (R\\d+)");
+
+  /** {@link ReleasedStateTest} shows that the stored catalogs run with these mistakes. */
+  private static final Map<String, String> MISTAKES =
+      Map.of(
+          "d3f4183e/rules",
+          "R490 R492",
+          "a4f23fec/rules",
+          "R361 R483 R490 R492",
+          "a4f23fec/rules-of-namespaces",
+          "R490",
+          "c7aca5c92/rules",
+          "R361 R483 R490 R492",
+          "c7aca5c92/rules-of-namespaces",
+          "R490",
+          "23f26993e/rules",
+          "R490 R492 R512",
+          "419bcfe7e/rules",
+          "R253 R490 R522",
+          "419bcfe7e/rules-of-namespaces",
+          "R490",
+          "e453b130a/rules-as-graph",
+          "R483",
+          "a21035ce0/rules",
+          "R803");
 
   @ParameterizedTest
   @ValueSource(strings = {"everything", "fraud", "review"})
@@ -61,12 +88,20 @@ final class ReleasedLanguageTest {
 
   @ParameterizedTest
   @MethodSource("catalogs")
-  void shouldAcceptTheCatalogOfARelease(String folder) {
+  void shouldFindOnlyTheKnownMistakesInTheCatalogOfARelease(String folder) {
+    // given
+    Console console = new Console();
+    String expected = MISTAKES.getOrDefault(folder, "");
+
     // when
-    int exit = Main.run(new String[] {"check", "-f", RELEASED.resolve(folder).toString()});
+    int exit = console.run("check -f " + RELEASED.resolve(folder));
 
     // then
-    assertEquals(0, exit);
+    String printed = console.out() + console.err();
+    List<String> codes =
+        ERROR.matcher(printed).results().map(it -> it.group(1)).distinct().sorted().toList();
+    assertEquals(expected, String.join(" ", codes), printed);
+    assertEquals(expected.isEmpty() ? 0 : 1, exit);
   }
 
   @Test

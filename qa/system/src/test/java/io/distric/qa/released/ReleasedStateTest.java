@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.qa.fixtures.LocalNode;
+import io.distric.verticle.cli.Console;
 import io.distric.verticle.launch.Main;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -65,6 +66,7 @@ final class ReleasedStateTest {
 
       // then
       assertContinues(sample, node, "data.tgz");
+      assertUpgrades(sample, node);
     }
   }
 
@@ -172,6 +174,18 @@ final class ReleasedStateTest {
     sample.copyRuleFolder(dir);
     sample.unpackCertificates(dir);
     return LocalNode.start(dir, "rules: []", keys.toArray(String[]::new));
+  }
+
+  /** The stored catalogs also compile at the newest engine level, with all their mistakes. */
+  private static void assertUpgrades(ReleasedSample sample, LocalNode node) {
+    Console console = new Console();
+    int exit =
+        console.run(
+            "cluster finish-upgrade --accept-all --url %s --key %s"
+                .formatted(node.node().url(), sample.nodeKey()));
+    String printed = console.out() + console.err();
+    assertEquals(0, exit, printed);
+    assertTrue(printed.contains("The upgrade is finished"), printed);
   }
 
   private void assertContinues(ReleasedSample sample, LocalNode node, String file)
