@@ -1,7 +1,9 @@
 package io.distric.dsl.editor;
 
 import io.distric.dsl.source.Span;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.stream.IntStream;
 
 /**
@@ -45,6 +47,26 @@ public final class TextLines {
     }
     int start = starts[Math.max(0, line)];
     return Math.min(start + Math.max(0, character), contentEnd(Math.max(0, line)));
+  }
+
+  /** The offset of the line break behind an offset. */
+  int endOfLine(int offset) {
+    return contentEnd(line(offset));
+  }
+
+  /** Where the line of an offset begins, and each line above it with a smaller indent. */
+  List<Integer> enclosing(int offset) {
+    List<Integer> found = new ArrayList<>();
+    int indent = Integer.MAX_VALUE;
+    for (int line = line(offset); line >= 0 && indent > 0; line--) {
+      String content = text.substring(starts[line], contentEnd(line));
+      int own = content.length() - content.stripLeading().length();
+      if (own < indent && (found.isEmpty() || !content.isBlank())) {
+        indent = own;
+        found.add(starts[line] + own);
+      }
+    }
+    return found;
   }
 
   /** The position of a span. */

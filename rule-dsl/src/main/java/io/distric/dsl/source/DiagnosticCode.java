@@ -5,10 +5,9 @@ import java.util.Optional;
 
 /**
  * All kinds of errors and warnings in rule files. The first digit is the area: 1 for the structure
- * of the file, 2 for expressions, 3 for rules, 4 for workflows, 5 for the catalog of a node, 6 for
- * valid features that an older release does not support, 7 for probable mistakes, 8 for {@link
- * #isPedantic pedantic} findings. Codes are stable and never reused. Each one has an explanation in
- * the resource {@code help.properties}.
+ * of the file, 2 for expressions, 3 for rules, 4 for workflows, 5 for the catalog of a node, and 7
+ * and 8 for findings of the linter. {@link Mistakes} says which ones are only warnings. Codes are
+ * stable and never reused. Each one has an explanation in the resource {@code help.properties}.
  */
 public enum DiagnosticCode {
   MALFORMED_FILE("R101", "the file has a syntax error"),
@@ -311,14 +310,6 @@ public enum DiagnosticCode {
         + " it is intended, add the comment 'intended: "
         + code
         + "' to the declaration";
-  }
-
-  /**
-   * Whether a code belongs to a finding about files that an earlier release has accepted without
-   * it. Such a finding fails only {@code check --pedantic}, so that an upgrade breaks no build.
-   */
-  public static boolean isPedantic(String code) {
-    return code.startsWith("R8");
   }
 
   /** Finds a code such as {@code R204}. */

@@ -6,13 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.distric.dsl.editor.assist.Hovers;
 import io.distric.dsl.source.Diagnostic;
 import io.distric.dsl.source.Severity;
+import io.distric.dsl.source.SourceText;
 import io.distric.dsl.source.Span;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 final class WorkspaceTest {
@@ -128,12 +128,10 @@ final class WorkspaceTest {
     int start = text.indexOf(at);
     Span span = new Span(1, start + 1, 1, start + at.length() + 1);
     Diagnostic diagnostic = new Diagnostic("R204", Severity.ERROR, "", "a", span, "", hint);
-    Optional<QuickFixes.FixIt> fix = QuickFixes.of(diagnostic, text);
-    assertTrue(fix.isPresent(), hint);
-    StringBuilder changed = new StringBuilder(text);
-    return changed
-        .replace(fix.get().place().start(), fix.get().place().end(), fix.get().text())
-        .toString();
+    List<QuickFixes.FixIt> fixes =
+        QuickFixes.of(diagnostic, new SourceText("a.distric", text), _ -> List.of());
+    assertEquals(1, fixes.size(), hint);
+    return fixes.getFirst().edit().applyTo(text);
   }
 
   private static String hover(Workspace workspace, int offset) {

@@ -28,10 +28,11 @@ public final class CheckCommand implements CliCommand {
   @Option(
       names = {"--strict", "--pedantic"},
       description = "Also exit with 1 if there is a warning.")
-  private boolean strict;
+  private boolean[] strictFlags = {};
 
   @Override
   public int run(Session session) throws IOException {
+    boolean strict = strictFlags.length > 0;
     Terminal terminal = session.terminal();
     List<TaskDescription> tasks = new NodeTaskTypes(node, terminal).read().orElse(List.of());
     OfflineModel all = OfflineModel.checked(rules.paths(), terminal, rules.dialects(), tasks);

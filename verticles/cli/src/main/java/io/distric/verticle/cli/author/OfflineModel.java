@@ -83,13 +83,16 @@ public final class OfflineModel {
     return all.errors > 0 ? Optional.empty() : Optional.of(all);
   }
 
-  /** Like {@link #read}, but prints only the errors, and the warnings about one workflow. */
+  /**
+   * Like {@link #read}, but prints only the errors, and the warnings about one workflow. Also
+   * returns a model with mistakes, so that its author can study them.
+   */
   public static Optional<OfflineModel> readForWorkflow(
       String id, List<Path> paths, Terminal terminal, Dialects dialects) throws IOException {
     OfflineModel all = new OfflineModel(terminal, dialects);
     all.onlyWorkflow = Optional.of(id);
     all.readAndCheck(paths, List.of());
-    return all.errors > 0 ? Optional.empty() : Optional.of(all);
+    return all.isBroken ? Optional.empty() : Optional.of(all);
   }
 
   /**

@@ -262,9 +262,12 @@ final class DocumentRequests implements TextDocumentService {
           for (io.distric.dsl.source.Diagnostic found : documents.diagnostics(uri)) {
             TextRange place = lines.place(found.span());
             if (place.start() <= to && from <= place.end()) {
-              QuickFixes.of(found, documents.text(uri))
-                  .map(fix -> action(uri, lines, found, fix))
-                  .ifPresent(action -> actions.add(Either.forRight(action)));
+              List<QuickFixes.FixIt> fixes = documents.fixes(uri, found);
+              for (QuickFixes.FixIt fix : fixes) {
+                CodeAction action = action(uri, lines, found, fix);
+                action.setIsPreferred(fix.equals(fixes.getFirst()));
+                actions.add(Either.forRight(action));
+              }
             }
           }
           return actions;
@@ -276,8 +279,7 @@ final class DocumentRequests implements TextDocumentService {
     CodeAction action = new CodeAction(fix.title());
     action.setKind(CodeActionKind.QuickFix);
     action.setDiagnostics(List.of(ProtocolTypes.diagnostic(found, lines)));
-    action.setIsPreferred(true);
-    TextEdit edit = new TextEdit(ProtocolTypes.range(lines, fix.place()), fix.text());
+    TextEdit edit = new TextEdit(ProtocolTypes.range(lines, fix.edit().place()), fix.edit().text());
     action.setEdit(new WorkspaceEdit(Map.of(uri, List.of(edit))));
     return action;
   }

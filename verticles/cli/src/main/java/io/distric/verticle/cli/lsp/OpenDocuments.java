@@ -3,6 +3,7 @@ package io.distric.verticle.cli.lsp;
 import io.distric.catalog.folder.TableFiles;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.editor.Document;
+import io.distric.dsl.editor.QuickFixes;
 import io.distric.dsl.editor.StructuredFile;
 import io.distric.dsl.editor.Symbol;
 import io.distric.dsl.editor.TextLines;
@@ -397,6 +398,21 @@ final class OpenDocuments {
   /** Returns the diagnostics of the last check. */
   List<Diagnostic> diagnostics(String uri) {
     return found.getOrDefault(uri, List.of());
+  }
+
+  /** Returns the fixes for a diagnostic of a document. */
+  List<QuickFixes.FixIt> fixes(String uri, Diagnostic diagnostic) {
+    SourceText source = file(uri).source();
+    return QuickFixes.of(
+        diagnostic,
+        source,
+        text -> {
+          ReadResult changed = reader.read(new SourceText(source.name(), text, source.beside()));
+          Map<String, ReadResult> all = catalogOf(uri);
+          all.put(uri, changed);
+          return CatalogCheck.of(all, tasks.of(folders.around(projectOf(uri))))
+              .getOrDefault(uri, List.of());
+        });
   }
 
   static boolean isRuleLanguage(String uri) {
