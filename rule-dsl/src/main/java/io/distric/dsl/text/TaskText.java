@@ -28,14 +28,14 @@ public record TaskText(String name, Expr expr, TextFormat format) {
   public static List<TaskText> of(String type, List<Expr.Entry> params) {
     List<TaskText> texts = new ArrayList<>();
     String address = TaskConnection.of(type, params).isPresent() ? TaskConnection.PATH : "url";
+    boolean isMail = type.equals(TaskDescriptions.SMTP_SEND);
     boolean sendsHtml =
         TaskConnection.isSupportedBy(type) && contentType(params).orElse("").contains("html");
     for (Expr.Entry param : params) {
       String name = param.key();
-      if (isHttp(type) && name.equals(address)) {
+      if ((isHttp(type) && name.equals(address)) || (isMail && name.equals("server"))) {
         texts.add(new TaskText(name, param.value(), TextFormat.URL));
-      } else if ((sendsHtml && name.equals("body"))
-          || (type.equals(TaskDescriptions.SMTP_SEND) && name.equals("html"))) {
+      } else if ((sendsHtml && name.equals("body")) || (isMail && name.equals("html"))) {
         texts.add(new TaskText(name, param.value(), TextFormat.HTML));
       } else if (type.equals("mqtt.send") && name.equals("topic")) {
         texts.add(new TaskText(name, param.value(), TextFormat.MQTT_TOPIC));

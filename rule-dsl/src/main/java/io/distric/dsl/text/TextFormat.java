@@ -12,6 +12,7 @@ public enum TextFormat {
   XML,
   JSON,
   FORM,
+  GRAPHQL,
   SQL,
   HEADER,
   MQTT_TOPIC,
@@ -38,7 +39,7 @@ public enum TextFormat {
       case HEADER -> (text.contains("=") ? "=" : "") + (isQuoted(text) ? QUOTE : "");
       // The sign of a number would complete the beginning of a comment.
       case SQL -> text.endsWith("-") ? "-" : "";
-      case FORM, MQTT_TOPIC, KAFKA_TOPIC, OTHER -> "";
+      case FORM, GRAPHQL, MQTT_TOPIC, KAFKA_TOPIC, OTHER -> "";
     };
   }
 
@@ -57,7 +58,7 @@ public enum TextFormat {
           };
       case HTML, XML -> Markup.place(open, this == HTML);
       case JSON, HEADER -> open.endsWith(QUOTE) ? Place.QUOTED : Place.PARAMETER;
-      case SQL, FORM, MQTT_TOPIC, KAFKA_TOPIC, OTHER -> Place.CODE;
+      case SQL, FORM, GRAPHQL, MQTT_TOPIC, KAFKA_TOPIC, OTHER -> Place.CODE;
     };
   }
 

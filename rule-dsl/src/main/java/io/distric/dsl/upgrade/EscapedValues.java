@@ -48,7 +48,9 @@ final class EscapedValues {
     List<Expr> encoded = encodedAtLevel12(text);
     TextPart whole = site.reader().text(text.expr());
     for (PlacedValue placed : PlacedValue.in(whole, text.format())) {
-      if (!site.isHarmless(placed.value().meant()) && differs(placed, text.format(), encoded)) {
+      Expr meant = placed.value().meant();
+      boolean isPlain = site.isHarmless(meant) && !site.hasSigns(meant);
+      if (!isPlain && differs(placed, text.format(), encoded)) {
         String value = ExpressionPrinter.print(placed.value().expr());
         boolean escapes = text.format() == TextFormat.URL || text.format() == TextFormat.HTML;
         String verb = escapes ? "escapes" : "fails for a separator in";
@@ -84,7 +86,7 @@ final class EscapedValues {
                       .noneMatch(it -> SubExpressions.deep(it).contains(placed.value().expr())));
       case HTML -> isEncoded || placed.value().mark() == TextPart.Mark.NONE;
       case HEADER -> place != Place.TEXT;
-      case MQTT_TOPIC, KAFKA_TOPIC, XML, JSON, FORM, SQL, OTHER -> true;
+      case MQTT_TOPIC, KAFKA_TOPIC, XML, JSON, FORM, GRAPHQL, SQL, OTHER -> true;
     };
   }
 

@@ -22,6 +22,8 @@ final class EscapedValuesTest {
           http.get { url: "https://h/?${input.s}" } | raw(input.s)
           http.get { url: "https://h/${PART}/a" } | write the text percent-encoded in the URL itself
           smtp.send { html: "<p>${input.s}</p>" } | raw(input.s)
+          http.get { url: "https://h/${input.part}" } | raw(input.part)
+          http.get { url: "https://h/${input.word}" } |
           mqtt.send { topic: "a/${input.s}" } | raw(input.s)
           http.get { url: "https://h/${raw(input.s)}" } |
           http.get { url: "https://h/${input.n}" } |
@@ -47,7 +49,11 @@ final class EscapedValuesTest {
 
   private static Model model(String task) {
     String source =
-        "const PART = \"a/b\"\nworkflow w { input { s: string n: int } task t: " + task + " }";
+        """
+        const PART = "a/b"
+        workflow w { input { s: string n: int part: enum("a/b") word: enum("a") } task t: %s }
+        """
+            .formatted(task);
     return new SourceReader().read(new SourceText("a.distric", source)).model();
   }
 }

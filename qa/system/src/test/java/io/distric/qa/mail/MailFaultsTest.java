@@ -5,11 +5,15 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.qa.fixtures.LocalCluster;
+import io.distric.qa.random.Seed;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import java.util.Random;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -158,6 +162,41 @@ final class MailFaultsTest {
     try (FaultyMailServer server = new FaultyMailServer("QUIT", "close")) {
       MailNode.assertEnd("bad_input", node.send("plain", mail(server).put(name, value)));
       assertEquals(List.of(), server.lines);
+    }
+  }
+
+  @Test
+  void shouldSendTheSameCommandsAndHeadersForHostileTexts() throws Exception {
+    // given
+    List<String> parts =
+        List.of("\r\n", "\n", "\r", ".", "QUIT", "Bcc: ", "\"", "<", ",", "=?", "ü");
+    Random random = new Random(Seed.get());
+    List<String> usual = outline("Hello");
+
+    for (int run = 0; run < 20; run++) {
+      // when
+      String text =
+          random.ints(6, 0, parts.size()).mapToObj(parts::get).collect(Collectors.joining());
+
+      // then
+      assertEquals(usual, outline("a" + text), text);
+    }
+  }
+
+  /** Sends a text in each position. Returns the commands, and the names of the mail's headers. */
+  private static List<String> outline(String text) throws Exception {
+    try (FaultyMailServer server = new FaultyMailServer("QUIT", "close")) {
+      JsonObject mail = mail(server);
+      List.of("subject", "from_name", "text", "html").forEach(name -> mail.put(name, text));
+      MailNode.assertEnd("completed", node.send("plain", mail));
+      List<String> lines = List.copyOf(server.lines);
+      int data = lines.indexOf("DATA");
+      assertEquals(lines.indexOf("."), lines.lastIndexOf("."), text);
+      Stream<String> headers =
+          lines.subList(data, lines.indexOf("")).stream()
+              .filter(line -> !Character.isWhitespace(line.charAt(0)))
+              .map(line -> line.replaceFirst(":.*", ""));
+      return Stream.concat(lines.subList(0, data).stream(), headers).toList();
     }
   }
 

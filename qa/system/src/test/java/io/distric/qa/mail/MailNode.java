@@ -17,15 +17,14 @@ record MailNode(LocalNode node) implements AutoCloseable {
   static final String PASSWORD = "horse-battery-17";
 
   private static final String PASSED =
-      Stream.of(
-              "server from from_name to cc bcc reply_to subject html user authorities tls"
-                  .split(" "))
+      Stream.of("server from from_name to cc bcc reply_to subject user authorities tls".split(" "))
           .map(it -> it + ": {ref: input." + it + "}")
-          .collect(Collectors.joining(", "));
+          .collect(Collectors.joining(", ", "html: {expr: raw(input.html)}, ", ""));
 
   private static final String WORKFLOW =
       """
         - id: %s
+          defaults: {strict_values: false, auto_retry: false}
           tasks:
             - {id: mail, task: smtp.send, params: {%s, %s}, optional: true, %s}
           output: {stands: {ref: mail.effect_stands}}

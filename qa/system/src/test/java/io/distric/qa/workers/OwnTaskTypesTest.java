@@ -23,7 +23,7 @@ final class OwnTaskTypesTest {
         - {id: echo, when: {expr: t == "echo"}, actions: [{workflow: echo}]}
       workflows:
         - {id: send, tasks: [{id: a, task: message.send, params: {message: {}}}]}
-        - {id: put, tasks: [{id: a, task: http.put}]}
+        - {id: put, tasks: [{id: a, task: http.put, params: {url: {ref: message.t}}}]}
         - id: echo
           tasks:
             - {id: a, task: core.sleep, params: {duration: 100ms}}

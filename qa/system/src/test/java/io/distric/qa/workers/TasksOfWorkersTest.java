@@ -165,7 +165,7 @@ final class TasksOfWorkersTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"apply --dry-run", "check"})
-  void shouldWarnAboutParametersThatDoNotFit(String command) throws Exception {
+  void shouldRefuseParametersThatDoNotFit(String command) throws Exception {
     // given
     Path file = Files.writeString(dir.resolve("mistakes.distric"), MISTAKES);
 
@@ -174,7 +174,7 @@ final class TasksOfWorkersTest {
 
     // then
     String text = console.out() + console.err();
-    assertEquals(ExitCode.OK, exit, text);
+    assertEquals(ExitCode.FAILED, exit, text);
     for (String expected :
         List.of(
             "mistakes.distric:2:",

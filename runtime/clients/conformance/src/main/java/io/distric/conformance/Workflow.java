@@ -85,7 +85,8 @@ enum Workflow {
     if (this == CRASH) {
       tasks += step("healthy", Tasks.WAIT, locality);
     }
-    return "workflow %s {\n%s}\n".formatted(id(lane), tasks);
+    // A node can still know the parameters that the worker of another lane has reported.
+    return "// intended: R503\nworkflow %s {\n%s}\n".formatted(id(lane), tasks);
   }
 
   private static String step(String name, String task, String options) {

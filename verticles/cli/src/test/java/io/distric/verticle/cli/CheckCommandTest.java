@@ -108,7 +108,7 @@ final class CheckCommandTest {
   }
 
   @Test
-  void shouldWarnAboutInvalidTasks() throws IOException {
+  void shouldReportInvalidTasks() throws IOException {
     // given
     Path rules =
         write(
@@ -128,13 +128,14 @@ final class CheckCommandTest {
 
     // then
     String output = console.err();
-    assertEquals(0, code, output);
+    assertEquals(1, code, output);
     assertTrue(output.contains("no task type 'http.pst' is known"), output);
     assertTrue(output.contains("did you mean http.post?"), output);
     assertTrue(output.contains("http.get has no parameter 'ulr'"), output);
     assertTrue(output.contains("http.get needs the parameter 'url'"), output);
     assertTrue(output.contains("but is 'soon'"), output);
-    assertEquals(4, output.lines().filter(line -> line.contains(": warning R50")).count(), output);
+    assertEquals(1, output.lines().filter(line -> line.contains(": warning R504")).count(), output);
+    assertEquals(3, output.lines().filter(line -> line.contains(": error R503")).count(), output);
   }
 
   @Test

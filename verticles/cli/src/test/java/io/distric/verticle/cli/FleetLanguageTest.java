@@ -156,11 +156,12 @@ final class FleetLanguageTest {
           workers.list                          | t.result.workers[0].host | has no field 'host'
           workers.list                          | map(flatten(chunk(t.result.absent, 2)), w => w.nam) | did you mean name?
           """)
-  void shouldWarnOfMistakesButLetFilesWithOwnTypesPass(String task, String read, String warning)
+  void shouldRefuseMistakesUnlessAFileMeansItsOwnTypes(String task, String read, String warning)
       throws IOException {
-    String source = TABLES + "workflow w { task t: %s  output { v: %s } }".formatted(task, read);
+    String source = "workflow w { task t: %s  output { v: %s } }".formatted(task, read);
 
-    String report = run(0, "check --strict", source);
+    String report = run(1, "check", TABLES + source);
+    run(0, "check", TABLES + "// intended: R816\n" + source);
 
     assertHas("R816", report);
     assertHas(warning, report);

@@ -18,7 +18,7 @@ final class NestedTrialsTest {
       workflow order {
         input { items: list<{ sku: string }> }
         foreach each_item: item in input.items with { parallel: 8 } {
-          task stock: sql.query { sku: item.sku }
+          task stock: shop.stock { sku: item.sku }
         }
         workflow paid: payment { count: length(input.items) } after each_item
         wait answer: signal("approved") after paid with { timeout: 4h, optional: true }
@@ -42,7 +42,7 @@ final class NestedTrialsTest {
 
   private static final String MOCKS =
       """
-      mock sql.query => { left: 7 }
+      mock shop.stock => { left: 7 }
       mock bank.status => { done: false }
       mock bank.status => { done: true }
       mock payment.pay => {}
@@ -86,7 +86,7 @@ final class NestedTrialsTest {
         run(
             1,
             """
-            mock sql.query => {}
+            mock shop.stock => {}
             mock bank.pay => {}
             mock receipt => error "timeout"
             expect workflow order completed

@@ -15,9 +15,17 @@ import java.util.stream.Collectors;
 /** Finds the format of a body by its content type. Without one, its written parts decide. */
 public final class BodySyntax {
   private static final Pattern JSON =
-      Pattern.compile("(?s)\\{\\s*[\"0].*|\\[\\s*[\"{\\[].*|\\[\\s*[-0-9].*]|\".*\"");
+      Pattern.compile(
+          "(?s)\\{\\s*(?:[\"0']|\\w+:.*}$).*|\\[\\s*[\"{\\[].*|\\[\\s*[-0-9].*]|\".*\"");
   private static final Pattern XML = Pattern.compile("(?s)<[?!\\p{L}_0].*>0*");
   private static final Pattern FORM = Pattern.compile("&?[\\w.\\[\\]-]*=\\S*|[\\w.]*=.*&\\w+=.*");
+  private static final Pattern GRAPHQL =
+      Pattern.compile("(?s)(?:(?:query|mutation)\\b[^{]*)?\\{\\s*(?:\\w+:\\s*)?\\w+\\s*[({].*}");
+
+  /** A first line with separators and no spaces, or a measurement with its tags. */
+  private static final Pattern DELIMITED =
+      Pattern.compile("(?s)[^\\s,;|]*[,;|\\t](?:\\S+(?:[\\t\\r\\n].*)?|\\w+=.*)");
+
   private static final Pattern PROSE =
       Pattern.compile("(?:text/plain|text/markdown|application/octet-stream).*");
 
@@ -45,9 +53,10 @@ public final class BodySyntax {
     if (type.contains("urlencoded") || FORM.matcher(outline).matches()) {
       return Optional.of(TextFormat.FORM);
     }
-    return type.isEmpty() || type.equals(TaskText.UNKNOWN_TYPE)
-        ? Optional.empty()
-        : Optional.of(TextFormat.OTHER);
+    boolean hasType = !type.isEmpty() && !type.equals(TaskText.UNKNOWN_TYPE);
+    return hasType || DELIMITED.matcher(outline).matches()
+        ? Optional.of(TextFormat.OTHER)
+        : Optional.empty();
   }
 
   /**
@@ -74,9 +83,13 @@ public final class BodySyntax {
         .anyMatch(text -> XML.matcher(outline(text).strip()).matches());
   }
 
-  /** Whether a text begins like a JSON object. */
-  static boolean isObject(TextPart text) {
-    return outline(text).matches("(?s)\\s*(?:\\[\\s*)?\\{\\s*\".*");
+  /** Returns the format of a text in a field, if it is a JSON object or a GraphQL operation. */
+  static Optional<TextFormat> ofField(TextPart text) {
+    String outline = outline(text).strip();
+    if (outline.matches("(?s)(?:\\[\\s*)?\\{\\s*\".*")) {
+      return Optional.of(TextFormat.JSON);
+    }
+    return GRAPHQL.matcher(outline).matches() ? Optional.of(TextFormat.GRAPHQL) : Optional.empty();
   }
 
   /** Returns the text from its first written part on, with a placeholder for each value. */

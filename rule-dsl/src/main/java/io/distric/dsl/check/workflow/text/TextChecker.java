@@ -189,7 +189,7 @@ public final class TextChecker {
       case XML, HTML -> !site.isHarmless(value) && !(isText && placed.value().mark() != Mark.NONE);
       case HEADER -> !site.isHarmless(value) && !isText;
       case SQL -> !site.isHarmless(value) || !isText;
-      case URL, FORM, MQTT_TOPIC, KAFKA_TOPIC, OTHER -> !site.isHarmless(value);
+      case URL, FORM, GRAPHQL, MQTT_TOPIC, KAFKA_TOPIC, OTHER -> !site.isHarmless(value);
     };
   }
 
@@ -237,15 +237,15 @@ public final class TextChecker {
             placed -> report(site, ValueFaults.inBody(placed.value(), placed.place(), format)));
   }
 
-  /** Finds JSON text in the fields of a body, form or query. */
+  /** Finds JSON and GraphQL text in the fields of a body, form or query. */
   private void checkFields(TextSite site, Expr value) {
     if (value instanceof Expr.MapOf || value instanceof Expr.ListOf) {
       WrittenValues.sources(value).forEach(field -> checkFields(site, field));
       return;
     }
-    site.reader().text(value).choices().stream()
-        .filter(BodySyntax::isObject)
-        .forEach(text -> checkValues(site, text, TextFormat.JSON));
+    for (TextPart text : site.reader().text(value).choices()) {
+      BodySyntax.ofField(text).ifPresent(format -> checkValues(site, text, format));
+    }
   }
 
   private void checkParts(TextSite site, Expr parts) {

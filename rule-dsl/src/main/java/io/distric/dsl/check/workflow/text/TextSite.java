@@ -2,6 +2,7 @@ package io.distric.dsl.check.workflow.text;
 
 import io.distric.dsl.ast.DeclarationKind;
 import io.distric.dsl.ast.Expr;
+import io.distric.dsl.ast.Options;
 import io.distric.dsl.ast.Schema;
 import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.Workflow;
@@ -44,7 +45,11 @@ public record TextSite(
       return Optional.empty();
     }
     if (path.getFirst().equals(new Expr.Segment.Name("input"))) {
-      return FieldPaths.type(workflow.inputs(), path.subList(1, path.size()));
+      // An instance with an input of another type runs if the author has turned the check off.
+      Options options = workflow.taskDefaults();
+      return options.find(Options.STRICT_INPUT).isEmpty() || options.isSet(Options.STRICT_INPUT)
+          ? FieldPaths.type(workflow.inputs(), path.subList(1, path.size()))
+          : Optional.empty();
     }
     String field = path.get(1) instanceof Expr.Segment.Name(var name) ? name : "";
     if (path.getFirst().equals(new Expr.Segment.Name("instance")) && field.equals("id")) {
@@ -112,6 +117,12 @@ public record TextSite(
         && type(value).filter(Schema.Type.Enumeration.class::isInstance).isEmpty()
         && !(value instanceof Expr.Call call
             && Builtin.named(call.function()).map(Kind::of).equals(Optional.of(Kind.TEXT)));
+  }
+
+  /** Whether a value is declared as an enum with a word that contains a separator. */
+  public boolean hasSigns(Expr value) {
+    return type(value).orElse(null) instanceof Schema.Type.Enumeration(var words)
+        && !words.stream().allMatch(word -> word.matches("[\\p{L}\\w -]+"));
   }
 
   /** Whether a value is a list or map, which a template inserts as JSON. */

@@ -122,11 +122,11 @@ final class ValueFaults {
     return fault(
         DiagnosticCode.RAW_VALUE_IN_BODY,
         value,
-        "is not escaped in this %s text, so its content can add or change fields"
-            .formatted(format == TextFormat.OTHER ? "structured" : format),
+        "is not escaped in this structured text, so its content can add or change fields",
         switch (format) {
           case JSON -> "write a map in place of the text, as in { note: input.note }";
           case FORM -> "write a map in place of the text, as in form: { note: input.note }";
+          case GRAPHQL -> "write a variable such as $id in its place, and pass it in variables";
           case XML ->
               instead(TextReader.ESCAPE, value, place == Place.CDATA ? ", outside CDATA" : "");
           default -> "declare it as a number or an enum, or escape it and mark it with raw(…)";

@@ -92,7 +92,7 @@ final class EscapedText {
       case KAFKA_TOPIC -> inTopic(value, plan.hasDots() ? "." : "");
       case HEADER ->
           place == Place.TEXT ? value : without(value, place == Place.QUOTED ? "\"\\" : "\";,");
-      case XML, JSON, FORM, SQL, OTHER ->
+      case XML, JSON, FORM, GRAPHQL, SQL, OTHER ->
           throw new IllegalStateException("no plan escapes values in " + plan.format());
     };
   }

@@ -66,6 +66,13 @@ final class ValuesInTextsTest {
           R885 | http.post { connection: "csv", path: "/", body: "a," + input.s }
           R885 | http.post { url: BASE, form: { payload: "{\\"text\\": \\"${input.s}\\"}" } }
           R885 | http.post { url: BASE, multipart: { f: { body: "<a>${input.s}</a>" } } }
+          R885 | http.post { url: BASE, body: { query: "{ user(id: ${input.s}) { name } }" } }
+               | http.post { url: BASE, body: { query: "query { a(n: ${input.n}) }", b: "{${input.s}}" } }
+          R885 | http.post { url: BASE, body: "{ a: ${input.s} }" }
+          R885 | kafka.send { topic: "t", value: "${input.n};${input.s}" }
+          R885 | mqtt.send { topic: "t", payload: "heat,room=${input.s} value=1" }
+               | mqtt.send { topic: "t", payload: "${input.s}, you have 1,000 points" }
+          R887 | smtp.send { server: "smtps://${input.s}", from: "a@b.example", to: input.s, subject: "s", text: "t" }
           R885 | kafka.send { topic: "t", value: "{\\"a\\": \\"${input.s}\\"}" }
           R885 | mqtt.send { topic: "a/${input.s}", payload: "{\\"a\\": " + input.s + "}" }
                | mqtt.send { topic: "t", payload: "{\\"a\\": ${input.n + 1}, \\"b\\": ${input.l}}" }
@@ -113,6 +120,20 @@ final class ValuesInTextsTest {
             .formatted(DECLARED, caller == null ? "" : caller, steps.formatted(task));
 
     assertEquals(code == null ? "" : code, codes(source));
+  }
+
+  @Test
+  void shouldNotTrustTheTypeOfAnInputThatIsNotChecked() throws IOException {
+    String source =
+        """
+        workflow w {
+          input { n: int }
+          defaults { strict_input: false }
+          task t: sql.query { database: "d", sql: "select 1 limit ${input.n}" }
+        }
+        """;
+
+    assertEquals("R417", codes(source));
   }
 
   @Test
