@@ -30,6 +30,7 @@ final class DisturbedStoriesTest {
         on failure { compensate }
       }
       workflow each {
+        defaults { strict_effects: false }
         foreach all: n in [1, 2] { task book: bank.charge { n: n } undo { task back: bank.refund } }
         on failure { compensate }
       }
@@ -39,7 +40,7 @@ final class DisturbedStoriesTest {
 
   private static final String PASSING =
       """
-      PLACED  mock order.charge => error "http_504" with { effect: true }  expect task order.charge with { effects: 1 }  expect workflow order failed
+      PLACED  mock order.charge => error "http_504" with { effect: true }  expect task order.charge with { effects: 0 }  expect workflow order compensated
       PLACED  mock order.charge => error "http_504"  expect task order.charge with { effects: 0 }
       PLACED  mock order.charge => error "timeout"  always order.refund.effect_stands and not order.charge.effect_stands
       PLACED  mock order.charge => {} with { call: 1, lost: true, takes: 1m }  expect task order.charge with { effects: 1 }  expect task order.shipping with { after: 1m }

@@ -260,15 +260,13 @@ final class ExploreTest {
           order  | undo { task free: bank.refund } | `` | leftover | write 'commit' behind it
           order  | allow { start: [] } | defaults { auto_retry: false } | fragile | retry
           order  | allow { start: [] } | defaults { strict_effects: false } | leftover | strict_effects
-          claim  | with { once: 30d } | `` | repeated | once: 30d
+          claim  | with { once: 30d } | // intended: R490 | repeated | once: 30d
           claim  | once: 30d | on_running: "skip" | repeated | once: 30d
-          claim  | message Claim | schema Claim | invalid | without the wait 'claim.review'
-          claim  | retry: { attempts: 5 }, | `` | fragile | retry
-          claim  | , strict_effects: true | `` | leftover | strict_effects
-          claim  | on failure { compensate } | `` | leftover | add on failure
+          claim  | retry: { attempts: 5 }, | auto_retry: false, | fragile | retry
+          claim  | strict_effects: true | strict_effects: false | leftover | strict_effects
           claim  | crm.close after pay | crm.close after review | always | claim.recall.runs is 0
           alarm  | with { on_running: "skip" } | `` | repeated | Two instances
-          alarm  | { key: room } | { key: room, keep: 1h } | repeated | remove 'keep'
+          alarm  | { key: room } } | { key: room, keep: 1h } } // intended: R492 | repeated | remove 'keep'
           coupon | with { on_running: "wait" } | `` | race | on_running
           stages | when seen.count == 1 | `` | repeated | window seen { on Stage
           hire   | undo { task take: bank.refund } | `` | leftover | lease.grant
@@ -442,7 +440,7 @@ final class ExploreTest {
     // given
     String text =
         CLAIM
-            .replace("retry: { attempts: 5 },", "")
+            .replace("retry: { attempts: 5 },", "auto_retry: false,")
             .replace("always", "accept fragile claim.close \"a clerk retries\"  always");
     Path report = folder.resolve("report.xml");
 

@@ -120,7 +120,7 @@ final class FleetLanguageTest {
           "networks", key: "nothing"   | completed with { output: { found: false, v: 0 } }
           "ranges", key: 15            | completed with { output: { found: true, v: 6 } }
           "ranges", key: 21            | completed with { output: { found: false, v: 0 } }
-          "one", key: input.nothing    | failed with { error: "bad_input" }
+          "one", key: input.nothing    | failed with { error: "value_invalid" }
           "two", key: ["x", null]      | failed with { error: "bad_input" }
           "two", key: "x"              | failed with { error: "bad_input" }
           """)

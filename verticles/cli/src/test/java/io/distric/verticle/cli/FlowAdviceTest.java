@@ -67,6 +67,7 @@ final class FlowAdviceTest {
           "R810",
           "R816",
           "R820",
+          "R821",
           "R825",
           "R826",
           "R827",
@@ -197,11 +198,6 @@ final class FlowAdviceTest {
   static Stream<Case> ofOptions() {
     String body = "steps { " + DEBIT + "task credit: x.act undo { task recall: x.act } }";
     String safe = APPLICATION.formatted(KEY + body, "");
-    String graph =
-        KEY
-            + "defaults { retry: { attempts: 5 }, strict_effects: true } "
-            + DEBIT
-            + "task credit: x.act after debit undo { task recall: x.act } ";
     String other = "given { type: \"asked\", id: \"a\", n: 2 }";
     String numbered =
         APPLICATION
@@ -228,12 +224,6 @@ final class FlowAdviceTest {
             "FOUND leftover .*cure: add strict_effects: true",
             APPLICATION.formatted(KEY + "defaults { strict_effects: false } " + body, ""),
             APPLICATION.formatted(KEY + "defaults { strict_effects: true } " + body, ""),
-            HALF_CLOSED),
-        new Case(
-            EXPLORE,
-            "FOUND leftover .*cure: add on failure \\{ compensate }",
-            APPLICATION.formatted(graph, ""),
-            APPLICATION.formatted(graph + "on failure { compensate }", ""),
             HALF_CLOSED),
         new Case(
             "test",

@@ -41,7 +41,7 @@ final class RuleEffectsTest {
       rule close { when type == "close"  run forget { loan: loan } }
       workflow register { task put: table.put { table: "loans", key: input.loan, row: { cents: 5 }, ttl: 30d } }
       workflow forget { task drop: table.delete { table: "loans", key: input.loan } }
-      workflow write { task put: table.put { table: input.table, key: input.key, ttl: input.ttl } }
+      workflow write { defaults { strict_values: false }  task put: table.put { table: input.table, key: input.key, ttl: input.ttl } }
       """;
 
   private static final String BEAT = "given { type: \"beat\", host: \"a\" }\n";
@@ -142,10 +142,10 @@ final class RuleEffectsTest {
           hots is missing     | is always missing: no message
           hots is not present | is always missing: no message
           """)
-  void shouldWarnOfAnExpectationThatAlwaysPasses(String expectation, String warning)
+  void shouldRefuseAnExpectationThatAlwaysPasses(String expectation, String warning)
       throws IOException {
     String idle = "workflow idle { wait w: signal(\"go\") with { timeout: 1d } }\n";
-    expect(0, SILENCE + idle, BEAT + "expect " + expectation, warning);
+    expect(1, SILENCE + idle, BEAT + "expect " + expectation, warning);
   }
 
   @Test

@@ -19,14 +19,14 @@ final class StoryTrialsTest {
       connection pay { url "https://pay.example/v1/?v=2"  auth bearer(secret("token")) }
       rule placed { when placed is present  run order { id: placed } }
       rule once { when once is present  run order { id: once } with { key: "all", on_running: "skip", delay: 1h } }
-      rule sent { when sent is present  signal order.sent { by: by } with { key: sent, keep: 1h } }
+      rule sent { when sent is present  signal order.sent { by: by } with { key: sent, keep: 1h } } // intended: R492
       workflow order {
-        key input.id
+        key input.id // intended: R490
         allow { signal: ["store"] }
         task charge: http.post { connection: "pay", path: "/charges/${input.id}?x=1", body: { id: input.id, n: 1 }, ok: [200, 409] }
           with { optional: true }
         wait sending: signal("sent") after charge with { timeout: 3d }
-        output { id: input.id, by: sending.result.by, why: charge.error.body.why, code: charge.error.code, status: charge.result.status }
+        output { id: input.id, by: sending.result.by ?? null, why: charge.error.body.why ?? null, code: charge.error.code, status: charge.result.status }
       }
       test "it" {
       """;
@@ -53,10 +53,10 @@ final class StoryTrialsTest {
           given { placed: "a" } mock pay => {} expect request pay "/charges/a" { body: { n: 2 } } | 1 | sent: pay POST /charges/a; body.n: expected 2, found 1
           given { placed: "a" } mock pay => {} expect no request pay "/charges/a" | 1 | expected no request "/charges/a" of connection 'pay', found 1
           given { placed: "a" } expect no request pay "/charges/b" | 1 | add mock pay "POST /charges/a" =>
-          given { placed: "a" } mock pay => {} expect no request pay "POST /chrages/*" | 0 | warning R457: no task can send the request
-          given { placed: "a" } mock pay => {} expect no request pay "GET /charges/*" | 0 | warning R457: no task can send the request
-          given { placed: "a" } mock pay => {} expect no request pay "/charges" | 0 | warning R457: no task can send the request
-          given { placed: "a" } mock pay => {} expect no request pay "/charges/*" { body: { idd: "a" } } | 0 | 'body' never has the field 'idd'
+          given { placed: "a" } mock pay => {} expect no request pay "POST /chrages/*" | 1 | error R457: no task can send the request
+          given { placed: "a" } mock pay => {} expect no request pay "GET /charges/*" | 1 | error R457: no task can send the request
+          given { placed: "a" } mock pay => {} expect no request pay "/charges" | 1 | error R457: no task can send the request
+          given { placed: "a" } mock pay => {} expect no request pay "/charges/*" { body: { idd: "a" } } | 1 | 'body' never has the field 'idd'
           given { placed: "a" } mock pay => {} expect no task order.charge { body: { idd: "a" } } | 1 | 'body' never has the field 'idd'
           given { placed: "a" } mock pay => {} expect no request pay "POST /*/a" { body: { id: "b" } } | 0 | 0 failed
           given { placed: "a" } mock pay => 5 DONE {} } | 1 | is no response

@@ -55,7 +55,7 @@ final class TimedStoriesTest {
         }
       }
       workflow pay {
-        key "all"
+        key "all" with { once: 1d }
         task charge: http.post { connection: "bank", path: "/charges" } with { timeout: 3m }
           undo { task refund: http.delete { connection: "bank", path: "/charges" } }
         on failure { compensate }
@@ -113,7 +113,7 @@ final class TimedStoriesTest {
       given { firing: 1 } after 2m given { calm: 1 } expect workflow page cancelled with { at: 2m }
       given { firing: 1 } after 1m given { firing: 1 } after 1m given { calm: 1 } expect workflow page cancelled with { times: 2 }
       given workflow due mock ok => {} with { takes: 2h } expect workflow due failed with { error: "deadline" } expect no task due.pay
-      given workflow fleet mock workers.list => {} expect workflow fleet failed with { error: "bad_input" }
+      given workflow fleet mock workers.list => {} expect workflow fleet failed with { error: "value_invalid" }
       given workflow race expect workflow race completed with { at: 5m, output: { late: true } }
       FULL given { side: 1 } CLEAN expect workflow clean completed
       """

@@ -198,7 +198,7 @@ final class WarningCures {
                 KEY
                     + "wait ask: approval('ok') with { timeout: 1d, roles: ['boss'] } task pay:"
                     + " x.act «¦after ask» with { retry: { attempts: 5 } }",
-                YES),
+                "mock ok => {}"),
             UNASKED),
         cure(CHECK, "R527.*end this path", steps(ask + "«¦" + STOP + "»" + PAY, YES), UNASKED),
         cure(
@@ -305,7 +305,7 @@ final class WarningCures {
     String account =
         "workflow pay { input { id: string } key input.id  repeat life: until life.round == 1 with"
             + " { max: 9 } { carry sum: 0 then life.sum + 1  wait got: signal('got') with {"
-            + " timeout: 1d } } }";
+            + " timeout: 1d } } } // intended: R490\n";
     return Stream.of(
         cure(
             LINT,

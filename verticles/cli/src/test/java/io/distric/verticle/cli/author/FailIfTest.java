@@ -22,7 +22,7 @@ final class FailIfTest {
         url "https://bank.example"
         %s
       }
-      workflow order {
+      workflow order { // intended: R408
         steps {
           task charge: http.put { connection: "bank", path: "/charges" } with { %s } undo {
             task refund: bank.refund with { fail_if: result.amount != input.amount }
@@ -95,12 +95,13 @@ final class FailIfTest {
   }
 
   @Test
-  void shouldKeepBrokenJsonInTheGraphFormAndReadElements() throws IOException {
+  void shouldKeepBrokenJsonWithoutStrictEffectsAndReadElements() throws IOException {
     expect(
         0,
         "test",
         """
         workflow w {
+          defaults { strict_effects: false }
           task result: http.get { url: "https://a.example" }
           foreach all: n in [1, 2] after result {
             task t: core.echo { n: n } with { fail_if: result.n != n or message.stop }
@@ -209,14 +210,14 @@ final class FailIfTest {
       delimiter = '|',
       textBlock =
           """
-          body: 1 | { when: result.body.busy, retry: true } | only one attempt
-          body: 1 | not result.ok | 'ok'
+          at_most_once: true | { when: result.body.busy, retry: true } | only one attempt
+          timeout: 1m | not result.ok | 'ok'
           """)
-  void shouldWarnOfLikelyMistakes(String params, String failIf, String message) throws IOException {
+  void shouldRefuseMistakes(String option, String failIf, String message) throws IOException {
     String text =
-        "workflow w { task t: http.post { url: \"https://a.example\", %s } with { fail_if: %s } }"
-            .formatted(params, failIf);
-    String output = expect(0, "check", text);
+        "workflow w { task t: http.post { url: \"https://a.example\" } with { %s, fail_if: %s } }"
+            .formatted(option, failIf);
+    String output = expect(1, "check", text);
     assertTrue(output.contains(message), output);
   }
 

@@ -85,7 +85,8 @@ final class EditorViewsTest {
   @Test
   void shouldShowAFindingAtTheLineToChange() {
     // given
-    String workflow = open("a.distric", "workflow w {\n  task pay: bank.pay\n}");
+    String workflow =
+        open("a.distric", "workflow w { defaults { auto_retry: false }\n  task pay: bank.pay\n}");
     String uri =
         open(
             "b.distric",
@@ -199,10 +200,10 @@ final class EditorViewsTest {
     assertEquals(List.of("x [] in null at 0"), steps(graph(uri, 0)));
     assertEquals(
         List.of(
-            "a [] in null at 2",
-            "b [] in each at 5",
-            "back [] in null at 3",
-            "each [a] in null at 4"),
+            "a [] in null at 3",
+            "b [] in each at 6",
+            "back [] in null at 4",
+            "each [a] in null at 5"),
         steps(graph(uri, 3)));
   }
 
