@@ -213,7 +213,7 @@ SHARDS = [
     java("proxy", "faults", PROXY, FULL, "nginx"),
     java("outgoing", "faults", OUTGOING, f"{FULL} {WITH_RELEASE}",
          "linux previous-release tinyproxy nginx"),
-    java("databases", "faults", "runtime/history", f"{FULL} {COVERED}", "postgresql"),
+    java("databases", "faults", "runtime/history", f"{FULL} {COVERED}", "postgresql mariadb"),
     java("other-servers", "faults", "runtime/sources runtime/s3", f"{FULL} {COVERED} -T1",
          "mosquitto seaweedfs"),
     coverage("faults", "databases other-servers", OPTIONAL_PACKAGES),

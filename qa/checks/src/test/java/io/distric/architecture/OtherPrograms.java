@@ -13,7 +13,7 @@ final class OtherPrograms {
       Pattern.compile(
           "\\.\\./config/tools|new ProcessBuilder\\(\\s*\"(node|npm|python3?)\""
               + "|\\b(CCompiler|PostgresServer|ShopDatabase|KafkaBroker|MosquittoBroker"
-              + "|SeaweedServer|TestProvider|ProviderSignatures)\\b");
+              + "|MariaServer|SeaweedServer|TestProvider|ProviderSignatures)\\b");
 
   private static final String LINUX_TAG = "@Tag(\"linux\")";
 

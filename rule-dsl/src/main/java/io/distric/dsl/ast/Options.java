@@ -118,6 +118,19 @@ public record Options(
     return find(option).flatMap(Options::constant).orElse(false);
   }
 
+  /**
+   * Returns whether the author lets a task start again although it may have had its effect.
+   *
+   * @param applied the retry of the task, which can come from a rule or from the defaults
+   */
+  public boolean allowsRepeatInDoubt(Retry applied) {
+    return find(AT_MOST_ONCE).isPresent()
+        ? !isSet(AT_MOST_ONCE)
+        : applied.attempts() > 1
+            && (applied.on().isEmpty()
+                || applied.on().stream().anyMatch(TaskError::leavesEffectUnknown));
+  }
+
   /** Returns whether {@link #STRICT_VALUES} is {@code true} or {@link #ALL_VALUES}. */
   public boolean hasStrictConditions() {
     return isSet(STRICT_VALUES) || hasStrictParameters();

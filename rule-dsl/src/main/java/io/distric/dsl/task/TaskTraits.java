@@ -76,6 +76,15 @@ public final class TaskTraits {
     return effect(type) == Effect.NONE || options.isSet(Options.READ_ONLY);
   }
 
+  /**
+   * Returns whether a task can commit changes in a database. The database knows no idempotency key,
+   * and its commit can outlast the time limit of the task.
+   */
+  public static boolean commits(String type, Options options) {
+    return (type.equals("sql.query") || type.equals("sql.transaction"))
+        && !options.isSet(Options.READ_ONLY);
+  }
+
   /** Returns the first engine level with the built-in task of a type; 0 if there is none. */
   public static int level(String type) {
     return BY_TYPE.getOrDefault(type, OF_USERS).level;

@@ -26,6 +26,9 @@ public final class BehaviourChanges {
 
     // Schedules and times.
 
+    // SQL.
+    changes.addAll(SqlChanges.in(model));
+
     // Tables.
 
     // Arithmetic.

@@ -12,6 +12,7 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -131,6 +132,10 @@ final class Databases {
       resets.put(name, take(section, "reset", POSTGRES_RESET));
     }
     if (isPostgres(pool)) {
+      // The driver sends the zone of the JVM with the login, and has no setting against this.
+      pool.setConnectionInitSql("set time zone '%s'".formatted(zone(name, section)));
+      // The pool then commits that statement.
+      pool.setIsolateInternalQueries(true);
       // The driver then sends its settings with the login, so that a reset keeps them.
       section.putIfAbsent("assumeMinServerVersion", "9.1");
       // The server then converts texts to the type of the column, for example to a time.
@@ -140,6 +145,16 @@ final class Databases {
     }
     pool.setDataSourceProperties(section);
     return pool;
+  }
+
+  private String zone(String name, Properties section) throws IOException {
+    String zone = take(section, "timeZone", "UTC");
+    if (!ZoneId.getAvailableZoneIds().contains(zone)) {
+      throw new IOException(
+          "%s: %s.timeZone must be the name of a zone, such as Europe/Berlin, but is '%s'"
+              .formatted(file, name, zone));
+    }
+    return zone;
   }
 
   /** Either the URL or a line of the file can forbid changes. */
@@ -179,6 +194,10 @@ final class Databases {
 
   Set<String> names() {
     return settings.keySet();
+  }
+
+  boolean isPostgres(String name) {
+    return isPostgres(Objects.requireNonNull(settings.get(name)));
   }
 
   /** Whether the operator has forbidden changes in one of the {@link #names}. */
@@ -230,6 +249,9 @@ final class Databases {
     try (Statement statement = connection.createStatement()) {
       connection.setAutoCommit(true);
       statement.execute(reset);
+      if (isPostgres(name)) {
+        statement.execute(Objects.requireNonNull(settings.get(name)).getConnectionInitSql());
+      }
       connection.setAutoCommit(false);
       return true;
     } catch (SQLException refused) {

@@ -23,7 +23,15 @@ final class Execution {
 
   private static final long CANCEL_INTERVAL_MILLIS = 100;
 
+  private static final Duration REPORT_TIME_MAX = Duration.ofSeconds(2);
+
   private Execution() {}
+
+  /** Returns a time shortly before the deadline, so that the report of a rollback is in time. */
+  static Instant stopTime(Instant deadline) {
+    Duration tenth = Duration.between(Instant.now(), deadline).dividedBy(10);
+    return deadline.minus(tenth.compareTo(REPORT_TIME_MAX) < 0 ? tenth : REPORT_TIME_MAX);
+  }
 
   /**
    * Executes a statement with values.

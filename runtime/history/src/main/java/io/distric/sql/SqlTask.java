@@ -119,7 +119,8 @@ public final class SqlTask implements TaskPlugin {
                     + " account that may only read")
                 .formatted(name));
       }
-      Transaction transaction = new Transaction(name, connection, statements, context);
+      Transaction transaction =
+          new Transaction(name, databases.isPostgres(name), connection, statements, context);
       TaskOutcome outcome = work.apply(transaction);
       // Closing takes a moment, so a session that is not reused also needs the reset for its locks.
       reusable =

@@ -8,10 +8,13 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.SQLTimeoutException;
+import java.sql.Statement;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,18 +32,30 @@ final class Transaction {
   /** SQLSTATE with which PostgreSQL reports a cancelled statement. */
   private static final String CANCELLED = "57014";
 
+  /** SQLSTATE of a statement about which the database does not know whether it has completed. */
+  private static final String COMPLETION_UNKNOWN = "40003";
+
+  /** SQLSTATEs of a failing server or driver. They do not say how a commit has ended. */
+  private static final Pattern NO_ANSWER = Pattern.compile("|(53|57|58|70|HY|XX)...");
+
   private static final String EFFECT_UNKNOWN = "effect_unknown";
+  private static final String SAVEPOINT = "savepoint distric_task";
 
   private final String database;
+
+  /** Whether it is PostgreSQL, in which no statement commits unasked, and all can be undone. */
+  private final boolean isAtomic;
+
   private final Connection connection;
   private final List<SqlStatement> statements;
   private final TaskContext context;
+  private final Instant stopTime;
 
   /** Whether changes can be stored although a statement fails. */
   private boolean commitsInParts;
 
-  /** Whether the changes are stored before the rows are read. */
-  private boolean commitsItself;
+  /** Whether a commit can have begun. */
+  private boolean commits;
 
   /** Begins error messages: names the statement of a list that is running. */
   private String place = "";
@@ -49,17 +64,25 @@ final class Transaction {
   private long rowBytes;
 
   Transaction(
-      String database, Connection connection, List<SqlStatement> statements, TaskContext context) {
+      String database,
+      boolean isAtomic,
+      Connection connection,
+      List<SqlStatement> statements,
+      TaskContext context) {
     this.database = database;
+    this.isAtomic = isAtomic;
     this.connection = connection;
     this.statements = List.copyOf(statements);
     this.context = context;
+    this.stopTime = Execution.stopTime(context.deadline());
     this.commitsInParts = statements.stream().anyMatch(it -> it.text().continuesAfterCommit());
-    this.commitsItself = statements.stream().anyMatch(it -> it.text().commits());
+    this.commits =
+        statements.stream().anyMatch(it -> it.text().commits() || it.text().leavesTransaction());
   }
 
   /** Runs the only text, which can also be one that needs no transaction. Call {@link #end}. */
   TaskOutcome runText() {
+    markStart();
     try {
       return commit(execute(statements.getFirst()));
     } catch (SQLException e) {
@@ -71,6 +94,7 @@ final class Transaction {
 
   /** Runs all statements, or none. Call {@link #end} afterwards. */
   TaskOutcome runAll() {
+    markStart();
     List<Map<String, Object>> results = new ArrayList<>();
     try {
       for (SqlStatement statement : statements) {
@@ -80,10 +104,11 @@ final class Transaction {
         if (expected != null
             && result.get("changed") instanceof Long changed
             && expected.compareTo(BigDecimal.valueOf(changed)) != 0) {
-          return TaskOutcome.rejected(
-              "sql_changed",
-              "%sit changed %d rows instead of %s, so the transaction was rolled back"
-                  .formatted(place, changed, expected));
+          String message = "%sit changed %d rows instead of %s".formatted(place, changed, expected);
+          return rollsBack()
+              ? TaskOutcome.rejected(
+                  "sql_changed", message + ", so the transaction was rolled back")
+              : inDoubt(message);
         }
         results.add(result);
       }
@@ -96,10 +121,35 @@ final class Transaction {
     }
   }
 
+  /** A commit removes the savepoint, which {@link #rollsBack} notices. */
+  private void markStart() {
+    commitsInParts |= !isAtomic && !runs(SAVEPOINT);
+  }
+
+  /**
+   * Returns whether the statements leave no changes, unless the last of them is a commit. MariaDB
+   * commits before statements such as {@code truncate}, and warns of tables without transactions.
+   */
+  private boolean rollsBack() {
+    return !commitsInParts && (isAtomic || runs("rollback to " + SAVEPOINT));
+  }
+
+  /** Returns whether a statement has run without an error or a warning. */
+  private boolean runs(String sql) {
+    try (Statement statement = connection.createStatement()) {
+      statement.execute(sql);
+      return statement.getWarnings() == null;
+    } catch (SQLException refused) {
+      return false;
+    }
+  }
+
   private TaskOutcome commit(Map<String, Object> result) throws SQLException {
     if (Thread.currentThread().isInterrupted()) {
       throw Execution.interrupted();
     }
+    commits = true;
+    // Nothing cancels a commit: PostgreSQL would store it without waiting for its standby.
     connection.commit();
     return TaskOutcome.completed(result);
   }
@@ -120,7 +170,7 @@ final class Transaction {
       return executeOnce(only);
     } catch (SQLException e) {
       boolean procedure = COMMIT_IN_PROCEDURE.equals(e.getSQLState());
-      if (commitsItself || !(procedure || NOT_IN_TRANSACTION.equals(e.getSQLState()))) {
+      if (commits || !isAtomic || !(procedure || NOT_IN_TRANSACTION.equals(e.getSQLState()))) {
         throw e;
       }
       // Only a transaction keeps a statement from writing.
@@ -130,7 +180,7 @@ final class Transaction {
       // Nothing is stored yet, so the text can run again without a transaction around it.
       connection.rollback();
       commitsInParts = procedure;
-      commitsItself = true;
+      commits = true;
     }
     connection.setAutoCommit(true);
     try {
@@ -147,8 +197,7 @@ final class Transaction {
     try (PreparedStatement statement = connection.prepareStatement(next.sql())) {
       // With one row more, Rows notices that there are too many.
       statement.setMaxRows(Rows.MAX + 1);
-      return result(
-          statement, next.text(), Execution.run(statement, next.values(), context.deadline()));
+      return result(statement, next.text(), Execution.run(statement, next.values(), stopTime));
     }
   }
 
@@ -195,12 +244,9 @@ final class Transaction {
 
   private TaskOutcome failure(UnusableResultException cause) {
     String message = place + cause.getMessage();
-    if (cause.isTooLarge()) {
-      return TaskOutcome.rejected("result_too_large", message);
-    }
-    return commitsItself
-        ? TaskOutcome.rejected(EFFECT_UNKNOWN, "the changes are committed, but " + message)
-        : TaskOutcome.rejected("bad_input", message);
+    return !commits && rollsBack()
+        ? TaskOutcome.rejected(cause.isTooLarge() ? "result_too_large" : "bad_input", message)
+        : inDoubt(message);
   }
 
   private TaskOutcome failure(SQLException cause) {
@@ -209,20 +255,25 @@ final class Transaction {
     }
     String state = cause.getSQLState() == null ? "" : cause.getSQLState();
     String message = "%sdatabase '%s': %s".formatted(place, database, cause.getMessage());
-    if (cause instanceof SQLTimeoutException || state.equals(CANCELLED)) {
-      return TaskOutcome.failed("timeout", message);
+    boolean isWhole = rollsBack();
+    boolean stopped = cause instanceof SQLTimeoutException || state.equals(CANCELLED);
+    if (stopped || state.startsWith("08")) {
+      String code = stopped ? "timeout" : "connection_lost";
+      // The worker shows the code without this prefix, which tells the engine of the rollback.
+      return TaskOutcome.failed(isWhole && !commits ? "sql_" + code : code, message);
     }
-    if (state.startsWith("08")) {
-      return TaskOutcome.failed("connection_lost", message);
-    }
-    if (commitsInParts) {
-      return TaskOutcome.rejected(
-          EFFECT_UNKNOWN,
-          "%s (sql_%s); the changes before an earlier commit may be stored"
-              .formatted(message, state));
+    if (!isWhole
+        || state.equals(COMPLETION_UNKNOWN)
+        || (commits && NO_ANSWER.matcher(state).matches())) {
+      return inDoubt("%s (sql_%s)".formatted(message, state));
     }
     // Conflicts between transactions, too little memory or connections, and a server that stops.
     boolean temporary = state.startsWith("40") || state.startsWith("53") || state.startsWith("57");
     return new TaskOutcome.Failed("sql_" + state, message, temporary);
+  }
+
+  private static TaskOutcome inDoubt(String message) {
+    return TaskOutcome.rejected(
+        EFFECT_UNKNOWN, message + "; the database may have stored changes, so check its rows");
   }
 }

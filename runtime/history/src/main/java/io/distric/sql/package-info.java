@@ -1,6 +1,4 @@
-/**
- * The task {@code sql.query}, which uses any database with a JDBC driver. An optional task plugin.
- */
+/** The task {@code sql.query}, which uses PostgreSQL through JDBC. An optional task plugin. */
 @NullMarked
 package io.distric.sql;
 

@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.TimeZone;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -47,6 +48,8 @@ final class SqlSessionTest {
     String text =
         database.replace("NAME", "shop")
             + (database.replace("NAME", "kept") + "kept.reset=\n")
+            + (database.replace("NAME", "tokyo") + "tokyo.timeZone=Asia/Tokyo\n")
+            + database.replace("NAME", "utc")
             + (database.replace("NAME", "line") + "line.readOnly=true\n")
             + database
                 .replace("NAME", "url")
@@ -96,6 +99,59 @@ final class SqlSessionTest {
     for (int run = 0; run < 10; run++) {
       assertEquals(List.of(Map.of("a", "shop,publicworkflows")), rows("shop", sql));
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"utc, 2026-01-16 02:00:00+00", "tokyo, 2026-01-16 11:00:00+09"})
+  void shouldIgnoreTheTimeZoneOfTheWorker(String database, String time) {
+    // given
+    String sql = "select '2026-01-16T02:00:00Z'::timestamptz::text a";
+    TimeZone zone = TimeZone.getDefault();
+    TimeZone.setDefault(TimeZone.getTimeZone("America/Los_Angeles"));
+    try {
+      // then: in a new session, and after its reset
+      assertEquals(List.of(Map.of("a", time)), rows(database, sql));
+      assertEquals(List.of(Map.of("a", time)), rows(database, sql));
+    } finally {
+      TimeZone.setDefault(zone);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "23505, sql_23505",
+    "40001, sql_40001",
+    "40003, effect_unknown",
+    "58030, effect_unknown",
+    "08006, connection_lost"
+  })
+  void shouldReportDoubtUnlessTheDatabaseRefusesTheCommit(String state, String code) {
+    // given
+    rows(
+        "shop",
+        """
+        create table late_%1$s (n int);
+        create function fail_%1$s() returns trigger language plpgsql
+          as $$ begin raise sqlstate '%1$s'; end $$;
+        create constraint trigger at_commit after insert on late_%1$s initially deferred
+          for each row execute function fail_%1$s()
+        """
+            .formatted(state));
+
+    // when
+    TaskOutcome outcome = run("shop", "insert into late_%s values (1)".formatted(state));
+
+    // then
+    assertEquals(code, assertInstanceOf(TaskOutcome.Failed.class, outcome).code());
+  }
+
+  @Test
+  void shouldReportNoDoubtIfTheConnectionBreaksBeforeTheCommit() {
+    // when
+    TaskOutcome outcome = run("shop", "do $$ begin raise sqlstate '08006'; end $$");
+
+    // then
+    assertEquals("sql_connection_lost", assertInstanceOf(TaskOutcome.Failed.class, outcome).code());
   }
 
   @Test

@@ -155,6 +155,8 @@ final class SqlTaskTest {
         "do $$ begin insert into notes values (100); commit; raise 'no'; end $$ | effect_unknown |"
             + " 1",
         "do $$ begin insert into notes values (100); raise 'no'; end $$ | sql_P0001 | 0",
+        "do $$ begin raise sqlstate '40003'; end $$ | effect_unknown | 0",
+        "insert into notes values (100) returning repeat('x', 1500000); end | effect_unknown | 1",
       })
   void shouldRollBackOrReportTheEffectOfAFailure(String sql, String code, int rows) {
     // given
@@ -205,7 +207,7 @@ final class SqlTaskTest {
     thread.interrupt();
 
     // then
-    assertFailure("timeout", true, (TaskOutcome.Failed) outcome.get(30, TimeUnit.SECONDS));
+    assertFailure("sql_timeout", true, (TaskOutcome.Failed) outcome.get(30, TimeUnit.SECONDS));
     assertEquals(List.of(), stored(running));
     assertEquals(List.of(), stored("notes where id = 20"));
   }
@@ -262,7 +264,7 @@ final class SqlTaskTest {
     TaskOutcome outcome = task.execute(new Attempt(input, Instant.now()));
 
     // then
-    assertFailure("timeout", true, assertInstanceOf(TaskOutcome.Failed.class, outcome));
+    assertFailure("sql_timeout", true, assertInstanceOf(TaskOutcome.Failed.class, outcome));
   }
 
   @Test
@@ -373,6 +375,9 @@ final class SqlTaskTest {
     assertMessage(
         "shop.connections must be a number from 1 to 9999, but is 'many'",
         write("shop.url=jdbc:postgresql://db/shop", "shop.connections=many"));
+    assertMessage(
+        "shop.timeZone must be the name of a zone",
+        write("shop.url=jdbc:postgresql://db/shop", "shop.timeZone=+9"));
     assertMessage("no driver accepts shop.url", write("shop.url=jdbc:other:shop"));
     assertMessage("'url' must begin with the name of a database", noName);
     assertMessage("does not exist", dir.resolve("nothing"));

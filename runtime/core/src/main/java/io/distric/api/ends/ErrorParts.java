@@ -64,6 +64,8 @@ public record ErrorParts(String cause, List<String> notes, List<Advice> advice) 
                   "'on refusal' has not run, because an earlier attempt may have had its effect",
                   "tasks of 'NAME' were undone, and other tasks were not",
                   "these tasks were not undone: [^\\s,\"]++(?:, [^\\s,\"]++)*+",
+                  "it may have changed rows, so it starts again only with the option retry or"
+                      + " read_only",
                   "it does not start again, because it has the option at_most_once")
               .replace("NAME", "[^']++"));
 

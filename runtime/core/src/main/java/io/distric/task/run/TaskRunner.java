@@ -45,6 +45,10 @@ public final class TaskRunner {
   private static final Logger LOG = LoggerFactory.getLogger(TaskRunner.class);
   private static final byte[] NOTHING = {'{', '}'};
 
+  /** Exact codes of SQL tasks that have had no effect, with the codes that results show. */
+  private static final Map<String, String> ROLLED_BACK =
+      Map.of("sql_timeout", "timeout", "sql_connection_lost", "connection_lost");
+
   private final TaskRegistry registry;
   private final int resultBytesMax;
   private final Tracing tracing;
@@ -279,7 +283,7 @@ public final class TaskRunner {
     return new Command.FailTask(
         assignment.task(),
         assignment.attempt(),
-        http ? TaskError.general(code) : code,
+        http ? TaskError.general(code) : ROLLED_BACK.getOrDefault(code, code),
         code,
         message,
         retryable,

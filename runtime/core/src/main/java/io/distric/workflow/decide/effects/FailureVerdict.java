@@ -71,6 +71,9 @@ public record FailureVerdict(Kind kind, boolean isReported) {
     if (exactCode.equals(Requests.ANSWERED) && instance.has(EngineFeature.RESULT_CONDITIONS)) {
       return Kind.BAD_RESULT;
     }
+    if (exactCode.equals(TaskError.RESULT_TOO_LARGE.code()) && Requests.commits(instance, node)) {
+      return Kind.BAD_RESULT;
+    }
     boolean known =
         instance.has(EngineFeature.EFFECT_UNKNOWN_CODE)
             || !exactCode.equals(TaskError.EFFECT_UNKNOWN.code());

@@ -149,6 +149,13 @@ public final class Requests {
             .orElse(instance.plan().defaults.isSet(Options.STRICT_EFFECTS));
   }
 
+  /** Returns whether a step follows the rules for tasks that {@link TaskTraits#commits}. */
+  public static boolean commits(InstanceDraft instance, PlanNode node) {
+    return instance.plan().has(EngineFeature.SAFE_PLANS)
+        && node.work() instanceof PlanNode.RunTask task
+        && TaskTraits.commits(task.type(), task.options());
+  }
+
   /** Records the end of the last attempt of a step. Does nothing for steps that are no tasks. */
   public static void ended(InstanceDraft instance, PlanNode node, Request.End end) {
     ended(instance, node, end, false);
@@ -162,13 +169,17 @@ public final class Requests {
     }
     if (node.part() != Part.UNDO) {
       Effect effect = Objects.requireNonNull(record.last(node.id()));
-      Request request = effect.request().ended(end);
+      boolean commits = commits(instance, node);
+      // The changes of an earlier attempt can be the reason why a database refuses this one.
+      boolean keepsDoubt =
+          end == Request.End.REFUSED && commits && !instance.plan().handlesRefusal(node.id());
+      Request request = effect.request().ended(keepsDoubt ? Request.End.NO_EFFECT : end);
       if (end == Request.End.UNKNOWN
           && !isAnswered
           && node.part() == Part.MAIN
-          && isStrict(instance, node)) {
+          && (commits || isStrict(instance, node))) {
         long timeLimit = instance.task(node.ordinal()).mark();
-        request = request.activeUntil(timeLimit);
+        request = request.activeUntil(commits ? Request.ENDLESS : timeLimit);
       }
       Effect after = end == Request.End.NO_EFFECT ? effect : effect.afterAttempt();
       instance.keep(record.with(after.with(request, record.position() + 1)));

@@ -38,6 +38,9 @@ public final class Attempts {
   /** The code of an attempt whose {@code start_timeout} has passed. */
   private static final String NOT_STARTED = "not_started";
 
+  private static final String COMMITS_ONCE =
+      "; it may have changed rows, so it starts again only with the option retry or read_only";
+
   /**
    * How an attempt has failed.
    *
@@ -223,8 +226,11 @@ public final class Attempts {
     Requests.ended(instance, instance.node(ordinal), Request.End.UNKNOWN);
     // A task that fails below keeps this delay for a retry by an operator, see Resets.
     delayIfExclusive(instance, ordinal, leaseMillis + Resets.INTERRUPT_MILLIS);
-    if (startsOnce(instance, ordinal)) {
-      String why = "; it does not start again, because it has the option at_most_once";
+    if (startsOnce(instance, ordinal) || commitsOnce(instance, ordinal)) {
+      String why =
+          startsOnce(instance, ordinal)
+              ? "; it does not start again, because it has the option at_most_once"
+              : COMMITS_ONCE;
       Flow.failed(instance, ordinal, new Event.Failure(cause.code(), cause.message() + why));
       return;
     }
@@ -273,6 +279,13 @@ public final class Attempts {
         && task.options().isSet(Options.AT_MOST_ONCE);
   }
 
+  /** Returns whether an SQL task fails with its worker. After other errors it can be repeated. */
+  private static boolean commitsOnce(InstanceDraft instance, int ordinal) {
+    PlanNode node = instance.node(ordinal);
+    return Requests.commits(instance, node)
+        && !node.task().options().allowsRepeatInDoubt(instance.header().policy(ordinal).retry());
+  }
+
   /** Handles an attempt that its worker hands back. This does not count as a failure. */
   public static void released(InstanceDraft instance, int ordinal, AttemptProgress progress) {
     boolean begun = progress != AttemptProgress.REFUSED && instance.has(EngineFeature.HANDED_BACK);
@@ -294,6 +307,11 @@ public final class Attempts {
               + " was interrupted; the task does not start again, because it has the option"
               + " at_most_once";
       Flow.failed(instance, ordinal, new Event.Failure(Causes.WORKER_LOST, message));
+      return;
+    }
+    if (begun && !startsOnce(instance, ordinal) && commitsOnce(instance, ordinal)) {
+      String message = "attempt " + instance.task(ordinal).attempt() + " was interrupted";
+      Flow.failed(instance, ordinal, new Event.Failure(Causes.WORKER_LOST, message + COMMITS_ONCE));
       return;
     }
     Event.Failure loop =

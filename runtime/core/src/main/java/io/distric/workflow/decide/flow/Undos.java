@@ -8,6 +8,7 @@ import io.distric.workflow.decide.draft.FollowUp;
 import io.distric.workflow.decide.draft.InstanceDraft;
 import io.distric.workflow.decide.effects.FailedUndos;
 import io.distric.workflow.decide.effects.PointsOfNoReturn;
+import io.distric.workflow.decide.effects.Requests;
 import io.distric.workflow.decide.effects.Resets;
 import io.distric.workflow.decide.values.ConditionChecks;
 import io.distric.workflow.decide.values.NestedHeaders;
@@ -59,6 +60,17 @@ public final class Undos {
       return false;
     }
     PlanNode node = instance.node(task.undo());
+    if (mayStillCommit(instance, task, pending.request())) {
+      // Only an operator repeats a failed undo, so the next one can start.
+      Effect held = pending.with(pending.request().inactive(), pending.order());
+      String why =
+          "the database may still commit the changes of task '"
+              + task.id()
+              + "'; when its transaction has ended there, run the undo with 'distric instance"
+              + " retry'";
+      instance.keep(record.with(held.withUndo(undo.named(node.id()).failed(why))));
+      return false;
+    }
     Effect effect = UndoValues.atStart(instance, pending, node).withUndo(undo.named(node.id()));
     instance.keep(record.with(effect));
     Resets.again(instance, node);
@@ -82,6 +94,12 @@ public final class Undos {
     instance.step(node).failBeforeReady(cause);
     failed(instance, node, cause);
     return false;
+  }
+
+  private static boolean mayStillCommit(InstanceDraft instance, PlanNode task, Request request) {
+    return !request.isCertain()
+        && (request.activeUntil() == Request.ENDLESS
+            || (request.open() && Requests.commits(instance, task)));
   }
 
   /** Returns what the undo of an effect needs and cannot get, or null. */

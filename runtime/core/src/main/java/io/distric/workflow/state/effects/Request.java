@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param open whether the last attempt has started, and has not reported an outcome
  * @param site null unless an agent has got an attempt that requires labels
  * @param activeUntil the time until which the receiver may still work on an attempt that has
- *     failed; 0 if an undo need not wait
+ *     failed; 0 if an undo need not wait; {@link #ENDLESS} if nobody knows
  */
 public record Request(
     String key,
@@ -21,6 +21,9 @@ public record Request(
     boolean open,
     @Nullable Site site,
     long activeUntil) {
+
+  /** The {@link #activeUntil} of an attempt whose commit may be under way in a database. */
+  public static final long ENDLESS = Long.MAX_VALUE;
 
   /** Whether a request had its effect. The ordinals are stored: only append constants. */
   public enum State {
@@ -62,6 +65,11 @@ public record Request(
 
   public Request activeUntil(long time) {
     return new Request(key, suffix, body, state, open, site, Math.max(activeUntil, time));
+  }
+
+  /** Returns the request with a possible effect, for which an undo need not wait. */
+  public Request inactive() {
+    return new Request(key, suffix, body, State.POSSIBLE, false, site, 0);
   }
 
   /** Returns whether the request had its effect, or may have had it. */
