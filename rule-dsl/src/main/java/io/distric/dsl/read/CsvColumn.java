@@ -18,7 +18,6 @@ import io.distric.dsl.value.Value;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.text.Normalizer;
-import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -55,9 +54,6 @@ final class CsvColumn {
   private boolean decimalPoints;
   private boolean hasGaps;
 
-  /** Whether the name and all numbers so far fit a column of dates that have lost their format. */
-  private boolean serials;
-
   /** Texts that are a number or a date in another notation. */
   private final Cells misread = new Cells();
 
@@ -69,11 +65,6 @@ final class CsvColumn {
 
   /** Keys that are a date in another notation. */
   private final Cells otherDates = new Cells();
-
-  /** Keys that {@link DateKeys#possibleDate can be a date}, as long as all keys are such. */
-  private final Cells possibleDates = new Cells();
-
-  private final boolean namesDateKeys;
 
   private String lastKey = "";
   private int lastLine;
@@ -115,8 +106,6 @@ final class CsvColumn {
     this.column = table.column(name).orElse(new Column(name, Scalar.ANY, true, Optional.empty()));
     this.declared = table.column(name).isPresent();
     this.key = table.keys().contains(name);
-    this.namesDateKeys = key && DateKeys.isNameOfDates(name);
-    this.serials = DateSerials.isNameOfDates(name);
   }
 
   String name() {
@@ -127,7 +116,7 @@ final class CsvColumn {
   Value read(String written, int line, Points points) {
     // Some programs save accents as separate characters, unlike those of most messages.
     String cell =
-        key && column.isText() ? Normalizer.normalize(written, Normalizer.Form.NFC) : written;
+        key || column.isText() ? Normalizer.normalize(written, Normalizer.Form.NFC) : written;
     if (cell.isEmpty()) {
       hasGaps = true;
       if (!column.optional()) {
@@ -168,7 +157,9 @@ final class CsvColumn {
 
   private Value guessed(String cell, int line, Points points) {
     if (key) {
-      noteDateKey(cell, line);
+      if (CellNotations.isOtherDate(cell)) {
+        otherDates.add(cell, line);
+      }
       return new Value.Text(cell);
     }
     if (cell.equalsIgnoreCase("true") || cell.equalsIgnoreCase("false")) {
@@ -180,7 +171,6 @@ final class CsvColumn {
       return text(cell, line);
     }
     numbers.add(cell, line);
-    serials = serials && DateSerials.date(number.value()).isPresent();
     if (!decimalPoints && cell.indexOf('.') >= 0) {
       decimalPoints = !points.isAmbiguous(cell);
       ambiguous.add(cell, line);
@@ -188,24 +178,14 @@ final class CsvColumn {
     return number;
   }
 
-  private void noteDateKey(String cell, int line) {
-    if (CellNotations.isOtherDate(cell)) {
-      otherDates.add(cell, line);
-    } else if (possibleDates.count == keys - 1
-        && DateKeys.possibleDate(cell, namesDateKeys).isPresent()) {
-      possibleDates.add(cell, line);
-    }
-  }
-
   /** Returns the finding for keys that no date finds, if there are some. */
   Optional<Doubt> dateKeys() {
-    Cells dates = otherDates.count > 0 ? otherDates : possibleDates;
-    if (declared || dates.count == 0 || (otherDates.count == 0 && possibleDates.count < keys)) {
+    if (declared || otherDates.count == 0) {
       return Optional.empty();
     }
-    String found = found(dates, "is read as a text that no date finds");
-    String hint = cure(dates, Scalar.TIMESTAMP, "write it as in 2026-01-31");
-    return Optional.of(new Doubt(DiagnosticCode.DATE_KEY, dates.line, found, hint, true));
+    String found = found(otherDates, "is read as a text that no date finds");
+    String hint = cure(otherDates, Scalar.TIMESTAMP, "write it as in 2026-01-31");
+    return Optional.of(new Doubt(DiagnosticCode.DATE_KEY, otherDates.line, found, hint, true));
   }
 
   private String damageOfKey(String cell) {
@@ -287,12 +267,6 @@ final class CsvColumn {
     if (ambiguous.count > 0 && !decimalPoints) {
       String number = new BigDecimal(ambiguous.first).stripTrailingZeros().toPlainString();
       return doubt(ambiguous, "the number " + number, Scalar.DECIMAL, "");
-    }
-    if (serials && numbers.count > 0) {
-      LocalDate date = DateSerials.date(new BigDecimal(numbers.first)).orElseThrow();
-      String hint =
-          "write %s if it is this date, or declare `%s`".formatted(date, as(Scalar.DECIMAL));
-      return doubt(numbers, "a number", Scalar.TIMESTAMP, hint);
     }
     if (texts.count > 0
         && numbers.count > 0

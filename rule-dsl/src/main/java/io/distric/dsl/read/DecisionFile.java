@@ -15,6 +15,7 @@ import io.distric.dsl.source.Diagnostics;
 import io.distric.dsl.source.SourceText;
 import io.distric.dsl.source.Suggestion;
 import io.distric.dsl.value.Value;
+import java.text.Normalizer;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -231,11 +232,15 @@ record DecisionFile(Decision decision, Diagnostics diagnostics) {
 
   private static String text(Sheet.Entry entry, Column column) throws BadCell {
     String text = entry.usable(column);
-    String damage = text.isEmpty() || !column.isText() ? "" : CellNotations.ofKey(text);
+    if (text.isEmpty() || !column.isText()) {
+      return text;
+    }
+    String damage = CellNotations.ofKey(text);
     if (!damage.isEmpty()) {
       throw new BadCell("'" + text + "' is probably not the intended text", damage);
     }
-    return text;
+    // Some programs save accents as separate characters, unlike those of most messages.
+    return text.contains("\"") ? text : Normalizer.normalize(text, Normalizer.Form.NFC);
   }
 
   private static Optional<BadCell> damage(Sheet.Entry entry, boolean isCondition) {

@@ -259,7 +259,7 @@ public enum DiagnosticCode {
   NEEDS_UPGRADE("R821", "an item has a form that works only after the upgrade"),
   UTC_DAY_IN_ZONE("R825", "a date constant or today() is read in a time zone"),
   EMPTY_COLUMN("R826", "a list is read from a column that the table does not have"),
-  DATE_KEY("R827", "no date finds a key in the file of a table"),
+  DATE_KEY("R827", "no date finds a key of a table"),
   FINISH_CUTS_ROUND("R835", "a finish stands between two tasks of a round with carry"),
   STATUS_OF_UNDONE("R836", "the status of a task stays completed after its undo"),
   SIGNAL_OF_ANOTHER_ELEMENT("R841", "a wait can take the signal of another element"),

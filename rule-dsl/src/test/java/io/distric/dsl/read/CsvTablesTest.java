@@ -66,18 +66,6 @@ final class CsvTablesTest {
   }
 
   @Test
-  void shouldWarnOfSerialNumbersInAColumnOfDates() {
-    // when
-    List<Diagnostic> found = read("country,valid_from\nDE,46037\nFR,46100.5\n").diagnostics();
-
-    // then
-    assertEquals(1, found.size());
-    assertTrue(found.getFirst().hint().contains("2026-01-15"), found::toString);
-    assertEquals(List.of(), read("country,limit,zip_from\nDE,46037,46037\n").diagnostics());
-    assertEquals(List.of(), read("country,date\nDE,46037\nFR,20260115\n").diagnostics());
-  }
-
-  @Test
   void shouldWarnOfNumbersWithADecimalComma() {
     // when
     List<Diagnostic> found = read("country;limit\nDE;1.100,5\n").diagnostics();
@@ -165,16 +153,7 @@ final class CsvTablesTest {
 
   @ParameterizedTest
   @ValueSource(
-      strings = {
-        "4111.0",
-        "=\"0042\"",
-        "'0042",
-        "#N/A",
-        "10.0.0.0/8",
-        "Total",
-        "O\u0308S",
-        "D\u001BE"
-      })
+      strings = {"4111.0", "=\"0042\"", "'0042", "#N/A", "10.0.0.0/8", "Total", "D\u001BE"})
   void shouldNameAKeyThatMessagesProbablyNeverHave(String key) {
     assertWarnsOf(key, read("country,open\nDE,true\n\"" + key.replace("\"", "\"\"") + "\",true"));
   }

@@ -90,7 +90,6 @@ final class DoubtfulCellsTest {
         "#N/A",
         "N/A",
         "n/a",
-        "O\u0308S",
         "starts with 41",
         "null",
         "–",

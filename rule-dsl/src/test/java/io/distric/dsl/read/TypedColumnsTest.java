@@ -135,6 +135,17 @@ final class TypedColumnsTest {
   }
 
   @Test
+  void shouldJudgeNumbersByTheirUseAndNotByTheNameOfTheirColumn() {
+    // given
+    String csv = "k,expires\na,46037";
+    String rule = table("") + "rule r { when t[\"a\"].expires > %s emit \"e\" }";
+
+    // then
+    assertEquals(List.of(), errors(rule.formatted("3600"), csv));
+    assertEquals("R251", onlyError(rule.formatted("now()"), csv).code());
+  }
+
+  @Test
   void shouldRefuseToCompareGuessedNumbersWithAText() {
     // given
     String csv = "k,v\na,10115";
@@ -214,14 +225,19 @@ final class TypedColumnsTest {
   }
 
   @Test
-  void shouldComposeTheAccentsOfADeclaredKey() {
+  void shouldComposeAccents() {
+    // given
+    String decision = "decision d from \"t.csv\" { when { k: string } then { v: int } hit first }";
+
     // when
-    ReadResult read = read(table("k: string"), "k\nKo\u0308ln");
+    ReadResult read = read(table("") + decision, "k,v\nKo\u0308ln,1");
 
     // then
     assertEquals(List.of(), read.diagnostics());
     assertEquals(
         Set.of("Köln"), TableRows.byKey(read.model().tables().getFirst()).fields().keySet());
+    assertEquals(
+        read(table("") + decision, "k,v\nKöln,1").model().decisions(), read.model().decisions());
   }
 
   private static String table(String columns) {

@@ -153,6 +153,7 @@ public final class ExpressionChecker {
       if (listed) {
         key.refuseIfSearched(table, "by a list", diagnostics);
       }
+      key.checkDate(at, diagnostics);
     }
     return checkAll(List.of(at.target(), at.key()));
   }

@@ -49,19 +49,17 @@ final class HolidayTablesTest {
         "46472"
       })
   void shouldNameAKeyThatNoDateFinds(String key) throws IOException {
-    write("", "date", key);
+    write("", "code", key);
 
     String report = run(1, "check");
 
-    assertTrue(report.contains("R827") && report.contains("the cell '" + key + "'"), report);
+    assertTrue(report.contains("R827") && report.contains("'" + key + "'"), report);
   }
 
   @ParameterizedTest
   @CsvSource({
-    "'', zip, 46472",
-    "'', order, 20270326",
-    "'', day, 46472 | 7",
-    "'', at, 2027-03-26T00:00:00Z | 2027-03-26T01:00:00Z",
+    "'', day, 2027-03-26 | default",
+    "// intended: R827, date, 46472",
     "// intended: R827, date, 26.03.2027"
   })
   void shouldAcceptOtherKeys(String comment, String column, String keys) throws IOException {
