@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A reason why the file of a model or DMN decision can give other results than the program that
  * wrote it. Such a file can still be computed. The checker refuses it, but a node loads it from its
- * log or a watched folder, because an earlier release may have accepted it.
+ * log, because an earlier release may have accepted it.
  *
  * @param name the name of the declaration
  * @param reason continues the sentence "model 'fraud' can give wrong results: "
