@@ -23,13 +23,14 @@ final class ConditionFaultsTest {
       """
       workflows:
         - id: order
+          defaults: {strict_values: false}
           tasks:
             - {id: limit, fail: too_much, if: {expr: input.amount > 1000}}
             - {id: child, workflow: lenient, after: [limit]}
         - id: lenient
+          defaults: {strict_values: false}
           tasks: [{id: mail, task: core.noop, if: {expr: input.urgent}}]
         - id: strict
-          defaults: {strict_values: true}
           tasks: [{id: pay, task: core.noop, if: {expr: input.amuont > 0}}]
       """;
 

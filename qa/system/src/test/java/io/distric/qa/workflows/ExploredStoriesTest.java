@@ -49,6 +49,7 @@ final class ExploredStoriesTest {
       connection shop { url "http://127.0.0.1:PORT" }
       rule placed { when type == "placed"  run order { amount: amount } }
       workflow order {
+        defaults { auto_retry: false, strict_effects: false, strict_values: false }
         task mail: http.post { connection: "shop", path: "/order.mail", body: {} }
         task charge: http.post { connection: "shop", path: "/order.charge", body: { amount: input.amount } } after mail
           undo { task refund: http.post { connection: "shop", path: "/order.refund", body: {} } }

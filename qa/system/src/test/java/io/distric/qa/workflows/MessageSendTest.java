@@ -77,7 +77,8 @@ final class MessageSendTest {
   @Test
   void shouldAcceptAKeyThatIsLongerThanAMessageId() throws Exception {
     // when
-    JsonObject sent = sent(node.result("{\"t\":\"pay\",\"order\":\"" + "o".repeat(200) + "\"}"));
+    JsonObject sent =
+        sent(node.result("{\"t\":\"pay\",\"order\":\"" + "o".repeat(200) + "\",\"sum\":5}"));
 
     // then
     assertTrue(sent.getString("message_id").matches("[0-9a-f]{64}"), sent::encode);
