@@ -86,11 +86,18 @@ final class TrainedModelTest {
           {"n":10,"country":"FR"}   | 11
           {"n":10.5,"country":"DE"} | 22
           {"n":true,"country":"XX"} | 21
-          {"n":"5","country":1}     | 22
+          {"n":null,"country":1}    | 22
           {"country":"FR"}          | 12
           """)
   void shouldGiveEachValueToTheInputWithItsName(String message, int value) throws Exception {
     assertEquals("{\"v\":" + value + "}", reply(checked(MODEL + REPLY, TREES), message));
+  }
+
+  @Test
+  void shouldRefuseATextForANumber() throws Exception {
+    assertEquals(
+        "/n must be a number, for input 'a' of model 'm'",
+        reply(checked(MODEL + REPLY, TREES), "{\"n\":\"5\"}"));
   }
 
   @Test
@@ -269,6 +276,8 @@ final class TrainedModelTest {
     view.setFacts(new Facts(new LocalWindows().count(matcher, view, 0), LiveRows.NONE));
     Matches matches = matcher.newMatches();
     matcher.match(view, matches);
-    return new String(Objects.requireNonNull(matches.reply()), UTF_8);
+    return view.isRefused()
+        ? view.violations().getFirst().sentence()
+        : new String(Objects.requireNonNull(matches.reply()), UTF_8);
   }
 }

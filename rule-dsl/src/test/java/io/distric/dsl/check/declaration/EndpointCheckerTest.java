@@ -48,7 +48,7 @@ final class EndpointCheckerTest {
       rule billing { when any([1], it => it == 1 and from_role("billing")) emit "billing" }
       rule inner { when from_workflow() emit "inner" }
       test "element" { given from alerts { a: 1 } expect from_endpoint("alerts") and a == 1 }
-      test "role" { given from shop {} expect match billing expect from_role("sales") }
+      test "role" { given from shop { n: 1 } expect match billing expect from_role("sales") }
       test "key" { given {} with { roles: ["billing"] } expect match billing expect no match inner }
       test "admin" { given {} with { roles: ["admin"] } expect no match billing }
       test "sent" { given from "/workflows" {} expect match inner expect no match billing }

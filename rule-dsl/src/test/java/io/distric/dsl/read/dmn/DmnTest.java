@@ -64,17 +64,17 @@ class DmnTest {
           s = "2026-01-01T00:00:00Z" | {"s":"2026-01-01T09:00:00+09:00"} | false
           n = null                   | {}                | true
           n = null                   | {"n":null}        | true
-          n = null                   | {"n":"1"}         | "none"
+          n = null                   | {"n":"1"}         | fails
           n != 1                     | {}                | true
           1 = n                      | {}                | false
           n = n max                  | {}                | true
           n = n max                  | {"n":1}           | false
           u = 1                      | {"u":"1"}         | "none"
           u.a + 1                    | {"u":{"a":1}}     | 2
-          u.a = null                 | {"u":[{"a":1}]}   | "none"
+          u.a = null                 | {"u":[{"a":1}]}   | fails
           b or true                  | {}                | true
           b and true                 | {}                | "none"
-          b = null                   | {"b":1}           | "none"
+          b = null                   | {"b":1}           | fails
           not(b)                     | {"b":false}       | true
           if n > 1 then 1 else 2     | {}                | 2
           upper case(s + "x")        | {"s":"a"}         | "AX"
@@ -122,9 +122,9 @@ class DmnTest {
       textBlock =
           """
           hitPolicy='UNIQUE'                      | 1 | 20
-          hitPolicy='UNIQUE'                      | 2 | "none"
+          hitPolicy='UNIQUE'                      | 2 | fails
           hitPolicy='ANY'                         | 2 | 20
-          hitPolicy='ANY'                         | 3 | "none"
+          hitPolicy='ANY'                         | 3 | fails
           hitPolicy='FIRST'                       | 3 | 20
           hitPolicy='PRIORITY'                    | 3 | 30
           hitPolicy='RULE ORDER'                  | 3 | [20,20,30]
@@ -149,7 +149,7 @@ class DmnTest {
     String dmn = file(table + literal("D", "if T = null then 0 else T", "T"));
     assertEquals("9", decide(dmn, "{\"n\":0}"));
     assertEquals("4", decide(dmn, "{\"n\":2}"));
-    assertEquals("\"none\"", decide(dmn, "{\"n\":6}"));
+    assertEquals("fails", decide(dmn, "{\"n\":6}"));
     assertTrue(
         read(RULES, dmn).diagnostics().getFirst().message().contains("rules 1 and 2 of 'T'"));
   }
@@ -166,7 +166,7 @@ class DmnTest {
     assertEquals(ofNine, decide(dmn, "{\"n\":9}"));
     assertEquals(ofFifty, decide(dmn, "{\"n\":50}"));
     for (int n : List.of(11, 60, 70)) {
-      assertEquals("\"none\"", decide(dmn, "{\"n\":" + n + "}"));
+      assertEquals("fails", decide(dmn, "{\"n\":" + n + "}"));
     }
   }
 
@@ -318,14 +318,14 @@ class DmnTest {
           if b then twice(u) else 0          | {"b":false,"u":"a"} | 0
           if b then twice(u) else 0          | {"u":"a"}           | 0
           if b then twice(u) else 0          | {"b":true,"u":2}    | 4
-          if b then twice(u) = null else b   | {"b":true,"u":"a"}  | "none"
+          if b then twice(u) = null else b   | {"b":true,"u":"a"}  | fails
           if b then b else twice(u) = null   | {"b":true,"u":"a"}  | true
-          if b then b else twice(u) = null   | {"u":"a"}           | "none"
+          if b then b else twice(u) = null   | {"u":"a"}           | fails
           b and twice(u) = null              | {"b":false,"u":"a"} | false
-          b and twice(u) = null              | {"b":true,"u":"a"}  | "none"
+          b and twice(u) = null              | {"b":true,"u":"a"}  | fails
           b or twice(u) = null               | {"b":true,"u":"a"}  | true
-          b or twice(u) = null               | {"u":"a"}           | "none"
-          if b then n else 0                 | {"b":false,"n":"a"} | "none"
+          b or twice(u) = null               | {"u":"a"}           | fails
+          if b then n else 0                 | {"b":false,"n":"a"} | fails
           """)
   void knowledgeModelsCheckTypesOnlyIfCalled(String feel, String message, String result)
       throws Exception {
@@ -337,7 +337,7 @@ class DmnTest {
     String dmn = callingTwice(table("", "b", "", "true", "twice(u) = null", "false", "false"));
 
     assertEquals("false", decide(dmn, "{\"b\":false,\"u\":\"a\"}"));
-    assertEquals("\"none\"", decide(dmn, "{\"b\":true,\"u\":\"a\"}"));
+    assertEquals("fails", decide(dmn, "{\"b\":true,\"u\":\"a\"}"));
   }
 
   private static String callingTwice(String decision) {
@@ -408,6 +408,10 @@ class DmnTest {
     view.readData(json, 0, json.length, 0, null);
     Matches matches = matcher.newMatches();
     matcher.match(view, matches);
+    if (view.isRefused()) {
+      assertTrue(view.violations().getFirst().sentence().contains("has failed: "));
+      return "fails";
+    }
     String reply = new String(Objects.requireNonNull(matches.reply()), StandardCharsets.UTF_8);
     return reply.substring("{\"r\":".length(), reply.length() - 1);
   }

@@ -32,7 +32,7 @@ class EnginesTest {
           CAMUNDA_7 | b             | {"n":1,"b":true}    | true
           CAMUNDA_8 | b             | {"n":1,"b":true}    | true
           DROOLS    | u             | {"n":1,"u":true}    | false
-          STANDARD  | u             | {"n":1,"u":true}    | "none"
+          STANDARD  | u             | {"n":1,"u":true}    | fails
           CAMUNDA_7 | u             | {"n":1,"u":[1,2]}   | true
           CAMUNDA_7 | cellInput > 0 | {"n":1}             | true
           CAMUNDA_7 | not([1..5])   | {}                  | false
@@ -72,7 +72,7 @@ class EnginesTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"CAMUNDA_7, 7, \"none\"", "CAMUNDA_8, 7, 1", "DROOLS, \"none\", 1"})
+  @CsvSource({"CAMUNDA_7, 7, \"none\"", "CAMUNDA_8, 7, 1", "DROOLS, fails, 1"})
   void shouldUseListsOfValuesAndDefaults(DmnEngine engine, String unlisted, String withoutRule)
       throws Exception {
     String output =
@@ -93,7 +93,7 @@ class EnginesTest {
     String dmn = of(DmnEngine.CAMUNDA_7, table);
 
     assertEquals("true", decide(dmn, "{\"n\":\"2\"}"));
-    assertEquals("\"none\"", decide(dmn, "{\"n\":2.5}"));
+    assertEquals("fails", decide(dmn, "{\"n\":2.5}"));
     assertEquals("true", decide(dmn.replace(text("n"), text("")), "{\"v\":2}"));
   }
 

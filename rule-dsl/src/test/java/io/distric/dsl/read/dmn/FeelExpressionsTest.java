@@ -29,7 +29,7 @@ class FeelExpressionsTest {
           decimal(n, 0) + modulo(-5, 3)       | {"n":2.5}            | 3
           string(n) + "x"                     | {"n":100}            | "100x"
           day > date("2026-01-01")            | {"day":"2026-01-02"} | true
-          day = null                          | {"day":"tomorrow"}   | "none"
+          day = null                          | {"day":"tomorrow"}   | fails
           day + duration("P1M")               | {"day":"2024-01-31"} | "2024-02-29"
           day - duration("PT1H")              | {"day":"2024-01-31"} | "2024-01-30"
           (day - date(2024, 1, 1)).days       | {"day":"2024-03-01"} | 60
