@@ -2,6 +2,7 @@ package io.distric.dsl.explain;
 
 import io.distric.dsl.ast.Decision;
 import io.distric.dsl.ast.Effect;
+import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.FactNames;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.Rule;
@@ -10,10 +11,10 @@ import io.distric.dsl.ast.Scores;
 import io.distric.dsl.ast.TrainedModel;
 import io.distric.dsl.expand.FactReads;
 import io.distric.dsl.input.NumberField;
-import io.distric.dsl.match.MessageView;
 import io.distric.dsl.match.Violation;
 import io.distric.dsl.match.rule.ChainProgress;
 import io.distric.dsl.match.rule.Judge;
+import io.distric.dsl.value.Comparison;
 import io.distric.dsl.value.Value;
 import io.distric.dsl.value.ValueBudget;
 import java.util.ArrayList;
@@ -65,7 +66,7 @@ public final class RuleJudge implements Judge {
   @Override
   public List<Violation> ofWindows(Received message) {
     return windows.stream()
-        .filter(window -> sees(window, message.view()))
+        .filter(window -> sees(window, message.view().schemas()))
         .flatMap(window -> doubt("window", window, names(message), message).stream())
         .limit(1)
         .toList();
@@ -78,9 +79,11 @@ public final class RuleJudge implements Judge {
     for (String score : scores) {
       names = names.withScore(score, Scores.START);
     }
+    List<String> own = message.view().schemas();
     List<Rule> stopping = new ArrayList<>();
     for (Rule rule : rules) {
-      if (!sees(rule, message.view())
+      if (!sees(rule, own)
+          || (!matched.contains(rule.id()) && isExcluded(rule, names))
           || !chains.admits(rule.id())
           || stopping.stream().anyMatch(it -> Explainer.stops(it, rule, message.view()))) {
         continue;
@@ -116,8 +119,36 @@ public final class RuleJudge implements Judge {
         .withDecisions(decisions, models);
   }
 
-  private static boolean sees(Rule rule, MessageView view) {
-    return rule.on().map(view.schemas()::contains).orElse(true);
+  private static boolean sees(Rule rule, List<String> own) {
+    return rule.on().map(own::contains).orElse(true);
+  }
+
+  /** Skips most rules of a large catalog quickly, such as those for another customer. */
+  private static boolean isExcluded(Rule rule, RuleVariables names) {
+    return rule.lets().isEmpty()
+        && rule.when().isPresent()
+        && failsWithoutDoubt(rule.when().get(), names);
+  }
+
+  private static boolean failsWithoutDoubt(Expr condition, RuleVariables names) {
+    if (!(condition instanceof Expr.Binary(var operator, var left, var right, _))) {
+      return false;
+    }
+    if (operator == Expr.BinaryOperator.AND) {
+      return failsWithoutDoubt(left, names) || failsWithoutDoubt(right, names);
+    }
+    if (operator != Expr.BinaryOperator.EQUAL
+        || !(left instanceof Expr.Path path && !RuleVariables.isMany(path))
+        || !(right instanceof Expr.Literal(var wanted, _))) {
+      return false;
+    }
+    Value value = new Evaluator(names).value(path);
+    boolean sameType =
+        (value instanceof Value.Text && wanted instanceof Value.Text)
+            || (value instanceof Value.Num && wanted instanceof Value.Num);
+    return sameType
+        ? !value.equals(wanted)
+        : Comparison.isAbsent(value) && !Comparison.isAbsent(wanted);
   }
 
   private Optional<Violation> doubt(String kind, Rule rule, RuleVariables names, Received message) {

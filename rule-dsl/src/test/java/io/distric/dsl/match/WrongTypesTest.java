@@ -75,6 +75,8 @@ final class WrongTypesTest {
           a == "all" or a > 5                     | {'a':'all'}               | r
           a > 1000 and t == "pay"                 | {'a':'a lot','t':'note'}  |
           a > 1000 and t == "pay"                 | {'a':'a lot'}             |
+          a > 1000 and n == 7                     | {'a':'a lot','n':8}       |
+          a > 1000 and n == 7                     | {'a':'a lot','n':7.0}     | refused /a
           a > 1000 and lower(t) == "pay"          | {'a':'9000','t':'PAY'}    | refused /a
           a > 1000 and b > 5                      | {'a':'9000','b':'7'}      | refused /a
           a > 1000  except t == "test"            | {'a':'9000','t':'test'}   |

@@ -39,7 +39,7 @@ final class TcpMessagesTest {
           on: Order
           actions: [{workflow: review}]
       schemas:
-        - {name: Order, fields: {amount: decimal}}
+        - {name: Order, fields: {"amount?": decimal}}
       workflows:
         - id: review
           tasks: [{id: note, task: core.noop}]

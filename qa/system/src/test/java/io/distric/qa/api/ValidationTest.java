@@ -9,6 +9,7 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
+import java.util.HexFormat;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -54,6 +55,26 @@ final class ValidationTest {
       assertTrue(
           node.get("/metrics").body().contains("distric_messages_invalid_total 1.0"),
           "the metric counts one message");
+    }
+  }
+
+  @Test
+  void shouldRefuseANumberInATextUnlessARuleTestsValidity() throws Exception {
+    String catalog =
+        CATALOG.replace("not is_valid()", "amount < 0")
+            + "  - {id: plain, when: {expr: sum > 1000}, actions: [{emit: large}]}\n";
+    try (LocalNode node = LocalNode.start(dir, catalog)) {
+      // when
+      HttpResponse<String> declared = node.send(WRONG);
+      HttpResponse<String> undeclared = node.send("{\"sum\":\"9000\"}");
+      byte[] packed = HexFormat.of().parseHex("81a373756da439303030");
+      HttpResponse<String> binary =
+          node.post("/api/v1/messages", "application/vnd.msgpack", packed);
+
+      // then
+      assertEquals(422, declared.statusCode(), declared.body());
+      assertEquals(422, undeclared.statusCode(), undeclared.body());
+      assertEquals("/sum", LocalNode.object(binary).getString("pointer"), binary.body());
     }
   }
 

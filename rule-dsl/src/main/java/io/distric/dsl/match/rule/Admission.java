@@ -33,7 +33,6 @@ public final class Admission {
       new Admission(null, List.of(), Set.of(), List.of(), List.of(), false, new SlotTable());
 
   private final @Nullable Judge judge;
-  private final List<Schema> schemas;
   private final Set<String> enforced;
   private final Reserved[] reserved;
   private final boolean checksActions;
@@ -44,8 +43,14 @@ public final class Admission {
   @SuppressWarnings("ArrayRecordComponent") // never compared
   private record Place(Object[] steps, NumberField.Use use) {}
 
-  /** A field with the rules that set it, in {@link SetField#ORDER}. */
-  private record Reserved(int slot, List<String> names, List<SetField> setters) {}
+  /**
+   * A field that rules set.
+   *
+   * @param setters in {@link SetField#ORDER}
+   * @param declaring the schemas that have the field
+   */
+  private record Reserved(
+      int slot, List<String> names, List<SetField> setters, List<String> declaring) {}
 
   /**
    * Assigns slots to the fields.
@@ -62,25 +67,27 @@ public final class Admission {
       boolean checksActions,
       SlotTable slots) {
     this.judge = judge;
-    this.schemas = List.copyOf(schemas);
     this.enforced = Set.copyOf(enforced);
     this.checksActions = checksActions;
-    this.reserved = reserved(setFields, slots);
+    this.reserved = reserved(setFields, schemas, slots);
     this.numbers = numbers(numberFields, slots);
   }
 
-  private static Reserved[] reserved(List<SetField> fields, SlotTable slots) {
+  private static Reserved[] reserved(List<SetField> fields, List<Schema> schemas, SlotTable slots) {
     Map<List<Expr.Segment>, List<SetField>> byPath = new LinkedHashMap<>();
     fields.stream()
         .distinct()
         .sorted(SetField.ORDER)
         .forEach(it -> byPath.computeIfAbsent(it.path(), _ -> new ArrayList<>()).add(it));
+    byPath.values().removeIf(setters -> setters.stream().allMatch(SetField::isRead));
     List<Reserved> all = new ArrayList<>();
     byPath.forEach(
         (path, setters) -> {
           List<Object> steps = List.of(FieldPaths.steps(path));
           List<String> names = steps.stream().map(String::valueOf).toList();
-          all.add(new Reserved(slots.slot(steps), names, setters));
+          List<String> declaring =
+              schemas.stream().filter(setters.getFirst()::isIn).map(Schema::name).toList();
+          all.add(new Reserved(slots.slot(steps), names, setters, declaring));
         });
     all.sort((one, other) -> one.names.toString().compareTo(other.names.toString()));
     return all.toArray(Reserved[]::new);
@@ -167,17 +174,19 @@ public final class Admission {
   }
 
   /** A schema that only the sender has added cannot allow a field. */
-  private boolean isReserved(Reserved field, SlotView view) {
-    List<String> own = view.schemas().stream().filter(it -> !view.isAddedBySender(it)).toList();
-    if (schemas.stream()
-        .anyMatch(it -> own.contains(it.name()) && field.setters.getFirst().isIn(it))) {
-      return false;
+  private static boolean isReserved(Reserved field, SlotView view) {
+    for (String schema : field.declaring) {
+      if (view.has(schema) && !view.isAddedBySender(schema)) {
+        return false;
+      }
     }
-    return field.setters.stream()
-        .filter(it -> it.on().map((it.isRead() ? own : view.schemas())::contains).orElse(true))
-        .findFirst()
-        .filter(it -> !it.isRead())
-        .isPresent();
+    for (SetField setter : field.setters) {
+      String on = setter.on().orElse(null);
+      if (on == null || (view.has(on) && !(setter.isRead() && view.isAddedBySender(on)))) {
+        return !setter.isRead();
+      }
+    }
+    return false;
   }
 
   /** Refuses a message on whose wrong or missing value one of these rules depends. */

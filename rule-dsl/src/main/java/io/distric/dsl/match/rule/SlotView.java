@@ -210,6 +210,11 @@ final class SlotView implements MessageView {
     return name != null && (name.equals(schema) ? !fitting.isEmpty() : isAddedBySender(name));
   }
 
+  /** Whether {@link #schemas} has a name. */
+  boolean has(String name) {
+    return name.equals(schema) || name.equals(type) || messages.contains(name);
+  }
+
   /** Whether only the sender has named a type, and the {@code match} of another one is true. */
   boolean isAddedBySender(String name) {
     return name.equals(type)

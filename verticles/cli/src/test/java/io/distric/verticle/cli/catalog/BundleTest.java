@@ -115,7 +115,7 @@ final class BundleTest {
         findings(new SourceReader().read(source).model()).stream()
             .map(found -> found.span().line() + ":" + found.span().column())
             .toList();
-    assertEquals(7, expected.size(), expected::toString);
+    assertEquals(6, expected.size(), expected::toString);
     assertEquals(expected.stream().sorted().toList(), placed.stream().sorted().toList());
   }
 
