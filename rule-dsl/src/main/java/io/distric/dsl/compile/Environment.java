@@ -13,6 +13,7 @@ import io.distric.dsl.expand.FieldPaths;
 import io.distric.dsl.expand.RuleTimes;
 import io.distric.dsl.expand.TableRows;
 import io.distric.dsl.input.OptionalFields;
+import io.distric.dsl.input.Quotients;
 import io.distric.dsl.match.message.ConstantSet;
 import io.distric.dsl.match.rule.CompiledDecision;
 import io.distric.dsl.match.rule.CompiledModel;

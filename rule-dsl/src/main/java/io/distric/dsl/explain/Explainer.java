@@ -12,13 +12,13 @@ import io.distric.dsl.ast.Schema;
 import io.distric.dsl.ast.Scores;
 import io.distric.dsl.ast.Sender;
 import io.distric.dsl.ast.TrainedModel;
-import io.distric.dsl.compile.Quotients;
 import io.distric.dsl.expand.Expansion;
 import io.distric.dsl.expand.FactReads;
 import io.distric.dsl.expand.RuleTimes;
 import io.distric.dsl.expand.TableRows;
 import io.distric.dsl.explain.Explanation.Outcome;
 import io.distric.dsl.input.OptionalFields;
+import io.distric.dsl.input.Quotients;
 import io.distric.dsl.match.MalformedMessage;
 import io.distric.dsl.match.Matcher;
 import io.distric.dsl.match.Matches;
@@ -78,7 +78,7 @@ public final class Explainer {
    */
   public Explainer(Model model, Matcher matcher, Dialects dialects) {
     this.mvel = dialects.mvel();
-    Model expanded = Expansion.of(Quotients.settled(model, matcher));
+    Model expanded = Expansion.of(isUpgraded(matcher) ? Quotients.settled(model) : model);
     this.matcher = matcher;
     this.chains = new ChainProgress(ChainMembers.of(expanded));
     this.reads = new FactReads(model);
@@ -101,9 +101,13 @@ public final class Explainer {
     expanded.lists().forEach(e -> shared.put(e.key(), before.value(e.value())));
   }
 
+  private static boolean isUpgraded(Matcher matcher) {
+    return !(matcher instanceof CompiledMatcher compiled) || compiled.isUpgraded();
+  }
+
   private Rule withOptionalFields(Rule rule) {
     Schema schema = rule.on().map(schemas::get).orElse(null);
-    return schema != null && matcher instanceof CompiledMatcher compiled && compiled.isUpgraded()
+    return schema != null && isUpgraded(matcher)
         ? new OptionalFields(schema.fields()).rule(rule)
         : rule;
   }

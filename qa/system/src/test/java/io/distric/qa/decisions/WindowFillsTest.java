@@ -75,9 +75,9 @@ final class WindowFillsTest {
 
   @Test
   void shouldReportViolationsAndKeepAGoodFillIfTheNextOneIsUseless() throws Exception {
-    try (LocalNode node = LocalNode.start(dir, "")) {
+    try (LocalNode node = LocalNode.start(dir, "", "ingest.validation", "flag")) {
       // given
-      apply(node, RULES + "window pans { on Payment  key pan  over 1d }");
+      apply(node, RULES + "// intended: R320\nwindow pans { on Payment  key pan  over 1d }");
       Path file = dir.resolve("past.jsonl");
       String fill = "window fill per_card --time-field at -m " + file;
       Files.write(file, List.of(past("a", 10, 2), past("a", "10", 1)));
@@ -102,7 +102,7 @@ final class WindowFillsTest {
 
   @Test
   void shouldReportStoredViolationsButNotFieldsThatRulesRemoved() throws Exception {
-    try (LocalNode node = LocalNode.start(dir, "")) {
+    try (LocalNode node = LocalNode.start(dir, "", "ingest.validation", "flag")) {
       // given
       String rules = RULES.replace("amount: int", "amount: int, pin: int");
       apply(node, rules);
@@ -129,7 +129,7 @@ final class WindowFillsTest {
           node,
           RULES
               + "window weekly { on Payment  key card  over 7d  sum spent: amount }\n"
-              + "window pins { on Payment  key pin  over 7d }");
+              + "// intended: R320\nwindow pins { on Payment  key pin  over 7d }");
       node.send(payment("a", 100).encode());
 
       // when

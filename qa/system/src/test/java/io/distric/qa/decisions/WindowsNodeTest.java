@@ -158,7 +158,7 @@ final class WindowsNodeTest {
 
   @Test
   void shouldNotStoreARemovedValueInAViolation(@TempDir Path dir) throws Exception {
-    try (LocalNode flagging = start(dir, RULES)) {
+    try (LocalNode flagging = start(dir, RULES, "ingest.validation", "flag")) {
       // given
       String card = "4111222233334444";
 

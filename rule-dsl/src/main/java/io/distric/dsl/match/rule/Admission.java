@@ -55,7 +55,7 @@ public final class Admission {
   /**
    * Assigns slots to the fields.
    *
-   * @param enforced the declarations {@code schema} that refuse an invalid message
+   * @param enforced the names of the schemas that refuse an invalid message
    * @param checksActions whether an action can lack a value, or read a decision or model
    */
   public Admission(

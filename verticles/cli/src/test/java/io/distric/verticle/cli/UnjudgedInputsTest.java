@@ -13,19 +13,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Tests that a workflow lets no input pass that it cannot judge. */
 final class UnjudgedInputsTest {
 
-  private static final String RULES =
-      """
-      decision fee { when { n: int } then { points: int } hit first  row < 100 => 1  row any => 2 }
-      // intended: R254
-      workflow w {
-        input { id?: string  by?: string  at?: timestamp  n?: decimal }
-        key input.id with { on_running: "skip" }
-        steps { task t: decision.evaluate { decision: "fee", inputs: { n: input.n ?? 1 } } }
-        output { checked: input.by is present }
-      }
-      test "it" { given workflow w %s }
-      """;
-
   @TempDir private Path dir;
 
   @ParameterizedTest
@@ -42,8 +29,21 @@ final class UnjudgedInputsTest {
           """)
   void shouldRefuseOrFail(String story) throws IOException {
     // given
+    String rules =
+        """
+        decision fee { when { n: int } then { points: int } hit first  row < 100 => 1  row any => 2 }
+        // intended: R254
+        workflow w {
+          input { id?: string  by?: string  at?: timestamp  n?: decimal }
+          key input.id with { on_running: "skip" }
+          steps { task t: decision.evaluate { decision: "fee", inputs: { n: input.n ?? 1 } } }
+          output { checked: input.by is present }
+        }
+        test "it" { given workflow w %s }
+        """
+            .formatted(story);
     Console console = new Console();
-    Path file = Files.writeString(dir.resolve("rules.distric"), RULES.formatted(story));
+    Path file = Files.writeString(dir.resolve("rules.distric"), rules);
 
     // then
     assertEquals(0, console.run("test -f " + file), () -> console.out() + console.err());

@@ -1,12 +1,10 @@
-package io.distric.dsl.compile;
+package io.distric.dsl.input;
 
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.Rule;
 import io.distric.dsl.expand.ExpressionRewriter;
 import io.distric.dsl.expand.SubExpressions;
-import io.distric.dsl.match.Matcher;
-import io.distric.dsl.match.rule.CompiledMatcher;
 import io.distric.dsl.tree.DeclarationTree;
 import io.distric.dsl.value.Builtin;
 import io.distric.dsl.value.Value;
@@ -30,15 +28,8 @@ public final class Quotients {
 
   private Quotients() {}
 
-  /** Returns the model that a matcher has compiled. */
-  public static Model settled(Model model, Matcher matcher) {
-    return matcher instanceof CompiledMatcher compiled
-            && !CodeBasis.of(compiled).environment().isUpgraded()
-        ? model
-        : settled(model);
-  }
-
-  static Model settled(Model model) {
+  /** Returns a model with the calls. */
+  public static Model settled(Model model) {
     return model
         .withRules(model.rules().stream().map(Quotients::settled).toList())
         .withMacros(model.macros().stream().map(Quotients::declaration).toList())
