@@ -50,21 +50,7 @@ public final class Mistakes {
           DiagnosticCode.END_BEHIND_POINT,
           DiagnosticCode.REFUSAL_SUGGESTED,
           DiagnosticCode.REPEATED_BY_REPLACE,
-          // To review: consent.
-          //
-          // To review: limits.
-          //
-          // To review: order.
-          //
-          // To review: graphs.
-          //
-          // To review: flows.
-          //
-          // To review: tables.
-          //
-          // To review: lead.
           DiagnosticCode.WORKFLOW_NOT_APPLIED,
-          //
           DiagnosticCode.MORE_FAULTS);
 
   private Mistakes() {}

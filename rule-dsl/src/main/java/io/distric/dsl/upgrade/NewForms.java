@@ -27,7 +27,6 @@ public final class NewForms {
   /** Returns a phrase for each new form in a declaration of a model, such as "raw(…)". */
   public static List<String> in(Object declaration, Model model) {
     List<String> forms = new ArrayList<>();
-    // Functions.
     DeclarationTree.expressions(declaration).stream()
         .flatMap(whole -> Calls.in(whole).stream())
         .map(Expr.Call::function)
@@ -36,21 +35,16 @@ public final class NewForms {
         .distinct()
         .forEach(name -> forms.add(name + "(…)"));
 
-    // Options of waits.
     if (declaration instanceof Workflow workflow
         && workflow.allSteps().stream()
             .anyMatch(it -> it instanceof Step.Wait wait && wait.answer().admitsStarter())) {
       forms.add("separate: false");
     }
 
-    // Clauses of messages and rules.
-
-    // Options of workflows and schedules.
     if (declaration instanceof Schedule it && it.options().find(Schedule.DAYS).isPresent()) {
       forms.add("the option days");
     }
 
-    // Columns of tables.
     if (declaration instanceof Table table && !table.columns().isEmpty()) {
       forms.add("the types of columns");
     }

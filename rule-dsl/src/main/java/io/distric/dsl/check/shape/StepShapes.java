@@ -71,7 +71,6 @@ final class StepShapes {
       known.put("absent", listOf(Map.of("name", TEXT, "labels", labels, "lost_at", time)));
     }
     if (TaskDescriptions.isRecent(type)) {
-      // These warnings only fail check --pedantic, so they can name each other field.
       return fields(known, ValueShape.Others.NONE);
     }
     // A user's task type with the same name can have other results.

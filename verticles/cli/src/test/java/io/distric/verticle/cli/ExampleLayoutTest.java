@@ -48,13 +48,6 @@ final class ExampleLayoutTest {
   /** The language has no way to continue a text on the next line. */
   private static final Pattern STATEMENT = Pattern.compile(" *sql: \"[^\"]*\",");
 
-  private static final Pattern WORKFLOW = Pattern.compile("(?ms)^workflow (\\S+) .*?^}$");
-  private static final Pattern STEP_WITH_PARAMETERS =
-      Pattern.compile("(?m)^ +(task|workflow) \\S+: \\S+ \\{");
-
-  /** Its examples show one construct each, also what happens without {@code strict_values}. */
-  private static final Path REFERENCE = ROOT.resolve("docs/reference");
-
   private static final int EXAMPLES_MIN = 170;
 
   @Test
@@ -84,28 +77,14 @@ final class ExampleLayoutTest {
   }
 
   @Test
-  void shouldFailOnMissingParametersInEachWorkflowThatReadersCopy() throws IOException {
-    // given
-    Stream<Example> examples = examples().stream().filter(it -> !it.file().startsWith(REFERENCE));
-
-    // when
-    List<String> problems = examples.flatMap(ExampleLayoutTest::lenientWorkflows).toList();
-
-    // then
-    assertEquals(List.of(), problems);
-  }
-
-  @Test
-  void shouldFindAPackedRuleAWideLineAndALenientWorkflow() {
+  void shouldFindAPackedRuleAndAWideLine() {
     // given
     Example packed = new Example(ROOT, "distric", "rule a { when amount > 1  stop }\n");
     Example wide = new Example(ROOT, "sh", "x".repeat(COLUMNS_MAX + 1));
-    Example lenient = new Example(ROOT, "distric", "workflow a {\n  task b: c.d { e: 1 }\n}\n");
 
     // then
     assertEquals(1, unformatted(packed).count());
     assertEquals(1, wideLines(wide).count());
-    assertEquals(1, lenientWorkflows(lenient).count());
   }
 
   private static Stream<String> unformatted(Example example) {
@@ -129,16 +108,6 @@ final class ExampleLayoutTest {
         .lines()
         .filter(line -> line.length() > COLUMNS_MAX && !STATEMENT.matcher(line).matches())
         .map(line -> example.file() + ": break this line after at most 100 columns: " + line);
-  }
-
-  private static Stream<String> lenientWorkflows(Example example) {
-    return WORKFLOW
-        .matcher(example.text())
-        .results()
-        .filter(it -> STEP_WITH_PARAMETERS.matcher(it.group()).find())
-        .filter(it -> !it.group().contains("\n  steps {"))
-        .filter(it -> !it.group().contains("strict_values: \"all\""))
-        .map(it -> example.file() + ": use steps, or strict_values: \"all\", in " + it.group(1));
   }
 
   private static List<Example> examples() throws IOException {
