@@ -17,7 +17,10 @@ import io.distric.dsl.text.TextFormat;
 import io.distric.dsl.text.TextPart;
 import io.distric.dsl.value.Value;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /** Lists the texts of tasks whose values level 13 escapes or refuses, and level 12 does not. */
@@ -45,7 +48,7 @@ final class EscapedValues {
 
   private static void addChanges(
       TextSite site, String task, TaskText text, List<BehaviourChange> changes) {
-    List<Expr> encoded = encodedAtLevel12(text);
+    Set<Expr> encoded = encodedAtLevel12(text);
     TextPart whole = site.reader().text(text.expr());
     for (PlacedValue placed : PlacedValue.in(whole, text.format())) {
       Expr meant = placed.value().meant();
@@ -75,23 +78,20 @@ final class EscapedValues {
     }
   }
 
-  private static boolean differs(PlacedValue placed, TextFormat format, List<Expr> encoded) {
+  private static boolean differs(PlacedValue placed, TextFormat format, Set<Expr> encoded) {
     Place place = placed.place();
     boolean isEncoded = place.isInUrl() && place != Place.START && place != Place.HOST;
     return switch (format) {
-      case URL ->
-          isEncoded
-              && (place == Place.NAME
-                  || encoded.stream()
-                      .noneMatch(it -> SubExpressions.deep(it).contains(placed.value().expr())));
+      case URL -> isEncoded && (place == Place.NAME || !encoded.contains(placed.value().expr()));
       case HTML -> isEncoded || placed.value().mark() == TextPart.Mark.NONE;
       case HEADER -> place != Place.TEXT;
       case MQTT_TOPIC, KAFKA_TOPIC, XML, JSON, FORM, GRAPHQL, SQL, OTHER -> true;
     };
   }
 
-  private static List<Expr> encodedAtLevel12(TaskText text) {
-    List<Expr> encoded = new ArrayList<>();
+  private static Set<Expr> encodedAtLevel12(TaskText text) {
+    // Equal expressions can stand at different places.
+    Set<Expr> encoded = Collections.newSetFromMap(new IdentityHashMap<>());
     if (text.format() == TextFormat.URL && text.expr() instanceof Expr.Template(var parts, _)) {
       StringBuilder before = new StringBuilder();
       for (int i = 0; i < parts.size(); i++) {
@@ -99,7 +99,7 @@ final class EscapedValues {
         if (i > 0
             && !(parts.get(i) instanceof Expr.Literal)
             && (i < parts.size() - 1 || BEFORE_ENCODED.matcher(before).matches())) {
-          encoded.add(parts.get(i));
+          encoded.addAll(SubExpressions.deep(parts.get(i)));
         }
       }
     }

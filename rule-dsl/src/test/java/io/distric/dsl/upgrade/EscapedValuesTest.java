@@ -24,6 +24,7 @@ final class EscapedValuesTest {
           smtp.send { html: "<p>${input.s}</p>" } | raw(input.s)
           http.get { url: "https://h/${input.part}" } | raw(input.part)
           http.get { url: "https://h/${input.word}" } |
+          http.get { url: "https://h/${input.s}/${input.s}" } | raw(input.s)
           mqtt.send { topic: "a/${input.s}" } | raw(input.s)
           http.get { url: "https://h/${raw(input.s)}" } |
           http.get { url: "https://h/${input.n}" } |

@@ -52,7 +52,8 @@ final class TaskTypeWatchTest {
     assertEquals(
         List.of(
             "Workflow 'order' does not fit the parameters that workers have reported: shop.tax"
-                + " has no parameter 'amont'; did you mean amount?"),
+                + " has no parameter 'amont'; did you mean amount? If it is intended, add the"
+                + " comment 'intended: R503' to the declaration"),
         watch.newWarnings());
     assertEquals(List.of(), watch.newWarnings());
   }

@@ -15,9 +15,14 @@ public record PlacedValue(TextPart.Inserted value, Place place) {
   /** Returns the values in a text, except for those that are the whole text. */
   public static List<PlacedValue> in(TextPart text, TextFormat format) {
     List<PlacedValue> found = new ArrayList<>();
-    var _ = follow(text, format, List.of(""), found);
-    List<TextPart.Inserted> whole = text.whole().toList();
-    return found.stream().filter(it -> !whole.contains(it.value)).distinct().toList();
+    for (TextPart choice : text.choices()) {
+      if (choice instanceof TextPart.Sequence(var parts) && parts.size() == 1) {
+        found.addAll(in(parts.getFirst(), format));
+      } else if (!(choice instanceof TextPart.Inserted)) {
+        var _ = follow(choice, format, List.of(""), found);
+      }
+    }
+    return found;
   }
 
   /** Returns the texts that can be {@linkplain TextFormat#open open} behind a part. */

@@ -291,9 +291,9 @@ public final class TextChecker {
   }
 
   private void report(TextSite site, Optional<Fault> found) {
+    // All spans are equal, so only their texts tell two places apart.
     found
-        .filter(
-            fault -> reported.add(List.of(site.kind(), site.id(), fault.span(), fault.message())))
+        .filter(it -> reported.add(List.of(site.kind(), site.id(), it.span() + it.message())))
         .ifPresent(
             fault ->
                 diagnostics

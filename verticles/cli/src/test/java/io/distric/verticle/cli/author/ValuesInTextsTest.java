@@ -46,6 +46,7 @@ final class ValuesInTextsTest {
                | http.get { connection: "c", path: input.s }
           R887 | http.get { url: "${input.s}/a" }
           R887 | http.get { url: input.s + input.s }
+          R887 | http.get { url: input.n > 1 ? input.s : "https://${input.s}/a" }
           R887 | http.get { url: "https://${input.s}.example/a" }
           R887 | http.get { url: "${BASE}${input.s}" }
           R887 | http.get { url: "${secret("base")}${input.s}" }
@@ -171,9 +172,10 @@ final class ValuesInTextsTest {
               - id: w
                 tasks:
                   - {id: t, task: http.get, params: {url: "${message.bank.url}/a"}}
+                  - {id: u, task: http.get, params: {url: "${message.bank.url}/b"}}
             """);
 
-    assertTrue(output.contains("error R887"), output);
+    assertEquals(2, output.lines().filter(it -> it.contains("error R887")).count(), output);
     assertTrue(output.contains("write `raw(message.bank.url)` instead"), output);
   }
 
