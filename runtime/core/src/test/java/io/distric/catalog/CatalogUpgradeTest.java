@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 /** Tests the engine level of a catalog, and which mistakes refuse a change. */
 final class CatalogUpgradeTest {
 
-  private static final String WORKFLOW = "workflow w { steps { task t: core.noop } }\n";
+  private static final String WORKFLOW = "workflow w { task t: core.noop }\n";
 
   /** Has the mistake R335. */
   private static final String OLD = WORKFLOW + "schedule s \"0 10 1 1 1\" zone \"UTC\" run w\n";
@@ -40,7 +40,8 @@ final class CatalogUpgradeTest {
   private static final String CORRECTED = OLD.strip() + " with { days: \"both\" }\n";
 
   /** Has the mistake R378. */
-  private static final String SAME_KEY = "rule r { when n > 1  run w with { key: \"k\" } }\n";
+  private static final String SAME_KEY =
+      "rule r { when kind == \"one\"  run w with { key: \"k\", on_running: \"skip\" } }\n";
 
   private final CatalogHarness harness =
       new CatalogHarness(new DslLanguage(NodeConfig.defaults().ingest(), Dialects.NONE));
@@ -112,8 +113,8 @@ final class CatalogUpgradeTest {
 
     // when, then
     assertEquals(2, harness.done(apply(OLD + SAME_KEY)).catalogVersion());
-    harness.done(apply(OLD + SAME_KEY + "workflow other { steps { task t: core.noop } }"));
-    assertError("R378", harness.refused(apply(OLD + SAME_KEY.replace("> 1", "> 2"))));
+    harness.done(apply(OLD + SAME_KEY + "workflow other { task t: core.noop }"));
+    assertError("R378", harness.refused(apply(OLD + SAME_KEY.replace("one", "two"))));
     harness.done(new CatalogChange.Disable(List.of("r")));
     harness.done(apply(SAME_KEY));
     harness.done(CatalogHarness.delete(rule("r")));
@@ -124,7 +125,8 @@ final class CatalogUpgradeTest {
   @Test
   void shouldRefuseAChangeThatCausesAMistakeInAnotherItem() {
     // given
-    String workflow = "workflow w { key input.id  wait a: signal(\"paid\") }\n";
+    String workflow =
+        "workflow w { key input.id with { on_running: \"skip\" }  wait a: signal(\"paid\") }\n";
     String rules =
         """
         rule start { when n == 1  run w { id: id } }
@@ -154,7 +156,7 @@ final class CatalogUpgradeTest {
     // given
     String comment = "// Does nothing.\n";
     storeBeforeUpgrade(folder(comment + OLD));
-    String more = CORRECTED + "workflow added { steps { task t: core.noop } }";
+    String more = CORRECTED + "workflow added { task t: core.noop }";
 
     // when
     Done done = harness.done(upgrade(more));
@@ -189,7 +191,7 @@ final class CatalogUpgradeTest {
   void shouldJudgeADraftLikeAChange() {
     // given
     CatalogDrafts drafts = new CatalogDrafts(NodeConfig.defaults().ingest(), Dialects.NONE);
-    SourceText edited = source("a.distric", SAME_KEY.replace("> 1", "> 2"));
+    SourceText edited = source("a.distric", SAME_KEY.replace("one", "two"));
     storeBeforeUpgrade(apply(WORKFLOW + SAME_KEY));
     assertInstanceOf(CatalogDraft.Compiled.class, drafts.over(active(), edited));
 

@@ -53,7 +53,7 @@ final class Playback implements AutoCloseable {
   private final AnswerComparison comparison;
   private Duration patience = PATIENCE;
 
-  Playback(String recording, Path folder) throws IOException, InterruptedException {
+  Playback(String recording, int level, Path folder) throws IOException, InterruptedException {
     mock = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     mock.createContext("/", Playback::echo);
     mock.start();
@@ -67,7 +67,7 @@ final class Playback implements AutoCloseable {
     List<String> settings = new ArrayList<>(List.of("http.insecure", "false", "http.key", KEY));
     settings.addAll(List.of("node.id", "n1", "secrets.dir", secrets.toString()));
     settings.addAll(List.of("catalog.dir", "", "catalog.mvel", "true"));
-    node = LocalNode.start(folder, "", settings.toArray(String[]::new));
+    node = LocalNode.start(level, folder, "", settings.toArray(String[]::new));
   }
 
   /** Lets rules that read the time of day see that of the recording. */

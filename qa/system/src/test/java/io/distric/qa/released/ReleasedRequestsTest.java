@@ -3,6 +3,7 @@ package io.distric.qa.released;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.distric.command.EngineFeature;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,7 +26,7 @@ final class ReleasedRequestsTest {
             release.name());
 
     // when
-    List<String> differences = play(release.file("requests.ndjson.gz"), deliberate, folder);
+    List<String> differences = play(EngineFeature.LEVEL_MAX, deliberate, folder);
 
     // then
     assertEquals(
@@ -38,10 +39,27 @@ final class ReleasedRequestsTest {
         "these lines of qa/released/differences.txt match no difference");
   }
 
-  private static List<String> play(Path recording, DeliberateDifferences deliberate, Path folder)
+  @Test
+  void shouldAnswerAsTheReleaseDidUntilTheUpgradeIsFinished(@TempDir Path folder) throws Exception {
+    // given
+    Release release = Release.last();
+    DeliberateDifferences none =
+        new DeliberateDifferences(
+            "", Files.readString(Path.of("../../CHANGELOG.md")), release.name());
+
+    // when
+    List<String> differences = play(release.level(), none, folder);
+
+    // then: only the warnings are those of this release
+    differences.removeIf(it -> it.contains(" | /answer/diagnostics"));
+    assertEquals("", String.join("\n", differences));
+  }
+
+  private static List<String> play(int level, DeliberateDifferences deliberate, Path folder)
       throws Exception {
+    Path recording = Release.last().file("requests.ndjson.gz");
     try (InputStream input = new GZIPInputStream(Files.newInputStream(recording));
-        Playback playback = new Playback(new String(input.readAllBytes(), UTF_8), folder)) {
+        Playback playback = new Playback(new String(input.readAllBytes(), UTF_8), level, folder)) {
       return playback.play(deliberate);
     }
   }

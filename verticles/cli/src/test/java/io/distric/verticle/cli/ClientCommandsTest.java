@@ -259,7 +259,10 @@ final class ClientCommandsTest {
     node.answers("GET /api/v1/cluster/status", level.formatted("\"n1\",\"n2\""));
     node.answers("POST /api/v1/cluster/finish-upgrade", level.formatted(""));
     node.answers("GET /api/v1/identity", "{\"namespace\":\"default\"}");
-    node.answers("POST /api/v1/catalog/upgrade", "{\"open\":0,\"changes\":[]}");
+    String upgrade = "POST /api/v1/catalog/upgrade?accept_all=false";
+    node.answers(upgrade + "&dry_run=true", "{\"open\":0,\"changes\":[]}");
+    node.answers("POST /api/v1/cluster/finish-upgrade?keep_catalogs=true", level.formatted(""));
+    node.answers(upgrade, "{\"open\":0,\"changes\":[]}");
 
     // when, then
     assertEquals(0, run("cluster status"), console.err());
