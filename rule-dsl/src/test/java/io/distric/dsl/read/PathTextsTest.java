@@ -57,9 +57,10 @@ final class PathTextsTest {
   })
   void shouldFindAPathWithoutRefInARule(String params, String code) {
     String rule =
-        "rules: [{id: r, when: order.total > amount, actions: [{workflow: w, params: {%s}}]}]";
+        "rules: [{id: r, when: order.total > amount, actions: [{workflow: w, params: {%s}}]}]"
+            .formatted(params);
 
-    assertEquals(code, codes("a.yaml", rule.formatted(params)));
+    assertEquals(code, codes("a.yaml", rule));
   }
 
   @Test

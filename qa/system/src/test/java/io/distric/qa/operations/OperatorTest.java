@@ -33,6 +33,7 @@ final class OperatorTest {
             - {id: first, task: core.noop}
             - {id: last, task: core.fail, params: {code: no_luck}, after: [first]}
         - id: greet
+          defaults: {strict_input: false, strict_values: false}
           input: {name: string}
           tasks:
             - {id: say, task: core.echo, params: {name: {expr: input.name}}}
@@ -43,6 +44,7 @@ final class OperatorTest {
             - {id: two, wait: {signal: ok}, after: [one]}
           output: {second: {ref: two.result}}
         - id: parent
+          defaults: {strict_values: false}
           tasks: [{id: child, workflow: greet, params: {name: {ref: input.name}}}]
         - id: refund
           tasks:

@@ -52,6 +52,7 @@ final class RepairTest {
     apply(
         """
         workflow overdue {
+          defaults { strict_input: false }
           input { language: string, fee: int = 500 }
           task charge: core.echo { fee: input.fee }
           wait grace: signal("paid") after charge with { timeout: 14d }

@@ -31,6 +31,7 @@ final class RepeatWarningsTest {
   private static final String EXCHANGE =
       """
       workflow NAME {
+        defaults { strict_effects: false, auto_undo: false }
         task quote: http.get { url: "URL/quote" }
         task pay: http.post { url: "URL/pay" } after quote
         task fee: http.post { url: "URL/fee" } after pay with { retry: { attempts: 2, backoff: fixed(10ms) } }
