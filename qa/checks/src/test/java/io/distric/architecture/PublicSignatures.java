@@ -42,6 +42,7 @@ final class PublicSignatures {
           "source/SourceText",
           "source/TextFiles",
           "source/Diagnostic",
+          "source/Mistakes",
           "source/Severity",
           "source/Span",
           "ast/Model",

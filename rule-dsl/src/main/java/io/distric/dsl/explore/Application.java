@@ -13,7 +13,7 @@ import io.distric.dsl.ast.StartOptions;
 import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.Test;
 import io.distric.dsl.ast.Workflow;
-import io.distric.dsl.check.workflow.WorkflowCalls;
+import io.distric.dsl.check.workflow.flow.WorkflowCalls;
 import io.distric.dsl.expand.EndpointSettings;
 import io.distric.dsl.match.Matches;
 import io.distric.dsl.testing.Playback;

@@ -39,6 +39,12 @@ public enum FixHint {
     this.pattern = Pattern.compile(form.formatted(Pattern.quote(before), Pattern.quote(after)));
   }
 
+  /** Replaces the advice to add a comment, for input that cannot have one. */
+  public static String replaceIntended(String hint, String advice) {
+    int at = hint.indexOf("add " + INTENDED.before);
+    return at < 0 ? hint : hint.substring(0, at) + advice;
+  }
+
   /** Writes the hint. */
   public String of(String argument) {
     return before + argument + after;

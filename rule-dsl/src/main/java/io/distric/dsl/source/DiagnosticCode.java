@@ -306,7 +306,7 @@ public enum DiagnosticCode {
 
   /** Adds to the hint of a warning how an author turns it off. */
   public String unlessIntended(String hint) {
-    return (hint.endsWith("?") ? hint + " If" : hint + "; if")
+    return (hint.isEmpty() ? "if" : hint.endsWith("?") ? hint + " If" : hint + "; if")
         + " it is intended, add the comment 'intended: "
         + code
         + "' to the declaration";

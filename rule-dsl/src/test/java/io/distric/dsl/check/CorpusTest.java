@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.dsl.lint.LintBudget;
 import io.distric.dsl.lint.Linter;
-import io.distric.dsl.print.DiagnosticPrinter;
 import io.distric.dsl.print.ModelPrinter;
 import io.distric.dsl.print.YamlText;
 import io.distric.dsl.read.CsvTables;
@@ -14,6 +13,7 @@ import io.distric.dsl.read.ReadResult;
 import io.distric.dsl.read.SourceReader;
 import io.distric.dsl.source.Diagnostic;
 import io.distric.dsl.source.DiagnosticCode;
+import io.distric.dsl.source.DiagnosticPrinter;
 import io.distric.dsl.source.SourceText;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -3,6 +3,7 @@ package io.distric.dsl.print;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.distric.dsl.source.Diagnostic;
+import io.distric.dsl.source.DiagnosticPrinter;
 import io.distric.dsl.source.Severity;
 import io.distric.dsl.source.SourceText;
 import io.distric.dsl.source.Span;

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.dsl.check.Checker;
 import io.distric.dsl.check.Sources;
-import io.distric.dsl.print.DiagnosticPrinter;
 import io.distric.dsl.source.Diagnostic;
+import io.distric.dsl.source.DiagnosticPrinter;
 import io.distric.dsl.source.SourceText;
 import io.distric.qa.random.Cases;
 import io.distric.qa.random.Seed;

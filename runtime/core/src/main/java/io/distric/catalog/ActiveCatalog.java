@@ -8,7 +8,7 @@ import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.Schema;
 import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.Workflow;
-import io.distric.dsl.check.workflow.WorkflowCalls;
+import io.distric.dsl.check.workflow.flow.WorkflowCalls;
 import io.distric.dsl.check.workflow.lint.GuardedWorkflows;
 import io.distric.dsl.match.Matcher;
 import io.distric.dsl.meaning.Meaning;

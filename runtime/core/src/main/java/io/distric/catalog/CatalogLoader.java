@@ -17,7 +17,7 @@ import io.distric.command.Entry;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.RuleDifference;
 import io.distric.dsl.ast.Workflow;
-import io.distric.dsl.check.workflow.WorkflowCalls;
+import io.distric.dsl.check.workflow.flow.WorkflowCalls;
 import io.distric.dsl.check.workflow.lint.GuardedWorkflows;
 import io.distric.dsl.expand.WrongResult;
 import io.distric.dsl.match.Matcher;

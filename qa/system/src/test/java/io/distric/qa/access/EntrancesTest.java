@@ -40,39 +40,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 final class EntrancesTest {
 
-  /**
-   * The guards. The client {@code sam} starts all instances, and {@code maria} passes all guards.
-   */
-  enum Guard {
-    ALLOW_SIGNAL("otto", "allow { signal: [\"finance\"] }", ""),
-    ROLES("otto", "", "with { roles: [\"finance\"] }"),
-    STARTER("sam", "", "with { roles: [\"finance\"] }"),
-    SEPARATE("sam", "", "with { separate: true }");
-
-    private final String refused;
-    private final String clause;
-    private final String options;
-
-    Guard(String refused, String clause, String options) {
-      this.refused = refused;
-      this.clause = clause;
-      this.options = options;
-    }
-
-    String refused() {
-      return refused;
-    }
-
-    String word() {
-      return name().toLowerCase(Locale.ROOT);
-    }
-
-    String workflow(String id, String steps) {
-      return "workflow %s { %s %s wait answer: signal(\"ok\") %s }\n"
-          .formatted(id, clause, steps, options);
-    }
-  }
-
   /** Tries to get past the guard of a new instance. */
   interface Attempt {
     boolean passes(String client, Guard guard) throws Exception;
@@ -218,7 +185,7 @@ final class EntrancesTest {
   @ParameterizedTest
   @MethodSource("table")
   void shouldHoldEachGuardAtEachEntrance(Entrance entrance, Guard guard) throws Exception {
-    assertFalse(entrance.attempt.passes(guard.refused, guard), guard.refused + " has passed");
+    assertFalse(entrance.attempt.passes(guard.refused(), guard), guard.refused() + " has passed");
     // An approval takes no early answer from anybody.
     boolean passes = guard == Guard.ALLOW_SIGNAL || !entrance.way.equals("kept signal");
     assertEquals(passes, entrance.attempt.passes("maria", guard), "whether maria has passed");

@@ -7,7 +7,6 @@ import io.distric.client.Client;
 import io.distric.client.Definition;
 import io.distric.client.InstanceHandle;
 import io.distric.client.model.Status;
-import io.distric.qa.access.EntrancesTest.Guard;
 import io.distric.qa.fixtures.LocalNode;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;

@@ -22,22 +22,6 @@ final class SafeStartsTest {
 
   private static final Duration LONG = Duration.ofMinutes(2);
 
-  private static final String CATALOG =
-      """
-      rule ran { when type == "run"  run limit }
-      rule opened { when type == "open"  signal account.go with { key: id, start: { id: id } } }
-      schedule nightly "0 2 1 1 *" run limit
-      workflow limit { fail large: "too_large" if input.amount > %1$d }
-      workflow parent { workflow child: limit }
-      workflow starter { workflow other: limit with { detached: true }  output { id: other.result } }
-      workflow account {
-        key input.id with { on_running: "skip" }
-        wait go: signal("go")
-        fail large: "too_large" after go if input.amount > %1$d
-      }
-      workflow waiting { wait go: signal("go")  fail large: "too_large" after go if input.amount > %1$d }
-      """;
-
   @TempDir private static Path dir;
   private static LocalNode node;
   private static Client client;
@@ -104,7 +88,23 @@ final class SafeStartsTest {
   }
 
   private static void apply(int limit) throws IOException {
-    Path file = Files.writeString(dir.resolve("flows.distric"), CATALOG.formatted(limit));
+    String catalog =
+        """
+        rule ran { when type == "run"  run limit }
+        rule opened { when type == "open"  signal account.go with { key: id, start: { id: id } } }
+        schedule nightly "0 2 1 1 *" run limit
+        workflow limit { fail large: "too_large" if input.amount > %1$d }
+        workflow parent { workflow child: limit }
+        workflow starter { workflow other: limit with { detached: true }  output { id: other.result } }
+        workflow account {
+          key input.id with { on_running: "skip" }
+          wait go: signal("go")
+          fail large: "too_large" after go if input.amount > %1$d
+        }
+        workflow waiting { wait go: signal("go")  fail large: "too_large" after go if input.amount > %1$d }
+        """
+            .formatted(limit);
+    Path file = Files.writeString(dir.resolve("flows.distric"), catalog);
     Console console = new Console();
     assertEquals(0, console.run("apply -f " + file + " --url " + node.node().url()), console::err);
   }

@@ -188,10 +188,13 @@ public record Cases(AtomReader atoms) {
     boolean isTest =
         (test instanceof Expr.Binary binary && binary.isNetworkTest())
             || (test instanceof Expr.Call call && call.function().equals("in_network"));
-    Value value =
-        isTest ? atoms.known(SubExpressions.of(test).getLast(), Map.of()).orElse(null) : null;
     List<Value> all =
-        value instanceof Value.Items(var elements) ? elements : Stream.ofNullable(value).toList();
+        isTest
+            ? atoms
+                .known(SubExpressions.of(test).getLast(), Map.of())
+                .map(it -> it instanceof Value.Items(var elements) ? elements : List.of(it))
+                .orElse(List.of())
+            : List.of();
     return all.size() > CASES_MAX
         ? List.of()
         : all.stream()

@@ -6,7 +6,7 @@ import io.distric.dsl.ast.Schedule;
 import io.distric.dsl.ast.StartOptions;
 import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.Workflow;
-import io.distric.dsl.check.workflow.WorkflowCalls;
+import io.distric.dsl.check.workflow.flow.WorkflowCalls;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;

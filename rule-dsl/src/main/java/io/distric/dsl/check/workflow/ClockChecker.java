@@ -7,6 +7,7 @@ import io.distric.dsl.check.expression.DeclaredNames;
 import io.distric.dsl.check.report.ItemDiagnostics;
 import io.distric.dsl.check.workflow.flow.Flow;
 import io.distric.dsl.check.workflow.flow.MessageTime;
+import io.distric.dsl.check.workflow.flow.WorkflowCalls;
 import io.distric.dsl.expand.WorkflowConstants;
 import io.distric.dsl.source.DiagnosticCode;
 import java.util.List;

@@ -9,6 +9,7 @@ import io.distric.dsl.check.expression.ExpressionChecker;
 import io.distric.dsl.check.expression.Kind;
 import io.distric.dsl.check.expression.TimeOptionChecker;
 import io.distric.dsl.check.report.ItemDiagnostics;
+import io.distric.dsl.check.workflow.flow.WorkflowCalls;
 import io.distric.dsl.source.DiagnosticCode;
 import io.distric.dsl.source.Span;
 import io.distric.dsl.source.Suggestion;

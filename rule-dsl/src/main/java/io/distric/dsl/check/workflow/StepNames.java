@@ -5,6 +5,7 @@ import io.distric.dsl.ast.Options;
 import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.check.expression.DeclaredNames;
+import io.distric.dsl.check.workflow.flow.WorkflowCalls;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;

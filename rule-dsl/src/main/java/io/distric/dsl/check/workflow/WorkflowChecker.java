@@ -13,6 +13,7 @@ import io.distric.dsl.check.expression.Kind;
 import io.distric.dsl.check.expression.SecretChecker;
 import io.distric.dsl.check.report.Fault;
 import io.distric.dsl.check.report.ItemDiagnostics;
+import io.distric.dsl.check.workflow.flow.WorkflowCalls;
 import io.distric.dsl.check.workflow.paths.PathErrors;
 import io.distric.dsl.check.workflow.task.BodyFormats;
 import io.distric.dsl.check.workflow.task.CredentialChecker;

@@ -107,8 +107,9 @@ class OpenLimitsTest {
           set rate = fx[currency].rate ?? 1     | rate > 1                | -
           """)
   void shouldKnowWhatAnEarlierRuleDoes(String earlier, String limit, String codes) {
-    String rules = "rule a { on M  priority 1  %s }  rule b { on M  when %s  stop }";
-    assertEquals(codes, codes(NAMES + rules.formatted(earlier, limit)));
+    String rules =
+        "rule a { on M  priority 1  %s }  rule b { on M  when %s  stop }".formatted(earlier, limit);
+    assertEquals(codes, codes(NAMES + rules));
   }
 
   @ParameterizedTest

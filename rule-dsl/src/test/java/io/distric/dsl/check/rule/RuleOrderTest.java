@@ -84,8 +84,9 @@ class RuleOrderTest {
           priority 1                         | when x > 1                     | -
           """)
   void shouldRefuseTwoRepliesOnlyIfBothCanMatch(String one, String other, String codes) {
-    String rules = "rule a { %s  reply { d: 1 } }  rule b { %s  reply { d: 2 } }";
-    assertEquals(codes, codes(NAMES + rules.formatted(one, other)));
+    String rules =
+        "rule a { %s  reply { d: 1 } }  rule b { %s  reply { d: 2 } }".formatted(one, other);
+    assertEquals(codes, codes(NAMES + rules));
   }
 
   @ParameterizedTest
@@ -175,13 +176,14 @@ class RuleOrderTest {
   @Test
   void shouldCompareAnEditWithManyStoredRules() {
     // given
-    String rule =
-        "rule r%1$d { when shop == %2$d and x >= %3$d and x < %4$d  reply { fee: %1$d } }\n";
     int count = Integer.getInteger("distric.rules", 3_000);
     Model all =
         model(
             IntStream.range(0, count)
-                .mapToObj(i -> rule.formatted(i, i % 7, i, i + 7))
+                .mapToObj(
+                    i ->
+                        "rule r%1$d { when shop == %2$d and x >= %3$d and x < %4$d  reply { fee: %1$d } }\n"
+                            .formatted(i, i % 7, i, i + 7))
                 .collect(Collectors.joining()));
     RulesById stored = RulesById.of(all.rules());
     RepeatedChecker checker = new RepeatedChecker(Dialects.NONE);

@@ -1,30 +1,24 @@
 package io.distric.workflow.plan;
 
-import io.distric.api.TaskDemand;
 import io.distric.command.EngineFeature;
 import io.distric.command.Entry;
 import io.distric.dsl.ast.ComputedTimes;
 import io.distric.dsl.ast.Control;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Locality;
-import io.distric.dsl.ast.Options;
 import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.compile.CompiledExpression;
-import io.distric.dsl.expand.DecisionStep;
 import io.distric.dsl.expand.Inspection.Use;
 import io.distric.dsl.expand.ResultReads;
-import io.distric.dsl.expand.SecretCalls;
-import io.distric.dsl.expand.TaskSettings;
 import io.distric.dsl.expand.WorkflowConstants;
 import io.distric.dsl.order.GraphForm;
 import io.distric.dsl.order.UnnamedSteps;
 import io.distric.dsl.source.Span;
-import io.distric.dsl.task.TaskDescriptions;
+import io.distric.dsl.tree.ConditionExpressions;
 import io.distric.protocol.HttpNeeds;
 import io.distric.workflow.plan.PlanNode.Branch;
 import io.distric.workflow.plan.PlanNode.Part;
-import io.distric.workflow.plan.text.TextPlan;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -69,6 +63,7 @@ public final class PlanBuilder {
   private final FixedValues fixed;
   private final PlanTypes types;
   private final HttpNeeds http;
+  private final StepCompiler compiler;
   private final List<VariableTypes.Loop> around;
 
   private PlanBuilder(Workflow written, long version, WorkflowLanguage language, int level) {
@@ -89,6 +84,7 @@ public final class PlanBuilder {
     this.http = HttpNeeds.of(workflow);
     this.expressions = new Expressions(language, workflow, level);
     this.probes = new Probe.Factory(workflow, level, expressions, types, around);
+    this.compiler = new StepCompiler(workflow, level, expressions, probes, http, ownNames, loops);
   }
 
   /** Creates the builder for the body of a loop or a wait. */
@@ -108,6 +104,7 @@ public final class PlanBuilder {
     this.around = VariableTypes.inside(outer.around, loop);
     this.expressions = new Expressions(language, workflow, level);
     this.probes = new Probe.Factory(workflow, level, expressions, types, around);
+    this.compiler = new StepCompiler(workflow, level, expressions, probes, http, ownNames, loops);
   }
 
   /**
@@ -244,7 +241,7 @@ public final class PlanBuilder {
   private void addForeach(Step.Foreach loop, Part part, @Nullable Branch within) {
     requireAllSteps(loop, "foreach");
     PlanDraft draft = draft(loop, part, within);
-    Supplier<CompiledExpression> in = compile(draft, loop.in());
+    Supplier<CompiledExpression> in = compiler.compile(draft, loop.in());
     PlanBuilder inner = new PlanBuilder(this, loop);
     WorkflowPlan body = inner.buildBody(loop.steps(), loop.as(), Optional.empty());
     addReads(draft, inner, loop.as());
@@ -266,7 +263,7 @@ public final class PlanBuilder {
     draft.inside = inner.drafts.ids();
     // The pause is computed after each round.
     expressions.step = null;
-    @Nullable Supplier<CompiledExpression> computed = compile(draft, loop.computedEvery());
+    @Nullable Supplier<CompiledExpression> computed = compiler.compile(draft, loop.computedEvery());
     draft.work =
         () ->
             new PlanNode.Repeat(
@@ -302,12 +299,13 @@ public final class PlanBuilder {
   private void addWait(Step.Wait pause, Part part, @Nullable Branch within) {
     requireAllSteps(pause, "wait");
     PlanDraft draft = draft(pause, part, within);
-    @Nullable Supplier<CompiledExpression> length = compile(draft, pause.length());
-    @Nullable Supplier<CompiledExpression> where = compile(draft, pause.answer().where());
-    @Nullable Supplier<CompiledExpression> computed = compile(draft, pause.limit().timeout());
-    @Nullable Supplier<CompiledExpression> until = compile(draft, pause.limit().until());
+    @Nullable Supplier<CompiledExpression> length = compiler.compile(draft, pause.length());
+    @Nullable Supplier<CompiledExpression> where = compiler.compile(draft, pause.answer().where());
+    @Nullable Supplier<CompiledExpression> computed =
+        compiler.compile(draft, pause.limit().timeout());
+    @Nullable Supplier<CompiledExpression> until = compiler.compile(draft, pause.limit().until());
     List<Expr.Entry> shown = pause.answer().show();
-    @Nullable Supplier<Binding> show = shown.isEmpty() ? null : bind(draft, shown);
+    @Nullable Supplier<Binding> show = shown.isEmpty() ? null : compiler.bind(draft, shown);
     int block = pause.block().map(steps -> addBlock(pause, draft, steps)).orElse(-1);
     long timeout = pause.timeout().map(Duration::toMillis).orElse(Long.MAX_VALUE);
     AnswerRule rule = AnswerRule.of(pause, level);
@@ -342,8 +340,8 @@ public final class PlanBuilder {
 
   private void addFail(Step.Fail failure, Part part, @Nullable Branch within) {
     PlanDraft draft = draft(failure, part, within);
-    Supplier<CompiledExpression> code = compile(draft, failure.code());
-    @Nullable Supplier<CompiledExpression> message = compile(draft, failure.message());
+    Supplier<CompiledExpression> code = compiler.compile(draft, failure.code());
+    @Nullable Supplier<CompiledExpression> message = compiler.compile(draft, failure.message());
     List<Expr> values =
         Stream.concat(Stream.of(failure.code()), failure.message().stream()).toList();
     Probe probe = probes.of(failure.id(), new Expr.ListOf(values, Span.NONE), Use.VALUE);
@@ -355,13 +353,13 @@ public final class PlanBuilder {
       throw new BadDefinitionException("'" + end.id() + "' cannot finish after a failure");
     }
     PlanDraft draft = draft(end, part, within);
-    Supplier<Binding> output = bind(draft, end.output());
+    Supplier<Binding> output = compiler.bind(draft, end.output());
     draft.work = () -> new PlanNode.Finish(output.get());
   }
 
   private void addDetached(Step.Detached start, Part part, @Nullable Branch within) {
     PlanDraft draft = draft(start, part, within);
-    Supplier<Binding> input = bind(draft, start.params());
+    Supplier<Binding> input = compiler.bind(draft, start.params());
     ownNames.addNames(List.of(WorkflowPlan.MESSAGE));
     draft.work =
         () -> new PlanNode.Detach(start.workflow(), input.get(), start.onRunning().orElse(null));
@@ -370,7 +368,7 @@ public final class PlanBuilder {
   private void addChild(Step.Child child, Part part, @Nullable Branch within) {
     requireAllSteps(child, "workflow");
     PlanDraft draft = draft(child, part, within);
-    Supplier<Binding> input = bind(draft, child.params());
+    Supplier<Binding> input = compiler.bind(draft, child.params());
     // The other workflow can read the message.
     ownNames.addNames(List.of(WorkflowPlan.MESSAGE));
     draft.work = () -> new PlanNode.RunWorkflow(child.workflow(), input.get());
@@ -378,63 +376,10 @@ public final class PlanBuilder {
 
   private void addTask(Step.Task task, Part part, @Nullable Branch within) {
     PlanDraft draft = draft(task, part, within);
-    draft.work = task(draft, task.type(), task.params(), task.options(), List.of());
+    draft.work = compiler.task(draft, task.type(), task.params(), task.options(), List.of());
     if (part == Part.MAIN) {
       task.undo().ifPresent(undo -> undos.put(draft, undo));
     }
-  }
-
-  /**
-   * Returns the work of a node that runs a task.
-   *
-   * @param reads for undo tasks: the parts of the original result that the parameters read
-   */
-  private Supplier<PlanNode.Work> task(
-      PlanDraft draft, String type, List<Expr.Entry> given, Options options, List<Expr> reads) {
-    List<Expr.Entry> params = TaskSettings.addTo(given, type, options);
-    if (type.equals(TaskDescriptions.DECISION_EVALUATE) && EngineFeature.SAFE_PLANS.isIn(level)) {
-      params = DecisionStep.checked(params);
-    }
-    List<Expr.Entry> hidden = SecretCalls.replace(params, _ -> SecretCalls.HIDDEN);
-    Supplier<Binding> input = bind(draft, hidden);
-    ReferencePlan.Texts texts = it -> expressions.addTexts(workflow, level, draft.id, type, it);
-    Supplier<List<TextPlan>> shown = texts.add(hidden);
-    @Nullable Supplier<CompiledExpression> labels =
-        type.equals(TaskDescriptions.WORKERS_LIST)
-            ? expressions.addWithNulls(hidden, "labels")
-            : null;
-    Supplier<ReferencePlan> references =
-        ReferencePlan.add(
-            type, params, options, http.of(draft.id, type, params, options), expressions, texts);
-    @Nullable Supplier<CompiledExpression> key = compile(draft, options.idempotencyKey());
-    ComputedOptions computed =
-        new ComputedOptions(options, workflow.taskDefaults(), level, draft, ownNames, expressions);
-    @Nullable Supplier<CompiledExpression> affinity = computed.affinity();
-    List<Supplier<CompiledExpression>> needed = reads.stream().map(expressions::add).toList();
-    List<Supplier<PlanNode.Computed>> times = computed.times();
-    List<Supplier<PlanNode.Computed>> scheduling = computed.scheduling();
-    List<Probe.Case> failIf = probes.ofResult(draft, options, ownNames);
-    // The plan must not keep this builder or the draft alive.
-    LoopReads reading = loops;
-    String id = draft.id;
-    return () ->
-        new PlanNode.RunTask(
-            type,
-            input.get(),
-            shown.get(),
-            labels == null ? null : labels.get(),
-            references.get(),
-            options,
-            failIf,
-            times.stream().map(Supplier::get).toList(),
-            scheduling.stream().map(Supplier::get).toList(),
-            TaskDemand.parametersOf(given),
-            key == null ? null : key.get(),
-            affinity == null ? null : affinity.get(),
-            draft.undo,
-            needed.stream().map(Supplier::get).toList(),
-            draft.names.fields(),
-            () -> reading.isRead(id));
   }
 
   private void addSwitch(Step.Switch choice, Part part, @Nullable Branch within) {
@@ -443,10 +388,10 @@ public final class PlanBuilder {
     for (Step.Case branch : choice.cases()) {
       branches.add(
           branch.is().stream()
-              .map(value -> compile(draft, ConditionExpressions.isCase(choice, value)))
+              .map(value -> compiler.compile(draft, ConditionExpressions.isCase(choice, value)))
               .toList());
     }
-    Supplier<CompiledExpression> on = compile(draft, choice.on());
+    Supplier<CompiledExpression> on = compiler.compile(draft, choice.on());
     Probe probe = probes.ofChoice(choice);
     UnnamedSteps.Part block = unnamed == null ? null : unnamed.find(choice.id()).orElse(null);
     draft.choice = true;
@@ -470,7 +415,7 @@ public final class PlanBuilder {
         (done, undo) -> {
           PlanDraft draft = draft(undo.id(), Part.UNDO, null);
           List<Expr> reads = ResultReads.of(undo.params(), done.id);
-          draft.work = task(draft, undo.type(), undo.params(), undo.options(), reads);
+          draft.work = compiler.task(draft, undo.type(), undo.params(), undo.options(), reads);
           draft.values = probes.ofTask(undo.id(), undo.params(), undo.options());
           done.undo = draft.ordinal;
         });
@@ -480,7 +425,7 @@ public final class PlanBuilder {
     PlanDraft draft = drafts.add(step, part, within);
     expressions.step = draft;
     draft.optional = step.optional();
-    draft.condition = compile(draft, ConditionExpressions.of(step));
+    draft.condition = compiler.compile(draft, ConditionExpressions.of(step));
     draft.probe = step.condition().map(it -> probes.of(step.id(), it, Use.CONDITION)).orElse(null);
     draft.values = probes.ofValues(step);
     return draft;
@@ -490,24 +435,6 @@ public final class PlanBuilder {
     PlanDraft draft = drafts.add(id, part, List.of(), within);
     expressions.step = draft;
     return draft;
-  }
-
-  private Supplier<Binding> bind(PlanDraft draft, List<Expr.Entry> params) {
-    draft.names.addEntries(params);
-    ownNames.addEntries(params);
-    return expressions.addParams(params);
-  }
-
-  /** Adds an expression of a step. {@link Expressions#compile} compiles all of them together. */
-  private Supplier<CompiledExpression> compile(PlanDraft draft, Expr expression) {
-    draft.names.add(expression);
-    ownNames.add(expression);
-    return expressions.add(expression);
-  }
-
-  private @Nullable Supplier<CompiledExpression> compile(
-      PlanDraft draft, Optional<Expr> expression) {
-    return expression.isPresent() ? compile(draft, expression.get()) : null;
   }
 
   /** Older engine levels refuse these steps with this message, which is stored in the instance. */

@@ -17,6 +17,7 @@ import io.distric.dsl.order.Unnamed;
 import io.distric.dsl.print.ExpressionPrinter;
 import io.distric.dsl.source.Span;
 import io.distric.dsl.task.FailIf;
+import io.distric.dsl.tree.ConditionExpressions;
 import io.distric.dsl.value.Scope;
 import java.util.LinkedHashMap;
 import java.util.List;

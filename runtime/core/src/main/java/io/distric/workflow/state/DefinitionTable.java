@@ -420,17 +420,7 @@ public final class DefinitionTable implements StatePart<DefinitionTable.Use> {
 
   @Override
   public Copy copy() {
-    List<Kept> all =
-        uses.values().stream()
-            .map(
-                use ->
-                    new Kept(
-                        use.definition,
-                        use.lastUsed,
-                        use.hasOldPlan,
-                        use.renewed,
-                        use.hasRunMarked))
-            .toList();
+    List<Kept> all = uses.values().stream().map(Kept::new).toList();
     return new Copy(all.size(), snapshot -> write(all, snapshot));
   }
 
@@ -480,7 +470,11 @@ public final class DefinitionTable implements StatePart<DefinitionTable.Use> {
       long lastUsed,
       boolean hasOldPlan,
       @Nullable Use renewed,
-      boolean hasRunMarked) {}
+      boolean hasRunMarked) {
+    Kept(Use use) {
+      this(use.definition, use.lastUsed, use.hasOldPlan, use.renewed, use.hasRunMarked);
+    }
+  }
 
   /** Creates the plan of a definition for instances without the {@link UpgradeMark}. */
   private Use withPlan(Entry.Definition definition, long index, int atLevel) {

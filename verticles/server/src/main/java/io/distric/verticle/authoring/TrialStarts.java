@@ -8,7 +8,7 @@ import io.distric.command.ChildWorkflows;
 import io.distric.command.Command;
 import io.distric.command.Entry;
 import io.distric.command.MessageSignals.RuleSignal;
-import io.distric.dsl.check.workflow.WorkflowCalls;
+import io.distric.dsl.check.workflow.flow.WorkflowCalls;
 import io.distric.dsl.match.Matches;
 import io.distric.dsl.testing.WorkflowTrials.Arrival;
 import io.distric.dsl.testing.WorkflowTrials.Start;

@@ -6,7 +6,7 @@ import io.distric.api.Status;
 import io.distric.command.Command;
 import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.Workflow;
-import io.distric.dsl.check.workflow.WorkflowCalls;
+import io.distric.dsl.check.workflow.flow.WorkflowCalls;
 import io.distric.dsl.task.FailIf;
 import io.distric.dsl.testing.WorkflowTrials.Attempt;
 import io.distric.dsl.testing.WorkflowTrials.Call;

@@ -13,7 +13,7 @@ import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.check.expression.DeclaredNames;
 import io.distric.dsl.check.report.ItemDiagnostics;
 import io.distric.dsl.check.workflow.SignalChecker;
-import io.distric.dsl.check.workflow.WorkflowCalls;
+import io.distric.dsl.check.workflow.flow.WorkflowCalls;
 import io.distric.dsl.expand.ReadPaths;
 import io.distric.dsl.expand.SubExpressions;
 import io.distric.dsl.expand.WorkflowConstants;

@@ -9,7 +9,7 @@ import io.distric.dsl.ast.Rule;
 import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.check.report.Findings;
-import io.distric.dsl.check.workflow.WorkflowCalls;
+import io.distric.dsl.check.workflow.flow.WorkflowCalls;
 import io.distric.dsl.expand.EndpointSettings;
 import io.distric.dsl.hint.FixHint;
 import io.distric.dsl.source.DiagnosticCode;

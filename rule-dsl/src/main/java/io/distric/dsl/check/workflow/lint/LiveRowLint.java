@@ -11,7 +11,7 @@ import io.distric.dsl.ast.Table;
 import io.distric.dsl.ast.TaskConnection;
 import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.check.report.Findings;
-import io.distric.dsl.check.workflow.WorkflowCalls;
+import io.distric.dsl.check.workflow.flow.WorkflowCalls;
 import io.distric.dsl.expand.ScheduledRule;
 import io.distric.dsl.expand.SubExpressions;
 import io.distric.dsl.print.ExpressionPrinter;

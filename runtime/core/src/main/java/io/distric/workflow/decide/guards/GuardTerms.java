@@ -1,6 +1,6 @@
 package io.distric.workflow.decide.guards;
 
-import io.distric.dsl.check.workflow.WorkflowCalls;
+import io.distric.dsl.check.workflow.flow.WorkflowCalls;
 import io.distric.workflow.plan.ChildPlans;
 import io.distric.workflow.plan.Mix;
 import io.distric.workflow.plan.PlanNode;

@@ -162,8 +162,9 @@ final class EscapedText {
     for (int i = 0; i < separators.length(); i++) {
       if (value.indexOf(separators.charAt(i)) >= 0) {
         refuse(
-            "contains the separator '%c'. Correct the value, or put it into raw(…) to allow this"
-                .formatted(separators.charAt(i)));
+            "contains the separator '"
+                + separators.charAt(i)
+                + "'. Correct the value, or put it into raw(…) to allow this");
       }
     }
     return value;

@@ -32,8 +32,11 @@ public record JoinedUrl(String text, BitSet values, BitSet empty) {
     String change = change(protection);
     return change == null
         ? null
-        : "a value in '%s' %s, which would lead to another address; the request was not sent."
-                .formatted(parameter, change)
+        : "a value in '"
+            + parameter
+            + "' "
+            + change
+            + ", which would lead to another address; the request was not sent."
             + " Correct the value";
   }
 

@@ -1,11 +1,11 @@
 package io.distric.verticle.cli.author;
 
 import io.distric.dsl.ast.Model;
-import io.distric.dsl.print.DiagnosticPrinter;
 import io.distric.dsl.print.FileFormat;
 import io.distric.dsl.print.LanguagePrinter;
 import io.distric.dsl.read.ReadResult;
 import io.distric.dsl.read.SourceReader;
+import io.distric.dsl.source.DiagnosticPrinter;
 import io.distric.dsl.source.SourceText;
 import io.distric.verticle.cli.session.Terminal;
 import java.util.Optional;

@@ -7,6 +7,7 @@ import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.Table;
 import io.distric.dsl.check.table.Misfit;
 import io.distric.dsl.expand.TableRows;
+import io.distric.dsl.hint.FixHint;
 import io.distric.dsl.print.LanguagePrinter;
 import io.distric.dsl.read.CsvTables;
 import io.distric.dsl.read.ReadResult;
@@ -45,7 +46,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
@@ -57,8 +57,6 @@ final class RowFile {
 
   private static final List<String> OTHER_SPREADSHEETS =
       List.of(".xls", ".xlsm", ".xlsb", ".ods", ".numbers");
-
-  private static final Pattern INTENDED = Pattern.compile("add the comment 'intended: .*");
 
   /** Receives the rows of a file. */
   private interface Sink {
@@ -231,7 +229,7 @@ final class RowFile {
     for (Diagnostic found : read.diagnostics()) {
       if (Mistakes.asError(found).severity() == Severity.ERROR) {
         // A node keeps no comments, and JSON lines are not examined.
-        String hint = INTENDED.matcher(found.hint()).replaceFirst("load a file with JSON lines");
+        String hint = FixHint.replaceIntended(found.hint(), "load a file with JSON lines");
         throw new IOException(file + ": " + found.message() + "; " + hint);
       }
     }

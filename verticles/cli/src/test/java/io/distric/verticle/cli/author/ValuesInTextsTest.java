@@ -63,6 +63,18 @@ final class ValuesInTextsTest {
           R887 | MAIL "<script>a = '${escape_xml(input.s)}'</script>" }
           R887 | MAIL "<a onclick='f(${input.s})'>" }
           R888 | MAIL "<p>${trim(escape_xml(input.s))}</p>" }
+          """)
+  void shouldRefuseOnlyValuesThatCanChangeAnAddressOrAPage(String code, String task)
+      throws IOException {
+    assertCode(code, task);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
           R885 | http.post { url: BASE, body: "amount=5&note=${input.s}" }
           R885 | http.post { connection: "csv", path: "/", body: "a," + input.s }
           R885 | http.post { url: BASE, form: { payload: "{\\"text\\": \\"${input.s}\\"}" } }
@@ -86,7 +98,12 @@ final class ValuesInTextsTest {
           R417 | sql.query { database: "d", sql: "select ${join(input.l, ",")}" }
           R417 | sql.query { database: "d", sql: "select '" + input.s + "'" }
           """)
-  void shouldRefuseOnlyValuesThatCanChangeAText(String code, String task) throws IOException {
+  void shouldRefuseOnlyValuesThatCanChangeABodyOrAStatement(String code, String task)
+      throws IOException {
+    assertCode(code, task);
+  }
+
+  private void assertCode(String code, String task) throws IOException {
     String head =
         DECLARED + "workflow w { input { s: string n: int l: list<string> e: enum(\"a\", \"b\") } ";
     String step = "task t: " + task.replace("MAIL", MAIL);

@@ -1,4 +1,4 @@
-package io.distric.dsl.check.workflow;
+package io.distric.dsl.check.workflow.flow;
 
 import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.Workflow;
@@ -42,7 +42,8 @@ public final class WorkflowCalls {
     return find.apply(id).stream().flatMap(it -> waits(it, find));
   }
 
-  static Stream<Step.Wait> waits(Workflow workflow, Function<String, Optional<Workflow>> find) {
+  public static Stream<Step.Wait> waits(
+      Workflow workflow, Function<String, Optional<Workflow>> find) {
     Stream<Workflow> children =
         reachable(workflow, find).stream().flatMap(id -> find.apply(id).stream());
     return Stream.concat(Stream.of(workflow), children)

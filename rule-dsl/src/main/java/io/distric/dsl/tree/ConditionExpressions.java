@@ -1,4 +1,4 @@
-package io.distric.workflow.plan;
+package io.distric.dsl.tree;
 
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Step;
@@ -8,12 +8,12 @@ import java.util.List;
 import java.util.Optional;
 
 /** Builds the expressions that decide whether a step runs, and which case a switch chooses. */
-final class ConditionExpressions {
+public final class ConditionExpressions {
 
   private ConditionExpressions() {}
 
   /** An approval is skipped only by a false condition, so that bad input cannot avoid it. */
-  static Optional<Expr> of(Step step) {
+  public static Optional<Expr> of(Step step) {
     boolean isApproval = step instanceof Step.Wait pause && pause.answer().isApproval();
     return isApproval ? step.condition().map(ConditionExpressions::notFalse) : step.condition();
   }
@@ -30,11 +30,11 @@ final class ConditionExpressions {
         Expr.BinaryOperator.COALESCE, differs, new Expr.Literal(Value.Bool.TRUE, span), span);
   }
 
-  static Expr isCase(Step.Switch choice, Expr value) {
+  public static Expr isCase(Step.Switch choice, Expr value) {
     return new Expr.Binary(Expr.BinaryOperator.EQUAL, choice.on(), value, Span.NONE);
   }
 
-  static Expr isAnyCase(Step.Switch choice) {
+  public static Expr isAnyCase(Step.Switch choice) {
     List<Expr> cases = choice.cases().stream().flatMap(it -> it.is().stream()).toList();
     return new Expr.Binary(
         Expr.BinaryOperator.IN, choice.on(), new Expr.ListOf(cases, Span.NONE), Span.NONE);

@@ -1,8 +1,5 @@
-package io.distric.dsl.print;
+package io.distric.dsl.source;
 
-import io.distric.dsl.source.Diagnostic;
-import io.distric.dsl.source.SourceText;
-import io.distric.dsl.source.Span;
 import java.util.Locale;
 import java.util.Optional;
 
