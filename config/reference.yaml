@@ -112,8 +112,9 @@ ingest:
   # 70 % with priority 6.
   priorities: ""
   # The roles that authors may give to endpoints, separated by commas; `*`: all that are not built
-  # in. An endpoint with another role refuses its requests.
-  endpointRoles: "*"
+  # in. An endpoint with another role refuses its requests, so that authors cannot answer
+  # approvals. `none` takes effect when the upgrade is finished.
+  endpointRoles: none
 
 # Evaluation of rules.
 evaluate:
@@ -252,8 +253,12 @@ execute:
   grace: 0s
   # Maximum size of a task's result; with a larger one, the task fails.
   resultBytesMax: 1Mi
-  # Whether HTTP and mail tasks can call loopback and private addresses.
+  # Whether HTTP and mail tasks can call the loopback and private addresses that authors have
+  # written, and those in `privateHosts`.
   httpPrivateAllowed: true
+  # Hosts that data and redirects can name although they are not public, such as
+  # `crm.internal:8080,*.corp.example`; `*`: all.
+  privateHosts: ""
   # Name with which `smtp.send` greets mail servers in EHLO, such as `shop.example.com` or
   # `[192.0.2.1]`; empty: the name of this machine if it has a domain, else the local address of
   # the connection.
@@ -269,7 +274,7 @@ secrets:
   dir: ""
   # Restricts secrets to HTTP and SMTP with some hosts, such as `pay_token=https://pay.example
   # https://*.pay.example,mail_key=mail.example:8443`. A host without `https://` also allows HTTP.
-  # No task can use a secret whose list is empty.
+  # Only a listed secret can go to a host from data. No task can use a secret whose list is empty.
   hosts: ""
 
 # The proxy for HTTP tasks, webhooks, single sign-on and traces.

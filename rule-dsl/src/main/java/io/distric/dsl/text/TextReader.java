@@ -119,6 +119,11 @@ public final class TextReader {
     return written.has(meant(expr));
   }
 
+  /** Returns the texts that a written expression can give, or that its lists and maps contain. */
+  public List<String> texts(Expr expr) {
+    return written.texts(meant(expr));
+  }
+
   /** Divides an expression that is a whole text. So a sum joins texts, and adds no numbers. */
   public TextPart text(Expr expr) {
     return read(expr, true);

@@ -8,13 +8,17 @@ import io.distric.dsl.value.Functions;
 import io.distric.dsl.value.Value;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** Recognizes the expressions whose values an author has written. Data can only select one. */
 public final class WrittenValues {
 
   private final Map<String, Value> samples = new HashMap<>();
+  private final Map<String, Expr> definitions = new HashMap<>();
 
   /**
    * Creates the test.
@@ -24,6 +28,7 @@ public final class WrittenValues {
    */
   WrittenValues(List<Expr.Entry> constants, List<String> hidden) {
     constants.forEach(constant -> samples.put(constant.key(), sample(constant.value())));
+    constants.forEach(constant -> definitions.put(constant.key(), constant.value()));
     hidden.forEach(samples::remove);
   }
 
@@ -50,6 +55,37 @@ public final class WrittenValues {
       open.addAll(sources(next));
     }
     return true;
+  }
+
+  /** If something selects the value, each text in the expression and its constants can be it. */
+  List<String> texts(Expr expr) {
+    Set<String> texts = new LinkedHashSet<>();
+    Set<String> constants = new HashSet<>();
+    Value whole = sample(expr);
+    boolean selects = whole instanceof Value.Items || whole instanceof Value.Fields;
+    List<Expr> open = new ArrayList<>(List.of(expr));
+    while (!open.isEmpty()) {
+      Expr next = open.removeLast();
+      selects |= !(next instanceof Expr.Path || next instanceof Expr.Member || isBuilt(next));
+      if (sample(next) instanceof Value.Text(var text)) {
+        texts.add(text);
+      }
+      if (next instanceof Expr.Path path && constants.add(path.head())) {
+        open.add(definitions.getOrDefault(path.head(), path));
+      }
+      open.addAll(sources(next));
+    }
+    return selects && !texts.isEmpty()
+        ? List.copyOf(texts)
+        : List.of(Functions.text(whole) instanceof Value.Text(var text) ? text : "");
+  }
+
+  private static boolean isBuilt(Expr expr) {
+    return expr instanceof Expr.Literal
+        || expr instanceof Expr.MapOf
+        || expr instanceof Expr.Template
+        || (expr instanceof Expr.Binary sum && sum.operator() == Expr.BinaryOperator.ADD)
+        || SecretCalls.name(expr).isPresent();
   }
 
   /** Returns a value that is built like those of a written expression. */

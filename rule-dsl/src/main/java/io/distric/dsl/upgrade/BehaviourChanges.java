@@ -13,6 +13,7 @@ public final class BehaviourChanges {
   public static List<BehaviourChange> in(Model model) {
     List<BehaviourChange> changes = new ArrayList<>();
     changes.addAll(EscapedValues.in(model));
+    changes.addAll(HostChanges.in(model));
     changes.addAll(ApprovalChanges.in(model));
     changes.addAll(MessageChanges.in(model));
     changes.addAll(WorkflowDefaults.in(model));

@@ -10,10 +10,12 @@ import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.check.workflow.flow.WorkflowCalls;
 import io.distric.dsl.check.workflow.lint.GuardedWorkflows;
+import io.distric.dsl.check.workflow.text.ChosenServer;
 import io.distric.dsl.match.Matcher;
 import io.distric.dsl.meaning.Meaning;
 import io.distric.message.ProtobufTypes;
 import io.distric.protocol.PayloadDecoder;
+import io.distric.protocol.TaskGuard;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -38,6 +40,8 @@ import org.jspecify.annotations.Nullable;
  * @param children for each workflow, the child workflows that it can start; workflows that start
  *     none have no entry
  * @param closed the workflows that an upgraded catalog does not start directly, with their guards
+ * @param servers the origins that authors pass on to each task whose server a value chooses, by
+ *     {@link TaskGuard#name}
  * @param schedules the schedules with their times
  * @param types types of Protobuf messages
  * @param meanings creates a lookup of the meanings that changed items would have
@@ -52,6 +56,7 @@ public record ActiveCatalog(
     Map<String, Entry.Definition> workflows,
     Map<String, ChildWorkflows> children,
     Map<String, String> closed,
+    Map<String, List<String>> servers,
     ActiveSchedules schedules,
     ProtobufTypes types,
     Supplier<Function<ItemKey, Meaning>> meanings,
@@ -84,11 +89,21 @@ public record ActiveCatalog(
         workflows,
         Map.of(),
         GuardedWorkflows.of(model),
+        serversOf(model),
         ActiveSchedules.NONE,
         ProtobufTypes.NONE,
         () -> _ -> Meaning.CURRENT,
         activatedAt,
         replaced);
+  }
+
+  static Map<String, List<String>> serversOf(Model model) {
+    return ChosenServer.in(model).stream()
+        .collect(
+            Collectors.toUnmodifiableMap(
+                it -> TaskGuard.name(it.workflow(), it.task()),
+                ChosenServer::written,
+                (a, _) -> a));
   }
 
   /** Returns the definition of a workflow, or null if the catalog does not have this version. */
@@ -154,6 +169,7 @@ public record ActiveCatalog(
         workflows,
         children,
         closed,
+        servers,
         schedules,
         types,
         meanings,

@@ -245,6 +245,7 @@ final class CatalogLoader {
             workflows,
             children(ready.model, workflows, old),
             GuardedWorkflows.of(ready.model),
+            ActiveCatalog.serversOf(ready.model),
             ActiveSchedules.of(
                 ready.model,
                 CatalogItems.current(view),

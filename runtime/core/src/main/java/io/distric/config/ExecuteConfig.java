@@ -2,6 +2,8 @@ package io.distric.config;
 
 import io.distric.codec.MailName;
 import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 
 /**
@@ -35,7 +37,10 @@ import java.util.Map;
  * @param grace how long the running tasks of {@code distric worker} can finish after SIGTERM; the
  *     others start again on other workers
  * @param resultBytesMax maximum size of a task's result; with a larger one, the task fails
- * @param httpPrivateAllowed whether HTTP and mail tasks can call loopback and private addresses
+ * @param httpPrivateAllowed whether HTTP and mail tasks can call the loopback and private addresses
+ *     that authors have written, and those in {@code privateHosts}
+ * @param privateHosts hosts that data and redirects can name although they are not public, such as
+ *     {@code crm.internal:8080,*.corp.example}; {@code *}: all
  * @param mailHostName name with which {@code smtp.send} greets mail servers in EHLO, such as {@code
  *     shop.example.com} or {@code [192.0.2.1]}; empty: the name of this machine if it has a domain,
  *     else the local address of the connection
@@ -57,6 +62,7 @@ public record ExecuteConfig(
     @Default("0s") Duration grace,
     @Default("1Mi") int resultBytesMax,
     @Default("true") boolean httpPrivateAllowed,
+    @Default("") String privateHosts,
     @Default("") String mailHostName,
     @Default("") String labels) {
 
@@ -88,6 +94,11 @@ public record ExecuteConfig(
         .require(!grace.isNegative(), "grace", "must not be negative")
         .positive("resultBytesMax", resultBytesMax)
         .require(
+            ValueParser.list(privateHosts).stream()
+                .allMatch(it -> it.matches("\\*|" + SecretsConfig.HOST)),
+            "privateHosts",
+            "must be a list such as crm.internal:8080,*.corp.example")
+        .require(
             mailHostName.isEmpty() || MailName.isValid(mailHostName),
             "mailHostName",
             "must be a host name with its domain, such as shop.example.com, or an address such as"
@@ -99,6 +110,11 @@ public record ExecuteConfig(
             "must be name=value, separated by commas, e.g. gpu=yes,disk=ssd; set node.zone instead"
                 + " of a label zone")
         .verify();
+  }
+
+  /** Returns the entries of {@code privateHosts} in lower case. */
+  public List<String> privateHostList() {
+    return ValueParser.list(privateHosts.toLowerCase(Locale.ROOT));
   }
 
   /**

@@ -39,7 +39,8 @@ import java.time.Duration;
  *     priority {@code p} gets {@code p + 1} shares of a busy node. It gets status 429 when {@code
  *     10 * (p + 1)} percent of a limit of the node are in use, so 70 % with priority 6
  * @param endpointRoles the roles that authors may give to endpoints, separated by commas; {@code
- *     *}: all that are not built in. An endpoint with another role refuses its requests
+ *     *}: all that are not built in. An endpoint with another role refuses its requests, so that
+ *     authors cannot answer approvals. {@code none} takes effect when the upgrade is finished
  */
 public record IngestConfig(
     @Default("1") int instances,
@@ -57,7 +58,7 @@ public record IngestConfig(
     @Default("refuse") String validation,
     @Default("1s") Duration queueAgeMax,
     @Default("") String priorities,
-    @Default("*") String endpointRoles) {
+    @Default("none") String endpointRoles) {
 
   public IngestConfig {
     // Helm and other programs with YAML 1.1 convert the word off to false.
@@ -94,7 +95,10 @@ public record IngestConfig(
   }
 
   /** Returns whether {@code endpointRoles} allows a role. */
-  public boolean allowsEndpointRole(String role) {
+  public boolean allowsEndpointRole(String role, boolean isUpgraded) {
+    if (endpointRoles.equals("none")) {
+      return !isUpgraded;
+    }
     return endpointRoles.equals("*") || ValueParser.list(endpointRoles).contains(role);
   }
 }

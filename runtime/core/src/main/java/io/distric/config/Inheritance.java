@@ -64,6 +64,7 @@ enum Inheritance {
       coordinate: deadLetterRetention purgeWithin defaultKeys
       execute: capacity instances isolatedJars isolatedTasks isolatedBytesMax isolationRequired
       execute: isolatedCommands timeout resultBytesMax httpPrivateAllowed mailHostName labels
+      execute: privateHosts
       secrets: hosts
       journal: segmentBytes retentionBytes retention messages listScanMax decisionBytes
       history: store packageDir url password authoritiesFile retention retentionBytes

@@ -11,16 +11,18 @@ import java.util.regex.Pattern;
  *     DISTRIC_SECRET_NAME}, and stores in plugins
  * @param hosts restricts secrets to HTTP and SMTP with some hosts, such as {@code
  *     pay_token=https://pay.example https://*.pay.example,mail_key=mail.example:8443}. A host
- *     without {@code https://} also allows HTTP. No task can use a secret whose list is empty
+ *     without {@code https://} also allows HTTP. Only a listed secret can go to a host from data.
+ *     No task can use a secret whose list is empty
  */
 public record SecretsConfig(@Default("") String dir, @Default("") String hosts) {
 
   /** Start of the names of environment variables that contain a secret. */
   public static final String VARIABLE_PREFIX = "DISTRIC_SECRET_";
 
-  private static final Pattern RESTRICTION =
-      Pattern.compile(
-          "[\\w.-]+=( *(https://)?((\\*\\.)?[\\w.-]++|\\[[\\p{XDigit}:.]+])(:\\d{1,5})?)*");
+  /** An entry in a list of hosts. */
+  static final String HOST = "(https://)?((\\*\\.)?[\\w.-]++|\\[[\\p{XDigit}:.]+])(:\\d{1,5})?";
+
+  private static final Pattern RESTRICTION = Pattern.compile("[\\w.-]+=( *" + HOST + ")*");
 
   public SecretsConfig {
     new Constraints()

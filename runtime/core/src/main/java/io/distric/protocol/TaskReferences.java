@@ -8,14 +8,21 @@ import org.jspecify.annotations.Nullable;
  *
  * @param secrets the texts of the input that contain secrets
  * @param connection null if the task has none
+ * @param guard null if the task has no secrets and no server, or its instance is too old for one
  */
-public record TaskReferences(List<SecretText> secrets, @Nullable Connection connection) {
+public record TaskReferences(
+    List<SecretText> secrets, @Nullable Connection connection, @Nullable TaskGuard guard) {
 
   /** Of a task without secrets and connection. */
   public static final TaskReferences NONE = new TaskReferences(List.of(), null);
 
   public TaskReferences {
     secrets = List.copyOf(secrets);
+  }
+
+  /** Creates references without a guard. */
+  public TaskReferences(List<SecretText> secrets, @Nullable Connection connection) {
+    this(secrets, connection, null);
   }
 
   /**
@@ -37,6 +44,11 @@ public record TaskReferences(List<SecretText> secrets, @Nullable Connection conn
     public Connection(String name) {
       this(name, UNKNOWN, List.of());
     }
+  }
+
+  /** Returns what remains when the values are in the input, and their server has been accepted. */
+  public TaskReferences resolved() {
+    return guard == null ? NONE : new TaskReferences(List.of(), null, guard.accepted());
   }
 
   /** Whether there is nothing to resolve. */

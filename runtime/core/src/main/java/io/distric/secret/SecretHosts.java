@@ -40,6 +40,11 @@ public final class SecretHosts {
     return names.stream().filter(it -> allowed.containsKey(SecretName.variable(it))).findFirst();
   }
 
+  /** Returns one of these secrets that has no list of hosts. */
+  public Optional<String> unlisted(Collection<String> names) {
+    return names.stream().filter(it -> !allowed.containsKey(SecretName.variable(it))).findFirst();
+  }
+
   /** Returns one of these secrets that no task can use. */
   public Optional<String> withheld(Collection<String> names) {
     return names.stream()
@@ -54,22 +59,26 @@ public final class SecretHosts {
    * @param host name or IP address, without brackets
    */
   public Optional<String> refused(Collection<String> names, boolean secure, String host, int port) {
-    String lower = host.toLowerCase(Locale.ROOT);
-    String written = lower.contains(":") ? "[" + lower + "]" : lower;
-    return names.stream().filter(name -> !allows(name, secure, written, port)).findFirst();
+    return names.stream().filter(name -> !allows(name, secure, host, port)).findFirst();
   }
 
   private boolean allows(String name, boolean secure, String host, int port) {
     List<String> hosts = allowed.get(SecretName.variable(name));
-    return hosts == null
-        || hosts.stream()
-            .filter(it -> secure || !it.startsWith(HTTPS))
-            .map(it -> it.replace(HTTPS, ""))
-            .anyMatch(it -> matches(it, host) || matches(it, host + ":" + port));
+    return hosts == null || lists(hosts, secure, host, port);
+  }
+
+  /** Whether one of some entries, which are in lower case, names a host. */
+  public static boolean lists(List<String> entries, boolean secure, String host, int port) {
+    String lower = host.toLowerCase(Locale.ROOT);
+    String written = lower.contains(":") ? "[" + lower + "]" : lower;
+    return entries.stream()
+        .filter(it -> secure || !it.startsWith(HTTPS))
+        .map(it -> it.replace(HTTPS, ""))
+        .anyMatch(it -> matches(it, written) || matches(it, written + ":" + port));
   }
 
   private static boolean matches(String entry, String host) {
-    return entry.startsWith("*.") ? host.endsWith(entry.substring(1)) : host.equals(entry);
+    return entry.startsWith("*") ? host.endsWith(entry.substring(1)) : host.equals(entry);
   }
 
   /** Returns a sentence for each of these secrets that can leave the machine without TLS. */

@@ -138,6 +138,8 @@ final class EntrancesTest {
         LocalNode.start(
             dir,
             "rules: []",
+            "ingest.endpointRoles",
+            "*",
             "secrets.dir",
             secrets.toString(),
             "http.insecure",

@@ -29,7 +29,9 @@ final class NamespaceEndpointTest {
   static void start() throws Exception {
     Path secrets = dir.resolve("secrets");
     Files.writeString(Files.createDirectories(secrets.resolve("team")).resolve("hook"), "secret");
-    node = LocalNode.start(dir, "rules: []", "secrets.dir", secrets.toString());
+    node =
+        LocalNode.start(
+            dir, "rules: []", "secrets.dir", secrets.toString(), "ingest.endpointRoles", "*");
     Client admin = Client.builder().url(node.node().url()).build();
     admin.namespaces().create("team");
     StringBuilder catalog = new StringBuilder();

@@ -51,6 +51,8 @@ final class SenderRolesTest {
         LocalNode.start(
             dir,
             CATALOG,
+            "ingest.endpointRoles",
+            "billing",
             "secrets.dir",
             secrets.toString(),
             "http.insecure",

@@ -23,13 +23,13 @@ final class SignedWebhookTest {
       """
       endpoints:
         # intended: R512
-        - {name: stripe, verify: 'stripe(secret("key"))'}
+        - {name: stripe, verify: 'stripe(secret("hook"))'}
         # intended: R512
-        - {name: github, verify: 'github(secret("key"))'}
+        - {name: github, verify: 'github(secret("hook"))'}
         # intended: R512
-        - {name: standard, verify: 'standard_webhooks(secret("key"))'}
+        - {name: standard, verify: 'standard_webhooks(secret("hook"))'}
         # intended: R512
-        - {name: hmac, verify: 'HMAC'}
+        - {name: hmac, verify: 'VERIFY'}
       rules:
         - {id: got, when: {expr: text == "Zoë" and ok == 1}, actions: [{emit: got}]}
         - {id: send, when: {expr: t == "send"}, actions: [{workflow: send}]}
@@ -55,6 +55,7 @@ final class SignedWebhookTest {
             status: {ref: failed.error.status}
             body: {ref: failed.error.body.status}
       """
+          .replace("VERIFY", HMAC.replace("key", "hook"))
           .replace("HMAC", HMAC)
           .replace(
               "POST",
@@ -68,8 +69,18 @@ final class SignedWebhookTest {
   @BeforeAll
   static void start() throws Exception {
     Files.writeString(secrets.resolve("key"), "whsec_c2lnbmluZyBrZXk=");
+    Files.copy(secrets.resolve("key"), secrets.resolve("hook"));
     Files.writeString(secrets.resolve("other"), "another key");
-    node = LocalNode.start(dir, CATALOG, "secrets.dir", secrets.toString());
+    node =
+        LocalNode.start(
+            dir,
+            CATALOG,
+            "secrets.dir",
+            secrets.toString(),
+            "execute.privateHosts",
+            "127.0.0.1",
+            "secrets.hosts",
+            "key=127.0.0.1,other=127.0.0.1");
   }
 
   @AfterAll

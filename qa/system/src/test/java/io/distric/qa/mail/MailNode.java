@@ -46,7 +46,13 @@ record MailNode(LocalNode node) implements AutoCloseable {
         LocalNode.start(
             dir,
             catalog,
-            Stream.concat(Stream.of("secrets.dir", secrets.toString()), Stream.of(settings))
+            Stream.concat(
+                    Stream.of(
+                        "secrets.dir",
+                        secrets.toString(),
+                        "execute.privateHosts",
+                        "127.0.0.1,localhost"),
+                    Stream.of(settings))
                 .toArray(String[]::new)));
   }
 

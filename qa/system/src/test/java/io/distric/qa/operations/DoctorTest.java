@@ -2,7 +2,6 @@ package io.distric.qa.operations;
 
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.qa.fixtures.HeldCalls;
@@ -64,26 +63,11 @@ final class DoctorTest {
 
   @Test
   void shouldCheckTheListForProduction() throws Exception {
-    String endpoints =
-        """
-        endpoints:
-          # intended: R512
-          - {name: a, verify: 'github(secret("open"))'}
-          # intended: R512
-          - {name: b, verify: 'github(secret("closed"))'}
-        """;
     String plugins = Files.createDirectory(dir.resolve("plugins")).toString();
     String[] settings = {
-      "catalog.mvel",
-      "true",
-      "secrets.hosts",
-      "closed=",
-      "execute.pluginsDir",
-      plugins,
-      "execute.commandsDir",
-      plugins
+      "catalog.mvel", "true", "execute.pluginsDir", plugins, "execute.commandsDir", plugins
     };
-    try (LocalNode node = LocalNode.start(dir, CATALOG + endpoints, settings)) {
+    try (LocalNode node = LocalNode.start(dir, CATALOG, settings)) {
       // given
       String url = " --url " + node.node().url();
       assertEquals(0, new Console().run("token create root --role admin" + url));
@@ -104,8 +88,6 @@ final class DoctorTest {
       assertTrue(out.matches("(?s).*admin never expire: \\w+ \\(root\\)\\R.*"), out);
       assertTrue(out.matches("(?s).*read these keys: \\w+ \\(both\\)\\R.*"), out);
       assertTrue(out.matches("(?s).*keys have no scope: \\w+ \\(both\\)\\R.*"), out);
-      assertTrue(out.contains("add 'open=' to secrets.hosts"), out);
-      assertFalse(out.contains("'closed='"), out);
       assertTrue(out.contains("run 'distric approval on'"), out);
     }
   }

@@ -46,7 +46,14 @@ final class HangingHostTest {
     Files.writeString(secrets.resolve("crm"), url(crm));
     try (LocalNode node =
         LocalNode.start(
-            dir, CATALOG, "execute.capacity", "20", "secrets.dir", secrets.toString())) {
+            dir,
+            CATALOG,
+            "execute.capacity",
+            "20",
+            "secrets.dir",
+            secrets.toString(),
+            "execute.privateHosts",
+            "127.0.0.1,localhost")) {
       List<Object> notes = new ArrayList<>();
       for (int i = 0; i < 60; i++) {
         notes.add(

@@ -76,7 +76,13 @@ final class TaskSlotsTest {
     server.start();
     String url = "http://127.0.0.1:" + server.getAddress().getPort() + "/";
     try (LocalNode node =
-        LocalNode.start(dir, CATALOG, "execute.capacity", Integer.toString(SLOTS))) {
+        LocalNode.start(
+            dir,
+            CATALOG,
+            "execute.capacity",
+            Integer.toString(SLOTS),
+            "execute.privateHosts",
+            "127.0.0.1,localhost")) {
       List<Object> calls = new ArrayList<>();
       for (int i = 0; i < 3 * SLOTS; i++) {
         JsonObject receipt =

@@ -181,6 +181,26 @@ final class SecretCheckerTest {
         LanguagePrinter.print(read("a.yaml", yaml)));
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          R420 | workflow w { task t: a.b { x: secret("shop_hook") } }
+          R420 | workflow w { task t: a.b { x: "a ${secret("SHOP-HOOK")}" } }
+          R420 | connection c { url "https://a" auth bearer(secret("shop_hook")) }
+               | workflow w { task t: a.b { x: secret("other") } }
+          """)
+  void shouldKeepTheSecretOfAnEndpointFromTasks(String code, String item) {
+    String endpoint =
+        """
+        endpoint shop { verify github(secret("shop_hook")) }
+        rule paid { when from_endpoint("shop")  emit "paid" }
+        """;
+
+    assertEquals(code == null ? "" : code, codes(endpoint + item));
+  }
+
   private static String codes(String text) {
     return Checker.check(read("a.distric", text), Sources.of("a.distric")).stream()
         .map(Diagnostic::code)

@@ -26,13 +26,20 @@ public final class AttemptSecrets {
   private static final int URL_PART_MIN = 12;
 
   private final Secrets secrets;
+  private final String instance;
   private final Map<String, String> values = new LinkedHashMap<>();
   private Mask mask = Mask.NONE;
 
   /** The secrets in the address of the request. */
   private final SortedMap<String, String> inAddress = new TreeMap<>();
 
-  public AttemptSecrets(Secrets secrets) {
+  /**
+   * Has read no secret yet.
+   *
+   * @param instance the only instance that can open its links; empty: those of engine level 12
+   */
+  public AttemptSecrets(Secrets secrets, String instance) {
+    this.instance = instance;
     this.secrets = secrets;
   }
 
@@ -83,7 +90,9 @@ public final class AttemptSecrets {
    * @param coversWholeSecrets false if a connection puts its URL back in place of the asterisks
    */
   public LinkSeal links(boolean coversWholeSecrets) {
-    return inAddress.isEmpty() ? LinkSeal.NONE : new LinkSeal(inAddress, coversWholeSecrets);
+    return inAddress.isEmpty()
+        ? LinkSeal.NONE
+        : new LinkSeal(inAddress, instance, coversWholeSecrets);
   }
 
   /** Reads the secrets that a sealed link names, and returns its seal. */

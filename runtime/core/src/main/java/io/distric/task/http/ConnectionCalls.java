@@ -215,7 +215,7 @@ public final class ConnectionCalls {
     Command send(Map<String, String> credentials) throws UnresolvedException {
       byte[] request = PlainJson.write(connection.request(input, credentials));
       return run(
-          assignment.with(assignment.deadline(), request, TaskReferences.NONE),
+          assignment.with(assignment.deadline(), request, assignment.references().resolved()),
           new HttpAccess(
               used.mask(), used.names(), hosts, tls, Confined.of(assignment), used.links(false)));
     }
@@ -250,7 +250,7 @@ public final class ConnectionCalls {
       if (limit <= 0 || limit >= request.deadline() - now) {
         return task.apply(request, access);
       }
-      return task.apply(request.with(now + limit, request.input(), TaskReferences.NONE), access);
+      return task.apply(request.with(now + limit, request.input(), request.references()), access);
     }
   }
 }

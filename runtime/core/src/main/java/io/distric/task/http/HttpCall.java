@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import io.distric.command.Entry.Delivery;
 import io.distric.dsl.ast.TaskError;
 import io.distric.job.RetryAfter;
+import io.distric.protocol.TaskGuard;
 import io.distric.task.api.TaskContext;
 import io.distric.task.api.TaskOutcome;
 import io.distric.task.http.HttpTransport.Failure;
@@ -285,6 +286,7 @@ public final class HttpCall {
     return connections.send(
         address,
         tls,
+        isForeign(),
         new Request(
             method,
             address.target(),
@@ -293,6 +295,14 @@ public final class HttpCall {
             Duration.between(Instant.now(), context.deadline()),
             bytesMax,
             this::redirects));
+  }
+
+  /** A host that {@code secrets.hosts} lists for a secret of the request has been checked. */
+  private boolean isForeign() {
+    TaskGuard guard = attempt == null ? null : attempt.guard();
+    return guard != null
+        && (guard.isFromData(context.input().get("url")) || !first.trusts(address))
+        && access.hosts().restricted(access.secrets()).isEmpty();
   }
 
   private static Response await(CompletableFuture<Response> response)

@@ -1,6 +1,7 @@
 package io.distric.task.http;
 
 import io.distric.config.ProxyConfig;
+import io.distric.secret.SecretHosts;
 import io.distric.task.http.HttpTransport.Proxy;
 import io.distric.task.http.HttpTransport.Request;
 import io.distric.task.http.HttpTransport.Response;
@@ -37,12 +38,17 @@ public final class HttpConnections {
 
   private final HttpRoutes routes;
 
+  /** For the hosts that come from data or a redirect, unless {@link #privateHosts} has them. */
+  private final HttpRoutes publicRoutes;
+
+  private final List<String> privateHosts;
+
   /** The most recently used lookup is the last. */
   private final LinkedHashMap<Origin, Lookup> lookups = new LinkedHashMap<>(16, 0.75f, true);
 
   private volatile @Nullable HttpTransport transport;
 
-  private record Origin(String url, @Nullable SSLContext tls) {}
+  private record Origin(String url, @Nullable SSLContext tls, boolean mustBePublic) {}
 
   private record Lookup(CompletableFuture<Route> route, long startNanos) {
     boolean isOver(long nanos) {
@@ -56,7 +62,15 @@ public final class HttpConnections {
    * @param guard null: all addresses are allowed
    */
   public HttpConnections(@Nullable Guard guard, ProxyConfig proxy) {
-    this.routes = new HttpRoutes(guard, proxy);
+    this(guard, proxy, List.of());
+  }
+
+  /** Creates connections on which data and redirects can name some private hosts. */
+  public HttpConnections(@Nullable Guard guard, ProxyConfig proxy, List<String> privateHosts) {
+    this.routes = new HttpRoutes(guard, proxy, false);
+    this.publicRoutes =
+        guard == null ? new HttpRoutes(PrivateAddresses::resolveAllPublic, proxy, true) : routes;
+    this.privateHosts = privateHosts;
   }
 
   /** Sets the transport. Call it before the first task runs. */
@@ -68,13 +82,18 @@ public final class HttpConnections {
    * Sends a request. Never blocks.
    *
    * @param tls null: the certificates of the JVM
+   * @param isForeign whether the host comes from data or a redirect
    */
-  CompletableFuture<Response> send(HttpAddress address, @Nullable SSLContext tls, Request request) {
+  CompletableFuture<Response> send(
+      HttpAddress address, @Nullable SSLContext tls, boolean isForeign, Request request) {
     HttpTransport carrier = transport;
     if (carrier == null) {
       throw new IllegalStateException("this process has no transport for HTTP tasks");
     }
-    CompletableFuture<Route> route = route(address, tls);
+    boolean mustBePublic =
+        isForeign
+            && !SecretHosts.lists(privateHosts, address.isSecure(), address.host(), address.port());
+    CompletableFuture<Route> route = route(address, tls, mustBePublic);
     String login = request.headers().get(ProxyConfig.LOGIN_HEADER);
     return carrier.send(
         login == null ? route : route.thenApply(found -> withLogin(found, login)), request);
@@ -86,8 +105,8 @@ public final class HttpConnections {
   }
 
   private synchronized CompletableFuture<Route> route(
-      HttpAddress address, @Nullable SSLContext tls) {
-    Origin origin = new Origin(address.origin(), tls);
+      HttpAddress address, @Nullable SSLContext tls, boolean mustBePublic) {
+    Origin origin = new Origin(address.origin(), tls, mustBePublic);
     Lookup known = lookups.get(origin);
     long now = System.nanoTime();
     if (known != null && !known.isOver(now)) {
@@ -97,7 +116,7 @@ public final class HttpConnections {
     LOOKUPS.execute(
         () -> {
           try {
-            route.complete(routes.find(address, tls));
+            route.complete((mustBePublic ? publicRoutes : routes).find(address, tls));
           } catch (HttpTransport.Failure | RuntimeException | Error e) {
             route.completeExceptionally(e);
           }

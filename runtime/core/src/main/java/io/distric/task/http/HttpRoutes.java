@@ -27,8 +27,10 @@ import org.jspecify.annotations.Nullable;
  * checked. Only the proxy of the configuration gets names, because its rules need them.
  *
  * @param guard null: all addresses are allowed
+ * @param privateAllowed whether other requests can go to the addresses that the guard refuses
  */
-record HttpRoutes(HttpConnections.@Nullable Guard guard, ProxyConfig proxy) {
+record HttpRoutes(
+    HttpConnections.@Nullable Guard guard, ProxyConfig proxy, boolean privateAllowed) {
 
   /** Excludes local names, and numbers such as 0x7f.1, which a proxy could read as an address. */
   private static final Pattern PUBLIC_NAME =
@@ -105,9 +107,7 @@ record HttpRoutes(HttpConnections.@Nullable Guard guard, ProxyConfig proxy) {
     }
     List<InetAddress> permitted = guard.permit(host);
     if (permitted.isEmpty()) {
-      throw new Failure(
-          Reason.FORBIDDEN,
-          host + " is a private address, and execute.httpPrivateAllowed is false");
+      throw new Failure(Reason.FORBIDDEN, PrivateAddresses.refusal(host, privateAllowed));
     }
     return permitted;
   }

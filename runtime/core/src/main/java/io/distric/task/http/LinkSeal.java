@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Encrypts a link that contains a secret, with a key from the secrets in the address of its
- * request. So each worker with these secrets can follow the link, and nobody else can read or forge
- * one. Confined to the thread of an attempt.
+ * request. So each worker with these secrets can follow the link for the same instance, and nobody
+ * else can read or forge one. Confined to the thread of an attempt.
  *
  * <p>A sealed link is {@link #PREFIX}, the names of the secrets with commas, a colon, and the
  * encrypted address. Results store it, so its form must stay readable.
@@ -31,7 +31,7 @@ public final class LinkSeal {
   static final String PREFIX = SecretCalls.HIDDEN + "sealed:";
 
   /** For a request without a secret in its address. */
-  static final LinkSeal NONE = new LinkSeal(Collections.emptySortedMap(), false);
+  static final LinkSeal NONE = new LinkSeal(Collections.emptySortedMap(), "", false);
 
   /** Makes each guess of the secret behind a link slow. */
   private static final int ITERATIONS = 10_000;
@@ -41,6 +41,7 @@ public final class LinkSeal {
   private static final int TAG_BITS = 128;
 
   private final SortedMap<String, String> secrets;
+  private final String instance;
   private final boolean coversWholeSecrets;
   private byte @Nullable [] keys;
 
@@ -50,13 +51,15 @@ public final class LinkSeal {
    * @param secrets their values by their names
    * @param coversWholeSecrets false if a connection puts its URL back in place of the asterisks
    */
-  LinkSeal(SortedMap<String, String> secrets, boolean coversWholeSecrets) {
+  LinkSeal(SortedMap<String, String> secrets, String instance, boolean coversWholeSecrets) {
+    this.instance = instance;
     this.secrets = new TreeMap<>(secrets);
     this.coversWholeSecrets = coversWholeSecrets;
   }
 
-  boolean isEmpty() {
-    return secrets.isEmpty();
+  /** The host of a sealed link counts as written, so a response must not name another one. */
+  boolean appliesTo(HttpAddress request, HttpAddress link) {
+    return !secrets.isEmpty() && (instance.isEmpty() || request.trusts(link));
   }
 
   boolean coversWholeSecrets() {
@@ -110,7 +113,7 @@ public final class LinkSeal {
   private byte[] keys() throws GeneralSecurityException {
     if (keys == null) {
       char[] password = String.join("\0", secrets.values()).toCharArray();
-      byte[] salt = (PREFIX + String.join(",", secrets.keySet())).getBytes(UTF_8);
+      byte[] salt = (instance + PREFIX + String.join(",", secrets.keySet())).getBytes(UTF_8);
       keys =
           SecretKeyFactory.getInstance("PBKDF2WithHmacSHA256")
               .generateSecret(new PBEKeySpec(password, salt, ITERATIONS, 2 * KEY_BYTES * Byte.SIZE))

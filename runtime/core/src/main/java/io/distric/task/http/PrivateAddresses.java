@@ -29,6 +29,15 @@ public final class PrivateAddresses {
     return addresses;
   }
 
+  /** Returns why a private host is refused, and which setting allows it. */
+  public static String refusal(String host, boolean privateAllowed) {
+    return host
+        + (privateAllowed
+            ? " is a private address, and comes from data or a redirect; to allow it, add it to"
+                + " execute.privateHosts"
+            : " is a private address, and execute.httpPrivateAllowed is false");
+  }
+
   static boolean isPrivate(InetAddress address) throws UnknownHostException {
     if (address.isLoopbackAddress()
         || address.isSiteLocalAddress()

@@ -89,7 +89,7 @@ final class ResponseHeaders {
         continue;
       }
       String url = target.withoutUser();
-      if (!seal.isEmpty()) {
+      if (seal.appliesTo(address, target)) {
         url = sealed(target, !OWN_PATH.matcher(link.group(1)).lookingAt(), mask, seal);
       }
       String names = relation.group(1) == null ? relation.group(2) : relation.group(1);

@@ -72,7 +72,7 @@ public final class SealedLinks {
     return task.with(
         task.deadline(),
         PlainJson.write(input),
-        new TaskReferences(texts, references.connection()));
+        new TaskReferences(texts, references.connection(), references.guard()));
   }
 
   /** One error for all causes does not tell the sender of a forged link which secrets exist. */
@@ -89,9 +89,10 @@ public final class SealedLinks {
         () ->
             new UnresolvedException(
                 TaskError.SECRET_MISSING,
-                ("the link needs the secret '%s' with the value that has read it, but this worker"
-                        + " has another value or none; if the secret was changed, retry the"
-                        + " instance from the task that reads the first page")
+                ("the link needs the instance and the value of the secret '%s' that have read it,"
+                     + " but this is another instance, or the worker has another value or none; if"
+                     + " the secret was changed, retry the instance from the task that reads the"
+                     + " first page")
                     .formatted(link.group(1))));
   }
 

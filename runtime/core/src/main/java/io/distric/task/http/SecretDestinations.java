@@ -3,6 +3,7 @@ package io.distric.task.http;
 import io.distric.dsl.ast.TaskError;
 import io.distric.protocol.Assignment;
 import io.distric.protocol.SecretText;
+import io.distric.protocol.TaskGuard;
 import io.distric.protocol.TaskReferences;
 import io.distric.secret.SecretHosts;
 import java.util.ArrayList;
@@ -39,6 +40,35 @@ public final class SecretDestinations {
     this.hosts = hosts;
     this.used = used;
     this.hasSealedLink = !used.names().isEmpty();
+  }
+
+  /**
+   * Refuses a secret without a list of hosts if data has chosen the host.
+   *
+   * @param parameter the name of the parameter with the address
+   */
+  public void checkChoice(Assignment assignment, String parameter)
+      throws UnresolvedException, InterruptedException {
+    TaskGuard guard = assignment.references().guard();
+    List<SecretText> texts = assignment.references().secrets();
+    Optional<String> unlisted =
+        hosts.unlisted(texts.stream().flatMap(it -> it.names().stream()).toList());
+    if (guard != null
+        && !hasSealedLink
+        && unlisted.isPresent()
+        && texts.stream().noneMatch(it -> it.pointer().equals("/" + parameter) && isSecretHost(it))
+        && guard.isFromData(hidden(assignment.input()).get(parameter))) {
+      throw forbidden(
+          ("nothing was sent, because the host in '%s' comes from data, and so does not get the"
+                  + " secret '%2$s'; to allow it, add %2$s=HOST to secrets.hosts")
+              .formatted(parameter, unlisted.get()));
+    }
+  }
+
+  private static boolean isSecretHost(SecretText address) {
+    List<SecretText.Part> parts = address.parts();
+    return parts.getFirst().secret()
+        && (parts.size() == 1 || parts.get(1).text().matches("(?s)[/?#].*"));
   }
 
   /**

@@ -2,9 +2,12 @@ package io.distric.task.mail;
 
 import io.distric.codec.MailName;
 import io.distric.command.Entry.Delivery;
+import io.distric.config.ExecuteConfig;
 import io.distric.dsl.ast.TaskError;
 import io.distric.dsl.task.TaskDescription;
 import io.distric.dsl.task.TaskDescriptions;
+import io.distric.protocol.TaskGuard;
+import io.distric.secret.SecretHosts;
 import io.distric.security.ClientTls;
 import io.distric.task.DeliveringAttempt;
 import io.distric.task.HideableTask;
@@ -42,19 +45,16 @@ public final class MailTask implements HideableTask {
   private static final int DIALOGUE_PERCENT = 80;
 
   private final boolean privateAllowed;
+  private final List<String> privateHosts;
   private final String ownName;
   private final InstantSource clock;
   private volatile @Nullable MailTransport transport;
 
-  /**
-   * Creates the task. It can check parameters at once, but needs {@link #use} to run.
-   *
-   * @param privateAllowed whether a server can have a loopback or private address
-   * @param ownName the name for EHLO; empty: that of this machine, or its address
-   */
-  public MailTask(boolean privateAllowed, String ownName, InstantSource clock) {
-    this.privateAllowed = privateAllowed;
-    this.ownName = ownName;
+  /** Creates the task. It can check parameters at once, but needs {@link #use} to run. */
+  public MailTask(ExecuteConfig config, InstantSource clock) {
+    this.privateAllowed = config.httpPrivateAllowed();
+    this.privateHosts = config.privateHostList();
+    this.ownName = config.mailHostName();
     this.clock = clock;
   }
 
@@ -121,11 +121,11 @@ public final class MailTask implements HideableTask {
       checkNames(given);
       mail = Mail.of(given, context.idempotencyKey());
       MailServer server = MailServer.of(given);
-      addresses = resolve(server.host());
+      TaskGuard guard = attempt.guard();
+      addresses = resolve(server, guard != null && guard.isFromData(given.text("server")));
       if (addresses.isEmpty()) {
         return failure(
-            TaskError.FORBIDDEN,
-            server + " is a private address, and execute.httpPrivateAllowed is false");
+            TaskError.FORBIDDEN, PrivateAddresses.refusal(server.toString(), privateAllowed));
       }
       String authorities = given.text("authorities");
       access =
@@ -169,8 +169,12 @@ public final class MailTask implements HideableTask {
     }
   }
 
-  private List<InetAddress> resolve(String host) throws UnknownHostException {
+  private List<InetAddress> resolve(MailServer server, boolean isFromData)
+      throws UnknownHostException {
+    String host = server.host();
+    boolean secure = server.security() != MailServer.Security.NONE;
     return privateAllowed
+            && (!isFromData || SecretHosts.lists(privateHosts, secure, host, server.port()))
         ? List.of(InetAddress.getAllByName(host))
         : PrivateAddresses.resolveAllPublic(host);
   }

@@ -192,7 +192,7 @@ public sealed interface MockedAttempt {
   }
 
   private static AttemptSecrets secrets(SecretStore mocks) {
-    return new AttemptSecrets(new Secrets(new SecretsConfig("", ""), Map.of(), List.of(mocks)));
+    return new AttemptSecrets(new Secrets(new SecretsConfig("", ""), Map.of(), List.of(mocks)), "");
   }
 
   private static Request request(

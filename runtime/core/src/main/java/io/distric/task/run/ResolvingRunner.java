@@ -5,6 +5,7 @@ import io.distric.command.Entry.Delivery;
 import io.distric.dsl.ast.TaskConnection;
 import io.distric.dsl.ast.TaskError;
 import io.distric.protocol.Assignment;
+import io.distric.protocol.TaskGuard;
 import io.distric.protocol.TaskReferences;
 import io.distric.secret.Secrets;
 import io.distric.task.PlainJson;
@@ -17,6 +18,7 @@ import io.distric.task.http.SecretDestinations;
 import io.distric.task.http.UnresolvedException;
 import io.distric.task.mail.MailSecrets;
 import io.distric.task.mail.MailTask;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BiFunction;
@@ -51,17 +53,23 @@ final class ResolvingRunner {
    */
   Command run(Assignment given, BiFunction<Assignment, HttpAccess, Command> task)
       throws InterruptedException {
-    AttemptSecrets used = new AttemptSecrets(secrets);
+    TaskGuard guard = given.references().guard();
+    AttemptSecrets used =
+        new AttemptSecrets(secrets, guard == null ? "" : guard.instance().toString());
     Assignment assignment = given;
     try {
       if (registry.isHttp(given.type())) {
         assignment = SealedLinks.open(given, used);
       }
-      if (registry.find(assignment.type()) instanceof MailTask) {
+      SecretDestinations destinations = new SecretDestinations(secrets.hosts(), used);
+      boolean isMail = registry.find(assignment.type()) instanceof MailTask;
+      if (isMail || registry.isHttp(assignment.type())) {
+        destinations.checkChoice(assignment, isMail ? "server" : "url");
+      }
+      if (isMail) {
         MailSecrets.check(assignment, secrets.hosts(), used);
       } else {
-        new SecretDestinations(secrets.hosts(), used)
-            .check(assignment, registry.isHttp(assignment.type()));
+        destinations.check(assignment, registry.isHttp(assignment.type()));
       }
     } catch (UnresolvedException e) {
       // A mask would show whether a text of the author equals a part of a secret.
@@ -73,7 +81,7 @@ final class ResolvingRunner {
     } catch (UnresolvedException e) {
       report = failure(assignment, e);
     }
-    return MaskedReports.of(report, used.mask());
+    return MaskedReports.of(report, used.mask(), guard == null ? List.of() : guard.reads());
   }
 
   private static Command failure(Assignment assignment, UnresolvedException cause) {
@@ -99,8 +107,10 @@ final class ResolvingRunner {
       return connections.run(
           assignment, input, ConnectionSettings.of(connection, used), used, task);
     }
+    // Without secrets, nothing has checked the host yet.
+    TaskReferences rest = used.names().isEmpty() ? references : references.resolved();
     return task.apply(
-        assignment.with(assignment.deadline(), PlainJson.write(input), TaskReferences.NONE),
+        assignment.with(assignment.deadline(), PlainJson.write(input), rest),
         new HttpAccess(
             used.mask(),
             used.names(),

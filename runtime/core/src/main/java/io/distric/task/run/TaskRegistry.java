@@ -137,13 +137,14 @@ public final class TaskRegistry {
     List<TaskPlugin> builtIn = new ArrayList<>(BuiltInTasks.ALL);
     registry.http =
         new HttpConnections(
-            config.httpPrivateAllowed() ? null : PrivateAddresses::resolveAllPublic, proxy);
+            config.httpPrivateAllowed() ? null : PrivateAddresses::resolveAllPublic,
+            proxy,
+            config.privateHostList());
     for (HttpTask.Kind kind : HttpTask.Kind.values()) {
       HttpTask task = new HttpTask(kind, config.resultBytesMax(), registry.http);
       builtIn.add(kind.isReserved() ? task : new HttpShortForm(task));
     }
-    builtIn.add(
-        new MailTask(config.httpPrivateAllowed(), config.mailHostName(), InstantSource.system()));
+    builtIn.add(new MailTask(config, InstantSource.system()));
     builtIn.forEach(registry::addBuiltIn);
     more.forEach(plugin -> registry.add(plugin, "the application"));
     if (!config.pluginsDir().isEmpty()) {

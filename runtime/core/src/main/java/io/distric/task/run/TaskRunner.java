@@ -7,6 +7,7 @@ import io.distric.dsl.ast.TaskError;
 import io.distric.dsl.expand.TaskSettings;
 import io.distric.packages.PackageFaults;
 import io.distric.protocol.Assignment;
+import io.distric.protocol.TaskGuard;
 import io.distric.secret.Mask;
 import io.distric.task.PlainJson;
 import io.distric.task.UnusableResult;
@@ -374,6 +375,11 @@ public final class TaskRunner {
     @Override
     public String errors() {
       return log instanceof AttemptLog kept ? kept.text() : "";
+    }
+
+    @Override
+    public @Nullable TaskGuard guard() {
+      return assignment.references().guard();
     }
 
     @Override

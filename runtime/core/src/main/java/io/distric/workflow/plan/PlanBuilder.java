@@ -19,6 +19,7 @@ import io.distric.dsl.tree.ConditionExpressions;
 import io.distric.protocol.HttpNeeds;
 import io.distric.workflow.plan.PlanNode.Branch;
 import io.distric.workflow.plan.PlanNode.Part;
+import io.distric.workflow.plan.text.GuardPlan;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -63,6 +64,7 @@ public final class PlanBuilder {
   private final FixedValues fixed;
   private final PlanTypes types;
   private final HttpNeeds http;
+  private final GuardPlan.Factory guards;
   private final StepCompiler compiler;
   private final List<VariableTypes.Loop> around;
 
@@ -82,9 +84,11 @@ public final class PlanBuilder {
     this.types = new PlanTypes(workflow, fixed);
     this.around = List.of();
     this.http = HttpNeeds.of(workflow);
+    this.guards = new GuardPlan.Factory(workflow);
     this.expressions = new Expressions(language, workflow, level);
     this.probes = new Probe.Factory(workflow, level, expressions, types, around);
-    this.compiler = new StepCompiler(workflow, level, expressions, probes, http, ownNames, loops);
+    this.compiler =
+        new StepCompiler(workflow, level, expressions, probes, http, guards, ownNames, loops);
   }
 
   /** Creates the builder for the body of a loop or a wait. */
@@ -101,10 +105,12 @@ public final class PlanBuilder {
     this.fixed = outer.fixed;
     this.types = outer.types;
     this.http = outer.http;
+    this.guards = outer.guards;
     this.around = VariableTypes.inside(outer.around, loop);
     this.expressions = new Expressions(language, workflow, level);
     this.probes = new Probe.Factory(workflow, level, expressions, types, around);
-    this.compiler = new StepCompiler(workflow, level, expressions, probes, http, ownNames, loops);
+    this.compiler =
+        new StepCompiler(workflow, level, expressions, probes, http, guards, ownNames, loops);
   }
 
   /**

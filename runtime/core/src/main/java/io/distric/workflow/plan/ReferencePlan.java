@@ -9,6 +9,7 @@ import io.distric.dsl.expand.SecretCalls;
 import io.distric.dsl.expand.TaskSettings;
 import io.distric.protocol.Partner;
 import io.distric.protocol.SecretText;
+import io.distric.workflow.plan.text.GuardPlan;
 import io.distric.workflow.plan.text.TextPlan;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,6 +33,7 @@ import org.jspecify.annotations.Nullable;
  * @param needs what a worker must support to get the task
  * @param partner the {@link Partner#name} of its server; null if the connection or the computed URL
  *     decides
+ * @param guard null before engine level 13, and without secrets and server
  */
 public record ReferencePlan(
     List<String> secrets,
@@ -40,7 +42,8 @@ public record ReferencePlan(
     @Nullable CompiledExpression connection,
     List<String> connections,
     List<WorkerFeature> needs,
-    @Nullable String partner) {
+    @Nullable String partner,
+    @Nullable GuardPlan guard) {
 
   /** Adds the texts in the parameters of one task. */
   interface Texts {
@@ -53,6 +56,7 @@ public record ReferencePlan(
       List<Expr.Entry> params,
       Options options,
       List<WorkerFeature> otherNeeds,
+      @Nullable GuardPlan guard,
       Expressions expressions,
       Texts texts) {
     List<String> names = SecretCalls.names(params);
@@ -63,7 +67,7 @@ public record ReferencePlan(
     String partner = UrlTemplate.partner(type, params);
     if (names.isEmpty() && connection.isEmpty() && !settings && otherNeeds.isEmpty()) {
       return () ->
-          new ReferencePlan(List.of(), null, List.of(), null, List.of(), List.of(), partner);
+          new ReferencePlan(List.of(), null, List.of(), null, List.of(), List.of(), partner, guard);
     }
     List<WorkerFeature> needs = new ArrayList<>();
     if (!names.isEmpty() || settings) {
@@ -87,6 +91,7 @@ public record ReferencePlan(
             connection.map(Supplier::get).orElse(null),
             TaskConnection.names(type, params),
             List.copyOf(needs),
-            partner);
+            partner,
+            guard);
   }
 }

@@ -11,6 +11,7 @@ import io.distric.dsl.expand.SecretCalls;
 import io.distric.dsl.expand.TaskSettings;
 import io.distric.dsl.task.TaskDescriptions;
 import io.distric.protocol.HttpNeeds;
+import io.distric.workflow.plan.text.GuardPlan;
 import io.distric.workflow.plan.text.TextPlan;
 import java.util.List;
 import java.util.Optional;
@@ -28,6 +29,7 @@ record StepCompiler(
     Expressions expressions,
     Probe.Factory probes,
     HttpNeeds http,
+    GuardPlan.Factory guards,
     ExprNames ownNames,
     LoopReads loops) {
 
@@ -50,9 +52,17 @@ record StepCompiler(
         type.equals(TaskDescriptions.WORKERS_LIST)
             ? expressions.addWithNulls(hidden, "labels")
             : null;
+    GuardPlan guard =
+        EngineFeature.SAFE_PLANS.isIn(level) ? guards.of(draft.id, type, params) : null;
     Supplier<ReferencePlan> references =
         ReferencePlan.add(
-            type, params, options, http.of(draft.id, type, params, options), expressions, texts);
+            type,
+            params,
+            options,
+            http.of(draft.id, type, params, options),
+            guard,
+            expressions,
+            texts);
     @Nullable Supplier<CompiledExpression> key = compile(draft, options.idempotencyKey());
     ComputedOptions computed =
         new ComputedOptions(options, workflow.taskDefaults(), level, draft, ownNames, expressions);

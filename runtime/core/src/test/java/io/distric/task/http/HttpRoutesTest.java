@@ -19,7 +19,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class HttpRoutesTest {
 
   private final HttpRoutes routes =
-      new HttpRoutes(HttpRoutesTest::permit, new ProxyConfig("http://127.0.0.1:1", "", "", ""));
+      new HttpRoutes(
+          HttpRoutesTest::permit, new ProxyConfig("http://127.0.0.1:1", "", "", ""), false);
 
   @Test
   void shouldGiveTheProxyAPublicNameThatIsUnknownHere() throws Failure {

@@ -50,7 +50,7 @@ final class ResponseHeadersTest {
   void shouldHideThePartOfASecretPathInALink(
       String secret, boolean wholes, String link, String shown) {
     // given
-    LinkSeal seal = new LinkSeal(new TreeMap<>(Map.of("hook", secret)), wholes);
+    LinkSeal seal = new LinkSeal(new TreeMap<>(Map.of("hook", secret)), "", wholes);
     Mask mask = Mask.NONE.with(secret);
     var headers =
         HttpHeaders.of(Map.of("Link", List.of("<" + link + ">; rel=next")), (_, _) -> true);

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.distric.command.Command;
 import io.distric.secret.Mask;
+import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -27,7 +28,8 @@ class MaskedReportsTest {
     Command report = new Command.CompleteTask(new UUID(1, 1), 1, result);
 
     // when
-    var masked = (Command.CompleteTask) MaskedReports.of(report, Mask.NONE.with("73910482650"));
+    var masked =
+        (Command.CompleteTask) MaskedReports.of(report, Mask.NONE.with("73910482650"), List.of());
 
     // then
     assertEquals("[" + expected + "]", new String(masked.result(), UTF_8));

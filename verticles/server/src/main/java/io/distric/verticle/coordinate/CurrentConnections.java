@@ -12,8 +12,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Supplies the connections of the active catalog for assignments, and remembers the worker sessions
- * whose assignments wait for the catalog. Confined to the partition's context.
+ * Supplies the connections and servers of the active catalog for assignments, and remembers the
+ * worker sessions whose assignments wait for the catalog. Confined to the partition's context.
  */
 final class CurrentConnections {
 
@@ -45,9 +45,20 @@ final class CurrentConnections {
     return byName.get(name);
   }
 
-  /** Notes that an assignment for a session was not sent, because {@link #find} returned null. */
+  /** Returns the origins that authors pass on to a task, or null if this node does not have it. */
+  @Nullable List<String> writtenServers(String task) {
+    return catalogs.isLoaded() ? catalogs.get().servers().get(task) : null;
+  }
+
+  /** Whether a newer catalog is on its way. */
+  boolean isBehind() {
+    return catalogs.isBehind();
+  }
+
+  /** Notes that an assignment for a session was not sent, because the catalog lacks something. */
   void await(String session, long nanos) {
-    waiting.putIfAbsent(session, new Wait(nanos, version));
+    waiting.putIfAbsent(
+        session, new Wait(nanos, catalogs.isLoaded() ? catalogs.get().version() : -1));
   }
 
   /** Removes and returns the sessions whose assignments can be sent, with or without settings. */

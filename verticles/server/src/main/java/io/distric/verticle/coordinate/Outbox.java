@@ -8,6 +8,7 @@ import io.distric.protocol.Assignment;
 import io.distric.protocol.AssignmentBatch;
 import io.distric.protocol.EventBatch;
 import io.distric.protocol.HostSession;
+import io.distric.protocol.TaskGuard;
 import io.distric.protocol.TaskReferences;
 import io.distric.verticle.coordinate.time.EngineClock;
 import io.distric.verticle.vertx.Delivery;
@@ -168,27 +169,40 @@ final class Outbox {
   /**
    * Completes an assignment, and adds it to the orders of its worker.
    *
-   * @param mayWait whether it waits for the catalog if its connection is unknown
+   * @param mayWait whether it waits for the catalog if its connection or its servers are unknown
    */
   private void add(Assignment assignment, Orders orders, boolean mayWait) {
     liveLogs.started(assignment);
     TaskReferences references = assignment.references();
     TaskReferences.Connection named = references.connection();
-    if (named != null) {
+    TaskGuard guard = references.guard();
+    if (guard != null && !guard.chooser().isEmpty()) {
+      List<String> written = connections.writtenServers(guard.chooser());
+      if (mayWait && (written == null || connections.isBehind())) {
+        awaitCatalog(assignment, orders);
+        return;
+      }
+      guard = written == null ? guard : guard.withWritten(written);
+      references = new TaskReferences(references.secrets(), null, guard);
+    } else if (named != null) {
       // A user's type that hides a built-in one has its own meaning of the parameter.
       boolean wanted = workers.supports(assignment, WorkerFeature.CONNECTIONS);
       TaskReferences.Connection found = wanted ? connections.find(named.name()) : null;
       if (wanted && found == null && mayWait) {
-        connections.await(assignment.session(), System.nanoTime());
-        orders.partial = true;
+        awaitCatalog(assignment, orders);
         return;
       }
       references =
-          new TaskReferences(references.secrets(), wanted && found == null ? named : found);
+          new TaskReferences(references.secrets(), wanted && found == null ? named : found, guard);
     }
     // Workers and task plug-ins compare the deadline with the wall clock.
     orders.start.add(
         assignment.with(assignment.deadline() + orders.wallOffset, assignment.input(), references));
+  }
+
+  private void awaitCatalog(Assignment assignment, Orders orders) {
+    connections.await(assignment.session(), System.nanoTime());
+    orders.partial = true;
   }
 
   /** Tasks that one worker has to start and to cancel. */

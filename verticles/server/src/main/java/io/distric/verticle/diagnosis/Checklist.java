@@ -6,7 +6,6 @@ import io.distric.access.VisibleText;
 import io.distric.access.WorkerCertificate;
 import io.distric.config.NodeConfig;
 import io.distric.config.OidcConfig;
-import io.distric.dsl.ast.Endpoint;
 import io.distric.protocol.WorkerHello;
 import io.distric.security.AgentIdentity;
 import java.util.ArrayList;
@@ -114,28 +113,6 @@ public final class Checklist {
     return VisibleText.of(worker.worker() + (differs ? " (certificate " + certificate + ")" : ""));
   }
 
-  /** Checks what authors can do with endpoints at one coordinator. */
-  public static List<Finding> ofEndpoints(
-      String nodeId, NodeConfig config, List<Endpoint> endpoints) {
-    Checklist list = new Checklist();
-    String node = "coordinator " + nodeId;
-    list.hintIf(
-        config.ingest().endpointRoles().equals("*"),
-        node + " lets authors give any role to an endpoint, also that of approvers",
-        "list the allowed roles in ingest.endpointRoles, or leave it empty");
-    Map<String, String> hosts = config.secrets().hostMap();
-    for (Endpoint endpoint : endpoints) {
-      for (String secret : endpoint.secrets()) {
-        list.hintIf(
-            !"".equals(hosts.get(secret)),
-            "%s lets tasks use the secret '%s', with which authors can sign requests to endpoint %s"
-                .formatted(node, secret, endpoint.name()),
-            "add '" + secret + "=' to secrets.hosts");
-      }
-    }
-    return List.copyOf(list.findings);
-  }
-
   /** Checks whether changes of the catalog need a second person. */
   public static List<Finding> ofApproval(boolean required) {
     return required
@@ -173,10 +150,6 @@ public final class Checklist {
         config.catalog().mvel(),
         node + " runs MVEL code of authors",
         "remove catalog.mvel, unless you trust all authors with this machine");
-    hintIf(
-        config.execute().httpPrivateAllowed(),
-        node + " lets HTTP tasks and webhooks call private addresses",
-        "set execute.httpPrivateAllowed to false, unless workflows call services in your network");
     hintIf(
         !config.execute().pluginsDir().isEmpty() && !config.execute().isolationRequired(),
         node + " runs a task without its isolation if it cannot provide it",

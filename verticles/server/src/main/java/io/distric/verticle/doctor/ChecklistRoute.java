@@ -2,8 +2,6 @@ package io.distric.verticle.doctor;
 
 import io.distric.access.Token;
 import io.distric.catalog.keys.NamespaceAccess;
-import io.distric.dsl.ast.Endpoint;
-import io.distric.dsl.expand.EndpointSettings;
 import io.distric.verticle.diagnosis.Checklist;
 import io.distric.verticle.diagnosis.Finding;
 import io.distric.verticle.route.Handlers;
@@ -29,9 +27,6 @@ record ChecklistRoute(RunningNamespace namespace, ConnectedWorkers workers) impl
     NamespaceAccess access = namespace.access();
     List<Token> keys = access.keys().stream().filter(key -> !key.expired(now)).toList();
     List<Finding> open = new ArrayList<>(Checklist.ofSettings(nodeId, namespace.config));
-    List<Endpoint> endpoints =
-        namespace.model().endpoints().stream().map(EndpointSettings::of).toList();
-    open.addAll(Checklist.ofEndpoints(nodeId, namespace.config, endpoints));
     open.addAll(Checklist.ofKeys(keys));
     open.addAll(Checklist.ofWorkers(workers.all(System.nanoTime()), namespace.members()));
     open.addAll(Checklist.ofApproval(access.own().state().approvals().required()));

@@ -118,7 +118,7 @@ final class HttpConnectionsTest {
             "GET", "/", Map.of(), new byte[0], Duration.ofSeconds(60), 100, _ -> false);
     try (VertxTransport transport = new VertxTransport(HttpTasks.VERTX)) {
       connections.use(transport);
-      return new String(connections.send(address, tls, request).get().body(), UTF_8);
+      return new String(connections.send(address, tls, false, request).get().body(), UTF_8);
     }
   }
 }

@@ -218,6 +218,7 @@ final class ScheduledRunsTest {
         Map.of(),
         Map.of(),
         Map.of(),
+        Map.of(),
         schedules,
         ProtobufTypes.NONE,
         () -> _ -> Meaning.CURRENT,

@@ -79,6 +79,9 @@ final class CallingNode implements AutoCloseable {
     java.addAll(List.of("-jar", jar, "dev", "--http-port=0", "--grpc-port=0"));
     java.addAll(List.of("--data=" + dir.resolve("data"), "--catalog=" + catalog));
     java.add("--set=secrets.dir=" + partner.certificates);
+    if (jar.equals(System.getProperty("distric.jar"))) {
+      java.add("--set=execute.privateHosts=127.0.0.1,localhost,*.test,pay_api");
+    }
     List.of(options).stream().filter(it -> !it.startsWith("-D")).forEach(java::add);
     process = NodeProcess.start(java, dir.resolve("data"));
     key = Files.readString(dir.resolve("data/key")).strip();

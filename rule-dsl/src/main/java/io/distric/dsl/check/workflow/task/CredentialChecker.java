@@ -7,34 +7,26 @@ import io.distric.dsl.check.report.ItemDiagnostics;
 import io.distric.dsl.expand.Calls;
 import io.distric.dsl.expand.ReadPaths;
 import io.distric.dsl.expand.SecretCalls;
-import io.distric.dsl.print.ExpressionPrinter;
 import io.distric.dsl.source.DiagnosticCode;
 import io.distric.dsl.source.Span;
 import io.distric.dsl.source.Suggestion;
 import io.distric.dsl.task.TaskDescription;
 import io.distric.dsl.task.TaskDescriptions;
-import io.distric.dsl.text.TextReader;
 import io.distric.dsl.value.Value;
 import java.util.List;
 import java.util.Optional;
 
-/** Checks how an HTTP task uses a connection, and where its credentials come from and go. */
+/** Checks how an HTTP task uses a connection, and where its credentials come from. */
 public record CredentialChecker(DeclaredNames declared, ItemDiagnostics diagnostics) {
 
   private static final List<String> HEADERS = List.of("Authorization", "Proxy-Authorization");
 
   public void check(String type, List<Expr.Entry> params, Span at) {
-    if (type.equals(TaskDescriptions.SMTP_SEND) && !SecretCalls.names(params).isEmpty()) {
-      TaskConnection.find(params, "server").ifPresent(server -> checkServer(type, server));
-    }
     if (!TaskConnection.isSupportedBy(type) && !type.equals("notify.webhook")) {
       return;
     }
     TaskConnection.find(params, "headers").ifPresent(this::checkHeaders);
     Optional<Expr> url = TaskConnection.find(params, "url");
-    if (url.isPresent() && !SecretCalls.names(params).isEmpty()) {
-      checkServer(type, url.get());
-    }
     Optional<Expr> connection = TaskConnection.of(type, params);
     if (connection.isPresent()) {
       TaskConnection.choices(connection.get()).forEach(choice -> checkName(type, choice));
@@ -71,32 +63,6 @@ public record CredentialChecker(DeclaredNames declared, ItemDiagnostics diagnost
 
   private boolean isInCatalog(Expr.Path path) {
     return path.head().equals("configuration") || declared.constant(path.head()).isPresent();
-  }
-
-  /** Warns if a value from outside stands before the end of the host. */
-  private void checkServer(String type, Expr url) {
-    StringBuilder before = new StringBuilder();
-    for (Expr given : url instanceof Expr.Template text ? text.parts() : List.of(url)) {
-      Expr part =
-          given instanceof Expr.Call(var function, var arguments, _)
-                  && function.equals(TextReader.RAW)
-                  && arguments.size() == 1
-              ? arguments.getFirst()
-              : given;
-      if (part instanceof Expr.Path path && List.of("input", "message").contains(path.head())) {
-        if (before.toString().matches("(\\w+://[^/?]*)?")) {
-          diagnostics.warning(
-              DiagnosticCode.SECRET_TO_ANY_HOST,
-              part.span(),
-              ExpressionPrinter.path(path)
-                  + " chooses the server that gets the secrets of the task",
-              (type.equals(TaskDescriptions.SMTP_SEND) ? "" : "use a connection or ")
-                  + "write the host; else restrict the secrets with secrets.hosts");
-        }
-        return;
-      }
-      before.append(part instanceof Expr.Literal(Value.Text(String text), _) ? text : "/");
-    }
   }
 
   private void checkName(String type, Expr name) {

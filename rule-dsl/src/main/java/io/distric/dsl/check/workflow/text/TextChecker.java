@@ -46,11 +46,12 @@ public final class TextChecker {
     this.model = model;
     this.declared = declared;
     this.diagnostics = diagnostics;
-    this.origins = new TextOrigins(model, declared);
+    this.origins = new TextOrigins(model);
   }
 
   /** Checks the built-in tasks, except those that workers have replaced by their own. */
   public void check(List<TaskDescription> ofWorkers) {
+    EndpointSecrets.check(model, diagnostics);
     List<String> replaced = ofWorkers.stream().map(TaskDescription::type).toList();
     for (Workflow workflow : model.workflows()) {
       List<Step.Undo> calls =
@@ -60,7 +61,21 @@ public final class TextChecker {
       if (!calls.isEmpty()) {
         Workflow bound = workflow.withConstants(declared.constantsOf(workflow));
         calls.forEach(call -> checkTask(TextSite.of(bound, call.id()), call.type(), call.params()));
+        ChosenServer.in(bound, origins).forEach(this::checkServer);
       }
+    }
+  }
+
+  private void checkServer(ChosenServer server) {
+    if (!server.secrets().isEmpty() && server.written().isEmpty()) {
+      diagnostics
+          .apply(DeclarationKind.WORKFLOW, server.workflow())
+          .warning(
+              DiagnosticCode.SECRET_TO_ANY_HOST,
+              server.address().span(),
+              "data chooses the server of task '%s', which fails unless secrets.hosts lists the secret '%s'"
+                  .formatted(server.task(), server.secrets().getFirst()),
+              "write the host, or list the allowed hosts in secrets.hosts");
     }
   }
 

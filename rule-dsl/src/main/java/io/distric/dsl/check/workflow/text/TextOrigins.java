@@ -8,9 +8,10 @@ import io.distric.dsl.ast.Rule;
 import io.distric.dsl.ast.Schema;
 import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.Workflow;
-import io.distric.dsl.check.expression.DeclaredNames;
 import io.distric.dsl.expand.Expansion;
 import io.distric.dsl.expand.FieldPaths;
+import io.distric.dsl.expand.WorkflowConstants;
+import io.distric.dsl.text.ServerText;
 import io.distric.dsl.text.TextReader;
 import io.distric.dsl.text.WrittenValues;
 import java.util.ArrayList;
@@ -18,6 +19,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -46,28 +48,55 @@ final class TextOrigins {
   private record Definition(List<String> path, Supplier<TextSite> site, Expr value) {}
 
   private final Model model;
-  private final DeclaredNames declared;
+  private final WorkflowConstants constants;
+  private final Map<String, Workflow> workflows = new HashMap<>();
 
   /** The definitions by the workflow that reads them. */
   private @Nullable Map<String, List<Definition>> definitions;
 
-  TextOrigins(Model model, DeclaredNames declared) {
+  TextOrigins(Model model) {
     this.model = model;
-    this.declared = declared;
+    this.constants = new WorkflowConstants(model);
+    model.workflows().forEach(it -> workflows.put(it.id(), it));
   }
 
   /** Returns the expressions other than itself that can compute a value. */
   List<Origin> of(TextSite site, Expr meant) {
-    Search search = new Search(new HashSet<>(), new ArrayList<>());
+    Search search = new Search(new HashSet<>(), new ArrayList<>(), new ArrayList<>());
     follow(site, meant, List.of(), 0, search);
     return search.found.stream().filter(it -> !it.expr.equals(meant)).toList();
   }
 
-  private record Search(Set<List<?>> visited, List<Origin> found) {}
+  /** Returns the beginnings of the addresses that authors have written for a value. */
+  List<String> addresses(TextSite site, Expr meant, Set<List<?>> visited) {
+    Search search = new Search(visited, new ArrayList<>(), new ArrayList<>());
+    follow(site, meant, List.of(), 0, search);
+    for (Origin origin : search.found) {
+      if (!origin.expr.equals(meant) || !origin.site.equals(site)) {
+        search.written.addAll(
+            ServerText.of(
+                    origin.site.reader(), origin.expr, it -> addresses(origin.site, it, visited))
+                .beginnings());
+      }
+    }
+    return search.written;
+  }
+
+  /**
+   * The state of a search.
+   *
+   * @param written the texts of the constants at which it has ended
+   */
+  private record Search(Set<List<?>> visited, List<Origin> found, List<String> written) {}
 
   /** Searches the part of a value that a path names. */
   private void follow(TextSite site, Expr value, List<String> rest, int steps, Search search) {
     List<String> deeper = rest.stream().skip(1).toList();
+    if (!(value instanceof Expr.MapOf || value instanceof Expr.ListOf)
+        && site.reader().isWritten(value)) {
+      search.written.addAll(site.reader().texts(value));
+      return;
+    }
     switch (value) {
       case Expr.Member(var target, var name, _) ->
           follow(site, target, joined(List.of(name), rest), steps, search);
@@ -137,9 +166,9 @@ final class TextOrigins {
     if (definitions == null) {
       definitions = new HashMap<>();
       Model expanded = Expansion.of(model.withLists(List.of()));
-      List<Expr.Entry> constants =
+      List<Expr.Entry> values =
           Stream.concat(model.lists().stream(), expanded.constants().stream()).toList();
-      expanded.rules().forEach(rule -> addRule(rule, constants));
+      expanded.rules().forEach(rule -> addRule(rule, values));
       for (Workflow workflow : model.workflows()) {
         workflow.allSteps().forEach(step -> addStep(workflow, step));
       }
@@ -147,15 +176,15 @@ final class TextOrigins {
     return definitions;
   }
 
-  private void addRule(Rule rule, List<Expr.Entry> constants) {
-    Supplier<TextSite> site = () -> site(rule, constants);
+  private void addRule(Rule rule, List<Expr.Entry> values) {
+    Supplier<TextSite> site = () -> site(rule, values);
     for (Effect effect : Effect.parts(rule.effects())) {
       if (effect instanceof Effect.SetField set) {
         add(MESSAGE, joined(List.of("message"), names(set.path().field())), site, set.value());
       } else if (effect instanceof Effect.Run run) {
         add(run.workflow(), List.of("input"), site, run.params());
       } else if (effect instanceof Effect.Signal signal) {
-        declared.workflow(signal.workflow()).stream()
+        Stream.ofNullable(workflows.get(signal.workflow()))
             .flatMap(workflow -> workflow.allSteps().stream())
             .filter(it -> it instanceof Step.Wait pause && pause.signals().contains(signal.name()))
             .forEach(it -> add(signal.workflow(), result(it), site, signal.payload()));
@@ -163,13 +192,17 @@ final class TextOrigins {
     }
   }
 
-  private TextSite site(Rule rule, List<Expr.Entry> constants) {
-    TextReader reader = TextReader.of(constants);
+  private TextSite site(Rule rule, List<Expr.Entry> values) {
+    TextReader reader = TextReader.of(values);
     for (Expr.Entry let : rule.lets()) {
       reader = reader.withName(let.key(), let.value());
     }
     List<Schema.Field> fields =
-        rule.on().flatMap(declared::schema).map(Schema::fields).orElse(List.of());
+        model.schemas().stream()
+            .filter(it -> rule.on().equals(Optional.of(it.name())))
+            .findFirst()
+            .map(Schema::fields)
+            .orElse(List.of());
     return new TextSite(DeclarationKind.RULE, rule.id(), reader, it -> FieldPaths.type(fields, it));
   }
 
@@ -181,7 +214,8 @@ final class TextOrigins {
       case Step.Detached start -> add(start.workflow(), List.of("input"), site, start.params());
       case Step.Child child -> {
         add(child.workflow(), List.of("input"), site, child.params());
-        declared.workflow(child.workflow()).ifPresent(it -> addOutputs(it, workflow, step));
+        Stream.ofNullable(workflows.get(child.workflow()))
+            .forEach(it -> addOutputs(it, workflow, step));
       }
       case Step.Repeat loop -> {
         for (Step.Carry carry : loop.values()) {
@@ -203,7 +237,7 @@ final class TextOrigins {
   }
 
   private TextSite site(Workflow workflow, String step) {
-    return TextSite.of(workflow.withConstants(declared.constantsOf(workflow)), step);
+    return TextSite.of(workflow.withConstants(constants.of(workflow)), step);
   }
 
   private static List<String> result(Step step) {

@@ -61,7 +61,7 @@ public final class TaskInputs {
     ReferencePlan plan = node.task().references();
     Binding marked = plan.marked();
     CompiledExpression connection = plan.connection();
-    if (marked == null && connection == null) {
+    if (marked == null && connection == null && plan.guard() == null) {
       return TaskReferences.NONE;
     }
     List<SecretText> texts =
@@ -76,7 +76,8 @@ public final class TaskInputs {
                 && connection.evaluate(UndoValues.scope(instance, node))
                     instanceof Value.Text(String name)
             ? new TaskReferences.Connection(name)
-            : null);
+            : null,
+        plan.guard() == null ? null : plan.guard().of(instance.header().workflowInstance()));
   }
 
   /** Returns the position of the chosen connection among those of a task, which has some. */

@@ -66,6 +66,7 @@ final class EndpointRequest implements Upload.Receiver {
 
   private final Server server;
   private final Endpoint endpoint;
+  private final boolean isUpgraded;
   private final HttpServerRequest request;
   private final @Nullable EndpointList list;
   private @Nullable Proof proof;
@@ -75,10 +76,11 @@ final class EndpointRequest implements Upload.Receiver {
    *
    * @param list null if the whole body is one message
    */
-  record Target(Endpoint endpoint, @Nullable EndpointList list) {
+  record Target(Endpoint endpoint, @Nullable EndpointList list, boolean isUpgraded) {
 
-    static Target of(Configured declared) {
-      return new Target(EndpointSettings.of(declared), EndpointList.of(declared).orElse(null));
+    static Target of(Configured declared, boolean isUpgraded) {
+      return new Target(
+          EndpointSettings.of(declared), EndpointList.of(declared).orElse(null), isUpgraded);
     }
   }
 
@@ -118,6 +120,7 @@ final class EndpointRequest implements Upload.Receiver {
   EndpointRequest(Server server, Target target, HttpServerRequest request) {
     this.server = server;
     this.endpoint = target.endpoint();
+    this.isUpgraded = target.isUpgraded();
     this.list = target.list();
     this.request = request;
   }
@@ -314,7 +317,7 @@ final class EndpointRequest implements Upload.Receiver {
 
   private void checkRoles() throws EndpointRefusal {
     for (String role : endpoint.roles()) {
-      if (!server.parts().config().ingest().allowsEndpointRole(role)) {
+      if (!server.parts().config().ingest().allowsEndpointRole(role, isUpgraded)) {
         throw new EndpointRefusal(
             Reason.ROLE_NOT_ALLOWED,
             ProblemCode.ENDPOINT_ROLE_NOT_ALLOWED.retry(

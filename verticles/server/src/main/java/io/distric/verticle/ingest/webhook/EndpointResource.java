@@ -95,7 +95,8 @@ public final class EndpointResource {
       catalog
           .model()
           .endpoints()
-          .forEach(it -> endpoints.put(it.name(), EndpointRequest.Target.of(it)));
+          .forEach(
+              it -> endpoints.put(it.name(), EndpointRequest.Target.of(it, catalog.upgraded())));
     }
     return endpoints;
   }

@@ -7,6 +7,7 @@ import io.distric.grpc.v1.Connection;
 import io.distric.grpc.v1.TaskType;
 import io.distric.grpc.v1.TextPart;
 import io.distric.protocol.SecretText;
+import io.distric.protocol.TaskGuard;
 import io.distric.protocol.TaskReferences;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,6 +32,9 @@ final class ReferenceMessages {
   static Assignment.Builder encode(TaskReferences references) {
     Assignment.Builder encoded = Assignment.newBuilder();
     references.secrets().forEach(text -> encoded.addSecrets(encode(text)));
+    if (references.guard() != null) {
+      encoded.setUnknownFields(GuardMessages.encode(references.guard()));
+    }
     TaskReferences.Connection connection = references.connection();
     if (connection != null) {
       encoded.setConnection(
@@ -53,7 +57,8 @@ final class ReferenceMessages {
   }
 
   static TaskReferences decode(Assignment assignment) {
-    if (assignment.getSecretsCount() == 0 && !assignment.hasConnection()) {
+    TaskGuard guard = GuardMessages.decode(assignment.getUnknownFields());
+    if (assignment.getSecretsCount() == 0 && !assignment.hasConnection() && guard == null) {
       return TaskReferences.NONE;
     }
     Connection connection = assignment.getConnection();
@@ -64,7 +69,8 @@ final class ReferenceMessages {
                 connection.getName(),
                 connection.getSettings().toByteArray(),
                 decode(connection.getSecretsList()))
-            : null);
+            : null,
+        guard);
   }
 
   private static List<SecretText> decode(List<io.distric.grpc.v1.SecretText> texts) {
