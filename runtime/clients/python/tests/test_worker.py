@@ -5,6 +5,7 @@ import contextlib
 import signal
 import subprocess
 import sys
+import threading
 from dataclasses import dataclass
 from decimal import Decimal
 
@@ -29,9 +30,30 @@ def price(lines: list[Line]) -> Bill:
     return Bill(sum(line.price * line.count for line in lines))
 
 
+async def misbehave(kind: str) -> None:
+    if kind == "inner exit":
+        sys.exit(2)
+    if kind == "stop":
+        asyncio.get_running_loop().stop()
+    raise distric.TaskError("declined", "no funds")
+
+
+async def nest(kind: str) -> None:
+    if kind == "group":
+        async with asyncio.TaskGroup() as tasks:
+            tasks.create_task(misbehave(kind))
+    await asyncio.create_task(misbehave(kind))
+
+
 def act(kind: str, context: distric.Context) -> object:
     if kind == "exit":
         sys.exit(3)
+    if kind in ("inner exit", "stop", "group"):
+        return nest(kind)
+    if kind == "wrapped":
+        raise RuntimeError("no price") from ConnectionRefusedError("port 81")
+    if kind == "explained":
+        raise distric.TaskError("no_price", "ask later") from ConnectionRefusedError("port 81")
     if kind == "coroutine":
         return asyncio.sleep(0, "awaited")
     if context.attempt == 1:
@@ -77,6 +99,54 @@ def test_should_fail_only_the_task_that_exits(client):
         client.run("act", {"kind": "exit"}).result(timeout=SECONDS_MAX)
 
     assert raised.value.code == "plugin_error"
+
+
+@pytest.mark.parametrize(("kind", "text"), [("inner exit", "SystemExit: 2"), ("stop", "no funds")])
+def test_should_run_async_tasks_after_one_has_ended_the_loop(client, kind, text):
+    with pytest.raises(distric.InstanceFailedError, match=text):
+        client.run("act", {"kind": kind}).result(timeout=SECONDS_MAX)
+
+    result = client.run("act", {"kind": "coroutine"}).result(timeout=SECONDS_MAX)
+
+    assert result == {"result": "awaited"}
+
+
+def test_should_name_the_causes_of_an_error(client):
+    causes = {"wrapped": "no price; caused by ConnectionRefusedError: port 81"}
+    if sys.version_info >= (3, 11):
+        causes["group"] = "; caused by TaskError declined: no funds"
+
+    for kind, text in causes.items():
+        error = client.run("act", {"kind": kind}).wait(SECONDS_MAX)["error"]
+
+        assert error["code"] == "plugin_error"
+        assert error["message"].endswith(text)
+
+
+def test_should_log_the_cause_of_a_task_error(client):
+    task = client.run("act", {"kind": "explained"}).wait(SECONDS_MAX)["tasks"][0]
+
+    assert task["error"]["message"] == "ask later"
+    assert "ConnectionRefusedError: port 81" in task["log"][0]["text"]
+
+
+def test_should_take_no_tasks_while_the_loop_is_blocked(node, caplog):
+    released = threading.Event()
+    worker = distric.Worker(name="blocked")
+
+    @worker.task("py.on_loop")
+    async def on_loop() -> bool:
+        return released.wait(SECONDS_MAX)
+
+    with node.running(worker):
+        first = node.client.run("on_loop")
+        wait_until(lambda: "event loop of the tasks is blocked" in caplog.text)
+        second = node.client.run("on_loop")
+        wait_until(lambda: second.get()["tasks"])
+        assert second.get()["tasks"][0]["status"] == "pending"
+        released.set()
+
+        assert first.result(timeout=SECONDS_MAX) == second.result(timeout=SECONDS_MAX)
 
 
 def test_should_retry_until_the_error_is_final(client):

@@ -17,10 +17,13 @@ workflow waiting { wait go: signal("go")  output { by: go.result.by } }
 workflow failing { task fail: check.decline {}  on failure { task note: check.note { error: fail.error } } }
 workflow throwing { task crash: check.throw {} with { retry: { attempts: 1 } } }
 workflow secret { task use: check.secret { header: "Token \${secret("api_key")}" }  output { value: use.result } }
+workflow block { task block: check.block {} }
 workflow stuck { task stuck: check.stuck {} }
 workflow empty { output { done: true } }`;
 
 const notes: Json[] = [];
+// As from fetch, for a host with several addresses.
+const refusals = new AggregateError([new Error("port 81")]);
 const node = await startNode({
   catalogText: CATALOG,
   tasks: [
@@ -29,7 +32,7 @@ const node = await startNode({
     task("check.decline", {}, () => {
       throw new TaskError("declined", "half a character: \ud83d", { details: { status: 402 } });
     }),
-    task("check.throw", {}, () => Promise.reject(new RangeError("too far"))),
+    task("check.throw", {}, () => Promise.reject(new RangeError("too far", { cause: refusals }))),
   ],
 });
 after(() => node.stop());
@@ -157,8 +160,26 @@ test("another exception fails the attempt with its stack in the log", async () =
   const { error, tasks } = await (await client.run("throwing")).wait(WAIT);
 
   assert.equal(error?.code, "plugin_error");
-  assert.match(error.message, /check.throw threw RangeError: too far$/);
+  assert.match(
+    error.message,
+    /check.throw threw RangeError: too far; caused by AggregateError; caused by Error: port 81$/,
+  );
   assert.match(tasks[0]?.log?.[0]?.text ?? "", /too far\n +at .*node.test.js/);
+});
+
+test("a worker notices that a task blocks its event loop, and then works again", async () => {
+  const warnings: string[] = [];
+  const worker = node.worker({ logger: { info: () => undefined, warn: (text) => warnings.push(text) } });
+  const waits = [13_000, 0];
+  worker.task("check.block", {}, () => Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, waits.shift()));
+  const running = worker.run();
+
+  await (await client.run("block")).result(WAIT);
+  await (await client.run("block")).result(WAIT);
+
+  assert.match(warnings.join(), /event loop was blocked/);
+  await worker.stop();
+  await running;
 });
 
 test("a task gets a secret from the folder, and its result does not show it", async (t) => {

@@ -111,6 +111,10 @@ class Stop(NamedTuple):
     """Begins the grace time."""
 
 
+class Alive(NamedTuple):
+    """The event loop of the tasks runs."""
+
+
 class Start(NamedTuple):
     """Starts an attempt. `deadline` is by time.monotonic, which processes share.
 
@@ -159,7 +163,7 @@ class Ended(NamedTuple):
     error: str
 
 
-ToLink = Configure | Finished | Logged | NewLines | SecretProblems | Stop
+ToLink = Configure | Finished | Logged | NewLines | SecretProblems | Stop | Alive
 ToWorker = Start | Cancel | CheckSecrets | Notice | Ended
 
 

@@ -19,6 +19,8 @@ import {
 import { ResourceSampler } from "./resources.js";
 
 const TICK_MILLIS = 50;
+/** The thread of the tasks reports its heap each second, unless it is blocked. */
+const BLOCKED_MILLIS = 10_000;
 const HEARTBEAT_MILLIS_MAX = 500;
 /** How long a stopping worker waits for acknowledgements after the grace time. */
 const LAST_REPORTS_MILLIS = 3000;
@@ -48,6 +50,8 @@ export class Session implements Listener {
   readonly #attempts: Attempts;
   readonly #timer = setInterval(this.#tick.bind(this), TICK_MILLIS);
   #leaseMillis = 10_000;
+  #aliveAt = now();
+  #wasBlocked = false;
   #heartbeatAt = 0;
   #replaced = "";
   #stoppedAt = Infinity;
@@ -79,6 +83,7 @@ export class Session implements Listener {
         break;
       case "heap":
         this.#resources.heap = message;
+        this.#aliveAt = now();
         break;
       case "stop":
         this.#stoppedAt = Math.min(this.#stoppedAt, now());
@@ -119,13 +124,14 @@ export class Session implements Listener {
   #hello(first: boolean): Hello {
     const attempts = this.#attempts;
     const { name, slots, zone, labels } = this.#data.settings;
+    const blocked = this.#checkBlocked();
     return {
       protocol: 1,
       worker: name,
       boot: this.#boot,
       taskTypes: this.#data.offers.map((offer) => ({
         name: offer.name,
-        slots: attempts.offered(offer.slots),
+        slots: blocked ? 0 : attempts.offered(offer.slots),
         running: attempts.running(offer.name),
         stuck: attempts.stuck(offer.name),
         secrets: true,
@@ -139,6 +145,13 @@ export class Session implements Listener {
       resources: this.#resources.sample(),
       confirmsEnds: true,
     };
+  }
+
+  #checkBlocked(): boolean {
+    const blocked = now() - this.#aliveAt >= BLOCKED_MILLIS;
+    if (blocked && !this.#wasBlocked)
+      this.log("warn", "The event loop was blocked, so the worker took no tasks for a while");
+    return (this.#wasBlocked = blocked);
   }
 
   #heartbeat(): void {

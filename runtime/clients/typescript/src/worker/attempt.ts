@@ -11,6 +11,7 @@ import type { TaskDefinition } from "./task.js";
 
 const LINE_BYTES_MAX = 4096;
 const MESSAGE_BYTES_MAX = 4096;
+const CAUSES_MAX = 8;
 const CODE_BYTES_MAX = 128;
 const DETAILS_BYTES_MAX = 64 * 1024;
 /** A text is masked before it is cut. A secret that begins before the cut ends within this length, also if encoded. */
@@ -104,6 +105,7 @@ export class Attempt {
     const { type, task } = this.#start;
     if (thrown instanceof TaskError) {
       const { code, message, retryable, retryAfter, details } = thrown;
+      if (thrown.cause !== undefined) this.log("error", describe(thrown.cause));
       // JavaScript does not check the types of these fields.
       const failure = this.#failure(describe(code) || "failed", describe(message), Boolean(retryable as unknown));
       const retryAfterMillis = retryAfter > 0 ? Math.min(Math.ceil(retryAfter), Number.MAX_SAFE_INTEGER) : 0;
@@ -114,7 +116,7 @@ export class Attempt {
     this.#surroundings.warn(
       `An attempt of task ${uuid(task)} failed, because ${type} threw ${this.#clean(stack, LINE_BYTES_MAX)}`,
     );
-    return this.#failure("plugin_error", `${type} threw ${stack.split(/\n +at /, 1).join("")}`, true);
+    return this.#failure("plugin_error", `${type} threw ${summary(thrown)}`, true);
   }
 
   #details(details: object): string {
@@ -195,6 +197,24 @@ function describe(value: unknown): string {
   } catch {
     return "a value that cannot be printed";
   }
+}
+
+/** Names an error and its causes, except those that an outer error quotes. */
+function summary(thrown: unknown): string {
+  const chain = new Set([thrown]);
+  let text = "";
+  for (const error of chain) {
+    const line = describe(error)
+      .split(/\n +at /, 1)
+      .join("");
+    if (!(error instanceof Error && error.message && text.includes(error.message))) {
+      text += text ? `; caused by ${line}` : line;
+    }
+    if (!(error instanceof Error)) continue;
+    const causes: unknown[] = error instanceof AggregateError ? [error.cause, error.errors].flat() : [error.cause];
+    for (const cause of causes) if (cause !== undefined && chain.size < CAUSES_MAX) chain.add(cause);
+  }
+  return text;
 }
 
 /** Also replaces half characters, because a coordinator refuses a message with a text that is not UTF-8. */

@@ -19,6 +19,7 @@ from .stream import Stream
 
 _TICK_SECONDS = 0.1
 _HEARTBEAT_SECONDS = 0.5
+_BLOCKED_SECONDS = 10
 _LAST_REPORTS_SECONDS = 5
 _PARENT_END_SECONDS = 5
 _READ_BYTES = 1 << 20
@@ -33,6 +34,8 @@ class Link:
         self._settings, self._types = configuration
         self._pipe = pipe
         self._outbox: list[_pipe.ToWorker] = []
+        self._alive_at = time.monotonic()
+        self._was_blocked = False
         self._boot = uuid.uuid4().hex
         self._parent = Parent()
         self._resources = protocol.Resources(host_name=_HOST_NAME)
@@ -121,6 +124,8 @@ class Link:
                 self._attempts.logged(message)
             elif isinstance(message, _pipe.NewLines):
                 self._attempts.add_lines(message)
+            elif isinstance(message, _pipe.Alive):
+                self._alive_at = time.monotonic()
             elif isinstance(message, _pipe.Stop):
                 self._drain()
             elif isinstance(message, _pipe.SecretProblems):
@@ -173,12 +178,21 @@ class Link:
                 return ""
         return self._coordinators.denial(now)
 
+    def _check_blocked(self) -> bool:
+        is_blocked = time.monotonic() - self._alive_at >= _BLOCKED_SECONDS
+        if is_blocked and not self._was_blocked:
+            text = "The event loop of the tasks is blocked. The worker takes no tasks until it runs"
+            self.notice(logging.WARNING, text)
+        self._was_blocked = is_blocked
+        return is_blocked
+
     def _hello(self) -> protocol.WorkerMessage:
         attempts = self._attempts
+        is_blocked = self._check_blocked()
         types = [
             protocol.TaskType(
                 name=name,
-                slots=attempts.slots(name),
+                slots=0 if is_blocked else attempts.slots(name),
                 running=attempts.busy[name],
                 stuck=attempts.stuck(name),
                 secrets=True,

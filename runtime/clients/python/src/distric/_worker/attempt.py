@@ -17,6 +17,7 @@ from .function import Function
 
 LOG = logging.getLogger("distric")
 
+_CAUSES_MAX = 8
 _CODE_BYTES_MAX = 128
 _DETAILS_BYTES_MAX = 64 * 1024
 _RETRY_AFTER_SECONDS_MAX = 365 * 86_400
@@ -117,6 +118,8 @@ class Attempt:
             self.fail(TaskError("result_too_large", message))
 
     def _failure(self, error: TaskError) -> _pipe.Failure:
+        if _causes(error):
+            self._log_stack(error)
         return _pipe.Failure(
             code=cut(self._masked(str(error.code)), _CODE_BYTES_MAX) or "failed",
             message=cut(self._masked(str(error.message))),
@@ -140,14 +143,17 @@ class Attempt:
             return ""
         return data.decode()
 
-    def _crash(self, error: BaseException) -> _pipe.Failure:
+    def _log_stack(self, error: BaseException) -> str:
         stack = self._masked("".join(traceback.format_exception(error)).rstrip())
         # The end of a long stack is the more useful part.
         end = stack.encode(errors="replace")[-TEXT_BYTES_MAX:].decode(errors="ignore")
         self.context.log.error(end if "  File " in end else stack)
+        return stack
+
+    def _crash(self, error: BaseException) -> _pipe.Failure:
+        stack = self._log_stack(error)
         LOG.warning("The task '%s' (%s) failed:\n%s", self._start.type, self.context.task_id, stack)
-        summary = "".join(traceback.format_exception_only(error)).strip()
-        message = cut(self._masked(f"{self._start.type} raised {summary}"))
+        message = cut(self._masked(f"{self._start.type} raised {_summary(error)}"))
         return _pipe.Failure("plugin_error", message, retryable=True)
 
     def _masked(self, text: str) -> str:
@@ -156,3 +162,30 @@ class Attempt:
     def _end(self, outcome: bytes | _pipe.Failure | None) -> None:
         self._task = None
         self._finish(_pipe.Finished(self._start.number, outcome, self.context.log._snapshot()))
+
+
+def _causes(error: BaseException) -> list[BaseException]:
+    """Returns the members of an exception group, or else the cause that a stack would show."""
+    members = getattr(error, "exceptions", None)
+    if isinstance(members, tuple):
+        return [it for it in members if isinstance(it, BaseException)]
+    cause = error.__cause__ if error.__suppress_context__ else error.__context__
+    return [] if cause is None else [cause]
+
+
+def _summary(error: BaseException) -> str:
+    """Names an error and its causes, except those that an outer error quotes."""
+    chain = [error]
+    for outer in chain:
+        chain += [it for it in _causes(outer) if it not in chain][: _CAUSES_MAX - len(chain)]
+    text = _line(error)
+    for cause in chain[1:]:
+        if isinstance(cause, TaskError) or not str(cause) or str(cause) not in text:
+            text += f"; caused by {_line(cause)}"
+    return text
+
+
+def _line(error: BaseException) -> str:
+    if isinstance(error, TaskError):
+        return f"TaskError {error.code}: {error.message}"
+    return "".join(traceback.format_exception_only(error)).strip()

@@ -102,7 +102,9 @@ class LinkProcess:
             _restore_signals()
 
     def _write(self) -> None:
-        with contextlib.suppress(OSError):
+        with contextlib.suppress(OSError), contextlib.ExitStack() as at_end:
+            # Whatever ends this thread also ends the worker, which could not report any more.
+            at_end.callback(self._pipe.shutdown, socket.SHUT_RDWR)
             while True:
                 batch = [self._outbox.get()]
                 while len(batch) < _BATCH_MAX and not self._outbox.empty():

@@ -16,6 +16,7 @@ from .process import LinkProcess
 
 _CLEAN_UP_SECONDS = 1
 _LINES_SECONDS = 0.1
+_ALIVE_SECONDS = 1
 
 
 class Runner:
@@ -36,6 +37,7 @@ class Runner:
         self._stopped = threading.Event()
         self._has_own_loop = loop is None
         self._loop = loop or asyncio.new_event_loop()
+        self._loop_end: asyncio.Future[None] = self._loop.create_future()
         types = [function.describe() for function in functions.values()]
         self.link = LinkProcess(_pipe.Configure(settings, types))
 
@@ -45,6 +47,7 @@ class Runner:
             threading.Thread(target=self._run_loop, name="distric-async", daemon=True).start()
         threading.Thread(target=self._send_lines, name="distric-lines", daemon=True).start()
         try:
+            self._loop.call_soon_threadsafe(self._send_alive)
             while (ended := self._handle(self.link.receive())) is None:
                 pass
         finally:
@@ -112,8 +115,21 @@ class Runner:
                 if lines := attempt.context.log._take_new(number):
                     self.link.send(lines)
 
+    def _send_alive(self) -> None:
+        if not self._stopped.is_set():
+            self.link.send(_pipe.Alive())
+            self._loop.call_later(_ALIVE_SECONDS, self._send_alive)
+
     def _run_loop(self) -> None:
-        self._loop.run_forever()
+        while not self._loop_end.done():
+            try:
+                self._loop.run_until_complete(self._loop_end)
+            except (SystemExit, KeyboardInterrupt, RuntimeError) as error:
+                # Any inner task can end the loop, by an exit or by stop(). Its text can be secret.
+                LOG.warning("A task has interrupted the event loop (%s)", type(error).__name__)
+            except BaseException:
+                self.link.send(_pipe.Stop())
+                raise
         self._loop.close()
 
     def _clean_up(self) -> None:
@@ -125,4 +141,4 @@ class Runner:
         while self._attempts and time.monotonic() < deadline:
             time.sleep(0.01)
         if self._has_own_loop:
-            self._loop.call_soon_threadsafe(self._loop.stop)
+            self._loop.call_soon_threadsafe(self._loop_end.set_result, None)

@@ -82,8 +82,8 @@ public final class JarHost implements HostedTasks {
       log(e);
       log.error(call.type() + " threw an exception", e);
       return call.kind() == TaskCall.Kind.VALIDATE
-          ? faults(List.of("its method validate threw " + e))
-          : failed("plugin_error", call.type() + " threw " + e, true);
+          ? faults(List.of("its method validate threw " + Causes.summary(e)))
+          : failed("plugin_error", call.type() + " threw " + Causes.summary(e), true);
     }
   }
 

@@ -6,12 +6,14 @@ import io.distric.grpc.v1.Assignments;
 import io.distric.grpc.v1.AwaitedEnd;
 import io.distric.grpc.v1.Report;
 import io.distric.worker.system.TaskThreads;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -25,6 +27,7 @@ final class Attempts {
   private static final System.Logger LOG = System.getLogger(Worker.class.getName());
 
   private static final int SHARED_THREADS = 4;
+  private static final Duration BLOCKED = Duration.ofSeconds(10);
 
   private final Settings settings;
   private final Slots slots;
@@ -43,6 +46,9 @@ final class Attempts {
 
   /** The attempts whose outcome is still wanted, by task. */
   private final Map<ByteString, Attempt> running = new HashMap<>();
+
+  /** The asynchronous attempts that wait for their thread, which removes them. */
+  private final Set<Attempt> queued = ConcurrentHashMap.newKeySet();
 
   private final Set<String> warnedOfIsolation = new HashSet<>();
   private final StuckAttempts stuck = new StuckAttempts();
@@ -151,14 +157,25 @@ final class Attempts {
             () -> loop.execute(() -> lacksThread(attempt)));
       } else if (attempt.assignment().getSecretsCount() > 0) {
         // Secrets come from files, which an event loop must not read.
-        shared.execute(() -> execution.start(offer, executor));
+        watched(attempt, shared).execute(() -> execution.start(offer, watched(attempt, executor)));
       } else {
-        executor.execute(() -> execution.start(offer, Runnable::run));
+        watched(attempt, executor).execute(() -> execution.start(offer, Runnable::run));
       }
     } catch (OutOfMemoryError e) {
       // The JVM also throws this error at the thread limit of the system or container.
       lacksThread(attempt);
     }
+  }
+
+  private Executor watched(Attempt attempt, Executor executor) {
+    return work -> {
+      queued.add(attempt);
+      executor.execute(
+          () -> {
+            queued.remove(attempt);
+            work.run();
+          });
+    };
   }
 
   private void lacksThread(Attempt attempt) {
@@ -169,6 +186,7 @@ final class Attempts {
   private void finished(Attempt attempt, Report report) {
     slots.free(attempt.assignment().getType());
     stuck.returned(attempt);
+    queued.remove(attempt);
     String outcome =
         attempt.isCancelled()
             ? "cancelled"
@@ -209,6 +227,18 @@ final class Attempts {
     }
     stuck.warnings(System.nanoTime()).forEach(text -> LOG.log(System.Logger.Level.WARNING, text));
     endings.forgetOld(leaseNanos);
+    Set<String> blocked =
+        queued.stream()
+            .filter(it -> it.timeLeft().isZero() || it.age().compareTo(BLOCKED) >= 0)
+            .map(it -> it.assignment().getType())
+            .collect(Collectors.toSet());
+    if (slots.block(blocked)) {
+      LOG.log(
+          System.Logger.Level.WARNING,
+          "The threads of asynchronous tasks are blocked. Until they run, the worker takes no tasks"
+              + " of the types "
+              + blocked);
+    }
   }
 
   /** Lets another cluster assign the numbers of ended attempts again. */

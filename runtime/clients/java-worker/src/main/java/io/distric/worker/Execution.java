@@ -9,11 +9,13 @@ import io.distric.grpc.v1.Report;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,6 +25,7 @@ final class Execution {
 
   private static final System.Logger LOG = System.getLogger(Worker.class.getName());
   private static final int DETAILS_BYTES_MAX = 64 << 10;
+  private static final int CAUSES_MAX = 8;
 
   private final Attempt attempt;
   private final Assignment assignment;
@@ -146,18 +149,36 @@ final class Execution {
 
   private Report thrown(Throwable thrown) {
     if (thrown instanceof TaskException known) {
+      if (known.getCause() != null) {
+        logStack(known.getCause());
+      }
       return failed(known);
     }
     if (!attempt.isCancelled()) {
-      StringWriter stack = new StringWriter();
-      thrown.printStackTrace(new PrintWriter(stack));
-      String text = AttemptLog.cut(mask.inMessage(stack.toString().strip()));
-      attempt.log().error(text);
+      String text = logStack(thrown);
       LOG.log(
           System.Logger.Level.WARNING,
           "Task %s of type '%s' threw %s".formatted(attempt.taskId(), assignment.getType(), text));
     }
     return failed(
-        new TaskException("plugin_error", assignment.getType() + " threw " + thrown).retryable());
+        new TaskException("plugin_error", assignment.getType() + " threw " + summary(thrown))
+            .retryable());
+  }
+
+  private String logStack(Throwable thrown) {
+    StringWriter stack = new StringWriter();
+    thrown.printStackTrace(new PrintWriter(stack));
+    String text = AttemptLog.cut(mask.inMessage(stack.toString().strip()));
+    attempt.log().error(text);
+    return text;
+  }
+
+  /** Names an exception and its causes, except those that an outer one quotes. */
+  private static String summary(Throwable thrown) {
+    return Stream.iterate(thrown, Objects::nonNull, Throwable::getCause)
+        .limit(CAUSES_MAX)
+        .map(Throwable::toString)
+        .reduce((text, cause) -> text.contains(cause) ? text : text + "; caused by " + cause)
+        .orElseThrow();
   }
 }

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +29,7 @@ final class Slots {
   private final String hostName = HostName.local();
   private int instances = 1;
   private boolean draining;
+  private Set<String> blocked = Set.of();
   private long sampledAt = System.nanoTime();
   private long cpuNanos = cpuNanos();
   private int millicores;
@@ -62,6 +64,13 @@ final class Slots {
   /** Offers no slots from now on. */
   void drain() {
     draining = true;
+  }
+
+  /** Offers no slots for exactly these types. Returns whether one of them is new. */
+  boolean block(Set<String> types) {
+    boolean isNew = !blocked.containsAll(types);
+    blocked = Set.copyOf(types);
+    return isNew;
   }
 
   private int slots(Offer<?> offer) {
@@ -101,7 +110,7 @@ final class Slots {
           TaskType.Builder type =
               TaskType.newBuilder()
                   .setName(name)
-                  .setSlots(slots(offer))
+                  .setSlots(blocked.contains(name) ? 0 : slots(offer))
                   .setRunning(used.getOrDefault(name, 0))
                   .setStuck(stuck.applyAsInt(name))
                   .setSecrets(true);

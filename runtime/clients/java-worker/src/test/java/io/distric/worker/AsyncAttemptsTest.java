@@ -9,6 +9,7 @@ import io.distric.grpc.v1.Assignment;
 import io.distric.grpc.v1.Assignments;
 import io.distric.grpc.v1.AwaitedEnd;
 import io.distric.grpc.v1.Report;
+import io.distric.grpc.v1.TaskType;
 import io.distric.worker.spi.Host;
 import io.distric.worker.testing.TestContext;
 import java.nio.ByteBuffer;
@@ -22,6 +23,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,12 +40,11 @@ final class AsyncAttemptsTest {
   private final List<Report> reports = new ArrayList<>();
   private final Settings settings =
       new Settings(List.of(), "w", null, 1000, Map.of(), "", Duration.ZERO, false, null, Host.NONE);
+  private final Semaphore gate = new Semaphore(Integer.MAX_VALUE / 2);
+  private final Slots slots =
+      new Slots(settings, Map.of("blocking", offer(true), "async", offer(false)));
   private final Attempts attempts =
-      new Attempts(
-          settings,
-          new Slots(settings, Map.of("blocking", offer(true), "async", offer(false))),
-          loop::add,
-          (_, report) -> reports.add(report));
+      new Attempts(settings, slots, loop::add, (_, report) -> reports.add(report));
 
   @AfterEach
   void close() {
@@ -74,6 +75,46 @@ final class AsyncAttemptsTest {
 
     // then
     assertEquals("sold_out", nextReport().getFailed().getCode());
+  }
+
+  @Test
+  void shouldNameEachCauseOnce() throws InterruptedException {
+    // given
+    start("async", 0);
+
+    // when
+    outcome.completeExceptionally(new Exception("no price", new Exception(new Error("port 81"))));
+
+    // then
+    assertEquals(
+        "async threw java.lang.Exception: no price; caused by java.lang.Exception: java.lang.Error:"
+            + " port 81",
+        nextReport().getFailed().getMessage());
+  }
+
+  @Test
+  void shouldOfferNoSlotsForATypeWhileItsThreadsAreBlocked() throws InterruptedException {
+    // given
+    gate.drainPermits();
+    for (int number = 0; number < 4; number++) {
+      start("async", number);
+    }
+
+    // when
+    assign("async", 4, 0);
+    attempts.check(0);
+
+    // then
+    assertEquals(Map.of("async", 0, "blocking", 1000), offered());
+    gate.release(5);
+    loop.take().run();
+    attempts.check(0);
+    assertEquals(Map.of("async", 1000, "blocking", 1000), offered());
+  }
+
+  private Map<String, Integer> offered() {
+    return slots.hello(false, _ -> 0).getTaskTypesList().stream()
+        .collect(Collectors.toMap(TaskType::getName, TaskType::getSlots));
   }
 
   @Test
@@ -141,21 +182,26 @@ final class AsyncAttemptsTest {
     TaskFunction<JsonMap> function =
         (_, context) -> {
           started.add(new Started(context, Thread.currentThread()));
+          gate.acquire();
           return outcome.minimalCompletionStage();
         };
     return new Offer<>(new InputType<>(JsonMap.class), TaskOptions.NONE, function, blocks);
   }
 
   private Started start(String type, int number) throws InterruptedException {
+    assign(type, number, 600_000);
+    return started.take();
+  }
+
+  private void assign(String type, int number, int millisLeft) {
     Assignment.Builder assignment =
         Assignment.newBuilder()
             .setTask(id(number))
             .setAttempt(1)
             .setType(type)
-            .setMillisLeft(600_000)
+            .setMillisLeft(millisLeft)
             .setInput(ByteString.copyFromUtf8("{}"));
     attempts.apply(Assignments.newBuilder().addStart(assignment).build(), 1000);
-    return started.take();
   }
 
   private static ByteString id(int number) {

@@ -9,6 +9,7 @@ import io.distric.packages.PackageFaults;
 import io.distric.protocol.Assignment;
 import io.distric.protocol.TaskGuard;
 import io.distric.secret.Mask;
+import io.distric.task.Causes;
 import io.distric.task.PlainJson;
 import io.distric.task.UnusableResult;
 import io.distric.task.api.TaskContext;
@@ -228,7 +229,7 @@ public final class TaskRunner {
           assignment.type(),
           MaskedReports.of(e, access.mask()));
       log.error(assignment.type() + " threw an exception", e);
-      return failure(assignment, "plugin_error", assignment.type() + " threw " + e);
+      return failure(assignment, "plugin_error", assignment.type() + " threw " + Causes.summary(e));
     }
   }
 

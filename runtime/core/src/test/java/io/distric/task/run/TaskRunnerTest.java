@@ -177,7 +177,7 @@ final class TaskRunnerTest {
     registry.add(
         new Fake(
             context -> {
-              throw new IllegalStateException("broken");
+              throw new IllegalStateException("broken", new Error("port 81"));
             }),
         "test");
 
@@ -186,7 +186,7 @@ final class TaskRunnerTest {
 
     // then
     assertEquals("plugin_error", report.code());
-    assertTrue(report.message().contains("broken"));
+    assertTrue(report.message().endsWith("broken; caused by java.lang.Error: port 81"));
     assertTrue(report.retryable());
   }
 

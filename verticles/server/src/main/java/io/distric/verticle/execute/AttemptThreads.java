@@ -1,6 +1,7 @@
 package io.distric.verticle.execute;
 
 import io.distric.command.Command;
+import io.distric.dsl.ast.TaskError;
 import io.distric.task.run.BegunAttempt;
 import io.distric.task.run.TaskRunner;
 import io.distric.task.run.TaskThread;
@@ -50,11 +51,22 @@ record AttemptThreads(
     }
   }
 
+  /** Without a report, the attempt would keep its slot for good. */
+  private Command reportOf(Attempt attempt, Supplier<Command> work) {
+    try {
+      return work.get();
+    } catch (RuntimeException | LinkageError | StackOverflowError e) {
+      // The message of the exception can quote a secret.
+      String message = "the attempt has ended with " + e.getClass().getName();
+      return runner.failure(attempt.assignment(), TaskError.PLUGIN_ERROR.code(), message);
+    }
+  }
+
   /** Runs work on a new thread. Returns false if the system does not allow more threads. */
   private boolean run(Attempt attempt, Thread.Builder threads, Supplier<Command> work) {
     Runnable reporting =
         () -> {
-          Command report = work.get();
+          Command report = reportOf(attempt, work);
           context.runOnContext(_ -> onReturned.accept(attempt, report));
         };
     Thread thread = threads.name(attempt.assignment().type()).unstarted(reporting);
