@@ -13,7 +13,8 @@ import org.slf4j.LoggerFactory;
  * <p>A pause begins when, within about a minute, 20 tasks of the worker have failed, which are at
  * least half of its tasks and three times as many as on other workers. After the pause, the worker
  * gets one task at a time until one succeeds. If another one fails first, the next pause is twice
- * as long. Confined to its owner's context.
+ * as long. A worker is paused only if others can take over, and for a host that it cannot reach
+ * only if others complete such tasks. Confined to its owner's context.
  */
 final class FailureWatch {
 
@@ -39,14 +40,22 @@ final class FailureWatch {
     this.sessions = sessions;
   }
 
+  /** How a task has ended. */
+  enum Outcome {
+    COMPLETED,
+    FAILED,
+    UNREACHABLE
+  }
+
   /** Counts a task that a worker has ended. */
-  void ended(WorkerSession session, String type, boolean failed, long nanos) {
+  void ended(WorkerSession session, String type, Outcome outcome, long nanos) {
+    boolean failed = outcome != Outcome.COMPLETED;
     WorkerSession.Type counts = session.type(type);
     counts.ended++;
     counts.failed += failed ? 1 : 0;
     if (session.trial) {
       session.trial = false;
-      if (failed) {
+      if (failed && othersDoBetter(session, type, outcome)) {
         pause(session, "its first task after a pause failed", nanos);
       } else {
         session.pauseNanos = 0;
@@ -54,8 +63,14 @@ final class FailureWatch {
         update(nanos);
       }
     } else if (failed && !session.paused()) {
-      judge(session, nanos);
+      judge(session, type, outcome, nanos);
     }
+  }
+
+  private boolean othersDoBetter(WorkerSession session, String type, Outcome outcome) {
+    double ifUnknown = outcome == Outcome.UNREACHABLE ? 1 : 0;
+    return othersOffer(type, session.worker)
+        && TIMES_OTHERS * failingShare(type, session, ifUnknown) <= 1;
   }
 
   /** Ends pauses whose time is over. Call it several times a second. */
@@ -92,21 +107,24 @@ final class FailureWatch {
     return paused;
   }
 
-  private void judge(WorkerSession session, long nanos) {
+  private void judge(WorkerSession session, String last, Outcome outcome, long nanos) {
     int ended = 0;
     int failed = 0;
     double expected = 0;
     for (Map.Entry<String, WorkerSession.Type> type : session.types.entrySet()) {
       ended += type.getValue().ended;
       failed += type.getValue().failed;
-      expected += type.getValue().ended * failingShare(type.getKey(), session);
+      expected += type.getValue().ended * failingShare(type.getKey(), session, 0);
     }
-    if (failed >= FAILED_MIN && 2 * failed >= ended && failed >= TIMES_OTHERS * expected) {
+    if (failed >= FAILED_MIN
+        && 2 * failed >= ended
+        && failed >= TIMES_OTHERS * expected
+        && othersDoBetter(session, last, outcome)) {
       pause(session, "%d of its last %d tasks failed".formatted(failed, ended), nanos);
     }
   }
 
-  private double failingShare(String type, WorkerSession except) {
+  private double failingShare(String type, WorkerSession except, double ifUnknown) {
     int ended = 0;
     int failed = 0;
     for (WorkerSession session : sessions) {
@@ -116,7 +134,7 @@ final class FailureWatch {
         failed += counts.failed;
       }
     }
-    return ended == 0 ? 0 : (double) failed / ended;
+    return ended == 0 ? ifUnknown : (double) failed / ended;
   }
 
   private void pause(WorkerSession session, String reason, long nanos) {

@@ -1,7 +1,9 @@
 package io.distric.placement;
 
 import io.distric.api.TaskDemand;
+import io.distric.command.Command;
 import io.distric.command.Entry;
+import io.distric.protocol.TaskReferences;
 import io.distric.protocol.WorkerHello.Slots;
 import io.distric.task.api.PlacementStrategy;
 import java.util.ArrayList;
@@ -39,6 +41,7 @@ public final class WorkerLoads {
   private final WorkerIndex index = new WorkerIndex(sessions.values());
   private final DemandReservations special;
   private final Map<UUID, Running> running = new HashMap<>();
+  private final UnreachableHosts unreachable = new UnreachableHosts();
   private final HiddenTypes hidden = new HiddenTypes();
   private SilentWorkers silent = SilentWorkers.NONE;
 
@@ -51,7 +54,8 @@ public final class WorkerLoads {
     this.special = new DemandReservations(sessions, index, placement);
   }
 
-  private record Running(int attempt, String session, String type, boolean isolated) {}
+  private record Running(
+      int attempt, String session, String type, boolean isolated, TaskReferences references) {}
 
   /**
    * Updates the slots of a session.
@@ -358,30 +362,58 @@ public final class WorkerLoads {
    * An attempt was started at a session. It replaces an earlier attempt of the task. An isolated
    * one also takes a slot for those.
    */
-  public void started(UUID task, int attempt, String session, String type, boolean isolated) {
+  public void started(
+      UUID task,
+      int attempt,
+      String session,
+      String type,
+      boolean isolated,
+      TaskReferences references) {
     WorkerSession known = sessions.get(session);
     if (known == null) {
       return;
     }
     known.started++;
     cancelled(task);
-    Running started = new Running(attempt, session, type, isolated);
+    Running started = new Running(attempt, session, type, isolated, references);
     running.put(task, started);
     add(started, 1);
   }
 
   /**
-   * An attempt has ended. Frees its slot; repeated calls have no effect.
+   * An attempt has completed. Frees its slot; repeated calls have no effect.
    *
    * @param nanos current time, by {@link System#nanoTime}
    */
-  public void ended(UUID task, int attempt, boolean failed, long nanos) {
+  public void completed(UUID task, int attempt, long nanos) {
+    ended(task, attempt, FailureWatch.Outcome.COMPLETED, nanos);
+  }
+
+  /** Like {@link #completed}, for a failure. */
+  public void failed(Command.FailTask failure, long nanos) {
+    Running known = running.get(failure.task());
+    FailureWatch.Outcome outcome = FailureWatch.Outcome.FAILED;
+    if (known != null
+        && known.attempt == failure.attempt()
+        && UnreachableHosts.isUnreachable(failure)) {
+      unreachable.add(known.type, known.references, String.valueOf(failure.message()), nanos);
+      outcome = FailureWatch.Outcome.UNREACHABLE;
+    }
+    ended(failure.task(), failure.attempt(), outcome, nanos);
+  }
+
+  /** Returns the hosts to which attempts have recently got no connection, with their numbers. */
+  public Map<UnreachableHosts.Host, Integer> unreachable(long nanos) {
+    return unreachable.recent(nanos);
+  }
+
+  private void ended(UUID task, int attempt, FailureWatch.Outcome outcome, long nanos) {
     Running known = running.get(task);
     if (known != null && known.attempt == attempt) {
       cancelled(task);
       WorkerSession session = sessions.get(known.session);
       if (session != null) {
-        failures.ended(session, known.type, failed, nanos);
+        failures.ended(session, known.type, outcome, nanos);
       }
     }
   }

@@ -258,6 +258,9 @@ public final class Metrics {
   /** Gauge: tasks that wait as their host does not answer, by type, host and connection. */
   public static final String TASKS_HELD = "distric.tasks.held";
 
+  /** Gauge: recent attempts that could not connect, by partition, type, host and connection. */
+  public static final String TASKS_UNREACHABLE = "distric.tasks.unreachable";
+
   /** Gauge: seconds since the ten oldest attempts that hang should have ended, by their task. */
   public static final String ATTEMPTS_HANGING = "distric.attempts.hanging";
 

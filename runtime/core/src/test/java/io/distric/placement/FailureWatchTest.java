@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.distric.placement.FailureWatch.Outcome;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
@@ -42,6 +43,45 @@ final class FailureWatchTest {
 
     // then
     assertEquals(Set.of(), watch.paused().keySet());
+  }
+
+  @Test
+  void shouldNotPauseTheOnlyWorker() {
+    // given
+    sessions.remove("good");
+
+    // when
+    end(bad, 100, true, 0);
+
+    // then
+    assertEquals(Map.of(), watch.paused());
+  }
+
+  @Test
+  void shouldBlameAWorkerForAnUnreachableHostOnlyIfOthersSucceed() {
+    // when
+    end(bad, 50, Outcome.UNREACHABLE, 0);
+    boolean early = bad.paused();
+    end(good, 1, false, 0);
+    end(bad, 1, Outcome.UNREACHABLE, 0);
+
+    // then
+    assertFalse(early);
+    assertTrue(bad.paused());
+  }
+
+  @Test
+  void shouldEndAPauseIfTheOthersFailToo() {
+    // given
+    end(bad, 20, true, 0);
+    end(good, 20, true, 0);
+
+    // when
+    watch.update(seconds(31));
+    end(bad, 1, true, seconds(32));
+
+    // then
+    assertEquals(Map.of(), watch.paused());
   }
 
   @Test
@@ -91,8 +131,12 @@ final class FailureWatchTest {
   }
 
   private void end(WorkerSession session, int tasks, boolean failed, long nanos) {
+    end(session, tasks, failed ? Outcome.FAILED : Outcome.COMPLETED, nanos);
+  }
+
+  private void end(WorkerSession session, int tasks, Outcome outcome, long nanos) {
     for (int i = 0; i < tasks; i++) {
-      watch.ended(session, "t", failed, nanos);
+      watch.ended(session, "t", outcome, nanos);
     }
   }
 

@@ -4,8 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.api.TaskDemand;
+import io.distric.command.Command;
 import io.distric.command.Entry.SlotReservation;
 import io.distric.dsl.ast.Locality;
+import io.distric.protocol.TaskReferences;
 import io.distric.protocol.WorkerHello.Slots;
 import io.distric.task.api.PlacementStrategy;
 import java.util.ArrayList;
@@ -121,7 +123,7 @@ final class SpreadingTest {
     // given
     offerWorkers(3);
     for (int i = 0; i < 50; i++) {
-      loads.started(new UUID(1, i), 1, "w1", "a", false);
+      loads.started(new UUID(1, i), 1, "w1", "a", false, TaskReferences.NONE);
     }
 
     // when
@@ -198,8 +200,8 @@ final class SpreadingTest {
     loads = new WorkerLoads(strategy);
     offerWorkers(3);
     for (int i = 0; i < 20; i++) {
-      loads.started(new UUID(1, i), 1, "w2", "a", false);
-      loads.ended(new UUID(1, i), 1, true, 0);
+      loads.started(new UUID(1, i), 1, "w2", "a", false, TaskReferences.NONE);
+      loads.failed(new Command.FailTask(new UUID(1, i), 1, "c", "m", true), 0);
     }
     assertEquals(Set.of("w2"), loads.checkPauses(0).keySet());
 
@@ -288,14 +290,15 @@ final class SpreadingTest {
             .toList();
     for (String worker : workers.subList(0, tasks)) {
       running.add(new UUID(0, running.size()));
-      loads.started(running.getLast(), 1, worker, TaskDemand.typeOf(key), false);
+      loads.started(
+          running.getLast(), 1, worker, TaskDemand.typeOf(key), false, TaskReferences.NONE);
       received.merge(worker, 1, Integer::sum);
     }
   }
 
   /** Ends the tasks. The entry with their results reserves slots too. */
   private void endAll() {
-    running.forEach(task -> loads.ended(task, 1, false, 0));
+    running.forEach(task -> loads.completed(task, 1, 0));
     running.clear();
     apply(reserve(2), "a", 0);
   }

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.distric.api.TaskDemand;
 import io.distric.command.Entry;
 import io.distric.dsl.ast.Locality;
+import io.distric.protocol.TaskReferences;
 import io.distric.protocol.WorkerHello.Slots;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -51,12 +52,12 @@ final class WorkerLoadsTest {
     List<Entry.SlotReservation> first = reserve(5);
     List<Entry.SlotReservation> second = reserve(5);
     loads.release(first);
-    loads.started(TASK, 1, "s1", "a", false);
+    loads.started(TASK, 1, "s1", "a", false, TaskReferences.NONE);
     int running = free();
-    loads.ended(TASK, 2, false, 0);
+    loads.completed(TASK, 2, 0);
     int stale = free();
-    loads.ended(TASK, 1, false, 0);
-    loads.ended(TASK, 1, false, 0);
+    loads.completed(TASK, 1, 0);
+    loads.completed(TASK, 1, 0);
 
     // then
     assertEquals(List.of(new Entry.SlotReservation("w1", "s1", List.of("a"), 2)), first);
@@ -92,13 +93,13 @@ final class WorkerLoadsTest {
     // given
     offer("1", 100, "http.post", "core.noop", "core.echo");
     for (int i = 0; i < 100; i++) {
-      loads.started(new UUID(7, i), 1, "s1", "http.post", false);
+      loads.started(new UUID(7, i), 1, "s1", "http.post", false, TaskReferences.NONE);
     }
 
     // when
     List<Entry.SlotReservation> full = reserve(10);
     loads.release(full);
-    loads.ended(new UUID(7, 0), 1, false, 0);
+    loads.completed(new UUID(7, 0), 1, 0);
     List<Entry.SlotReservation> scarce = reserve(10);
 
     // then
@@ -169,11 +170,11 @@ final class WorkerLoadsTest {
     // given
     offer("1", 5, "a");
     offer("2", 5, "a");
-    loads.started(TASK, 1, "s1", "a", false);
+    loads.started(TASK, 1, "s1", "a", false, TaskReferences.NONE);
 
     // when
-    loads.started(TASK, 2, "s2", "a", false);
-    loads.ended(TASK, 1, false, 0);
+    loads.started(TASK, 2, "s2", "a", false, TaskReferences.NONE);
+    loads.completed(TASK, 1, 0);
 
     // then
     assertEquals(
@@ -190,8 +191,8 @@ final class WorkerLoadsTest {
   void shouldForgetTheTasksOfASessionThatLeaves() {
     // given
     offer("1", 5, "a");
-    loads.started(TASK, 1, "s1", "a", false);
-    loads.started(new UUID(3, 4), 1, "unknown", "a", false);
+    loads.started(TASK, 1, "s1", "a", false, TaskReferences.NONE);
+    loads.started(new UUID(3, 4), 1, "unknown", "a", false, TaskReferences.NONE);
     List<Entry.SlotReservation> reservations = reserve(2);
 
     // when
@@ -291,7 +292,7 @@ final class WorkerLoadsTest {
     TaskDemand demand = new TaskDemand("a", null, "w1", false);
     offer("1", 5, "a");
     offer("2", 1, "a");
-    loads.started(TASK, 1, "s2", "a", false);
+    loads.started(TASK, 1, "s2", "a", false, TaskReferences.NONE);
     loads.checkPauses(1_000_000_000L);
 
     // when
@@ -315,14 +316,14 @@ final class WorkerLoadsTest {
     offer("1", 5, "a");
     boolean withoutIsolation = loads.hasRoom(List.of(demand));
     loads.offer("w2", "s2", 5, labels, List.of(new Slots("a", 5, 0, false, List.of(), 2, null, 0)));
-    loads.started(TASK, 1, "s2", "a", true);
-    loads.started(new UUID(3, 4), 1, "s2", "a", false);
+    loads.started(TASK, 1, "s2", "a", true, TaskReferences.NONE);
+    loads.started(new UUID(3, 4), 1, "s2", "a", false, TaskReferences.NONE);
 
     // when
     List<Entry.SlotReservation> reservations =
         loads.reserve(0, new LinkedHashMap<>(Map.of(demand, 5)), 100);
     boolean whileBusy = loads.hasRoom(List.of(demand));
-    loads.ended(TASK, 1, false, 0);
+    loads.completed(TASK, 1, 0);
 
     // then
     assertTrue(withoutIsolation, "the worker decides whether the task runs or fails");

@@ -1,6 +1,7 @@
 package io.distric.qa.workers;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.distric.qa.fixtures.FreePorts;
 import io.distric.qa.fixtures.HeldCalls;
@@ -11,6 +12,7 @@ import io.vertx.core.http.HttpServer;
 import io.vertx.core.json.JsonArray;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -71,6 +73,25 @@ final class FailingWorkerTest {
       assertEquals(0, node.count("failed"));
     } finally {
       vertx.close().await();
+    }
+  }
+
+  @Test
+  void shouldBlameTheHostThatRefusesConnections() throws Exception {
+    // given
+    int closed = FreePorts.find(1).getFirst();
+    try (LocalNode node = LocalNode.start(dir, catalog(closed))) {
+
+      // when
+      byte[] messages = "{}\n".repeat(TASKS).getBytes(StandardCharsets.UTF_8);
+      node.post("/api/v1/messages", "application/x-ndjson", messages);
+
+      // then
+      String finding =
+          "the host '127.0.0.1:%d' cannot be reached: %d attempts".formatted(closed, TASKS);
+      Supplier<String> findings = () -> node.json("/api/v1/cluster/findings").encode();
+      HeldCalls.await(findings, () -> findings.get().contains(finding));
+      assertFalse(findings.get().contains("paused"), findings);
     }
   }
 

@@ -14,6 +14,7 @@ import io.distric.placement.StandardStrategies;
 import io.distric.placement.WorkerIndex;
 import io.distric.placement.WorkerLoads;
 import io.distric.protocol.Assignment;
+import io.distric.protocol.TaskReferences;
 import io.distric.qa.random.Cases;
 import io.distric.qa.random.Seed;
 import io.distric.workflow.EngineRig;
@@ -220,7 +221,7 @@ workflow pay {
     }
     for (Command report : worker.reports) {
       if (report instanceof Command.CompleteTask done) {
-        loads.ended(done.task(), done.attempt(), false, 0);
+        loads.completed(done.task(), done.attempt(), 0);
       } else if (report instanceof Command.ReleaseTask released) {
         loads.refused(released.task(), released.attempt());
       }
@@ -292,7 +293,8 @@ workflow pay {
   }
 
   private void deliver(Assignment task) {
-    loads.started(task.task(), task.attempt(), task.session(), task.type(), false);
+    loads.started(
+        task.task(), task.attempt(), task.session(), task.type(), false, TaskReferences.NONE);
     SimulatedWorker worker = reached(task.session()).orElse(null);
     SimulatedWorker.Run run = worker == null ? null : worker.start(task, rig.now);
     if (worker == null || run == null) {

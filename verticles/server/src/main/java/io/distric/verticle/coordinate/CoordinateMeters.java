@@ -9,6 +9,7 @@ import io.distric.command.ViolationText;
 import io.distric.config.CoordinateConfig;
 import io.distric.dsl.task.TaskDescriptions;
 import io.distric.partition.PartitionMachine;
+import io.distric.placement.UnreachableHosts;
 import io.distric.telemetry.InstanceSpan;
 import io.distric.telemetry.MessageLimit;
 import io.distric.telemetry.Metrics;
@@ -23,6 +24,8 @@ import io.micrometer.core.instrument.DistributionSummary;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.MultiGauge;
+import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.Timer;
 import java.time.InstantSource;
 import java.util.Arrays;
@@ -58,6 +61,8 @@ final class CoordinateMeters {
   private final Counter invalid;
   private final Set<String> taskTypes = new HashSet<>();
   private final PartitionSpans spans;
+  private final MultiGauge unreachable;
+  private volatile Map<UnreachableHosts.Host, Integer> unreachableHosts = Map.of();
 
   CoordinateMeters(MeterRegistry registry, int partition, Tracing tracing) {
     this.registry = registry;
@@ -73,11 +78,26 @@ final class CoordinateMeters {
     bytes = registry.summary(Metrics.ENTRY_BYTES);
     durations = registry.timer(Metrics.INSTANCE_DURATION);
     invalid = registry.counter(Metrics.INSTANCES_INVALID);
+    unreachable =
+        MultiGauge.builder(Metrics.TASKS_UNREACHABLE)
+            .tag(Metrics.PARTITION, this.partition)
+            .register(registry);
     // Prometheus sees the first failure as an increase only if the counter already exists.
     ENDS.forEach(this::ended);
     Arrays.stream(SignalStatus.values()).forEach(this::signals);
     registry.counter(Metrics.SIGNALS_DROPPED);
     Arrays.stream(FailureKind.values()).forEach(kind -> removed(kind.word()));
+  }
+
+  void unreachable(Map<UnreachableHosts.Host, Integer> hosts) {
+    unreachableHosts = hosts;
+    unreachable.register(hosts.keySet().stream().<MultiGauge.Row<?>>map(this::row).toList());
+  }
+
+  private MultiGauge.Row<?> row(UnreachableHosts.Host host) {
+    Tags tags =
+        Tags.of(Metrics.TYPE, host.type(), "host", host.host(), "connection", host.connection());
+    return MultiGauge.Row.of(tags, this, it -> it.unreachableHosts.getOrDefault(host, 0));
   }
 
   void registerGauges(PartitionLeader leader, LeaderClock clock) {

@@ -252,6 +252,7 @@ public final class CoordinateVerticle extends VerticleBase {
         timer -> {
           workers.setHeld(isHeld(), System.nanoTime());
           workers.checkPauses(System.nanoTime());
+          meters.unreachable(workers.unreachable(System.nanoTime()));
           raise.check();
           leader.checkTimeouts();
           leaderClock.check();

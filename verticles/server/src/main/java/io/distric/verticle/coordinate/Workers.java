@@ -6,6 +6,7 @@ import io.distric.command.Command;
 import io.distric.command.Entry;
 import io.distric.placement.SilentWorkers;
 import io.distric.placement.SlotTotals;
+import io.distric.placement.UnreachableHosts;
 import io.distric.placement.WorkerContacts;
 import io.distric.placement.WorkerIndex;
 import io.distric.placement.WorkerLoads;
@@ -297,6 +298,10 @@ final class Workers {
     paused = loads.checkPauses(nanos);
   }
 
+  Map<UnreachableHosts.Host, Integer> unreachable(long nanos) {
+    return loads.unreachable(nanos);
+  }
+
   /** Returns workers that get no new tasks, with the reason. Any thread. */
   Map<String, String> paused() {
     return paused;
@@ -384,15 +389,16 @@ final class Workers {
         assignment.attempt(),
         process(assignment.session()),
         assignment.type(),
-        assignment.isolation() != null);
+        assignment.isolation() != null,
+        assignment.references());
     return address(assignment.session());
   }
 
   /** Frees the slot of an attempt that a worker reports as ended. A repeated report is ignored. */
   void ended(Command report, long nanos) {
     switch (report) {
-      case Command.CompleteTask done -> loads.ended(done.task(), done.attempt(), false, nanos);
-      case Command.FailTask failed -> loads.ended(failed.task(), failed.attempt(), true, nanos);
+      case Command.CompleteTask done -> loads.completed(done.task(), done.attempt(), nanos);
+      case Command.FailTask failed -> loads.failed(failed, nanos);
       case Command.ReleaseTask released -> loads.refused(released.task(), released.attempt());
       case Command.AcceptMessage _, Command.Advance _, Command.LoseWorkers _ -> {}
       case Command.CancelInstance _, Command.RetryInstance _, Command.MoveInstance _ -> {}

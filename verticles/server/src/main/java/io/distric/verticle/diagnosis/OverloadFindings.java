@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -22,10 +23,14 @@ final class OverloadFindings {
   private static final String OVERLOAD = "distric_ingest_overload_seconds";
   private static final String FULL = "distric_instances_full";
   private static final String HELD = "distric_tasks_held";
+  private static final String UNREACHABLE = "distric_tasks_unreachable";
   private static final String WAITING = "distric_tasks_waiting_seconds";
 
   /** From this wait on, a task gets a finding. */
   private static final Duration LONG_WAIT = Duration.ofMinutes(1);
+
+  /** Fewer failed connections can be chance. */
+  private static final int UNREACHABLE_MIN = 5;
 
   private static final int TYPES_MAX = 5;
   private static final int NAME_LENGTH_MAX = 100;
@@ -64,6 +69,7 @@ final class OverloadFindings {
         .filter(it -> named.add(it.labels()))
         .limit(TYPES_MAX)
         .forEach(it -> findings.add(silentHost(reports.getFirst(), it)));
+    findings.addAll(unreachableHosts(reports));
     Set<String> explained = held.stream().map(it -> label(it, "type")).collect(Collectors.toSet());
     List<Metrics.Sample> others =
         waits.stream().filter(it -> !explained.contains(label(it, "type"))).toList();
@@ -111,6 +117,35 @@ final class OverloadFindings {
         "check this host. Its tasks start when it answers or running ones time out, and tasks for"
             + " other hosts get the remaining slots. To send it fewer requests at once, set"
             + " 'running' on a connection");
+  }
+
+  /** Only hints, because a host may have come back since its last failure. */
+  private static List<Finding> unreachableHosts(List<Report> reports) {
+    Map<String, Long> attempts = new TreeMap<>();
+    reports.stream()
+        .flatMap(report -> report.metrics().positive(UNREACHABLE))
+        .forEach(it -> attempts.merge(server(it), (long) it.value(), Long::sum));
+    return attempts.entrySet().stream()
+        .filter(it -> it.getValue() >= UNREACHABLE_MIN)
+        .sorted(Map.Entry.<String, Long>comparingByValue().reversed())
+        .limit(TYPES_MAX)
+        .map(
+            it ->
+                new Finding(
+                    false,
+                    "%s cannot be reached%s: %d attempts got no connection, the last one within a minute"
+                        .formatted(it.getKey(), inNamespace(reports.getFirst()), it.getValue()),
+                    "check this server, its address and the network to it; %s shows the error"
+                        .formatted(reports.getFirst().command("instance why ID"))))
+        .toList();
+  }
+
+  private static String server(Metrics.Sample sample) {
+    String host = label(sample, "host");
+    String connection = label(sample, "connection");
+    return host.isEmpty() && connection.isEmpty()
+        ? "a server of the task type " + name(sample, "type")
+        : Partner.describe(host, connection);
   }
 
   private static Finding full() {

@@ -37,6 +37,7 @@ public final class NamespaceMetrics {
           "distric_stored_",
           "distric_ingest_overload_",
           "distric_tasks_held",
+          "distric_tasks_unreachable",
           "distric_tasks_waiting_");
 
   private final String node;
