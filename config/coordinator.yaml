@@ -37,7 +37,3 @@ gossip:
   seeds: n1.coordinators.example.com:7946,n2.coordinators.example.com:7946,n3.coordinators.example.com:7946
   # from `distric gossip keys generate`, the same on all coordinators and workers
   keyringFile: /etc/distric/gossip.keys
-# Only for a coordinator that also runs tasks, with execute.capacity above 0.
-execute:
-  # tasks fail if they ask for isolation that this node cannot provide
-  isolationRequired: true

@@ -228,29 +228,29 @@ execute:
   # Folder in which each executable file is a task type, named as the file without an ending such
   # as `.sh`. Commands run as the user of this process; empty: no commands.
   commandsDir: ""
-  # Whether plugins in JAR files run in processes of their own, as those in shared libraries do.
-  isolatedJars: false
-  # Which commands run in the sandbox of isolated plugins: `none`, `requested` for tasks with the
-  # option `isolation` or `limits`, or `all`. Such a command can write no file, and read only its
-  # folder and the system's programs.
-  isolatedCommands: none
+  # Whether the tasks in JAR files run in a sandbox, as those in shared libraries do. `false` marks
+  # `pluginsDir` as trusted: only tasks that ask for it are isolated.
+  isolatedJars: true
+  # Which commands run in a sandbox, where they can write no file, and read only their folder and
+  # the system's programs: `all`, `requested` for tasks with the option `isolation` or `limits`, or
+  # `none`. The last two mark `commandsDir` as trusted.
+  isolatedCommands: all
   # Maximum number of isolated tasks of each type that run at the same time. Each runs in a process
   # of its own.
   isolatedTasks: 4
   # Maximum memory of the process of an isolated task. The JVM in it needs about 64 MiB.
   isolatedBytesMax: 256Mi
-  # Whether a task fails with `isolation_unavailable` if this worker cannot provide its options
-  # `isolation` and `limits`. If false, it runs without them, and the log has a warning.
-  isolationRequired: false
+  # Whether this worker refuses tasks that it cannot isolate as they need. If false, they run
+  # without the protection, and the log has a warning.
+  isolationRequired: true
   # Time limit of a task attempt if the workflow does not set one.
   timeout: 5m
   # Interval at which a worker sends heartbeats. A coordinator gives no new tasks to a worker that
   # is silent for 2.5 s more than this, and at least 3.5 s. If five are missing and gossip declares
   # the worker failed, its tasks start again on other workers.
   heartbeat: 1s
-  # How long the running tasks of `distric worker` can finish after SIGTERM; the others start again
-  # on other workers.
-  grace: 0s
+  # How long running tasks can finish after SIGTERM; the others start again.
+  grace: 25s
   # Maximum size of a task's result; with a larger one, the task fails.
   resultBytesMax: 1Mi
   # Whether HTTP and mail tasks can call the loopback and private addresses that authors have

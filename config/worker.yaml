@@ -33,7 +33,5 @@ execute:
   pluginsDir: ""
   # folder in which each executable file is a task type; empty: none
   commandsDir: ""
-  # tasks fail if they ask for isolation that this node cannot provide
-  isolationRequired: true
   # labels by which tasks choose workers
   labels: ""

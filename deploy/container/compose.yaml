@@ -9,7 +9,7 @@ x-node: &node
   tmpfs: ["/tmp:exec"]
   cap_drop: [ALL]
   security_opt: ["no-new-privileges:true"]
-  stop_grace_period: 30s
+  stop_grace_period: 60s
   # The check of the image also passes without a leader.
   healthcheck:
     test: [CMD-SHELL, "DISTRIC_JAVA_OPTS=-Xmx32m JAVA_TOOL_OPTIONS= JDK_JAVA_OPTIONS= distric health --ready"]
@@ -86,7 +86,6 @@ services:
       # Opens the port for the health check.
       DISTRIC_HTTP_PORT: 8080
       DISTRIC_EXECUTE_CAPACITY: 256
-      DISTRIC_EXECUTE_GRACE: 20s
     volumes: [/var/lib/distric]
     secrets:
       - {source: worker-http-key, target: http-key}

@@ -152,7 +152,6 @@ data:
     execute:
       capacity: 256
       grace: 20s
-      isolationRequired: true
     gossip:
       host: 0.0.0.0
       keyringFile: /etc/distric/keys/gossip-keys

@@ -99,8 +99,6 @@ workers:
     execute:
       # Tasks of each type that a worker runs at once.
       capacity: 256
-      # Tasks fail if they ask for isolation that the worker cannot provide.
-      isolationRequired: true
   javaOptions: -XX:MaxRAMPercentage=60
   resources:
     requests: {cpu: 500m, memory: 1Gi}

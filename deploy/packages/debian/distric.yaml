@@ -10,5 +10,3 @@ execute:
   capacity: 4096
   # folder with task plugins; empty: only the built-in tasks
   pluginsDir: ""
-  # tasks fail if they ask for isolation that this node cannot provide
-  isolationRequired: true

@@ -21,6 +21,11 @@ def first_command() -> None:
     start("uptime").expect()
     printed = _ask(call)
     require(WEB.full_name in printed, f"the output does not name the host: {printed}")
+    # The later commands read and delete files of the host.
+    WEB.run(
+        "sed -i 's/# isolatedCommands/isolatedCommands/' /etc/distric/agent.yaml\n"
+        "systemctl restart distric-agent"
+    )
     same("distric-agent\n", run("user", "id -un", folder=PLAIN))
 
 

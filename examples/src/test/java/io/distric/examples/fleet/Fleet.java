@@ -64,6 +64,7 @@ final class Fleet implements AutoCloseable {
       List<String> command = DevNode.distric("worker", "--set", "node.id=" + host);
       command.addAll(List.of("--set", "cluster.coordinators=" + node.address("grpc")));
       command.addAll(List.of("--set", "execute.commandsDir=fleet/commands"));
+      command.addAll(List.of("--set", "execute.isolatedCommands=requested"));
       command.addAll(List.of("--set", "execute.labels=host=" + host + ",role=web"));
       ProcessBuilder worker = new ProcessBuilder(command).redirectErrorStream(true);
       worker.environment().put("TMPDIR", folder.resolve(host).toString());

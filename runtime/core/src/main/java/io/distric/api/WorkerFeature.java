@@ -20,7 +20,11 @@ public enum WorkerFeature {
   /** The worker sends the parameter {@code multipart} of an HTTP task. */
   MULTIPART,
   /** The result of an HTTP task has the field {@code location}. */
-  LOCATION;
+  LOCATION,
+  /** The worker takes tasks of the type that ask for isolation. */
+  ISOLATION,
+  /** The worker isolates the type only in instances that have started at engine level 13. */
+  ISOLATED_BY_DEFAULT;
 
   /** Returns the name for users. Log entries contain it, so it must not change. */
   public String word() {

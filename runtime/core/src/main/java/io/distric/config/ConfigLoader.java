@@ -1,6 +1,7 @@
 package io.distric.config;
 
 import io.distric.config.Constraints.ViolatedException;
+import io.distric.config.ExecuteConfig.Safeguard;
 import io.distric.config.LoadedConfig.Setting;
 import java.lang.reflect.RecordComponent;
 import java.nio.file.Path;
@@ -172,9 +173,12 @@ public final class ConfigLoader {
 
   private static Object read(ConfigKey key, Setting setting) {
     Object value = ValueParser.read(key.type(), setting.value());
-    return value instanceof MemorySize size && setting.origin().kind() == Origin.Kind.DEFAULT
-        ? size.asDefault()
-        : value;
+    boolean isDefault = setting.origin().kind() == Origin.Kind.DEFAULT;
+    return switch (value) {
+      case MemorySize size when isDefault -> size.asDefault();
+      case Safeguard guard -> new Safeguard(guard.value(), isDefault);
+      default -> value;
+    };
   }
 
   private void violated(String section, Constraints.Violation violation) {

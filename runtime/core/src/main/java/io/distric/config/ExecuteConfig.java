@@ -18,24 +18,24 @@ import java.util.Map;
  *     built-in tasks
  * @param commandsDir folder in which each executable file is a task type, named as the file without
  *     an ending such as {@code .sh}. Commands run as the user of this process; empty: no commands
- * @param isolatedJars whether plugins in JAR files run in processes of their own, as those in
- *     shared libraries do
- * @param isolatedCommands which commands run in the sandbox of isolated plugins: {@code none},
- *     {@code requested} for tasks with the option {@code isolation} or {@code limits}, or {@code
- *     all}. Such a command can write no file, and read only its folder and the system's programs
+ * @param isolatedJars whether the tasks in JAR files run in a sandbox, as those in shared libraries
+ *     do. {@code false} marks {@code pluginsDir} as trusted: only tasks that ask for it are
+ *     isolated
+ * @param isolatedCommands which commands run in a sandbox, where they can write no file, and read
+ *     only their folder and the system's programs: {@code all}, {@code requested} for tasks with
+ *     the option {@code isolation} or {@code limits}, or {@code none}. The last two mark {@code
+ *     commandsDir} as trusted
  * @param isolatedTasks maximum number of isolated tasks of each type that run at the same time.
  *     Each runs in a process of its own
  * @param isolatedBytesMax maximum memory of the process of an isolated task. The JVM in it needs
  *     about 64 MiB
- * @param isolationRequired whether a task fails with {@code isolation_unavailable} if this worker
- *     cannot provide its options {@code isolation} and {@code limits}. If false, it runs without
- *     them, and the log has a warning
+ * @param isolationRequired whether this worker refuses tasks that it cannot isolate as they need.
+ *     If false, they run without the protection, and the log has a warning
  * @param timeout time limit of a task attempt if the workflow does not set one
  * @param heartbeat interval at which a worker sends heartbeats. A coordinator gives no new tasks to
  *     a worker that is silent for 2.5 s more than this, and at least 3.5 s. If five are missing and
  *     gossip declares the worker failed, its tasks start again on other workers
- * @param grace how long the running tasks of {@code distric worker} can finish after SIGTERM; the
- *     others start again on other workers
+ * @param grace how long running tasks can finish after SIGTERM; the others start again
  * @param resultBytesMax maximum size of a task's result; with a larger one, the task fails
  * @param httpPrivateAllowed whether HTTP and mail tasks can call the loopback and private addresses
  *     that authors have written, and those in {@code privateHosts}
@@ -52,19 +52,45 @@ public record ExecuteConfig(
     @Default("1") int instances,
     @Default("") String pluginsDir,
     @Default("") String commandsDir,
-    @Default("false") boolean isolatedJars,
-    @Default("none") String isolatedCommands,
+    @Default("true") Safeguard isolatedJars,
+    @Default("all") Safeguard isolatedCommands,
     @Default("4") int isolatedTasks,
     @Default("256Mi") long isolatedBytesMax,
-    @Default("false") boolean isolationRequired,
+    @Default("true") Safeguard isolationRequired,
     @Default("5m") Duration timeout,
     @Default("1s") Duration heartbeat,
-    @Default("0s") Duration grace,
+    @Default("25s") Duration grace,
     @Default("1Mi") int resultBytesMax,
     @Default("true") boolean httpPrivateAllowed,
     @Default("") String privateHosts,
     @Default("") String mailHostName,
     @Default("") String labels) {
+
+  /**
+   * A setting whose default protects only instances that have started at engine level 13. A value
+   * that the operator has written holds for all instances.
+   */
+  public record Safeguard(String value, boolean isDefault) {
+
+    static Safeguard parse(String text) {
+      return new Safeguard(text.toLowerCase(Locale.ROOT), false);
+    }
+
+    /** Returns whether it has its safe value. */
+    public boolean isOn() {
+      return value.equals("true") || value.equals("all");
+    }
+
+    /** Returns whether it protects an attempt. */
+    public boolean protects(boolean safeDefaults) {
+      return isOn() && (safeDefaults || !isDefault);
+    }
+
+    @Override
+    public String toString() {
+      return value;
+    }
+  }
 
   private static final int HEARTBEATS_MISSED_MAX = 5;
 
@@ -85,7 +111,9 @@ public record ExecuteConfig(
     new Constraints()
         .notNegative("capacity", capacity)
         .within("instances", instances, 0, INSTANCES_MAX)
-        .oneOf("isolatedCommands", isolatedCommands, "none", "requested", "all")
+        .oneOf("isolatedJars", isolatedJars.value(), "true", "false")
+        .oneOf("isolatedCommands", isolatedCommands.value(), "none", "requested", "all")
+        .oneOf("isolationRequired", isolationRequired.value(), "true", "false")
         .positive("isolatedTasks", isolatedTasks)
         .require(
             isolatedBytesMax >= ISOLATED_BYTES_MIN, "isolatedBytesMax", "must be at least 128Mi")
@@ -132,14 +160,9 @@ public record ExecuteConfig(
     return (longer ? heartbeat : PROTOCOL_HEARTBEAT).plus(TOLERATED_DELAY);
   }
 
-  /** Returns whether commands obey the options {@code isolation} and {@code limits}. */
-  public boolean canIsolateCommands() {
-    return !isolatedCommands.equals("none");
-  }
-
-  /** Returns whether commands without these options are isolated too. */
-  public boolean isolatesAllCommands() {
-    return isolatedCommands.equals("all");
+  /** Returns whether the worker has a folder with plugins or commands. */
+  public boolean hasOwnCode() {
+    return !pluginsDir.isEmpty() || !commandsDir.isEmpty();
   }
 
   /** Returns the values in {@code labels} by name. */

@@ -1,5 +1,6 @@
 package io.distric.config;
 
+import io.distric.config.ExecuteConfig.Safeguard;
 import io.distric.dsl.value.Times;
 import java.time.Duration;
 import java.util.Arrays;
@@ -24,6 +25,7 @@ public final class ValueParser {
           String.class, text -> text,
           Duration.class, ValueParser::duration,
           MemorySize.class, MemorySize::parse,
+          Safeguard.class, Safeguard::parse,
           long.class, ValueParser::number,
           int.class, ValueParser::whole,
           boolean.class, ValueParser::truth,

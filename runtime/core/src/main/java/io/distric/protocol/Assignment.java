@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  *     instance is not traced; see {@link TraceContext}. Null if there is neither
  * @param references secrets and connection, which the worker resolves
  * @param isolation the process in which the task has to run; null: that of the worker will do
+ * @param safeDefaults whether its instance has started at engine level 13
  */
 public record Assignment(
     int partition,
@@ -41,7 +42,8 @@ public record Assignment(
     boolean atMostOnce,
     @Nullable String trace,
     TaskReferences references,
-    @Nullable Isolation isolation) {
+    @Nullable Isolation isolation,
+    boolean safeDefaults) {
 
   /** Returns a copy with another deadline, input and references. */
   public Assignment with(long newDeadline, byte[] newInput, TaskReferences newReferences) {
@@ -61,6 +63,7 @@ public record Assignment(
         atMostOnce,
         trace,
         newReferences,
-        isolation);
+        isolation,
+        safeDefaults);
   }
 }

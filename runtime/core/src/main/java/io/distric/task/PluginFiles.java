@@ -1,5 +1,7 @@
 package io.distric.task;
 
+import io.distric.task.api.PlacementStrategy;
+import io.distric.task.api.SecretStore;
 import io.distric.task.api.TaskPlugin;
 import java.io.IOException;
 import java.net.MalformedURLException;
@@ -75,6 +77,12 @@ public final class PluginFiles {
   /** Whether a JAR file has task plugins, and not only placement strategies. */
   public static boolean hasTasks(Path jar) throws IOException {
     return contains(jar, TASKS);
+  }
+
+  /** Returns whether a jar has a secret store or a placement strategy, which the node must load. */
+  public static boolean extendsNode(Path jar) throws IOException {
+    return contains(jar, "META-INF/services/" + SecretStore.class.getName())
+        || contains(jar, "META-INF/services/" + PlacementStrategy.class.getName());
   }
 
   public static boolean contains(Path jar, String entry) throws IOException {

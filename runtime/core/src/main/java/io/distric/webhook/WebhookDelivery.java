@@ -177,7 +177,8 @@ final class WebhookDelivery implements Jobs.Round, WebhookEvents.Receiver {
             false,
             null,
             TaskReferences.NONE,
-            null);
+            null,
+            false);
     Future<Command> report = requests.threads.submit(() -> requests.tasks.deliver(request));
     try {
       return report.get(timeout.toMillis(), TimeUnit.MILLISECONDS);

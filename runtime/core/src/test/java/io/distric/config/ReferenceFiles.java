@@ -108,7 +108,7 @@ final class ReferenceFiles {
 
   private static String type(ConfigKey key) {
     Class<?> type = key.type();
-    if (type == boolean.class) {
+    if (type == boolean.class || key.fallback().equals("true")) {
       return "\"type\": \"boolean\", \"default\": " + key.fallback();
     }
     if (type == int.class || type == long.class) {

@@ -62,7 +62,11 @@ class ReferenceFilesTest {
         Stream.of(RetentionSetting.values()).map(RetentionSetting::key).toList();
     Map<String, String> limits =
         ConfigKeys.all().stream()
-            .filter(key -> key.type() == MemorySize.class || retentions.contains(key.dotted()))
+            .filter(
+                key ->
+                    key.type() == MemorySize.class
+                        || key.type() == ExecuteConfig.Safeguard.class
+                        || retentions.contains(key.dotted()))
             .collect(Collectors.toMap(ConfigKey::dotted, ConfigKey::fallback));
 
     // when

@@ -36,6 +36,17 @@ public final class TestAssignments {
       Duration timeout,
       @Nullable String trace,
       @Nullable Isolation isolation) {
+    return of(type, input, attempt, timeout, trace, isolation, false);
+  }
+
+  public static Assignment of(
+      String type,
+      String input,
+      int attempt,
+      Duration timeout,
+      @Nullable String trace,
+      @Nullable Isolation isolation,
+      boolean safeDefaults) {
     return new Assignment(
         0,
         TASK,
@@ -52,6 +63,7 @@ public final class TestAssignments {
         false,
         trace,
         TaskReferences.NONE,
-        isolation);
+        isolation,
+        safeDefaults);
   }
 }

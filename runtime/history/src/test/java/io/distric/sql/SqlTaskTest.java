@@ -422,7 +422,8 @@ final class SqlTaskTest {
         false,
         null,
         new TaskReferences(List.of(text), null),
-        null);
+        null,
+        false);
   }
 
   private static void assertMessage(String part, Path file) {

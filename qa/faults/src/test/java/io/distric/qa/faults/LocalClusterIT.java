@@ -106,6 +106,8 @@ final class LocalClusterIT {
       startCluster(
           CATALOG.replace("core.sleep, params: {duration: 5ms}", "test.attempt"),
           "--set",
+          "execute.isolatedJars=false",
+          "--set",
           "execute.pluginsDir=" + PluginJar.write(dir, "Attempt", ATTEMPT),
           "--coordinators",
           Integer.toString(COORDINATORS),

@@ -266,6 +266,10 @@ final class HostRunTest {
                 : cluster.coordinators(3),
             "execute.labels",
             labels,
+            "execute.isolatedCommands",
+            "requested",
+            "execute.grace",
+            "0s",
             "execute.commandsDir",
             commands.toString()));
     WORKERS.add(WorkerNode.start(ConfigLoader.load(null, Map.of(), settings), List.of()));

@@ -69,6 +69,8 @@ final class CommandTasksTest {
         LocalWorker.start(
             "web",
             "127.0.0.1:" + ScriptedWorker.port(node),
+            "execute.isolatedCommands",
+            "requested",
             "execute.commandsDir",
             commands.toString(),
             "secrets.dir",

@@ -65,6 +65,8 @@ public final class Stubborn implements TaskPlugin {
             LocalWorker.start(
                 "web",
                 cluster.coordinators(3),
+                "execute.isolatedJars",
+                "false",
                 "execute.pluginsDir",
                 plugins,
                 "execute.labels",

@@ -5,7 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.distric.client.Client;
 import io.distric.config.ConfigLoader;
+import io.distric.qa.fixtures.LocalCluster;
 import io.distric.qa.fixtures.LocalNode;
 import io.distric.qa.fixtures.PluginJar;
 import io.distric.task.api.TaskContext;
@@ -67,7 +69,6 @@ final class IsolatedTasksTest {
       rules:
         - {id: options, when: {expr: port is present}, actions: [{workflow: options, params: {port: {ref: port}}}]}
         - {id: many, when: {expr: many is present}, actions: [{workflow: many, isolation: wasm}]}
-        - {id: app, when: {expr: app is present}, actions: [{workflow: app}]}
         - {id: script, when: {expr: script is present}, actions: [{workflow: script}]}
       workflows:
         - id: script
@@ -126,10 +127,10 @@ final class IsolatedTasksTest {
             dir.resolve("commands").toString(),
             "execute.isolatedCommands",
             "requested",
+            "execute.isolatedJars",
+            "false",
             "execute.isolatedTasks",
-            "1",
-            "execute.isolationRequired",
-            "true");
+            "1");
     worker =
         WorkerNode.start(
             ConfigLoader.load(null, Map.of(), settings), List.of(new Embedded("app.task")));
@@ -193,7 +194,7 @@ final class IsolatedTasksTest {
   }
 
   @Test
-  void shouldWarnAndFailIfNoWorkerCanIsolateATask() throws Exception {
+  void shouldWarnAndWaitIfNoWorkerCanIsolateATask() throws Exception {
     // given
     Path file =
         Files.writeString(
@@ -211,7 +212,7 @@ final class IsolatedTasksTest {
     Console console = new Console();
 
     // when
-    JsonObject result = node.result("{\"app\":true}");
+    var instance = Client.builder().url(node.node().url()).build().run("app", Map.of());
     int exit = console.run("apply -f " + file + " --url " + node.node().url());
 
     // then
@@ -220,7 +221,10 @@ final class IsolatedTasksTest {
     List<String> warnings = printed.lines().filter(line -> line.contains("warning R513")).toList();
     assertEquals(2, warnings.size(), printed);
     warnings.forEach(line -> assertTrue(line.contains("no worker for 'app.task'"), line));
-    assertEquals("failed", result.getString("status"));
-    assertTrue(result.encode().contains("isolation_unavailable"), result::encode);
+    LocalCluster.await(
+        "the task says what it waits for",
+        () ->
+            instance.get().tasks().stream()
+                .anyMatch(it -> it.waitingFor().orElse("").contains("that supports isolation;")));
   }
 }

@@ -50,7 +50,12 @@ final class KilledCommandsIT {
 
     try (NodeProcess node =
         NodeProcess.start(
-            dir.resolve("data"), catalog, "--set", "execute.commandsDir=" + commands)) {
+            dir.resolve("data"),
+            catalog,
+            "--set",
+            "execute.commandsDir=" + commands,
+            "--set",
+            "execute.isolatedCommands=requested")) {
       var _ = Client.builder().url(node.url()).build().run("stay", Map.of());
       LocalCluster.await("all processes run", () -> living() == PROCESSES);
 

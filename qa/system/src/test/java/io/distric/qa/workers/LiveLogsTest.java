@@ -217,7 +217,14 @@ final class LiveLogsTest {
   private static LocalWorker worker(String name) throws Exception {
     String secrets = dir.resolve("secrets").toString();
     return LocalWorker.start(
-        name, cluster.coordinators(3), "execute.pluginsDir", plugins, "secrets.dir", secrets);
+        name,
+        cluster.coordinators(3),
+        "execute.isolatedJars",
+        "false",
+        "execute.pluginsDir",
+        plugins,
+        "secrets.dir",
+        secrets);
   }
 
   private static Client client(int node) {

@@ -50,7 +50,8 @@ final class PluginExitIT {
     Files.writeString(catalog.resolve("a.distric"), "workflow leave { task go: acme.exit }");
     Path data = dir.resolve("data");
 
-    try (NodeProcess node = NodeProcess.start(data, catalog, "--set", plugins)) {
+    try (NodeProcess node =
+        NodeProcess.start(data, catalog, "--set", plugins, "--set", "execute.isolatedJars=false")) {
       // when
       http.send(
           HttpRequest.newBuilder(URI.create(node.url() + "/api/v1/workflows/leave/run"))

@@ -110,7 +110,14 @@ final class TaskSlotsTest {
     // given
     System.clearProperty("spin.ends");
     Path plugins = PluginJar.write(dir, "Spin", SPIN);
-    try (LocalNode node = LocalNode.start(dir, CATALOG, "execute.pluginsDir", plugins.toString())) {
+    try (LocalNode node =
+        LocalNode.start(
+            dir,
+            CATALOG,
+            "execute.isolatedJars",
+            "false",
+            "execute.pluginsDir",
+            plugins.toString())) {
       Object spinning = null;
       for (int i = 0; i < 2 * Runtime.getRuntime().availableProcessors(); i++) {
         JsonArray instances =

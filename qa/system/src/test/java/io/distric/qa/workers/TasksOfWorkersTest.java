@@ -99,7 +99,14 @@ final class TasksOfWorkersTest {
     String address = "127.0.0.1:" + ScriptedWorker.port(node);
     worker =
         LocalWorker.start(
-            "w", address, "execute.pluginsDir", plugins, "secrets.dir", secrets.toString());
+            "w",
+            address,
+            "execute.isolatedJars",
+            "false",
+            "execute.pluginsDir",
+            plugins,
+            "secrets.dir",
+            secrets.toString());
     client = Client.builder().url(node.node().url()).build();
     LocalCluster.await(
         "the worker connects", () -> node.json("/api/v1/task-types").encode().contains("shop.tax"));

@@ -33,7 +33,8 @@ final class TaskCases {
           new Case(
               "too-large", "a result above the limit fails only its task", TaskCases::tooLarge),
           new Case("large", "large inputs and results arrive", TaskCases::large),
-          new Case("isolation", "required isolation is given, or fails", TaskCases::isolation));
+          new Case(
+              "isolation", "required isolation is given, or the task waits", TaskCases::isolation));
 
   private static final int MIB = 1 << 20;
   private static final String TRACE = "4f2a9c0d7b1e48a6935c6d8e0f1a2b3c";
@@ -196,7 +197,11 @@ final class TaskCases {
     if (ConnectionCases.type(hello, "conformance.echo").getIsolates()) {
       Expect.equal("the result", Map.of("value", 1L), run.result());
     } else {
-      run.failure("isolation_unavailable", 1);
+      trial.await(
+          "the task waits for a worker that can isolate it",
+          () ->
+              run.instance().get().tasks().stream()
+                  .anyMatch(task -> task.waitingFor().orElse("").contains("supports isolation")));
     }
   }
 }

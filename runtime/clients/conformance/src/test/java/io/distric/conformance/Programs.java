@@ -61,6 +61,8 @@ final class Programs {
     writePlugin(plugins.resolve("conformance.jar"));
     List<String> command = ChildProcess.distric(JAR, "worker");
     command.addAll(List.of("--set", "execute.pluginsDir=" + plugins));
+    // The tasks write their marks to files.
+    command.addAll(List.of("--set", "execute.isolatedJars=false"));
     // A report is sent again after twice this time.
     command.addAll(List.of("--set", "coordinate.proposalTimeout=2s"));
     return new WorkerProgram("builtin", command, Programs::settings);

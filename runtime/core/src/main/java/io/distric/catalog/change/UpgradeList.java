@@ -4,14 +4,19 @@ import io.distric.catalog.item.CatalogItem;
 import io.distric.catalog.item.CatalogLanguage;
 import io.distric.catalog.item.InheritedMeaning;
 import io.distric.catalog.item.ItemKind;
+import io.distric.catalog.tasks.IsolationSupport;
 import io.distric.catalog.tasks.TaskTypes;
 import io.distric.dsl.ast.Model;
+import io.distric.dsl.ast.Rule;
+import io.distric.dsl.ast.Workflow;
+import io.distric.dsl.source.Diagnostic;
 import io.distric.dsl.upgrade.BehaviourChange;
 import io.distric.dsl.upgrade.BehaviourChanges;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /**
@@ -22,6 +27,10 @@ import java.util.function.Consumer;
  */
 public record UpgradeList(
     CatalogLanguage language, TaskTypes types, InheritedMeaning inherited, boolean upgraded) {
+
+  private static final String ISOLATED =
+      "it will run in a sandbox, where it can write no file, and read only its folder and the"
+          + " system's programs";
 
   /**
    * Returns the entries that a correction leaves, sorted by name. May take seconds.
@@ -39,8 +48,34 @@ public record UpgradeList(
                 new UpgradeEntry(key.kind().word(), key.id(), it.code(), it.message(), it.hint())));
     if (!upgraded) {
       entries.addAll(changes(stored, corrected));
+      addIsolation(corrected, entries);
     }
     return entries.stream().distinct().sorted(Comparator.comparing(UpgradeEntry::name)).toList();
+  }
+
+  /**
+   * Adds the scripts and jars that will be isolated, and the tasks that will wait for isolation.
+   */
+  private void addIsolation(Model model, List<UpgradeEntry> entries) {
+    IsolationSupport support = new IsolationSupport(types, "");
+    Set<String> used = new HashSet<>();
+    for (Workflow workflow : model.workflows()) {
+      workflow.allSteps().forEach(it -> IsolationSupport.eachTask(it, (type, _) -> used.add(type)));
+      support.check(workflow).forEach(it -> entries.add(entry("workflow", workflow.id(), it)));
+    }
+    for (Rule rule : model.rules()) {
+      support.check(rule, model).forEach(it -> entries.add(entry("rule", rule.id(), it)));
+    }
+    for (String type : used) {
+      types
+          .trustingSetting(type)
+          .map("if it needs more, write '%s' on its workers"::formatted)
+          .ifPresent(remedy -> entries.add(new UpgradeEntry("task", type, "", ISOLATED, remedy)));
+    }
+  }
+
+  private static UpgradeEntry entry(String kind, String id, Diagnostic found) {
+    return new UpgradeEntry(kind, id, "", found.message(), found.hint());
   }
 
   /** What only the corrected items have is no change, since it has never run. */

@@ -62,7 +62,8 @@ public record IsolationSupport(TaskTypes types, String file) {
         });
   }
 
-  private static void eachTask(Step step, BiConsumer<String, Options> action) {
+  /** Passes on the type and the options of a task, and those of its undo. */
+  public static void eachTask(Step step, BiConsumer<String, Options> action) {
     if (step instanceof Step.Task task) {
       action.accept(task.type(), task.options());
       task.undo().ifPresent(undo -> action.accept(undo.type(), undo.options()));
@@ -79,13 +80,10 @@ public record IsolationSupport(TaskTypes types, String file) {
     return new Diagnostic(
         DiagnosticCode.ISOLATION_UNAVAILABLE.code(),
         Severity.WARNING,
-        "no worker for '%s' can isolate its tasks, so they run without isolation, or fail if the"
-                .formatted(type)
-            + " worker requires it",
+        "no worker for '%s' can isolate its tasks, so they wait for one that can".formatted(type),
         file,
         span,
         "",
-        "run this type as a plugin, or write isolation: \"jvm\" at the task. For a command, set"
-            + " execute.isolatedCommands on its workers");
+        "run this type as a script or plugin on Linux, or write isolation: \"jvm\" at the task");
   }
 }

@@ -3,6 +3,7 @@ package io.distric.catalog.tasks;
 import io.distric.dsl.task.TaskDescription;
 import io.distric.task.api.TaskPlugin;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The task types that are known to the catalog. Thread-safe. */
@@ -20,6 +21,11 @@ public interface TaskTypes {
   /** Returns whether connected workers offer a user's type, but none can isolate its tasks. */
   default boolean lacksIsolation(String type) {
     return false;
+  }
+
+  /** Returns the line that trusts a type which the upgrade will isolate; else nothing. */
+  default Optional<String> trustingSetting(String type) {
+    return Optional.empty();
   }
 
   /** Returns the types that workers offer or have offered recently, sorted by name. */

@@ -39,6 +39,10 @@ final class ChildCommands implements CommandRunner {
     return new ChildCommands(supervisor, limited);
   }
 
+  boolean isIsolated() {
+    return sandbox != null;
+  }
+
   @Override
   public int run(Path file, TaskContext context, CommandStreams streams)
       throws InterruptedException, CommandVariables.UnfitException, NoExitException {

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.distric.config.ExecuteConfig;
 import io.distric.dsl.ast.Isolation;
 import io.distric.dsl.ast.TaskError;
+import io.distric.task.HiddenFiles;
 import io.distric.task.SandboxJvm;
 import io.distric.task.command.CommandRunner.NoExitException;
 import io.distric.task.host.Sandbox;
@@ -22,8 +23,10 @@ import java.util.concurrent.TimeUnit;
  * Puts one attempt of a command into the {@link Sandbox} of the plugins.
  *
  * @param limits of the task
+ * @param required whether the command must not start if the system cannot hide files from it
  */
-record CommandSandbox(Isolation limits, ExecuteConfig config) {
+record CommandSandbox(
+    Isolation limits, ExecuteConfig config, boolean required, HiddenFiles hidden) {
 
   private static final long HEAP_BYTES = 16 << 20;
   private static final long START_CHECK_MILLIS = 5;
@@ -47,11 +50,12 @@ record CommandSandbox(Isolation limits, ExecuteConfig config) {
     // The JVM writes its warnings to standard output, which is the result of the command.
     words.add("-Xlog:disable");
     words.add("-D" + Sandbox.FILTERED + "=true");
-    words.add("-D" + Sandbox.FILES_REQUIRED + '=' + config.isolationRequired());
+    words.add("-D" + Sandbox.FILES_REQUIRED + '=' + required);
     words.addAll(List.of("-cp", String.join(File.pathSeparator, classes)));
     words.addAll(List.of(Sandbox.class.getName(), Long.toString(bytesMax)));
     // The file can be a link that leads out of its folder.
-    words.addAll(List.of(file.toString(), file.resolveSibling("").toString()));
+    words.add(file.toString());
+    words.addAll(hidden.readableIn(file.resolveSibling(".")));
     words.add(SandboxJvm.HOME.toString());
     words.addAll(classes);
     words.addAll(

@@ -7,6 +7,7 @@ import io.distric.dsl.ast.Isolation;
 import io.distric.dsl.ast.TaskError;
 import io.distric.dsl.value.Json;
 import io.distric.dsl.value.MalformedJson;
+import io.distric.task.HiddenFiles;
 import io.distric.task.PlainJson;
 import io.distric.task.api.TaskContext;
 import io.distric.task.api.TaskLog;
@@ -34,6 +35,9 @@ public final class CommandTask implements TaskPlugin {
 
   private static final String EXIT = "exit_";
 
+  private static final String TRUST =
+      "; the command is isolated. To trust its folder, set execute.isolatedCommands to requested";
+
   /** A longer line is left out of an error, because a cut could keep a secret from being masked. */
   private static final int QUOTED_CHARS_MAX = 500;
 
@@ -51,11 +55,13 @@ public final class CommandTask implements TaskPlugin {
   }
 
   /** Returns the same command in a sandbox. A command that {@link #isDetached} has none. */
-  public CommandTask isolated(Isolation limits, ExecuteConfig config) {
+  public CommandTask isolated(
+      Isolation limits, ExecuteConfig config, boolean required, HiddenFiles hidden) {
     if (!(runner instanceof ChildCommands children)) {
       throw new IllegalStateException("the root command " + type + " cannot be isolated");
     }
-    return new CommandTask(type, file, children.in(new CommandSandbox(limits, config)));
+    return new CommandTask(
+        type, file, children.in(new CommandSandbox(limits, config, required, hidden)));
   }
 
   /** Returns whether the attempts outlive this process. */
@@ -107,7 +113,12 @@ public final class CommandTask implements TaskPlugin {
       logOutput(streams, context.log());
       String line = streams.lastLine();
       String quoted = line.isEmpty() || line.length() > QUOTED_CHARS_MAX ? "" : ": " + line;
-      return TaskOutcome.failed(EXIT + exit, type + " has exited with " + exit + quoted);
+      boolean denied =
+          runner instanceof ChildCommands children
+              && children.isIsolated()
+              && line.contains("Permission denied");
+      return TaskOutcome.failed(
+          EXIT + exit, type + " has exited with " + exit + quoted + (denied ? TRUST : ""));
     }
     if (streams.outputBytes() > context.resultBytesMax()) {
       return TaskOutcome.rejected(

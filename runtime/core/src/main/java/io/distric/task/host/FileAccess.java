@@ -35,6 +35,9 @@ final class FileAccess {
           "/etc/java-" + Runtime.version().feature() + "-openjdk",
           "/etc/java",
           "/proc/self",
+          "/proc/uptime",
+          "/proc/loadavg",
+          "/proc/sys/kernel/random/boot_id",
           "/sys/devices/system/cpu",
           "/dev/null",
           "/dev/zero",
@@ -66,6 +69,10 @@ final class FileAccess {
 
   private FileAccess() {}
 
+  static int version() {
+    return CFunctions.call("syscall", CREATE_RULESET, 0, 0, GET_VERSION);
+  }
+
   /**
    * Forbids to write to files, and to read others than those of the system and the given ones.
    *
@@ -73,7 +80,7 @@ final class FileAccess {
    * @return false if the system has no Landlock
    */
   static boolean restrict(List<String> readable) {
-    int version = CFunctions.call("syscall", CREATE_RULESET, 0, 0, GET_VERSION);
+    int version = version();
     if (version < 1) {
       return false;
     }

@@ -36,6 +36,11 @@ public final class Sandbox {
 
   private Sandbox() {}
 
+  /** Returns whether this system, which must be Linux, can hide files from a process. */
+  public static boolean hidesFiles() {
+    return FileAccess.version() >= 1;
+  }
+
   /** Runs the program. */
   public static void main(String[] arguments) throws IOException {
     List<String> all = Arrays.asList(arguments);

@@ -239,7 +239,8 @@ public final class ConnectionCalls {
               false,
               assignment.trace(),
               TaskReferences.NONE,
-              null),
+              null,
+              false),
           new HttpAccess(
               used.mask(), connection.tokenSecrets(), hosts, tls, Confined.REQUEST, LinkSeal.NONE));
     }

@@ -20,12 +20,17 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /** A task type of a plugin that runs in processes of its own. */
 public final class IsolatedTask implements TaskPlugin {
 
   /** Maximum time to check parameters. The start of a process alone can take seconds. */
   private static final Duration VALIDATE_MAX = Duration.ofSeconds(30);
+
+  private static final Pattern DENIED = Pattern.compile("Permission denied|AccessDeniedException");
+  private static final String TRUST =
+      "; the task is isolated. To trust its folder, set execute.isolatedJars to false";
 
   private final String type;
   private final TaskProcesses processes;
@@ -168,7 +173,7 @@ public final class IsolatedTask implements TaskPlugin {
     return new TaskOutcome.Failed(
         output.get("code") instanceof String code ? code : TaskError.PLUGIN_ERROR.code(),
         output.get("message") instanceof String message
-            ? message
+            ? message + (processes.isJar() && DENIED.matcher(message).find() ? TRUST : "")
             : type + " returned " + reply.result(),
         reply.result() != TaskReply.REJECTED);
   }

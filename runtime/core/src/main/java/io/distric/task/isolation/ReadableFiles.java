@@ -1,5 +1,6 @@
 package io.distric.task.isolation;
 
+import io.distric.task.HiddenFiles;
 import io.distric.task.PluginFiles;
 import io.distric.task.host.Sandbox;
 import java.io.IOException;
@@ -7,10 +8,8 @@ import java.io.Reader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Properties;
-import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -31,14 +30,10 @@ final class ReadableFiles {
   private ReadableFiles() {}
 
   /** Returns the arguments for {@link Sandbox}. {@code plugin} is an absolute path. */
-  static List<String> of(Path plugin) throws IOException {
+  static List<String> of(Path plugin, HiddenFiles ofNode) throws IOException {
     Path folder = plugin.resolveSibling(".").toRealPath();
-    if (!Files.exists(folder.resolve(DATABASES)) || isOnlySqlPackage(plugin)) {
-      return List.of(folder.toString());
-    }
-    List<String> readable = new ArrayList<>();
-    add(folder, hidden(folder), readable);
-    return readable;
+    boolean hasOthers = Files.exists(folder.resolve(DATABASES)) && !isOnlySqlPackage(plugin);
+    return (hasOthers ? ofNode.and(hidden(folder)) : ofNode).readableIn(folder);
   }
 
   /** Any jar can contain a file with the name of the class, so two such jars both get nothing. */
@@ -55,8 +50,8 @@ final class ReadableFiles {
     }
   }
 
-  /** Returns the real paths of the files with credentials. */
-  private static Set<Path> hidden(Path folder) throws IOException {
+  /** Returns the files with credentials. */
+  private static List<Path> hidden(Path folder) throws IOException {
     List<Path> files = new ArrayList<>(PluginFiles.files(folder, ""));
     // Editors and operators leave copies such as databases.properties.bak.
     files.removeIf(file -> !String.valueOf(file.getFileName()).contains(DATABASES));
@@ -65,13 +60,7 @@ final class ReadableFiles {
       files.add(folder.resolve(name));
       files.add(Path.of(name));
     }
-    Set<Path> hidden = new HashSet<>();
-    for (Path file : files) {
-      if (Files.isRegularFile(file)) {
-        hidden.add(file.toRealPath());
-      }
-    }
-    return hidden;
+    return files.stream().filter(Files::isRegularFile).toList();
   }
 
   private static List<String> namedFiles(Path settings) throws IOException {
@@ -91,21 +80,5 @@ final class ReadableFiles {
             name -> Stream.of(name, name.replaceAll("(?i)%2f", "/").replaceFirst("^file:", "")))
         .filter(name -> name.indexOf(0) < 0)
         .toList();
-  }
-
-  /** Landlock has no exceptions from a rule, so a folder with a hidden file is allowed in parts. */
-  private static void add(Path path, Set<Path> hidden, List<String> readable) throws IOException {
-    // A rule for a link would apply to its target.
-    if (hidden.contains(path) || Files.isSymbolicLink(path)) {
-      return;
-    }
-    if (hidden.stream().noneMatch(file -> file.startsWith(path))) {
-      readable.add(path.toString());
-      return;
-    }
-    readable.add(path + Sandbox.NAMES_ONLY);
-    for (Path child : PluginFiles.files(path, "")) {
-      add(child, hidden, readable);
-    }
   }
 }

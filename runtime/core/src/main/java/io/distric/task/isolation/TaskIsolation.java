@@ -1,9 +1,11 @@
 package io.distric.task.isolation;
 
+import io.distric.config.ExecuteConfig.Safeguard;
 import io.distric.dsl.ast.Isolation;
 import io.distric.task.api.TaskContext;
 import io.distric.task.api.TaskOutcome;
 import io.distric.task.api.TaskPlugin;
+import io.distric.task.host.Sandbox;
 import io.distric.task.host.SystemCallFilter;
 import java.util.HashMap;
 import java.util.Map;
@@ -27,6 +29,8 @@ public final class TaskIsolation {
   /** The isolation that the operating system offers. */
   public enum Support {
     NONE,
+    /** Processes that can use all files of their user, because Linux has no Landlock. */
+    OPEN_FILES,
     /** Processes with limits for memory, processor time and files. */
     PROCESSES,
     /** The system can also deny the network and other programs. */
@@ -36,11 +40,19 @@ public final class TaskIsolation {
       if (!System.getProperty("os.name").equals("Linux")) {
         return NONE;
       }
+      if (!Sandbox.hidesFiles()) {
+        return OPEN_FILES;
+      }
       return SystemCallFilter.isSupported() ? FILTERS : PROCESSES;
+    }
+
+    /** Returns whether tasks cannot read the files of the worker. */
+    public boolean hidesFiles() {
+      return this != NONE && this != OPEN_FILES;
     }
   }
 
-  private final boolean required;
+  private final Safeguard required;
   private final Support support;
 
   /** The types that come from files, in the form that runs in processes. */
@@ -54,7 +66,7 @@ public final class TaskIsolation {
    *
    * @param required whether an attempt fails if its isolation is not available
    */
-  public TaskIsolation(boolean required, Support support) {
+  public TaskIsolation(Safeguard required, Support support) {
     this.required = required;
     this.support = support;
   }
@@ -72,7 +84,7 @@ public final class TaskIsolation {
   }
 
   /** Returns the plugin that runs an attempt in place of a user's plugin. */
-  public TaskPlugin apply(TaskPlugin plugin, Isolation wanted) {
+  public TaskPlugin apply(TaskPlugin plugin, Isolation wanted, boolean safeDefaults) {
     IsolatedTask task = tasks.get(plugin.name());
     if (task == null) {
       return fallBack(
@@ -80,9 +92,15 @@ public final class TaskIsolation {
           "run it in a process of its own",
           support == Support.NONE
               ? "use a worker on Linux"
-              : "put the plugin into a jar in execute.pluginsDir");
+              : "put the plugin into a jar in execute.pluginsDir",
+          safeDefaults);
     }
-    return restrict(task::with, wanted);
+    return restrict(task::with, wanted, safeDefaults);
+  }
+
+  /** Returns whether the worker takes attempts that ask for isolation, given its slots for them. */
+  public boolean takes(int isolatedMax) {
+    return !required.isOn() || (isolatedMax > 0 && support.hidesFiles());
   }
 
   /** Returns whether this system can isolate tasks at all. */
@@ -95,12 +113,21 @@ public final class TaskIsolation {
    *
    * @param isolated creates the task with limits
    */
-  public TaskPlugin restrict(Function<Isolation, TaskPlugin> isolated, Isolation wanted) {
-    if (support != Support.FILTERS && (wanted.denyNetwork() || wanted.denyProcesses())) {
+  public TaskPlugin restrict(
+      Function<Isolation, TaskPlugin> isolated, Isolation wanted, boolean safeDefaults) {
+    boolean filters =
+        support == Support.FILTERS
+            || (support == Support.OPEN_FILES && SystemCallFilter.isSupported());
+    if (!filters && (wanted.denyNetwork() || wanted.denyProcesses())) {
       return fallBack(
           isolated.apply(new Isolation(wanted.memoryBytes(), wanted.cpuMillis(), false, false)),
           "deny it the network or other programs",
-          "use a worker on Linux with seccomp, on x86-64 or ARM64");
+          "use a worker on Linux with seccomp, on x86-64 or ARM64",
+          safeDefaults);
+    }
+    if (safeDefaults && !support.hidesFiles()) {
+      return fallBack(
+          isolated.apply(wanted), "hide its files", "use Linux 5.13 or later with Landlock", true);
     }
     return isolated.apply(wanted);
   }
@@ -110,18 +137,22 @@ public final class TaskIsolation {
    *
    * @param missing what the worker cannot do
    */
-  public TaskPlugin fallBack(TaskPlugin weaker, String missing, String advice) {
+  public TaskPlugin fallBack(
+      TaskPlugin weaker, String missing, String advice, boolean safeDefaults) {
+    boolean refuses = required.protects(safeDefaults);
     String type = weaker.name();
     String problem =
-        "%s asks for isolation, but this worker cannot %s; %s".formatted(type, missing, advice);
+        "%s needs isolation, but this worker cannot %s; %s".formatted(type, missing, advice);
     if (warned.add(type)) {
       LOG.warn(
           "The task {}. Such tasks {}, because execute.isolationRequired is {}",
           problem,
-          required ? "fail" : "run without this protection",
-          required);
+          refuses ? "fail" : "run without this protection",
+          refuses);
     }
-    return required ? new Refusal(type, problem) : weaker;
+    return refuses
+        ? new Refusal(type, problem + ", or set execute.isolationRequired to false")
+        : weaker;
   }
 
   /** Reports once that a built-in type has ignored the options. It runs no code of users. */

@@ -3,6 +3,7 @@ package io.distric.task.isolation;
 import com.fasterxml.jackson.core.JsonFactory;
 import io.distric.dsl.json.JsonIndex;
 import io.distric.security.HostAuthorities;
+import io.distric.task.HiddenFiles;
 import io.distric.task.JarHost;
 import io.distric.task.SandboxJvm;
 import io.distric.task.api.TaskLog;
@@ -79,7 +80,8 @@ final class TaskProcess {
    * @param file absolute path of a shared library or JAR file
    * @param outputBytesMax maximum size of a result
    */
-  static TaskProcess start(Path file, ProcessLimits limits, int outputBytesMax) throws IOException {
+  static TaskProcess start(Path file, ProcessLimits limits, int outputBytesMax, HiddenFiles hidden)
+      throws IOException {
     boolean jar = file.toString().endsWith(".jar");
     List<String> classes =
         jar
@@ -102,7 +104,7 @@ final class TaskProcess {
     List<String> command = new ArrayList<>(java);
     command.addAll(List.of(Sandbox.class.getName(), Long.toString(limits.bytesMax())));
     command.add(SandboxJvm.HOME.toString());
-    command.addAll(ReadableFiles.of(file));
+    command.addAll(ReadableFiles.of(file, hidden));
     authorities.ifPresent(it -> command.add(it.toString()));
     command.addAll(classes);
     command.add(Sandbox.COMMAND);

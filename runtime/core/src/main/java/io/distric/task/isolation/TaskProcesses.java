@@ -2,6 +2,7 @@ package io.distric.task.isolation;
 
 import io.distric.config.ExecuteConfig;
 import io.distric.dsl.ast.Isolation;
+import io.distric.task.HiddenFiles;
 import io.distric.task.api.TaskLog;
 import io.distric.task.host.TaskCall;
 import io.distric.task.host.TaskReply;
@@ -25,10 +26,12 @@ public final class TaskProcesses {
 
   private final Path file;
   private final ExecuteConfig config;
+  private final HiddenFiles hidden;
   private final ConcurrentLinkedDeque<TaskProcess> idle = new ConcurrentLinkedDeque<>();
 
   /** Creates processes when they are needed. {@code file} is an absolute path. */
-  public TaskProcesses(Path file, ExecuteConfig config) {
+  public TaskProcesses(Path file, ExecuteConfig config, HiddenFiles hidden) {
+    this.hidden = hidden;
     this.file = file;
     this.config = config;
   }
@@ -51,7 +54,11 @@ public final class TaskProcesses {
   }
 
   private ProcessLimits limits(Isolation isolation) {
-    return ProcessLimits.of(isolation, file.toString().endsWith(".jar"), config);
+    return ProcessLimits.of(isolation, isJar(), config);
+  }
+
+  boolean isJar() {
+    return file.toString().endsWith(".jar");
   }
 
   /**
@@ -112,7 +119,7 @@ public final class TaskProcesses {
   }
 
   private TaskProcess start(ProcessLimits limits) throws IOException {
-    TaskProcess process = TaskProcess.start(file, limits, config.resultBytesMax());
+    TaskProcess process = TaskProcess.start(file, limits, config.resultBytesMax(), hidden);
     Thread.ofVirtual().name("idle processes").start(() -> killWhenIdle(process));
     return process;
   }

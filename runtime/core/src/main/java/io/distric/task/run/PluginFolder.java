@@ -6,22 +6,26 @@ import io.distric.dsl.task.TaskDescription;
 import io.distric.dsl.task.TaskDescriptions;
 import io.distric.packages.OptionalPackage;
 import io.distric.packages.PackageFaults;
+import io.distric.task.HiddenFiles;
 import io.distric.task.PluginFiles;
 import io.distric.task.api.PlacementStrategy;
 import io.distric.task.api.SecretStore;
 import io.distric.task.api.TaskPlugin;
+import io.distric.task.isolation.IsolatedTask;
 import io.distric.task.isolation.TaskProcesses;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.ServiceConfigurationError;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
  * Loads task plugins from the JAR files and shared libraries in a folder. Each shared library runs
- * in its own processes. Each JAR file gets its own class loader and, for isolated tasks or with
- * {@code execute.isolatedJars}, its own processes.
+ * in its own processes. So does a JAR file, unless the folder is trusted: it then gets a class
+ * loader, and processes only for tasks that ask for them.
  */
 final class PluginFolder {
 
@@ -32,10 +36,15 @@ final class PluginFolder {
   private static final Pattern CLASS_ERROR =
       Pattern.compile("java\\.lang\\.(NoClassDefFound|NoSuchMethod|NoSuchField)Error: .*");
 
-  private final ExecuteConfig config;
-  private final OptionalPackage sql;
+  private static final String SANDBOX = " in its sandbox (execute.isolatedJars: false trusts it)";
 
-  PluginFolder(ExecuteConfig config) {
+  private final ExecuteConfig config;
+  private final HiddenFiles hidden;
+  private final OptionalPackage sql;
+  private final Map<Path, List<TaskPlugin>> loaded = new HashMap<>();
+
+  PluginFolder(ExecuteConfig config, HiddenFiles hidden) {
+    this.hidden = hidden;
     this.config = config;
     this.sql = new OptionalPackage("sql", config.pluginsDir(), "execute.pluginsDir");
   }
@@ -43,7 +52,7 @@ final class PluginFolder {
   void load(TaskRegistry registry) {
     for (Path jar : files(".jar", registry)) {
       try {
-        if (config.isolatedJars() && PluginFiles.hasTasks(jar)) {
+        if (isKeptOut(jar, registry)) {
           isolate(jar, registry);
         } else {
           load(jar, registry);
@@ -59,22 +68,57 @@ final class PluginFolder {
     files(".so", registry).forEach(library -> isolate(library, registry));
   }
 
+  /** Whether no code of a jar runs in this process when it is loaded. */
+  private boolean isKeptOut(Path jar, TaskRegistry registry) throws IOException {
+    return PluginFiles.hasTasks(jar)
+        && (config.isolatedJars().protects(false)
+            || (isIsolatedByDefault(jar)
+                && registry.canIsolate()
+                && !PluginFiles.extendsNode(jar)));
+  }
+
+  /** The SQL package is no code of users, and shares its connections among its tasks. */
+  private boolean isIsolatedByDefault(Path file) {
+    return config.isolatedJars().isDefault()
+        && file.toString().endsWith(".jar")
+        && !isSqlPackage(file);
+  }
+
+  /** Loads a jar into this process when an instance from before engine level 13 first needs it. */
+  private synchronized TaskPlugin inThisProcess(Path jar, TaskPlugin plugin) {
+    if (!(plugin instanceof IsolatedTask)) {
+      return plugin;
+    }
+    try {
+      if (!loaded.containsKey(jar)) {
+        loaded.put(jar, PluginFiles.services(jar, TaskPlugin.class));
+      }
+      return loaded.get(jar).stream()
+          .filter(it -> it.name().equals(plugin.name()))
+          .findFirst()
+          .orElse(plugin);
+    } catch (IOException | ServiceConfigurationError | LinkageError removed) {
+      return plugin;
+    }
+  }
+
   private void isolate(Path file, TaskRegistry registry) {
     try {
-      TaskProcesses processes = new TaskProcesses(file.toAbsolutePath(), config);
+      TaskProcesses processes = new TaskProcesses(file.toAbsolutePath(), config, hidden);
       add(processes.load(), file, processes, registry);
     } catch (IOException e) {
       Matcher error = CLASS_ERROR.matcher(String.valueOf(e.getMessage()));
       if (error.find() && isSqlPackage(file)) {
         var _ = PackageFaults.note(sql, error.group());
       }
-      registry.problem("cannot load task plugin " + file + ": " + e.getMessage());
+      String place = isIsolatedByDefault(file) ? SANDBOX : "";
+      registry.problem("cannot load task plugin " + file + place + ": " + e.getMessage());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
   }
 
-  private static void add(
+  private void add(
       List<? extends TaskPlugin> plugins,
       Path file,
       TaskProcesses processes,
@@ -84,7 +128,10 @@ final class PluginFolder {
           TaskDescriptions.types(TaskDescription.Origin.PACKAGE).contains(plugin.name())
               && isSqlPackage(file);
       registry.add(plugin, file.toString(), packaged);
-      registry.allowIsolation(plugin, processes.task(plugin.name()));
+      registry.allowIsolation(
+          plugin,
+          processes.task(plugin.name()),
+          isIsolatedByDefault(file) ? () -> inThisProcess(file, plugin) : null);
     }
   }
 
@@ -112,7 +159,7 @@ final class PluginFolder {
         isSqlPackage(jar)
             ? PluginFiles.services(jar, TaskPlugin.class, PackageFaults.watch(sql))
             : PluginFiles.services(jar, TaskPlugin.class);
-    add(plugins, jar, new TaskProcesses(jar.toAbsolutePath(), config), registry);
+    add(plugins, jar, new TaskProcesses(jar.toAbsolutePath(), config, hidden), registry);
     List<SecretStore> stores = PluginFiles.services(jar, SecretStore.class);
     stores.forEach(registry::add);
     if (plugins.isEmpty()

@@ -12,6 +12,7 @@ import io.distric.protocol.Assignment;
 import io.distric.protocol.AttemptId;
 import io.distric.protocol.HttpNeeds;
 import io.distric.secret.Secrets;
+import io.distric.task.HiddenFiles;
 import io.distric.task.HideableTask;
 import io.distric.task.PluginFiles;
 import io.distric.task.SendingTask;
@@ -79,19 +80,27 @@ public final class TaskRegistry {
 
   private final TaskIsolation isolation;
 
-  /** Null for the tasks that coordinators run themselves. */
-  private @Nullable CommandIsolation commands;
+  private final CommandIsolation commands;
 
   /** The tasks that are part of DistriC. They run no code of users, and need no isolation. */
   private final Set<TaskPlugin> builtIn = Collections.newSetFromMap(new IdentityHashMap<>());
 
-  private TaskRegistry(boolean isolationRequired) {
-    this.isolation = new TaskIsolation(isolationRequired, TaskIsolation.Support.ofThisSystem());
-  }
+  /** The jars' types that only a default isolates, in the form that runs in this process. */
+  private final Map<String, Supplier<TaskPlugin>> unprotected = new HashMap<>();
 
-  private TaskRegistry(ExecuteConfig config) {
-    this(config.isolationRequired());
-    this.commands = new CommandIsolation(config, isolation);
+  /** Whether an attempt of an instance with safe defaults has arrived, and one of an older one. */
+  private volatile boolean hasNewAttempts;
+
+  private volatile boolean hasOldAttempts;
+
+  private TaskRegistry(ExecuteConfig config, HiddenFiles hidden) {
+    this.isolation =
+        new TaskIsolation(
+            config.isolationRequired(),
+            config.hasOwnCode()
+                ? TaskIsolation.Support.ofThisSystem()
+                : TaskIsolation.Support.NONE);
+    this.commands = new CommandIsolation(config, isolation, hidden);
   }
 
   /** Loads the task types of a node, with its secrets and the secret stores of plugins. */
@@ -101,7 +110,7 @@ public final class TaskRegistry {
 
   /** Loads like {@link #load(NodeConfig)}, and adds plugins of the application. */
   public static TaskRegistry load(NodeConfig config, List<TaskPlugin> more) {
-    TaskRegistry registry = load(config.execute(), config.proxy(), more);
+    TaskRegistry registry = load(config.execute(), config.proxy(), HiddenFiles.of(config), more);
     if (!config.scope().isDefault()) {
       registry.secrets = Secrets.ofNamespace(config.secrets(), config.scope().name());
       return registry;
@@ -129,11 +138,12 @@ public final class TaskRegistry {
    * @param more plugins of the application that contains the worker
    */
   public static TaskRegistry load(ExecuteConfig config, List<TaskPlugin> more) {
-    return load(config, ProxyConfig.NONE, more);
+    return load(config, ProxyConfig.NONE, HiddenFiles.NONE, more);
   }
 
-  private static TaskRegistry load(ExecuteConfig config, ProxyConfig proxy, List<TaskPlugin> more) {
-    TaskRegistry registry = new TaskRegistry(config);
+  private static TaskRegistry load(
+      ExecuteConfig config, ProxyConfig proxy, HiddenFiles hidden, List<TaskPlugin> more) {
+    TaskRegistry registry = new TaskRegistry(config, hidden);
     List<TaskPlugin> builtIn = new ArrayList<>(BuiltInTasks.ALL);
     registry.http =
         new HttpConnections(
@@ -148,7 +158,7 @@ public final class TaskRegistry {
     builtIn.forEach(registry::addBuiltIn);
     more.forEach(plugin -> registry.add(plugin, "the application"));
     if (!config.pluginsDir().isEmpty()) {
-      new PluginFolder(config).load(registry);
+      new PluginFolder(config, hidden).load(registry);
     }
     if (!config.commandsDir().isEmpty()) {
       Map<String, String> taken = new HashMap<>(registry.origins);
@@ -160,7 +170,7 @@ public final class TaskRegistry {
 
   /** Returns the registry of an agent, which has only commands. */
   public static TaskRegistry ofAgent(NodeConfig config, RootCommands root) {
-    TaskRegistry registry = new TaskRegistry(config.execute());
+    TaskRegistry registry = new TaskRegistry(config.execute(), HiddenFiles.of(config));
     registry.root = root;
     registry.secrets = new Secrets(config.secrets(), SecretsConfig.variables(), List.of());
     Map<String, String> reserved = reservedTypes();
@@ -208,7 +218,7 @@ public final class TaskRegistry {
 
   /** Returns a registry with only these task types, which coordinators run themselves. */
   public static TaskRegistry of(List<? extends HideableTask> tasks) {
-    TaskRegistry registry = new TaskRegistry(false);
+    TaskRegistry registry = new TaskRegistry(NodeConfig.defaults().execute(), HiddenFiles.NONE);
     tasks.forEach(registry::addBuiltIn);
     return registry;
   }
@@ -279,23 +289,40 @@ public final class TaskRegistry {
     }
     TaskPlugin plugin = find(assignment.type());
     Isolation wanted = assignment.isolation();
-    if (commands != null && plugin instanceof CommandTask command) {
-      return commands.apply(command, wanted);
+    boolean safe = assignment.safeDefaults();
+    if (safe) {
+      hasNewAttempts = true;
+    } else {
+      hasOldAttempts = true;
     }
-    if (plugin == null || wanted == null) {
-      return plugin;
+    if (plugin instanceof CommandTask command) {
+      return commands.apply(command, assignment);
+    }
+    if (plugin == null) {
+      return null;
+    }
+    if (wanted == null) {
+      Supplier<TaskPlugin> earlier = unprotected.get(assignment.type());
+      if (safe && (earlier != null || plugin instanceof IsolatedTask)) {
+        return isolation.apply(plugin, Isolation.PROCESS, true);
+      }
+      return earlier == null ? plugin : earlier.get();
     }
     if (builtIn.contains(plugin)) {
       isolation.noteIgnored(plugin.name());
       return plugin;
     }
-    return isolation.apply(plugin, wanted);
+    return isolation.apply(plugin, wanted, safe);
   }
 
   /** Returns how many isolated tasks of a type can run at once; 0 if it cannot be isolated. */
   public int isolatedMax(String type) {
-    return commands != null && find(type) instanceof CommandTask command
-        ? commands.isolatedMax(command)
+    return isolatedMax(type, hasNewAttempts);
+  }
+
+  private int isolatedMax(String type, boolean safeDefaults) {
+    return find(type) instanceof CommandTask command
+        ? commands.isolatedMax(command, safeDefaults)
         : isolation.runningMax(type);
   }
 
@@ -313,11 +340,15 @@ public final class TaskRegistry {
 
   /** Returns how many tasks of a type can run at once, apart from the capacity of the worker. */
   public int runningMax(String type) {
+    // Before an upgrade is finished, as many run at once as without isolation.
+    boolean safe = hasNewAttempts || !hasOldAttempts;
     return switch (find(type)) {
       case null ->
           commandFolders.isEmpty() ? Integer.MAX_VALUE : 0; // its file can have been removed
+      case TaskPlugin _ when unprotected.containsKey(type) && canIsolate() ->
+          safe ? isolation.runningMax(type) : Integer.MAX_VALUE;
       case IsolatedTask isolated -> isolated.runningMax();
-      case CommandTask command when commands != null -> commands.runningMax(command);
+      case CommandTask command -> commands.runningMax(command, safe);
       case TaskPlugin _ -> Integer.MAX_VALUE;
     };
   }
@@ -340,8 +371,23 @@ public final class TaskRegistry {
 
   /** Returns what this worker supports for the tasks of a type. */
   public List<WorkerFeature> features(String type) {
-    List<WorkerFeature> http = HttpNeeds.concerns(type) ? HttpNeeds.FEATURES : List.of();
-    return Stream.concat(featuresOfPlugin(type).stream(), http.stream()).toList();
+    List<WorkerFeature> features = new ArrayList<>(featuresOfPlugin(type));
+    if (HttpNeeds.concerns(type)) {
+      features.addAll(HttpNeeds.FEATURES);
+    }
+    if (isolation.takes(isolatedMax(type, true))) {
+      features.add(WorkerFeature.ISOLATION);
+    }
+    if (find(type) instanceof CommandTask command
+        ? commands.isAlwaysIsolated(command, true) && !commands.isAlwaysIsolated(command, false)
+        : unprotected.containsKey(type)) {
+      features.add(WorkerFeature.ISOLATED_BY_DEFAULT);
+    }
+    return features;
+  }
+
+  boolean canIsolate() {
+    return isolation.isSupported();
   }
 
   private List<WorkerFeature> featuresOfPlugin(String type) {
@@ -381,11 +427,19 @@ public final class TaskRegistry {
     add(plugin, "DistriC");
   }
 
-  /** Registers the isolated form of a plugin, unless another plugin has its name. */
+  /**
+   * Registers the isolated form of a plugin, unless another plugin has its name.
+   *
+   * @param earlier its form for instances without safe defaults; null unless a default isolates it
+   */
   @SuppressWarnings("ReferenceEquality") // a plugin of another file can be equal
-  void allowIsolation(TaskPlugin plugin, IsolatedTask isolated) {
+  void allowIsolation(
+      TaskPlugin plugin, IsolatedTask isolated, @Nullable Supplier<TaskPlugin> earlier) {
     if (plugins.get(isolated.name()) == plugin) {
       isolation.add(isolated);
+      if (earlier != null) {
+        unprotected.put(isolated.name(), earlier);
+      }
     }
   }
 

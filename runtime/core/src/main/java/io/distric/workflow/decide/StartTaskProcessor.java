@@ -83,7 +83,8 @@ final class StartTaskProcessor {
             instance.header().trace(),
             instance.header().fields.text(TaggedFields.Field.CLIENT_TRACE)),
         TaskInputs.references(instance, node, input),
-        instance.header().policy(ordinal).isolation());
+        instance.header().policy(ordinal).isolation(),
+        instance.plan().has(EngineFeature.SAFE_PLANS));
   }
 
   private static String key(InstanceDraft instance, PlanNode node) {

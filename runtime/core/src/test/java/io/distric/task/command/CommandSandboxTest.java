@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.config.ConfigLoader;
 import io.distric.dsl.ast.Isolation;
+import io.distric.task.HiddenFiles;
 import io.distric.task.api.TaskOutcome;
 import io.distric.task.command.CommandRunner.NoExitException;
 import java.io.IOException;
@@ -27,7 +28,8 @@ final class CommandSandboxTest {
       int exit, String code, boolean retryable, String reason) throws IOException {
     // given
     CommandSandbox sandbox =
-        new CommandSandbox(Isolation.PROCESS, ConfigLoader.with(Map.of()).execute());
+        new CommandSandbox(
+            Isolation.PROCESS, ConfigLoader.with(Map.of()).execute(), true, HiddenFiles.NONE);
     Process launcher =
         new ProcessBuilder("/bin/sh", "-c", "echo no memory >&2; exit " + exit).start();
 

@@ -277,6 +277,7 @@ final class RootCommandsTest {
                 false,
                 null,
                 references,
-                null));
+                null,
+                false));
   }
 }

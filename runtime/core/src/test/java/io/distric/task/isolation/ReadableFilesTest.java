@@ -2,6 +2,7 @@ package io.distric.task.isolation;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.distric.task.HiddenFiles;
 import io.distric.task.host.Sandbox;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -25,7 +26,7 @@ final class ReadableFilesTest {
         folder.resolve("databases.properties"), "shop.passwordFile=" + node.relativize(password));
 
     // when
-    List<String> readable = ReadableFiles.of(plugin);
+    List<String> readable = ReadableFiles.of(plugin, HiddenFiles.NONE);
 
     // then
     assertEquals(List.of(folder + Sandbox.NAMES_ONLY, plugin.toString()), readable);

@@ -14,6 +14,7 @@ import io.distric.config.ConfigLoader;
 import io.distric.config.ExecuteConfig;
 import io.distric.dsl.ast.Isolation;
 import io.distric.task.CCompiler;
+import io.distric.task.HiddenFiles;
 import io.distric.task.PlainJson;
 import io.distric.task.TestAssignments;
 import io.distric.task.api.TaskContext;
@@ -155,13 +156,15 @@ final class TaskIsolationTest {
   @Test
   void shouldRefuseToDenyTheNetworkOnASystemWithoutFilters() {
     // given
-    TaskIsolation isolation = new TaskIsolation(true, TaskIsolation.Support.PROCESSES);
-    IsolatedTask task = new TaskProcesses(folder.resolve("a.so"), config).task(TYPE);
+    TaskIsolation isolation =
+        new TaskIsolation(config.isolationRequired(), TaskIsolation.Support.PROCESSES);
+    IsolatedTask task =
+        new TaskProcesses(folder.resolve("a.so"), config, HiddenFiles.NONE).task(TYPE);
     isolation.add(task);
 
     // when
-    TaskPlugin offline = isolation.apply(task, new Isolation(0, 0, true, false));
-    TaskPlugin small = isolation.apply(task, new Isolation(1 << 20, 0, false, false));
+    TaskPlugin offline = isolation.apply(task, new Isolation(0, 0, true, false), true);
+    TaskPlugin small = isolation.apply(task, new Isolation(1 << 20, 0, false, false), true);
 
     // then
     TaskRunner refusing =

@@ -75,6 +75,30 @@ final class IsolatedCommandsTest {
     assertEquals(seen + "\n", output(report));
   }
 
+  @ParameterizedTest
+  @CsvSource({"true, hidden", "false, key"})
+  void shouldIsolateByDefaultOnlyInNewInstances(boolean safeDefaults, String seen)
+      throws IOException {
+    // given
+    Path data = Files.createDirectory(commands.resolve("data"));
+    Files.writeString(data.resolve("key"), "key");
+    write("cat data/key || printf hidden");
+    TaskRegistry registry =
+        TaskRegistry.load(
+            ConfigLoader.with(
+                Map.of("execute.commandsDir", commands.toString(), "node.data", data.toString())));
+    registry.followCommands((_, resource) -> resources.add(resource));
+
+    // when
+    Command report =
+        new TaskRunner(registry, 1 << 20, Tracing.OFF)
+            .run(
+                TestAssignments.of(TYPE, "{}", 1, Duration.ofMinutes(1), null, null, safeDefaults));
+
+    // then
+    assertEquals(seen, output(report));
+  }
+
   @Test
   void shouldPassTheInputAndLetTheCommandReadItsFolder() throws IOException {
     // given

@@ -279,7 +279,7 @@ final class PluginFolderTest {
 
     // then
     assertTrue(
-        problem.endsWith("greet.jar: java.lang.IllegalStateException: no settings"), problem);
+        problem.endsWith("trusts it): java.lang.IllegalStateException: no settings"), problem);
   }
 
   @Test

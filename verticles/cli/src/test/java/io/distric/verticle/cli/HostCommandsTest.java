@@ -85,8 +85,8 @@ final class HostCommandsTest {
 
     // then
     for (String file : List.of("n1.a.test/distric.yaml", "w1.a.test/worker.yaml")) {
-      assertTrue(config(file).execute().isolatedJars(), file);
-      assertEquals("requested", config(file).execute().isolatedCommands(), file);
+      assertTrue(config(file).execute().isolatedJars().isOn(), file);
+      assertTrue(config(file).execute().isolatedCommands().isOn(), file);
     }
   }
 

@@ -150,18 +150,6 @@ public final class Checklist {
         config.catalog().mvel(),
         node + " runs MVEL code of authors",
         "remove catalog.mvel, unless you trust all authors with this machine");
-    hintIf(
-        !config.execute().pluginsDir().isEmpty() && !config.execute().isolationRequired(),
-        node + " runs a task without its isolation if it cannot provide it",
-        "set execute.isolationRequired");
-    hintIf(
-        !config.execute().pluginsDir().isEmpty() && !config.execute().isolatedJars(),
-        node + " loads plugins in JAR files into its own process, where they can read its secrets",
-        "set execute.isolatedJars");
-    hintIf(
-        !config.execute().commandsDir().isEmpty() && !config.execute().isolatesAllCommands(),
-        node + " runs commands as its own user, so that they can read its keys and its data",
-        "set execute.commandsDir only on workers");
   }
 
   private void checkLogins(String node, OidcConfig oidc) {

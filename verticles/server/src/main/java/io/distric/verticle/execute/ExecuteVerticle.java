@@ -32,10 +32,12 @@ import io.vertx.core.VerticleBase;
 import io.vertx.core.eventbus.EventBus;
 import io.vertx.core.eventbus.Message;
 import io.vertx.core.json.JsonArray;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -142,8 +144,26 @@ public final class ExecuteVerticle extends VerticleBase {
   }
 
   /** Returns the number of running attempts that a stop would interrupt. Any thread. */
-  public int attached() {
+  int attached() {
     return attempts.attached();
+  }
+
+  /** Takes no more tasks, and waits up to {@code execute.grace} for the running ones. Blocks. */
+  public void letTasksFinish() throws InterruptedException {
+    Duration grace = config.execute().grace();
+    if (grace.isZero()) {
+      return;
+    }
+    LOG.info("The worker takes no more tasks, and lets the running ones finish (execute.grace)");
+    CountDownLatch drained = new CountDownLatch(1);
+    context.runOnContext(
+        _ -> {
+          drain();
+          // A task that only waits loses nothing when it starts again.
+          Drain.await(vertx, grace, () -> attached() <= attempts.size("core.sleep"))
+              .onComplete(_ -> drained.countDown());
+        });
+    var _ = drained.await(grace.toMillis(), TimeUnit.MILLISECONDS);
   }
 
   @Override

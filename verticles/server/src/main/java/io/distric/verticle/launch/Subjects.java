@@ -60,6 +60,7 @@ final class Subjects {
   final SourceSubject sources;
   final ApiRouter api;
 
+  private final Verticles verticles;
   private final CompletableFuture<Boolean> folderRead;
   private final FactsSubject facts;
   private final WorkerSubject workers;
@@ -88,7 +89,7 @@ final class Subjects {
     facts = new FactsSubject(namespace);
     UnmatchedMessages unmatched =
         new UnmatchedMessages(config.ingest().unmatchedBytesMax(), config.scope());
-    Verticles verticles = new Verticles(namespace);
+    verticles = new Verticles(namespace);
     evaluators = verticles.deployEvaluators(facts.log(), unmatched);
     refusals = new RecentRefusals(namespace.registry, System::nanoTime);
     overloads = new OverloadReport(config.scope(), namespace.registry);
@@ -191,5 +192,6 @@ final class Subjects {
     members.publishEvents();
     workers.keepRoster();
     webhooks.send();
+    verticles.finishTasksAtClose(handsOver);
   }
 }

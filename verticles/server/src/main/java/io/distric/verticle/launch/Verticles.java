@@ -40,7 +40,9 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /** Deploys the verticles through which the messages and tasks of a namespace pass. */
 final class Verticles {
@@ -50,6 +52,9 @@ final class Verticles {
   private final Partitions partitions;
   private final PrometheusMeterRegistry registry;
   private final Tracing tracing;
+
+  /** Null if this node runs no tasks. */
+  private @Nullable ExecuteVerticle execute;
 
   Verticles(RunningNamespace namespace) {
     this.namespace = namespace;
@@ -169,10 +174,21 @@ final class Verticles {
         new CoordinatorTaskVerticle(config, node, tasks, waiting::slots, clock, tracing));
     if (config.execute().capacity() > 0) {
       String session = namespace.shared.session();
-      deploy(
-          "task execution",
-          new ExecuteVerticle(config, node, session, namespace.tasks, registry, clock, tracing));
+      execute =
+          new ExecuteVerticle(config, node, session, namespace.tasks, registry, clock, tracing);
+      deploy("task execution", execute);
     }
+  }
+
+  /** Lets running tasks end when the resources close, while this node still leads. */
+  void finishTasksAtClose(BooleanSupplier wanted) {
+    namespace.resources.add(
+        "running tasks",
+        () -> {
+          if (execute != null && wanted.getAsBoolean()) {
+            execute.letTasksFinish();
+          }
+        });
   }
 
   private void deploy(String name, VerticleBase verticle) throws IOException, InterruptedException {

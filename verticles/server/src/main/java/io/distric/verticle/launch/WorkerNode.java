@@ -8,7 +8,6 @@ import io.distric.config.Origin;
 import io.distric.config.TracingConfig;
 import io.distric.job.Jobs;
 import io.distric.membership.MemberRole;
-import io.distric.protocol.Addresses;
 import io.distric.protocol.HostSession;
 import io.distric.protocol.WorkerHello;
 import io.distric.security.NodeTls;
@@ -37,12 +36,10 @@ import io.distric.verticle.outgoing.OutgoingCalls;
 import io.distric.verticle.process.Exemplars;
 import io.distric.verticle.process.IdleHeap;
 import io.distric.verticle.process.OpenResources;
-import io.distric.verticle.vertx.Delivery;
 import io.distric.verticle.vertx.EventLoops;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -230,7 +227,7 @@ public final class WorkerNode implements RunningMember {
               .listen("gossip", gossip)
               .json(folder.dir()));
     }
-    resources.add("running tasks", () -> letTasksFinish(loops, execute, config.execute().grace()));
+    resources.add("running tasks", () -> letTasksFinish(execute));
     var _ = link.denied().thenAccept(this::stopAsDenied);
   }
 
@@ -240,16 +237,9 @@ public final class WorkerNode implements RunningMember {
     return root == null ? run : HostSession.run(run, root.installation());
   }
 
-  private void letTasksFinish(EventLoops loops, ExecuteVerticle execute, Duration grace)
-      throws InterruptedException {
-    if (grace.isZero() || denial != null) {
-      return;
-    }
-    LOG.info("The worker takes no more tasks, and lets the running ones finish (execute.grace)");
-    loops.vertx().eventBus().publish(Addresses.DRAIN, "", Delivery.LOCAL);
-    long start = System.nanoTime();
-    while (execute.attached() > 0 && System.nanoTime() - start < grace.toNanos()) {
-      TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
+  private void letTasksFinish(ExecuteVerticle execute) throws InterruptedException {
+    if (denial == null) {
+      execute.letTasksFinish();
     }
   }
 

@@ -1,5 +1,6 @@
 package io.distric.verticle.running;
 
+import io.distric.api.WorkerFeature;
 import io.distric.catalog.tasks.KnownType;
 import io.distric.catalog.tasks.TaskTypes;
 import io.distric.dsl.task.TaskDescription;
@@ -9,7 +10,9 @@ import io.distric.task.run.TaskRegistry;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The task types of this node's plugins and of the connected workers. Thread-safe. */
@@ -65,7 +68,23 @@ final class OfferedTypes implements TaskTypes {
             .flatMap(heartbeat -> heartbeat.hello.tasks().stream())
             .filter(slots -> slots.type().equals(type) && !slots.hideable())
             .toList();
-    return !offers.isEmpty() && offers.stream().allMatch(slots -> slots.isolatedCapacity() == 0);
+    return !offers.isEmpty()
+        && offers.stream().allMatch(slots -> !slots.features().contains(WorkerFeature.ISOLATION));
+  }
+
+  @Override
+  public Optional<String> trustingSetting(String type) {
+    removeSilent();
+    return Stream.concat(
+            Stream.of(plugins.features(type)),
+            workers.values().stream().map(heartbeat -> heartbeat.hello.features(type)))
+        .filter(features -> features.contains(WorkerFeature.ISOLATED_BY_DEFAULT))
+        .map(
+            features ->
+                features.contains(WorkerFeature.COMMAND)
+                    ? "execute.isolatedCommands: requested"
+                    : "execute.isolatedJars: false")
+        .findFirst();
   }
 
   @Override

@@ -4,6 +4,7 @@ import io.distric.api.ClusterStatus;
 import io.distric.api.InstanceRecord.TaskRecord;
 import io.distric.api.Status;
 import io.distric.api.TaskDemand;
+import io.distric.api.WorkerFeature;
 import io.distric.placement.SilentWorkers;
 import io.distric.protocol.WorkerHello;
 import io.distric.telemetry.Metrics;
@@ -24,6 +25,9 @@ import java.util.function.ToIntFunction;
 
 /** The workers that send heartbeats to this node. Thread-safe. */
 public final class ConnectedWorkers {
+
+  private static final String FOR_ISOLATION =
+      "; use a script or plugin on Linux, or write isolation: \"jvm\" at the task";
 
   private final ConcurrentSkipListMap<String, Heartbeat> byName = new ConcurrentSkipListMap<>();
   private final long leaseNanos;
@@ -173,7 +177,9 @@ public final class ConnectedWorkers {
     }
     List<WorkerHello> able = offers.stream().filter(hello -> supports(hello, demand)).toList();
     if (able.isEmpty()) {
-      return Optional.of("a worker for '%s' that supports %s".formatted(type, demand.needsText()));
+      String advice = demand.needs().contains(WorkerFeature.ISOLATION) ? FOR_ISOLATION : "";
+      return Optional.of(
+          "a worker for '%s' that supports %s%s".formatted(type, demand.needsText(), advice));
     }
     List<WorkerHello> fit = able.stream().filter(hello -> demand.allows(hello.labels())).toList();
     if (fit.isEmpty()) {

@@ -74,7 +74,8 @@ public final class HttpTasks {
         false,
         trace,
         TaskReferences.NONE,
-        null);
+        null,
+        false);
   }
 
   /**

@@ -165,7 +165,8 @@ final class LiveLogsTest {
             false,
             null,
             TaskReferences.NONE,
-            null));
+            null,
+            false));
     return new AttemptId(uuid, attempt);
   }
 }

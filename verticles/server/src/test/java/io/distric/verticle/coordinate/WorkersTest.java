@@ -399,6 +399,7 @@ final class WorkersTest {
         false,
         null,
         TaskReferences.NONE,
-        null);
+        null,
+        false);
   }
 }

@@ -104,7 +104,8 @@ final class AgentAttemptsTest {
             false,
             null,
             TaskReferences.NONE,
-            null);
+            null,
+            false);
 
     // when
     send(List.of(assignment), List.of());

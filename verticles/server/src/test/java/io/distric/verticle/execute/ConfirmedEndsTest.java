@@ -218,7 +218,8 @@ final class ConfirmedEndsTest {
             false,
             null,
             TaskReferences.NONE,
-            null);
+            null,
+            false);
     send(new AssignmentBatch(0, 1, false, List.of(assignment), List.of()));
   }
 

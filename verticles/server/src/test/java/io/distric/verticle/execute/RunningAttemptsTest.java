@@ -113,6 +113,7 @@ final class RunningAttemptsTest {
         false,
         null,
         TaskReferences.NONE,
-        null);
+        null,
+        false);
   }
 }

@@ -112,7 +112,8 @@ final class UnstoredResultsTest {
             false,
             null,
             TaskReferences.NONE,
-            null);
+            null,
+            false);
     AssignmentBatch orders = new AssignmentBatch(0, 1, false, List.of(assignment), List.of());
     vertx.eventBus().send(Addresses.worker("w/1"), orders, Delivery.LOCAL);
     unanswered.add(Objects.requireNonNull(batches.poll(1, TimeUnit.MINUTES), "no report"));

@@ -200,7 +200,8 @@ final class WaitingCallsTest {
         false,
         null,
         TaskReferences.NONE,
-        null);
+        null,
+        false);
   }
 
   private static UUID id(int n) {

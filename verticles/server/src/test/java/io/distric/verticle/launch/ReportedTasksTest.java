@@ -114,6 +114,7 @@ final class ReportedTasksTest {
         false,
         null,
         TaskReferences.NONE,
-        null);
+        null,
+        false);
   }
 }

@@ -200,7 +200,8 @@ final class WorkerOrdersTest {
         !exclusive,
         null,
         TaskReferences.NONE,
-        null);
+        null,
+        false);
   }
 
   private void send(int partition, long term, boolean complete, Assignment... start) {
@@ -243,6 +244,7 @@ final class WorkerOrdersTest {
         false,
         null,
         TaskReferences.NONE,
-        null);
+        null,
+        false);
   }
 }

@@ -4,6 +4,7 @@ import io.distric.api.Event;
 import io.distric.api.Status;
 import io.distric.api.TaskDemand;
 import io.distric.api.WorkerFeature;
+import io.distric.command.EngineFeature;
 import io.distric.command.PauseMark;
 import io.distric.command.TaggedFields;
 import io.distric.command.TaggedFields.Field;
@@ -11,6 +12,7 @@ import io.distric.command.TraceParent;
 import io.distric.command.WorkflowRetention;
 import io.distric.dsl.ast.Locality;
 import io.distric.dsl.ast.Options;
+import io.distric.dsl.task.TaskDescriptions;
 import io.distric.protocol.Partner;
 import io.distric.workflow.plan.DeclaredKey;
 import io.distric.workflow.plan.DeclaredLabels;
@@ -23,6 +25,7 @@ import io.distric.workflow.state.steps.TaskState;
 import io.distric.workflow.state.steps.WorkerRef;
 import java.util.List;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -443,13 +446,21 @@ public final class InstanceHeader implements Timed {
   public TaskDemand demand(int ordinal, TaskState task, boolean withAffinity) {
     PlanNode.RunTask work = plan.node(ordinal).task();
     WorkerRef last = task.failures() == 0 ? null : task.worker();
+    boolean isolated = policy(ordinal).isolation() != null;
+    List<WorkerFeature> needs =
+        plan.isHostRun() ? List.of(WorkerFeature.AGENT) : work.references().needs();
+    if (isolated
+        && plan.has(EngineFeature.SAFE_PLANS)
+        && TaskDescriptions.of(work.type()).isEmpty()) {
+      needs = Stream.concat(needs.stream(), Stream.of(WorkerFeature.ISOLATION)).toList();
+    }
     return new TaskDemand(
         work.type(),
         locality(ordinal, task.scheduling()),
         last == null ? "" : last.worker(),
         withAffinity && (affinity != null || work.affinity() != null),
-        plan.isHostRun() ? List.of(WorkerFeature.AGENT) : work.references().needs(),
-        policy(ordinal).isolation() != null);
+        needs,
+        isolated);
   }
 
   private @Nullable Locality locality(int ordinal, @Nullable Scheduling values) {

@@ -191,7 +191,8 @@ final class AttemptTest {
             false,
             null,
             TaskReferences.NONE,
-            null);
+            null,
+            false);
 
     // when
     Applied wrong = rig.fail(future, "x", true);

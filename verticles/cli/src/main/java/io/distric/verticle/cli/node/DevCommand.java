@@ -3,6 +3,7 @@ package io.distric.verticle.cli.node;
 import io.distric.client.Messages;
 import io.distric.config.NamespaceSettings;
 import io.distric.config.NodeConfig;
+import io.distric.task.isolation.TaskIsolation;
 import io.distric.time.NodeClock;
 import io.distric.verticle.cli.session.CliCommand;
 import io.distric.verticle.cli.session.CliException;
@@ -49,13 +50,27 @@ public final class DevCommand implements CliCommand {
           "--test-clock needs --data with a new folder, because no node can use that folder again");
     }
     Terminal terminal = session.terminal();
-    NodeConfig loaded = flags.load(defaults(terminal)).config();
+    NodeConfig loaded = load(terminal);
     NodeConfig config =
         testClock ? NamespaceSettings.withClock(loaded, new NodeClock.Skipping()) : loaded;
     NodeLauncher launcher = session.launcher().reporting(node -> waiting(terminal, node));
     Session reporting =
         new Session(terminal, launcher, session.members(), session.workers(), session.erasures());
     return Nodes.run(reporting, config, node -> welcome(terminal, config, node));
+  }
+
+  /** On a system without the sandbox, scripts and plugins run without it. */
+  private NodeConfig load(Terminal terminal) throws Exception {
+    Map<String, String> defaults = defaults(terminal);
+    NodeConfig config = flags.load(defaults).config();
+    if (!config.execute().hasOwnCode() || TaskIsolation.Support.ofThisSystem().hidesFiles()) {
+      return config;
+    }
+    terminal.print(
+        "The sandbox needs Linux 5.13 or later with Landlock. Without it, scripts and plugins can"
+            + " read the key and the data of this node.");
+    defaults.put("execute.isolationRequired", "false");
+    return flags.load(defaults).config();
   }
 
   /** Defaults that allow several dev nodes on a machine and make the log readable for people. */

@@ -68,7 +68,7 @@ public final class WorkerMessages {
     }
     for (WorkerHello.Slots slots : hello.tasks()) {
       encoded.addTaskTypes(
-          TaskType.newBuilder()
+          IsolationMessages.add(slots, TaskType.newBuilder())
               .setName(slots.type())
               .setSlots(slots.capacity())
               .setRunning(slots.running())
@@ -77,9 +77,7 @@ public final class WorkerMessages {
               .setSecrets(slots.features().contains(WorkerFeature.SECRETS))
               .setConnections(slots.features().contains(WorkerFeature.CONNECTIONS))
               .setCommand(slots.features().contains(WorkerFeature.COMMAND))
-              .setDetached(slots.features().contains(WorkerFeature.DETACHED))
-              .setIsolates(slots.isolatedCapacity() > 0)
-              .setIsolatedSlots(slots.isolatedCapacity()));
+              .setDetached(slots.features().contains(WorkerFeature.DETACHED)));
     }
     return encoded.build();
   }
@@ -139,6 +137,7 @@ public final class WorkerMessages {
 
   private static List<WorkerFeature> features(Hello hello, TaskType type) {
     List<WorkerFeature> features = new ArrayList<>(ReferenceMessages.features(type));
+    features.addAll(IsolationMessages.features(type));
     if (hello.getConfirmsEnds()) {
       features.add(WorkerFeature.CONFIRMED_ENDS);
     }
@@ -193,8 +192,7 @@ public final class WorkerMessages {
             .setComplete(batch.complete());
     for (Assignment assignment : batch.start()) {
       encoded.addStart(
-          IsolationMessages.add(
-                  assignment.isolation(), ReferenceMessages.encode(assignment.references()))
+          IsolationMessages.add(assignment, ReferenceMessages.encode(assignment.references()))
               .setTask(encode(assignment.task()))
               .setInstance(encode(assignment.instance()))
               .setStep(assignment.step())
@@ -237,7 +235,8 @@ public final class WorkerMessages {
               assignment.getAtMostOnce(),
               TraceContext.of(assignment.getTraceparent(), assignment.getTracestate()),
               ReferenceMessages.decode(assignment),
-              IsolationMessages.decode(assignment)));
+              IsolationMessages.decode(assignment),
+              IsolationMessages.hasSafeDefaults(assignment)));
     }
     return new AssignmentBatch(
         batch.getPartition(),
