@@ -413,17 +413,18 @@ kafka:
   packageDir: ""
   # File with further settings of the Kafka client, for example for TLS and SASL.
   propertiesFile: ""
-  # When a topic is read for the first time, skip records that are older than this time, such as
-  # `2026-01-31T08:00:00Z`; empty: read all records.
+  # Where a topic begins that was never read: older records are skipped. A new topic waits for this
+  # setting. `1970-01-01T00:00:00Z` reads all records.
   startTime: ""
   # Format of records without a header `content-type`, such as `application/x-protobuf`; empty:
   # JSON.
   contentType: ""
   # Treat the field `message_id` of a record as ordinary data, not as the id of the message.
   ignoreMessageId: false
-  # Where the id in the header `idempotency-key` or `ce_id` is unique: `global` in all topics, or
-  # `per-topic` in its own. With `ignored`, these headers give no id.
-  headerIds: global
+  # Where the id of a record is unique: `per-topic` in its own topic, or `global` in all. With
+  # `ignored`, the headers `idempotency-key` and `ce_id` give no id; empty: `per-topic`, but
+  # `global` until an upgrade is finished.
+  headerIds: ""
   # Name of the client that events show as the sender of the messages. Positions are stored under
   # this name: after a change, the topics are read again, as if for the first time.
   name: kafka

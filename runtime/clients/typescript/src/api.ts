@@ -1539,6 +1539,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/sources/partitions/{id}/skip": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Skips the damaged batch of records at which a Kafka partition stands */
+        post: operations["skipRecords"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/workers": {
         parameters: {
             query?: never;
@@ -4453,6 +4470,29 @@ export interface components {
              * @description records that this node has not read yet, as far as it knows
              */
             lag: number;
+            /** @description the Kafka partitions that this node has to read */
+            partitions?: components["schemas"]["SourcePartition"][];
+        };
+        SourcePartition: {
+            /** @description source, topic and partition, such as kafka/orders/3 */
+            partition: string;
+            /**
+             * Format: int64
+             * @description first record that was not processed; -1 if reading has not begun
+             */
+            offset: number;
+            /**
+             * Format: int64
+             * @description offsets from there to the end of the partition
+             */
+            lag: number;
+            /** @description reads, or why it is not read */
+            state: string;
+        };
+        SkippedRecords: {
+            partition: string;
+            /** Format: int64 */
+            offset: number;
         };
         RefusedRecord: {
             /** @description source, topic and partition, such as kafka/orders/3; source and topic for MQTT */
@@ -8626,6 +8666,33 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["SourceList"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    skipRecords: {
+        parameters: {
+            query: {
+                /** @description offset at which the partition stands */
+                offset: number;
+            };
+            header?: never;
+            path: {
+                /** @description source, topic and partition, such as kafka/orders/3 */
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The reader will skip the batch */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SkippedRecords"];
                 };
             };
             default: components["responses"]["Problem"];

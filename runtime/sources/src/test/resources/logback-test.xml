@@ -7,6 +7,7 @@
   <logger name="org.apache.ratis" level="ERROR"/>
   <logger name="io.vertx.mqtt" level="OFF"/>
   <logger name="org.apache.kafka" level="ERROR"/>
+  <logger name="org.apache.kafka.clients.consumer.internals.CompletedFetch" level="OFF"/>
   <logger name="kafka" level="ERROR"/>
   <root level="WARN">
     <appender-ref ref="console"/>

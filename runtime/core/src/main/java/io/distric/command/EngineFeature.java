@@ -494,7 +494,10 @@ public enum EngineFeature {
   ROOM_FOR_PARTNERS(12),
 
   /** A plan escapes values in requests, and has the safe defaults of workflows and approvals. */
-  SAFE_PLANS(13);
+  SAFE_PLANS(13),
+
+  /** The id of a message counts within its topic, and a new Kafka topic needs a start time. */
+  SAFE_SOURCES(13);
 
   /** The level of a new partition, before its first leader raises it. */
   public static final int LEVEL_MIN = 1;

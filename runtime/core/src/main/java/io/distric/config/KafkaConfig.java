@@ -17,15 +17,15 @@ import java.util.List;
  *     path
  * @param propertiesFile file with further settings of the Kafka client, for example for TLS and
  *     SASL
- * @param startTime when a topic is read for the first time, skip records that are older than this
- *     time, such as {@code 2026-01-31T08:00:00Z}; empty: read all records
+ * @param startTime where a topic begins that was never read: older records are skipped. A new topic
+ *     waits for this setting. {@code 1970-01-01T00:00:00Z} reads all records
  * @param contentType format of records without a header {@code content-type}, such as {@code
  *     application/x-protobuf}; empty: JSON
  * @param ignoreMessageId treat the field {@code message_id} of a record as ordinary data, not as
  *     the id of the message
- * @param headerIds where the id in the header {@code idempotency-key} or {@code ce_id} is unique:
- *     {@code global} in all topics, or {@code per-topic} in its own. With {@code ignored}, these
- *     headers give no id
+ * @param headerIds where the id of a record is unique: {@code per-topic} in its own topic, or
+ *     {@code global} in all. With {@code ignored}, the headers {@code idempotency-key} and {@code
+ *     ce_id} give no id; empty: {@code per-topic}, but {@code global} until an upgrade is finished
  * @param name name of the client that events show as the sender of the messages. Positions are
  *     stored under this name: after a change, the topics are read again, as if for the first time
  * @param roles roles of your own that the source has as the sender of its messages, separated by
@@ -40,7 +40,7 @@ public record KafkaConfig(
     @Default("") String startTime,
     @Default("") String contentType,
     @Default("false") boolean ignoreMessageId,
-    @Default("global") String headerIds,
+    @Default("") String headerIds,
     @Default("kafka") String name,
     @Default("") String roles) {
 
@@ -64,7 +64,12 @@ public record KafkaConfig(
             startTime.isEmpty() || isTime(startTime),
             "startTime",
             "must be a time since 1970, such as 2026-01-31T08:00:00Z")
-        .oneOf("headerIds", headerIds, "global", "per-topic", "ignored")
+        .oneOf(
+            "headerIds",
+            headerIds.isEmpty() ? "per-topic" : headerIds,
+            "global",
+            "per-topic",
+            "ignored")
         .clientName("name", name)
         .namedRoles("roles", roles)
         .verify();

@@ -1,6 +1,7 @@
 package io.distric.protocol;
 
 import io.distric.access.Client;
+import io.distric.access.Sha256;
 import io.distric.command.MessageContext;
 import io.distric.command.TaggedFields;
 import io.distric.message.Xxh64;
@@ -34,6 +35,7 @@ import org.jspecify.annotations.Nullable;
  * @param connection number of the connection or source within this node, whose messages keep their
  *     order; {@link #ALONE} if there is none
  * @param repeated whether a source passes a refused record again, which metrics have counted
+ * @param idScope the topic within which the id of the sender counts; null: it counts for the client
  */
 public record InboundMessage(
     long correlation,
@@ -54,7 +56,8 @@ public record InboundMessage(
     @Nullable Client identity,
     boolean generatedId,
     int connection,
-    boolean repeated) {
+    boolean repeated,
+    @Nullable IdScope idScope) {
 
   /** The {@link #connection} of a message that has no order with others. */
   public static final int ALONE = 0;
@@ -110,7 +113,8 @@ public record InboundMessage(
         identity,
         generatedId,
         connection,
-        repeated);
+        repeated,
+        idScope);
   }
 
   /** Returns a copy that has an id if its payload has none. */
@@ -134,7 +138,8 @@ public record InboundMessage(
         identity,
         generated,
         connection,
-        repeated);
+        repeated,
+        idScope);
   }
 
   /** Returns a reference to the span of the message, or null if the message is not traced. */
@@ -152,5 +157,24 @@ public record InboundMessage(
   /** Returns a hash of the payload's bytes. */
   public long hash() {
     return Xxh64.hash(bytes, offset, length);
+  }
+
+  /**
+   * The topic of a broker within which the id of a message counts.
+   *
+   * @param coversKey whether this also applies to {@link InboundMessage#idempotencyKey}, and not
+   *     only to the field {@code message_id}
+   * @param globalUntil engine time up to which the source can have passed ids without their topics
+   */
+  public record IdScope(String topic, boolean coversKey, long globalUntil) {
+
+    private static final int LENGTH_MAX = 128;
+
+    /** Returns {@code TOPIC:ID}, or its hash if that is too long for an id. */
+    public static String join(String topic, String id) {
+      // The first colon must end the topic.
+      String both = topic.replace("%", "%25").replace(":", "%3A") + ":" + id;
+      return both.length() <= LENGTH_MAX ? both : Sha256.hex(both);
+    }
   }
 }

@@ -17,6 +17,11 @@ public interface SourceNode {
    */
   String missing();
 
+  /** Returns whether the operator has to say where a topic begins that was never read. */
+  default boolean requiresStart() {
+    return false;
+  }
+
   /**
    * Returns whether this node has to read a part of a source. One coordinator of the cluster reads
    * each part. This can change at any time.

@@ -64,7 +64,8 @@ final class PayloadDecoderTest {
             null,
             false,
             InboundMessage.ALONE,
-            false);
+            false,
+            null);
 
     // when
     InboundMessage read = decoder.read(message);

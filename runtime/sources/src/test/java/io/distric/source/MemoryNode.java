@@ -33,6 +33,7 @@ public final class MemoryNode implements SourceNode {
   private final List<Integer> storedRefusals = new CopyOnWriteArrayList<>();
 
   private volatile int bytesMax;
+  private volatile long batchBytesMax;
   private volatile int backlogMax;
 
   /** The reply to the next messages; null: they get none, as if the node crashed. */
@@ -87,6 +88,11 @@ public final class MemoryNode implements SourceNode {
     return bytesMax;
   }
 
+  /** Returns the size of the largest batch of messages. */
+  public long batchBytesMax() {
+    return batchBytesMax;
+  }
+
   /** Returns the error codes of the refused messages. */
   public List<String> refused() {
     return refused.stream().map(RefusedRecord::code).toList();
@@ -131,6 +137,8 @@ public final class MemoryNode implements SourceNode {
   public CompletableFuture<List<Reply>> take(List<SourceRecord> records) {
     Reply next = reply;
     records.forEach(record -> bytesMax = Math.max(bytesMax, record.content().length));
+    batchBytesMax =
+        Math.max(batchBytesMax, records.stream().mapToLong(it -> it.content().length).sum());
     if (FULL.equals(next)) {
       attempts.add(records.stream().map(MemoryNode::text).toList());
     } else {

@@ -2,6 +2,7 @@ package io.distric.source;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.distric.command.EngineFeature;
 import io.distric.config.ConfigLoader;
 import io.distric.verticle.launch.Node;
 import io.vertx.core.json.JsonArray;
@@ -14,6 +15,7 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -29,9 +31,16 @@ public final class ReadingNode implements AutoCloseable {
   /** Starts a node with rules in a folder, and with the section of a source. */
   public ReadingNode(Path dir, String rules, Map<String, String> source)
       throws IOException, InterruptedException {
+    this(dir, rules, source, EngineFeature.LEVEL_MAX);
+  }
+
+  /** Starts a node that supports engine levels up to this one. */
+  public ReadingNode(Path dir, String rules, Map<String, String> source, int level)
+      throws IOException, InterruptedException {
     Path catalog = Files.createDirectories(dir.resolve("rules"));
     Files.writeString(catalog.resolve("test.distric"), rules);
     Map<String, String> config = new TreeMap<>(source);
+    config.putIfAbsent("kafka.startTime", Instant.EPOCH.toString());
     config.put("node.data", dir.resolve("data").toString());
     config.put("catalog.dir", catalog.toString());
     config.put("http.port", "0");
@@ -39,7 +48,29 @@ public final class ReadingNode implements AutoCloseable {
     config.put("ports.grpc", "0");
     config.put("ports.tcp", "0");
     config.put("http.insecure", "true");
-    node = Node.start(ConfigLoader.with(config));
+    node = Node.start(ConfigLoader.with(config), level, _ -> {});
+  }
+
+  /** Sends a POST request without a body, and returns its status. */
+  public int post(String path) throws IOException, InterruptedException {
+    HttpRequest request =
+        HttpRequest.newBuilder(URI.create(node.url() + path))
+            .POST(HttpRequest.BodyPublishers.noBody())
+            .build();
+    return client.send(request, BodyHandlers.discarding()).statusCode();
+  }
+
+  public void finishUpgrade() throws IOException, InterruptedException {
+    assertEquals(200, post("/api/v1/cluster/finish-upgrade?keep_catalogs=true"));
+  }
+
+  /** Returns the partitions of the first source as {@code partition offset lag state}. */
+  public List<String> partitions() {
+    JsonObject source = get("/api/v1/sources").getJsonArray("sources").getJsonObject(0);
+    return source.getJsonArray("partitions").stream()
+        .map(it -> ((JsonObject) it).getMap().values().stream().map(String::valueOf))
+        .map(values -> String.join(" ", values.toList()))
+        .toList();
   }
 
   /** Returns the refused records as {@code partition offset code}. */

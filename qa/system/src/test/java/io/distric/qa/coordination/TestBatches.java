@@ -55,6 +55,7 @@ final class TestBatches {
         null,
         false,
         InboundMessage.ALONE,
-        false);
+        false,
+        null);
   }
 }

@@ -222,6 +222,16 @@ public final class Cluster {
   }
 
   /**
+   * Skips the damaged batch of records at which a Kafka partition stands.
+   *
+   * @param partition such as {@code kafka/orders/3}
+   */
+  public void skipRecords(String partition, long offset) {
+    Request request = Request.post("/sources/partitions/{}/skip", partition);
+    transport.call(request.query("offset", offset), json -> json);
+  }
+
+  /**
    * Requests a backup of the cluster as a ZIP file, without a time-out. The caller closes it.
    *
    * @param withHistory whether it includes the events and the ended instances

@@ -124,8 +124,16 @@ final class KafkaBacklog {
     }
     long invalid = batches.values().stream().mapToLong(it -> it.invalid.size()).sum();
     return waiting.size() + invalid >= node.backlogMax()
-        || waiting.stream().mapToLong(it -> it.content().length).sum() >= BYTES_MAX
+        || waiting.stream().mapToLong(KafkaBacklog::bytes).sum() >= BYTES_MAX
         || batches.values().stream().mapToLong(it -> it.read).sum() >= READ_MAX;
+  }
+
+  private static long bytes(SourceRecord record) {
+    Map<String, String> headers = record.context() == null ? Map.of() : record.context().headers();
+    return record.content().length
+        + headers.entrySet().stream()
+            .mapToLong(it -> it.getKey().length() + it.getValue().length())
+            .sum();
   }
 
   /**

@@ -28,6 +28,24 @@ final class KafkaFaults {
         .formatted(partition, offset);
   }
 
+  static String damage(KafkaDamage damage, String name) {
+    return ("partition %s stands at offset %d, because its records are damaged (%s). Repair the"
+            + " broker's copy, or give up this batch with 'distric source skip %4$s %2$d'")
+        .formatted(damage.partition(), damage.offset(), damage.reason(), name);
+  }
+
+  static String transaction(TopicPartition partition, long offset) {
+    return ("partition %s stands at offset %d, because a producer's transaction is open there. If"
+            + " it does not end, find and abort it with kafka-transactions.sh")
+        .formatted(partition, offset);
+  }
+
+  static String noStart(String topic) {
+    return ("the new topic '%s' is not read until kafka.startTime says where to begin: set it to"
+            + " the current time to skip old records, or to 1970-01-01T00:00:00Z to read all")
+        .formatted(topic);
+  }
+
   static String explain(Throwable fault, KafkaConfig config) {
     for (Throwable cause = fault; cause != null; cause = cause.getCause()) {
       Matcher allowed = ALLOWED.matcher(String.valueOf(cause.getMessage()));
@@ -62,12 +80,13 @@ final class KafkaFaults {
     return fault.getCause() == null ? fault.toString() : fault + ", caused by " + rootCause(fault);
   }
 
+  static Throwable root(Throwable fault) {
+    return fault.getCause() == null ? fault : root(fault.getCause());
+  }
+
   /** Returns the type of the first cause. Most messages are left out: they can quote a password. */
   private static String rootCause(Throwable fault) {
-    Throwable root = fault;
-    while (root.getCause() != null) {
-      root = root.getCause();
-    }
+    Throwable root = root(fault);
     return switch (root) {
       case ClassNotFoundException _, LinkageError _ ->
           root + "; add the missing library to kafka.packageDir";

@@ -10,6 +10,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.function.LongSupplier;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Confined to the thread of the {@link KafkaReader}, except for {@link #done}. The position in a
@@ -27,6 +28,12 @@ final class KafkaPart {
   /** Mark with an offset that was read, and whose record Kafka has lost. */
   private static final String LOST = "lost";
 
+  /** Mark with the offset of the last damaged batch, so that each coordinator knows it. */
+  private static final String DAMAGED = "damaged";
+
+  /** Mark with the offset of the last damaged batch that an operator has given up. */
+  private static final String SKIPPED = "skipped";
+
   private final SourceNode node;
   private final String name;
 
@@ -38,6 +45,9 @@ final class KafkaPart {
 
   /** The last position that the node has stored; -1: none. */
   private volatile long stored;
+
+  /** The batch at which reading has stopped, or null. */
+  private @Nullable KafkaDamage damage;
 
   /**
    * Continues at the stored position.
@@ -60,15 +70,40 @@ final class KafkaPart {
     return done;
   }
 
-  /** Returns the position with its epoch, with which the client checks that Kafka still has it. */
-  OffsetAndMetadata start() {
+  @Nullable KafkaDamage damage() {
+    return damage;
+  }
+
+  /** Stops reading at a damaged batch, or continues if there is none. */
+  void stopAt(@Nullable KafkaDamage found) throws InterruptedException {
+    damage = found;
+    if (found != null && found.offset() > node.mark(name, DAMAGED)) {
+      // If this fails, the next check of the batch repeats it.
+      var _ = isStored(node.raiseMark(name, DAMAGED, found.offset()));
+    }
+  }
+
+  /** See {@link io.distric.source.Source#skip}. Any thread of any coordinator. */
+  static Optional<CompletableFuture<Void>> allowSkip(SourceNode node, String name, long offset) {
+    return node.mark(name, DAMAGED) == offset && node.position(name) <= offset
+        ? Optional.of(node.raiseMark(name, SKIPPED, offset))
+        : Optional.empty();
+  }
+
+  boolean maySkip(KafkaDamage found) {
+    return node.mark(name, SKIPPED) == found.offset();
+  }
+
+  /** Returns a position with its epoch, with which the client checks that Kafka still has it. */
+  OffsetAndMetadata withEpoch(long offset) {
     long epoch = node.mark(name, EPOCH);
-    return new OffsetAndMetadata(done, epoch < 0 ? Optional.empty() : Optional.of((int) epoch), "");
+    return new OffsetAndMetadata(
+        offset, epoch < 0 ? Optional.empty() : Optional.of((int) epoch), "");
   }
 
   /**
    * Returns the first offset in a batch that had another record when it was read before. The client
-   * checks only the offsets before {@link #start}, but the cluster can have taken higher ones.
+   * checks only the offsets before the position, but the cluster can have taken higher ones.
    *
    * @param next the position after the records
    */

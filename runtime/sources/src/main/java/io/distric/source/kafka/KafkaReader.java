@@ -2,8 +2,10 @@ package io.distric.source.kafka;
 
 import io.distric.api.ProblemCode;
 import io.distric.command.RefusedRecord;
+import io.distric.command.SourceOffset;
 import io.distric.config.KafkaConfig;
 import io.distric.job.Jobs;
+import io.distric.source.Source;
 import io.distric.source.SourceNode;
 import io.distric.source.SourceRecord;
 import java.time.Duration;
@@ -14,10 +16,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.CloseOptions;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -42,6 +47,7 @@ final class KafkaReader implements AutoCloseable {
   private static final long SAME_TOPIC_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
   private static final long STORE_NANOS = TimeUnit.SECONDS.toNanos(1);
+  private static final long DAMAGE_NANOS = TimeUnit.SECONDS.toNanos(30);
   private static final Duration POLL = Duration.ofMillis(100);
   private static final Duration CLOSE = Duration.ofSeconds(1);
 
@@ -54,8 +60,13 @@ final class KafkaReader implements AutoCloseable {
   private final Jobs jobs = new Jobs();
   private final Map<TopicPartition, KafkaPart> reading = new ConcurrentHashMap<>();
 
+  private final UnpackedBytes unpacked = new UnpackedBytes();
+
   /** Why partitions of this node are not read. */
-  private final List<String> losses = new ArrayList<>();
+  private volatile Map<TopicPartition, String> faults = Map.of();
+
+  /** The partitions of this node, as {@link KafkaLag} has last seen them. */
+  private volatile List<Source.Partition> partitions = List.of();
 
   private KafkaConsumer<byte[], byte[]> consumer;
 
@@ -72,8 +83,8 @@ final class KafkaReader implements AutoCloseable {
     /** The node cannot take records at the moment. */
     void onWaiting(String reason);
 
-    /** This number of records was not processed yet. */
-    void onLag(long records);
+    /** The partitions of this node stand at these offsets. */
+    void onPartitions(List<Source.Partition> partitions);
 
     /** A record without a value was skipped. */
     void onTombstone();
@@ -88,9 +99,29 @@ final class KafkaReader implements AutoCloseable {
     this.listener = listener;
     this.backlog = new KafkaBacklog(node, listener::onWaiting);
     this.topics = new KafkaTopics(admin, config, node);
-    this.consumer = settings.consumer();
-    new KafkaLag(admin, settings.isolation(), node, topics.names(), reading, listener::onLag)
+    this.consumer = settings.consumer(unpacked);
+    new KafkaLag(
+            admin,
+            settings.isolation(),
+            node,
+            topics.names(),
+            reading,
+            it -> faults.get(it),
+            this::report)
         .start(jobs);
+  }
+
+  private void report(List<Source.Partition> found) {
+    partitions = found;
+    listener.onPartitions(found);
+  }
+
+  /** See {@link Source#skip}. Any thread. */
+  Optional<CompletableFuture<Void>> skip(String partition, long offset) {
+    return topics.names().values().stream()
+        .filter(name -> SourceOffset.name(name).equals(partition))
+        .findAny()
+        .flatMap(name -> KafkaPart.allowSkip(node, name, offset));
   }
 
   /** Reads and processes the next records. Returns soon if there are none. */
@@ -102,6 +133,7 @@ final class KafkaReader implements AutoCloseable {
       if (reading.isEmpty()) {
         TimeUnit.MILLISECONDS.sleep(POLL.toMillis());
       } else {
+        checkDamage();
         pause();
         poll();
       }
@@ -121,14 +153,21 @@ final class KafkaReader implements AutoCloseable {
       parts.add(waitsFor);
     }
 
-    parts.add("reads %d of %d partitions".formatted(reading.size() + early, topics.names().size()));
+    long read = reading.values().stream().filter(it -> it.damage() == null).count() + early;
+    parts.add("reads %d of %d partitions".formatted(read, topics.names().size()));
     if (early > 0) {
       parts.add(
           "%d of them only from %s on (kafka.startTime)".formatted(early, config.startTime()));
     }
-    parts.addAll(topics.faults());
-    parts.addAll(losses);
+    parts.addAll(allFaults());
     return String.join("; ", parts);
+  }
+
+  private List<String> allFaults() {
+    return Stream.concat(topics.faults().stream(), partitions.stream().map(Source.Partition::fault))
+        .filter(fault -> !fault.isEmpty())
+        .distinct()
+        .toList();
   }
 
   /** Returns whether records wait for the node. The listener has got the reason. */
@@ -138,7 +177,7 @@ final class KafkaReader implements AutoCloseable {
 
   /** Returns whether some partitions cannot be read. */
   boolean hasFaults() {
-    return !topics.faults().isEmpty() || !losses.isEmpty();
+    return !allFaults().isEmpty();
   }
 
   /**
@@ -156,7 +195,7 @@ final class KafkaReader implements AutoCloseable {
     storePositions();
     reading.clear();
     consumer.close(CloseOptions.timeout(CLOSE));
-    consumer = settings.consumer();
+    consumer = settings.consumer(unpacked);
     return false;
   }
 
@@ -176,7 +215,8 @@ final class KafkaReader implements AutoCloseable {
         (partition, name) -> {
           if (!reading.containsKey(partition)) {
             KafkaPart part = new KafkaPart(node, name, () -> firstOffset(partition));
-            consumer.seek(partition, part.start());
+            consumer.seek(partition, part.withEpoch(part.done()));
+            topics.begin(partition.topic());
             reading.put(partition, part);
           }
         });
@@ -185,7 +225,8 @@ final class KafkaReader implements AutoCloseable {
   /** Returns the names of the partitions that this node has to read and can read. */
   private Map<TopicPartition, String> assigned() {
     Map<TopicPartition, String> assigned = new HashMap<>();
-    losses.clear();
+    Map<TopicPartition, String> stopped = new HashMap<>();
+    Set<String> withoutStart = topics.withoutStart();
     topics
         .names()
         .forEach(
@@ -194,12 +235,22 @@ final class KafkaReader implements AutoCloseable {
                 return;
               }
               long lost = KafkaPart.loss(node, name);
+              KafkaPart part = reading.get(partition);
+              KafkaDamage damage = part == null ? null : part.damage();
               if (lost >= 0) {
-                losses.add(KafkaFaults.loss(partition, lost));
-              } else if (waitsFor.isEmpty() && !topics.isDenied(partition.topic())) {
+                stopped.put(partition, KafkaFaults.loss(partition, lost));
+              } else if (withoutStart.contains(partition.topic())) {
+                stopped.put(partition, KafkaFaults.noStart(partition.topic()));
+              } else if (topics.isDenied(partition.topic())) {
+                stopped.put(partition, KafkaTopics.denial(partition.topic()));
+              } else if (waitsFor.isEmpty()) {
                 assigned.put(partition, name);
               }
+              if (damage != null) {
+                stopped.putIfAbsent(partition, KafkaFaults.damage(damage, SourceOffset.name(name)));
+              }
             });
+    faults = stopped;
     int readable = assigned.size();
     // Kafka cannot name the first record after a time that has not come yet.
     if (!config.startTime().isEmpty()
@@ -212,8 +263,9 @@ final class KafkaReader implements AutoCloseable {
 
   /** Returns the first offset of a partition that was never read. */
   private long firstOffset(TopicPartition partition) {
-    if (!config.startTime().isEmpty()) {
-      long time = Instant.parse(config.startTime()).toEpochMilli();
+    long time = config.startTime().isEmpty() ? 0 : Instant.parse(config.startTime()).toEpochMilli();
+    // A search by time would skip records without a timestamp.
+    if (time > 0) {
       // In the other order, a record that arrives between the two requests would be skipped.
       long end = singleValue(consumer.endOffsets(List.of(partition)));
       OffsetAndTimestamp found = consumer.offsetsForTimes(Map.of(partition, time)).get(partition);
@@ -226,13 +278,62 @@ final class KafkaReader implements AutoCloseable {
     return offsets.values().iterator().next();
   }
 
-  /** Lets the next poll return nothing if the backlog has no room. */
+  /** Lets the next poll leave out damaged partitions, or all if the backlog has no room. */
   private void pause() {
-    if (backlog.isFull()) {
-      consumer.pause(reading.keySet());
-    } else {
-      consumer.resume(consumer.paused());
+    boolean full = backlog.isFull();
+    consumer.resume(consumer.paused());
+    consumer.pause(
+        reading.entrySet().stream()
+            .filter(it -> full || it.getValue().damage() != null)
+            .map(Map.Entry::getKey)
+            .toList());
+  }
+
+  /** Stops the partition whose records have failed a poll. Throws the error if there is none. */
+  private void stopAtDamage(RuntimeException failed) throws InterruptedException {
+    Map<TopicPartition, Long> positions = new HashMap<>();
+    reading.keySet().forEach(it -> positions.put(it, consumer.position(it)));
+    KafkaDamage damage = KafkaDamage.find(settings, consumer, positions, failed);
+    Objects.requireNonNull(reading.get(damage.partition())).stopAt(damage);
+    // The client keeps the failed response, which would also block all responses behind it.
+    consumer.close(CloseOptions.timeout(CLOSE));
+    consumer = settings.consumer(unpacked);
+    consumer.assign(reading.keySet());
+    reading.forEach(
+        (partition, part) ->
+            consumer.seek(
+                partition, part.withEpoch(Objects.requireNonNull(positions.get(partition)))));
+  }
+
+  /** Continues at damaged records that were repaired, or after those that were given up. */
+  private void checkDamage() throws InterruptedException {
+    for (KafkaPart part : reading.values()) {
+      KafkaDamage known = part.damage();
+      if (known == null
+          || (!part.maySkip(known) && System.nanoTime() - known.foundAt() < DAMAGE_NANOS)) {
+        continue;
+      }
+      KafkaDamage damage = KafkaDamage.at(settings, known.partition(), known.offset()).orElse(null);
+      if (damage == null || !part.maySkip(damage)) {
+        part.stopAt(damage);
+        continue;
+      }
+      long end = damage.end(settings, singleValue(consumer.endOffsets(List.of(known.partition()))));
+      String detail = "an operator has skipped the damaged records up to %d".formatted(end - 1);
+      skipTo(known.partition(), part, damage.offset(), end, detail);
+      part.stopAt(null);
     }
+  }
+
+  /** Continues after a gap, and adds it to the refused records. */
+  private void skipTo(TopicPartition partition, KafkaPart part, long from, long to, String detail) {
+    if (from < to) {
+      // The position moves behind the gap when the records before it are processed.
+      backlog.extend(part, to, 0);
+      backlog.add(
+          new RefusedRecord(part.name(), from, 0, ProblemCode.RECORDS_DELETED.code(), detail));
+    }
+    consumer.seek(partition, to);
   }
 
   private void deliver() throws InterruptedException {
@@ -242,14 +343,17 @@ final class KafkaReader implements AutoCloseable {
 
   private void poll() throws InterruptedException {
     try {
-      ConsumerRecords<byte[], byte[]> records = consumer.poll(POLL);
+      ConsumerRecords<byte[], byte[]> records = fetch();
       // Aborted transactions move the position without any record.
       Map<TopicPartition, OffsetAndMetadata> next = new HashMap<>(records.nextOffsets());
       for (TopicPartition partition : records.partitions()) {
         // Interceptors can return records without their positions.
         ConsumerRecord<byte[], byte[]> last = records.records(partition).getLast();
-        next.putIfAbsent(
-            partition, new OffsetAndMetadata(last.offset() + 1, last.leaderEpoch(), ""));
+        // If a poll ends early, the client has the epoch of the next batch in its position.
+        next.merge(
+            partition,
+            new OffsetAndMetadata(last.offset() + 1, last.leaderEpoch(), ""),
+            (client, own) -> client.offset() > own.offset() ? client : own);
       }
       if (!next.isEmpty() && checkTopics(topicsOf(next.keySet()), SAME_TOPIC_NANOS)) {
         checkEpochs(records, next);
@@ -261,6 +365,19 @@ final class KafkaReader implements AutoCloseable {
           skipGap(partition, gap);
         }
       }
+    }
+  }
+
+  private ConsumerRecords<byte[], byte[]> fetch() throws InterruptedException {
+    unpacked.reset();
+    try {
+      return consumer.poll(POLL);
+    } catch (RuntimeException failed) {
+      if (!KafkaDamage.canCause(failed)) {
+        throw failed;
+      }
+      stopAtDamage(failed);
+      return ConsumerRecords.empty();
     }
   }
 
@@ -332,14 +449,7 @@ final class KafkaReader implements AutoCloseable {
     String detail =
         "Kafka has deleted the records up to %d before they were read; increase retention.ms or retention.bytes of the topic"
             .formatted(first - 1);
-    RefusedRecord deleted =
-        new RefusedRecord(part.name(), position, 0, ProblemCode.RECORDS_DELETED.code(), detail);
-    if (position < first) {
-      // The position moves behind the gap when the records before it are processed.
-      backlog.extend(part, first, 0);
-      backlog.add(deleted);
-    }
-    consumer.seek(partition, first);
+    skipTo(partition, part, position, first, detail);
   }
 
   /** Stores all changed positions at once, so that they share log entries. */

@@ -27,7 +27,7 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 /** Creates Kafka clients with the settings of the operator. */
 final class KafkaSettings {
 
-  /** Limits the memory for records that were fetched but not processed. */
+  /** Limits the compressed bytes of a response. {@link UnpackedBytes} limits a poll. */
   private static final int FETCH_BYTES_MAX = 8 << 20;
 
   private static final int TIMEOUT_MILLIS = 10_000;
@@ -132,8 +132,8 @@ final class KafkaSettings {
     return all;
   }
 
-  KafkaConsumer<byte[], byte[]> consumer() {
-    return new KafkaConsumer<>(all());
+  KafkaConsumer<byte[], byte[]> consumer(UnpackedBytes limit) {
+    return new KafkaConsumer<>(all(), limit.deserializer(), limit.deserializer());
   }
 
   /** Creates a producer whose records are stored by all replicas that are in sync. */

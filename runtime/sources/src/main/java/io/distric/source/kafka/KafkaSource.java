@@ -6,11 +6,15 @@ import io.distric.source.Source;
 import io.distric.source.SourceNode;
 import io.distric.telemetry.LogNamespace;
 import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.errors.InterruptException;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
@@ -30,7 +34,10 @@ final class KafkaSource implements Source, KafkaReader.Listener {
   private final Thread thread;
   private volatile String state;
   private volatile boolean failing;
-  private volatile long lag;
+  private volatile List<Partition> partitions = List.of();
+
+  /** The last reader; null before the first connection. */
+  private volatile @Nullable KafkaReader current;
 
   /** The last state that was logged. States of a busy node are not logged. */
   private String logged = "";
@@ -61,7 +68,17 @@ final class KafkaSource implements Source, KafkaReader.Listener {
 
   @Override
   public long lag() {
-    return lag;
+    return partitions.stream().mapToLong(Partition::lag).sum();
+  }
+
+  @Override
+  public List<Partition> partitions() {
+    return partitions;
+  }
+
+  @Override
+  public Optional<CompletableFuture<Void>> skip(String partition, long offset) {
+    return Optional.ofNullable(current).flatMap(reader -> reader.skip(partition, offset));
   }
 
   @Override
@@ -80,8 +97,8 @@ final class KafkaSource implements Source, KafkaReader.Listener {
   }
 
   @Override
-  public void onLag(long records) {
-    lag = records;
+  public void onPartitions(List<Partition> found) {
+    partitions = found;
   }
 
   @Override
@@ -104,6 +121,7 @@ final class KafkaSource implements Source, KafkaReader.Listener {
     try {
       Admin admin = settings.admin();
       try (KafkaReader reader = new KafkaReader(config, settings, admin, node, this)) {
+        current = reader;
         while (closed.getCount() > 0) {
           reader.step();
           if (!reader.waits() || reader.hasFaults()) {

@@ -5,8 +5,10 @@ import io.distric.source.SourceNode;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
@@ -32,6 +34,9 @@ final class KafkaTopics {
 
   /** Mark of a partition that was read without a topic id: a hash of the id that it got then. */
   private static final String FIRST_ID = "topic";
+
+  /** Mark of a topic name that was read. A topic that is created again is not a new one. */
+  private static final String BEGUN = "begun";
 
   /** The reader tries a denied topic again after this time. */
   private static final long DENIED_NANOS = TimeUnit.SECONDS.toNanos(10);
@@ -124,6 +129,32 @@ final class KafkaTopics {
     return isSameTopic && node.position(withId) < 0 ? withoutId : withId;
   }
 
+  /** Returns the topics that were never read, and for which the operator has to choose a start. */
+  Set<String> withoutStart() {
+    Set<String> waiting = new HashSet<>();
+    if (config.startTime().isEmpty() && node.requiresStart()) {
+      config.topicNames().stream().filter(it -> !hasBegun(it)).forEach(waiting::add);
+      names.forEach(
+          (partition, name) -> {
+            if (waiting.contains(partition.topic()) && node.takenEnd(name) >= 0) {
+              waiting.remove(partition.topic());
+            }
+          });
+    }
+    return waiting;
+  }
+
+  private boolean hasBegun(String topic) {
+    return node.mark(config.name() + "/" + topic, BEGUN) >= 0;
+  }
+
+  /** Notes that a topic is read. If this fails, its positions show it until it is created again. */
+  void begin(String topic) {
+    if (!hasBegun(topic)) {
+      var _ = node.raiseMark(config.name() + "/" + topic, BEGUN, 0);
+    }
+  }
+
   /** Explains an error that concerns one topic, and throws other errors. */
   private static String explain(String topic, ExecutionException failed) {
     return switch (failed.getCause()) {
@@ -137,7 +168,7 @@ final class KafkaTopics {
     };
   }
 
-  private static String denial(String topic) {
+  static String denial(String topic) {
     return "Kafka has refused access to the topic '%s': give the user the permissions DESCRIBE and READ for it"
         .formatted(topic);
   }

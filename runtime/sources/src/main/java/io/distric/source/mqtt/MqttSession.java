@@ -16,9 +16,12 @@ import java.util.concurrent.ExecutionException;
  * <p>A session can lack the subscription if the connection that created it has ended early. So the
  * cluster stores a mark that is odd during each attempt, and even when the subscription is certain.
  *
+ * <p>Mosquitto restores a session without its shared subscriptions. These get no retained messages,
+ * so each connection subscribes to them.
+ *
  * @param part name under which the node stores the state of the subscription
  */
-record MqttSession(SourceNode node, String part) {
+record MqttSession(SourceNode node, String part, String filter) {
 
   private static final String MARK = "session";
 
@@ -52,7 +55,9 @@ record MqttSession(SourceNode node, String part) {
       reportLoss(Math.max(0, position));
     }
     // A message proves that the session has the subscription.
-    if (!hasSession || !(isCertain || connection.receivesWithin(STORED_MESSAGES_MILLIS))) {
+    if (!hasSession
+        || filter.startsWith("$share/")
+        || !(isCertain || connection.receivesWithin(STORED_MESSAGES_MILLIS))) {
       connection.subscribe();
     }
     await(node.raiseMark(part, MARK, attempt + 1), part);

@@ -137,7 +137,7 @@ final class MqttSubscription {
   private void read() throws IOException, InterruptedException {
     MqttInbox messages = new MqttInbox(settings.queueBytesMax(), dropped);
     try (MqttConnection opened = new MqttConnection(vertx, settings, clientId, filter, messages)) {
-      new MqttSession(node, part).open(opened);
+      new MqttSession(node, part, filter).open(opened);
       MqttReader reader =
           new MqttReader(settings.config(), part, node, opened, clock, reason -> waitsFor = reason);
       LOG.info("MQTT: reads '{}' with the client id '{}'", filter, clientId);

@@ -4,6 +4,7 @@ import io.distric.source.FreePort;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
+import java.io.RandomAccessFile;
 import java.nio.channels.FileChannel;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -181,11 +182,49 @@ final class KafkaBroker implements AutoCloseable {
 
   /** Adds a record and a marker to the first partition of a topic, which consumers do not get. */
   void abortTransaction(String topic) throws ExecutionException, InterruptedException {
-    try (KafkaProducer<String, String> aborting = producer("transactional.id", topic)) {
-      aborting.initTransactions();
-      aborting.beginTransaction();
-      aborting.send(new ProducerRecord<>(topic, 0, null, "aborted")).get();
+    try (KafkaProducer<String, String> aborting = openTransaction(topic, "aborted")) {
       aborting.abortTransaction();
+    }
+  }
+
+  /** Adds a record to the first partition of a topic, and leaves its transaction open. */
+  KafkaProducer<String, String> openTransaction(String topic, String value)
+      throws ExecutionException, InterruptedException {
+    KafkaProducer<String, String> open = producer("transactional.id", topic);
+    open.initTransactions();
+    open.beginTransaction();
+    open.send(new ProducerRecord<>(topic, 0, null, value)).get();
+    return open;
+  }
+
+  /** Sends records to the first partition, in as few batches as possible. */
+  void sendBatch(String topic, String compression, List<String> values)
+      throws ExecutionException, InterruptedException {
+    Map<String, Object> config =
+        Map.of(
+            "bootstrap.servers", servers(), "linger.ms", "60000", "compression.type", compression);
+    try (var batching =
+        new KafkaProducer<>(config, new StringSerializer(), new StringSerializer())) {
+      var sent =
+          values.stream()
+              .map(it -> batching.send(new ProducerRecord<>(topic, 0, "a", it)))
+              .toList();
+      batching.flush();
+      for (var each : sent) {
+        each.get();
+      }
+    }
+  }
+
+  /** Replaces two bytes of the first partition of a topic on the disk, and returns the old ones. */
+  int overwrite(String topic, long position, int bytes) throws IOException {
+    try (var log =
+        new RandomAccessFile(dir.resolve(topic + "-0").resolve(SEGMENT).toFile(), "rw")) {
+      log.seek(position);
+      int old = log.readUnsignedShort();
+      log.seek(position);
+      log.writeShort(bytes);
+      return old;
     }
   }
 

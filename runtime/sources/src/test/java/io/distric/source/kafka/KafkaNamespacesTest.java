@@ -33,7 +33,8 @@ final class KafkaNamespacesTest {
       writeRules("pay2");
       Files.writeString(
           teams.resolve("pay.yaml"),
-          "kafka: {servers: '%s', topics: orders}".formatted(kafka.servers()));
+          "kafka: {servers: '%s', topics: orders, startTime: '1970-01-01T00:00:00Z'}"
+              .formatted(kafka.servers()));
       Map<String, String> config =
           Map.of(
               "kafka.servers", kafka.servers(),

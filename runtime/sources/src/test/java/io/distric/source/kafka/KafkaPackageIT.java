@@ -85,6 +85,8 @@ final class KafkaPackageIT {
             broker.servers(),
             "kafka.topics",
             topic,
+            "kafka.startTime",
+            "1970-01-01T00:00:00Z",
             "kafka.sendTopics",
             topic,
             "kafka.packageDir",

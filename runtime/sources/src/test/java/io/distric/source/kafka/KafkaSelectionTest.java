@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.access.Sha256;
+import io.distric.command.EngineFeature;
 import io.distric.source.ReadingNode;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -80,7 +81,12 @@ final class KafkaSelectionTest {
 
       // then
       assertIds(
-          node, "kafka/lines/0/0", "kafka/lines/0/1", "kafka/lines/0/2", "kafka/lines/0/3", "own");
+          node,
+          "kafka/lines/0/0",
+          "kafka/lines/0/1",
+          "kafka/lines/0/2",
+          "kafka/lines/0/3",
+          "lines:own");
     }
   }
 
@@ -101,6 +107,86 @@ final class KafkaSelectionTest {
 
       // then
       assertIds(node, Sha256.hex("refunds:" + longest), "orders:a", "orders:e|s", "refunds:a");
+    }
+  }
+
+  @Test
+  void shouldCountIdsWithinTheirTopicsUnlessTheyAreGlobal() throws Exception {
+    // given
+    for (String topic : List.of("east", "west")) {
+      kafka.create(topic, 1);
+      for (int copy = 0; copy < 2; copy++) {
+        send(topic, "Idempotency-Key=h");
+        kafka.send(topic, 0, "k", "{\"n\": 1, \"message_id\": \"f\"}");
+      }
+    }
+
+    // when
+    try (ReadingNode node = open("east,west", "kafka.name", "kafka")) {
+
+      // then
+      assertIds(node, "east:f", "east:h", "west:f", "west:h");
+    }
+    try (ReadingNode node = open("east,west", "kafka.headerIds", "global")) {
+      send("east", "Idempotency-Key=g");
+      send("west", "Idempotency-Key=g");
+      send("west", "Idempotency-Key=z");
+      assertIds(node, "east:f", "east:h", "g", "west:f", "west:h", "z");
+    }
+  }
+
+  @Test
+  void shouldKeepOldIdsAndTopicsAfterAnUpgrade() throws Exception {
+    // given
+    kafka.create("old", 1);
+    kafka.create("young", 1);
+    send("old", "Idempotency-Key=a");
+    Map<String, String> config =
+        Map.of("kafka.servers", kafka.servers(), "kafka.topics", "old", "kafka.startTime", "");
+    try (ReadingNode node = new ReadingNode(dir, RULES, config, EngineFeature.LEVEL_WORKING)) {
+      kafka.send("old", 0, "k", "{\"n\": 1, \"message_id\": \"b\"}");
+      assertIds(node, "a", "b");
+    }
+    try (ReadingNode node = new ReadingNode(dir, RULES, config)) {
+      // when
+      node.finishUpgrade();
+      send("old", "Idempotency-Key=a");
+      kafka.send("old", 0, "k", "{\"n\": 1, \"message_id\": \"b\"}");
+      send("old", "Idempotency-Key=c");
+
+      // then
+      assertIds(node, "a", "b", "old:c");
+    }
+    send("young");
+    send("old", "Idempotency-Key=a");
+    send("old", "Idempotency-Key=d");
+    try (ReadingNode node = open("old,young", "kafka.startTime", "")) {
+      assertIds(node, "a", "b", "old:c", "old:d");
+      assertTrue(ReadingNode.await(() -> node.state().contains("new topic 'young'")), node::state);
+    }
+  }
+
+  @Test
+  void shouldReadANewTopicOnlyWhenItHasAStartTime() throws Exception {
+    // given
+    kafka.create("fresh", 1);
+    send("fresh", "Idempotency-Key=a");
+    try (ReadingNode node = open("fresh", "kafka.startTime", "")) {
+      assertTrue(ReadingNode.await(() -> node.metric("distric_source_failing") == 1));
+      assertTrue(node.state().contains("until kafka.startTime says where"), node::state);
+      assertIds(node);
+    }
+
+    // when
+    try (ReadingNode node = open("fresh", "kafka.startTime", Instant.EPOCH.toString())) {
+      assertIds(node, "fresh:a");
+    }
+
+    // then: the setting is not needed again
+    kafka.recreate("fresh");
+    send("fresh", "Idempotency-Key=b");
+    try (ReadingNode node = open("fresh", "kafka.startTime", "")) {
+      assertIds(node, "fresh:a", "fresh:b");
     }
   }
 

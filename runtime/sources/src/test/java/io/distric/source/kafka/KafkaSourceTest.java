@@ -100,7 +100,7 @@ final class KafkaSourceTest {
         List.of(
             "kafka/orders/0/0 {\"n\":1,\"key\":\"a\",\"topic\":\"orders\"}",
             "kafka/orders/0/4 {\"n\":2,\"key\":\"a\",\"topic\":\"orders\"}",
-            "own id {\"n\":3,\"key\":\"b\",\"topic\":\"orders\"}"),
+            "orders:own id {\"n\":3,\"key\":\"b\",\"topic\":\"orders\"}"),
         before);
     assertEquals(5, after.size(), after::toString);
     assertTrue(after.containsAll(before), after::toString);
@@ -114,7 +114,7 @@ final class KafkaSourceTest {
     String rules =
         RULES.replace("n: n,", "n: per_card.count * 10 + own.count,")
             + "window per_card { key card  over 1h }"
-            + "window own { key card  over 1h  time at  late 1d }";
+            + "\n// intended: R361\nwindow own { key card  over 1h  time at  late 1d }";
     kafka.create("backlog", 1);
     Instant now = Instant.now();
     // The first two records are later than facts.latenessMax allows.
@@ -164,7 +164,8 @@ final class KafkaSourceTest {
 
       // then
       assertEquals(
-          List.of("e1|/shop", "kafka/foreign/0/0", "kafka/foreign/0/1", "kafka/foreign/0/2"),
+          List.of(
+              "foreign:e1|/shop", "kafka/foreign/0/0", "kafka/foreign/0/1", "kafka/foreign/0/2"),
           node.instances().stream().map(it -> it.substring(0, it.indexOf(' '))).toList());
     }
   }
@@ -431,10 +432,10 @@ final class KafkaSourceTest {
       // then
       assertTrue(ReadingNode.await(() -> node.instances().size() == 2));
       assertTrue(
-          node.instances().contains("k1 {\"n\":1,\"key\":\"7\",\"topic\":\"out.paid\"}"),
+          node.instances().contains("out.paid:k1 {\"n\":1,\"key\":\"7\",\"topic\":\"out.paid\"}"),
           node.instances()::toString);
       assertEquals("forbidden", node.run("{\"to\": \"orders\", \"value\": 1}"));
-      assertEquals("bad_input", node.run("{\"to\": \"out.paid\"}"));
+      assertEquals("value_invalid", node.run("{\"to\": \"out.paid\"}"));
       assertEquals("bad_input", node.run("{\"to\": \"out. x\", \"value\": 1}"));
     }
   }

@@ -106,8 +106,8 @@ final class MqttSourceTest {
       ReadingNode.await(() -> node.instances().size() == 2);
       assertEquals(
           List.of(
-              "m1 {\"n\":1,\"topic\":\"lamps/a/set\",\"device\":\"a\"}",
-              "m3 {\"n\":3,\"topic\":\"lamps/b/set\",\"device\":\"b\"}"),
+              "lamps/a/set:m1 {\"n\":1,\"topic\":\"lamps/a/set\",\"device\":\"a\"}",
+              "lamps/b/set:m3 {\"n\":3,\"topic\":\"lamps/b/set\",\"device\":\"b\"}"),
           node.instances());
       assertEquals("forbidden", node.run("{\"to\": \"lamps/a/b/set\", \"m\": 4}"));
       assertEquals("bad_input", node.run("{\"to\": \"lamps/+/set\", \"m\": 4}"));
@@ -138,7 +138,8 @@ final class MqttSourceTest {
       // then
       ReadingNode.await(() -> node.instances().size() == 1);
       assertEquals(
-          List.of("m {\"n\":1,\"topic\":\"doors/a/open\",\"device\":\"a\"}"), node.instances());
+          List.of("doors/a/open:m {\"n\":1,\"topic\":\"doors/a/open\",\"device\":\"a\"}"),
+          node.instances());
     }
   }
 
@@ -191,6 +192,49 @@ final class MqttSourceTest {
           node.refused().stream()
               .map(it -> it.replaceFirst(" \\d+", ""))
               .collect(Collectors.toSet()));
+    }
+  }
+
+  @Test
+  void shouldKeepASharedSubscriptionAfterARestartOfTheBroker() throws Exception {
+    // given
+    MemoryNode node = new MemoryNode();
+    try (MqttSource source = source(node, broker.url(), "$share/rules/shared/#")) {
+      assertTrue(ReadingNode.await(() -> source.state().equals(READS)));
+
+      // when
+      broker.stop();
+      try {
+        assertTrue(ReadingNode.await(source::isFailing));
+      } finally {
+        broker.start();
+      }
+      assertTrue(ReadingNode.await(() -> source.state().equals(READS)));
+      broker.publish("shared/a", "1");
+
+      // then
+      assertTrue(ReadingNode.await(() -> node.contents().equals(List.of("1"))));
+    }
+  }
+
+  @Test
+  void shouldCountAnIdWithinItsTopic() throws Exception {
+    // given
+    Map<String, String> config = Map.of("mqtt.url", broker.url(), "mqtt.topics", "kwh/#");
+    try (ReadingNode node = new ReadingNode(dir, RULES, config)) {
+      ReadingNode.await(() -> node.state().equals(READS));
+
+      // when
+      for (String sent : List.of("a 1", "b 1", "a 1", "a b:1", "a:b 1", "c kwh/a:b:1")) {
+        String[] parts = sent.split(" ", 2);
+        broker.publish("kwh/" + parts[0], "{\"n\": 1, \"message_id\": \"" + parts[1] + "\"}");
+      }
+
+      // then
+      ReadingNode.await(() -> node.instances().size() == 5);
+      assertEquals(
+          List.of("kwh/a%3Ab:1", "kwh/a:1", "kwh/a:b:1", "kwh/b:1", "kwh/c:kwh/a:b:1"),
+          node.instances().stream().map(it -> it.substring(0, it.indexOf(' '))).toList());
     }
   }
 

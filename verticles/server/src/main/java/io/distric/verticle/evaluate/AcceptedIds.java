@@ -17,6 +17,11 @@ public interface AcceptedIds {
     return null;
   }
 
+  /** Returns the engine time at which a message was accepted; 0 if it is unknown. */
+  default long acceptedAt(int partition, String client, String messageId) {
+    return 0;
+  }
+
   /** Returns the ids that the replicas of this node remember. */
   static AcceptedIds of(IntFunction<PartitionMachine> machines) {
     return new AcceptedIds() {
@@ -28,6 +33,11 @@ public interface AcceptedIds {
       @Override
       public @Nullable FirstCopy find(int partition, String client, String messageId) {
         return machines.apply(partition).engine().firstCopy(client, messageId);
+      }
+
+      @Override
+      public long acceptedAt(int partition, String client, String messageId) {
+        return machines.apply(partition).engine().acceptedAt(client, messageId);
       }
     };
   }

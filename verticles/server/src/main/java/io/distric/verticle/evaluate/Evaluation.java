@@ -287,7 +287,7 @@ final class Evaluation {
       output.reply(sent, tooLarge);
       return;
     }
-    String sentId = sentId(message, view);
+    String sentId = partitions.sentId(message);
     Problem returning = known == null ? null : known.refusalOfReturn(matches.uncounts());
     if (returning != null && (sentId == null || !isRepeated(message, sentId))) {
       output.reply(sent, returning);
@@ -394,7 +394,7 @@ final class Evaluation {
     if (known != null && known.wasErased()) {
       return true;
     }
-    if (sentId(message, view) == null) {
+    if (partitions.sentId(message) == null) {
       return false;
     }
     FirstCopy first = settings.accepted().find(partitions.of(message, id), message.client(), id);
@@ -480,11 +480,5 @@ final class Evaluation {
    */
   private boolean isRepeated(InboundMessage message, String id) {
     return partitions.hasAccepted(message, id);
-  }
-
-  /** Returns the id that the client chose, or null. */
-  static @Nullable String sentId(InboundMessage message, MessageView view) {
-    String id = message.fixedId() ? null : view.messageId();
-    return id == null ? message.idempotencyKey() : id;
   }
 }

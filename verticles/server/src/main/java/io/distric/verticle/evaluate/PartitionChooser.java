@@ -10,6 +10,7 @@ import io.distric.message.PartitionFields;
 import io.distric.partition.DeclaredKeys;
 import io.distric.partition.PartitionChoice;
 import io.distric.protocol.InboundMessage;
+import io.distric.protocol.InboundMessage.IdScope;
 import io.distric.workflow.state.messages.HomePartition;
 import java.util.HashMap;
 import java.util.Map;
@@ -59,6 +60,30 @@ final class PartitionChooser {
     last = null;
   }
 
+  /**
+   * Returns the id that the sender chose for the message that the view has read, or null. A message
+   * of a broker gets its topic into the id, unless it can repeat one that was accepted without it.
+   */
+  @Nullable String sentId(InboundMessage message) {
+    String field = fieldId(message);
+    String id = field == null ? message.idempotencyKey() : field;
+    IdScope scope = message.idScope();
+    if (id == null || scope == null || (field == null && !scope.coversKey())) {
+      return id;
+    }
+    last = null;
+    long acceptedAt = settings.accepted().acceptedAt(of(message, id), message.client(), id);
+    // The partition can be another one for the other id.
+    last = null;
+    return acceptedAt > 0 && acceptedAt <= scope.globalUntil()
+        ? id
+        : IdScope.join(scope.topic(), id);
+  }
+
+  private @Nullable String fieldId(InboundMessage message) {
+    return message.fixedId() ? null : view.messageId();
+  }
+
   /** Returns the partition of the message that the view has read. */
   @SuppressWarnings("ReferenceEquality") // equal messages can share a buffer with other content
   int of(InboundMessage message, String id) {
@@ -68,7 +93,10 @@ final class PartitionChooser {
     }
     if (message != last) {
       choose(
-          message, keyOf(message, choice.fields()), id, Evaluation.sentId(message, view) != null);
+          message,
+          keyOf(message, choice.fields()),
+          id,
+          fieldId(message) != null || message.idempotencyKey() != null);
     }
     return partition;
   }

@@ -124,7 +124,7 @@ final class WindowInputs {
     if (request.lacksTime()) {
       parts.untimed().increment();
     }
-    String sentId = Evaluation.sentId(message, view);
+    String sentId = partitions.sentId(message);
     String id = sentId == null ? settings.newId() : sentId;
     int partition = partitions.of(message, id);
     WindowedMessage windowed =

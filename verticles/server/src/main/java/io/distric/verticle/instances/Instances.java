@@ -396,7 +396,8 @@ public final class Instances {
             client,
             false,
             InboundMessage.ALONE,
-            false);
+            false,
+            null);
     return gateway.accept(message, gateway.clock().millis());
   }
 

@@ -133,6 +133,10 @@ public final class LogbackSettings extends ContextAwareBase implements Configura
     hidePasswords(context);
     // Repeats the same warning several times a second while a broker does not answer.
     context.getLogger("org.apache.kafka").setLevel(Level.ERROR);
+    // Logs an error whenever a poll has reached its limit of unpacked bytes.
+    context
+        .getLogger("org.apache.kafka.clients.consumer.internals.CompletedFetch")
+        .setLevel(Level.OFF);
   }
 
   private static Encoder<ILoggingEvent> json(LoggerContext context) {

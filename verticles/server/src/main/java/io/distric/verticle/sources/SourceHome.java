@@ -3,6 +3,7 @@ package io.distric.verticle.sources;
 import io.distric.api.Problem;
 import io.distric.api.Reply;
 import io.distric.command.Command;
+import io.distric.command.EngineFeature;
 import io.distric.command.RefusedRecord;
 import io.distric.config.CoordinateConfig;
 import io.distric.protocol.CommandResult;
@@ -17,6 +18,7 @@ import io.distric.verticle.running.RunningNamespace;
 import io.micrometer.core.instrument.Counter;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 
 /**
@@ -24,10 +26,24 @@ import java.util.stream.IntStream;
  * cluster, whose leader reads it. The state of this partition contains the position and the refused
  * records. Thread-safe.
  *
+ * @param client name of the sender of the messages
  * @param percentMax the part of the limits of open instances that the source may use
+ * @param wasGlobal whether this node has passed ids without their topics since it has noted this
  */
-record SourceHome(RunningNamespace namespace, SourceIngest ingest, int percentMax, Counter refusals)
+record SourceHome(
+    RunningNamespace namespace,
+    SourceIngest ingest,
+    String client,
+    int percentMax,
+    Counter refusals,
+    AtomicBoolean wasGlobal)
     implements SourceNode {
+
+  /** Mark with the engine time up to which ids were accepted without their topics. */
+  private static final String GLOBAL_IDS = "ids";
+
+  /** Time for records that are on their way at the end of an upgrade. */
+  private static final long IN_FLIGHT_MILLIS = 60_000;
 
   @Override
   public String missing() {
@@ -35,7 +51,15 @@ record SourceHome(RunningNamespace namespace, SourceIngest ingest, int percentMa
         || namespace.activeCatalog().matcher().size() == 0) {
       return "waits for rules; add them with 'distric apply'";
     }
-    return "";
+    // The engine level and the accepted ids decide how records are read.
+    return namespace.upgrade.takesWork() && namespace.choice.isReplayed()
+        ? ""
+        : "waits until the partitions of the cluster are ready";
+  }
+
+  @Override
+  public boolean requiresStart() {
+    return EngineFeature.SAFE_SOURCES.isIn(namespace.upgrade.highestLevel());
   }
 
   @Override
@@ -73,7 +97,25 @@ record SourceHome(RunningNamespace namespace, SourceIngest ingest, int percentMa
 
   @Override
   public CompletableFuture<List<Reply>> take(List<SourceRecord> records) {
-    return ingest.take(records);
+    return ingest.take(records, this::globalUntil);
+  }
+
+  private long globalUntil() {
+    if (!EngineFeature.SAFE_SOURCES.isIn(namespace.upgrade.highestLevel())) {
+      wasGlobal.set(true);
+      return -1;
+    }
+    long until = mark(client, GLOBAL_IDS);
+    if (until >= 0 && !wasGlobal.get()) {
+      return until;
+    }
+    long now =
+        Math.max(namespace.partitions.engineTime(), namespace.config.scope().clock().millis());
+    // If this fails, the next records repeat it.
+    var _ =
+        raiseMark(client, GLOBAL_IDS, now + (wasGlobal.get() ? IN_FLIGHT_MILLIS : 0))
+            .thenRun(() -> wasGlobal.set(false));
+    return Long.MAX_VALUE;
   }
 
   @Override

@@ -27,6 +27,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
 /** The brokers from which a namespace reads messages on this node. Thread-safe. */
@@ -85,8 +86,10 @@ public final class SourceSubject implements Subject {
           new SourceHome(
               namespace,
               ingest,
+              section.client().name(),
               percentMax,
-              registry.counter(Metrics.SOURCE_REFUSED, Metrics.SOURCE, name));
+              registry.counter(Metrics.SOURCE_REFUSED, Metrics.SOURCE, name),
+              new AtomicBoolean());
       Source source = SourcePackage.open(name, section.packageDir(), config, home);
       resources.add(name, source);
       open.put(name, source);
@@ -122,7 +125,7 @@ public final class SourceSubject implements Subject {
               "mqtt",
               Client.named(mqtt.name(), mqtt.roleNames()),
               mqtt.packageDir(),
-              RecordIds.global(mqtt.ignoreMessageId())));
+              new RecordIds(mqtt.ignoreMessageId(), RecordIds.Scope.DEFAULT)));
     }
     return sections;
   }

@@ -109,7 +109,8 @@ final class KeyedRunsTest {
         null,
         false,
         InboundMessage.ALONE,
-        false);
+        false,
+        null);
   }
 
   private static byte[] json(String text) {

@@ -65,7 +65,7 @@ final class PartitionChooserTest {
             RecordIds.global(false),
             stages.registry);
     var _ = stages.vertx.deployVerticle(source).await();
-    var _ = source.take(records);
+    var _ = source.take(records, () -> -1);
     return sent.get(1, TimeUnit.MINUTES).messages();
   }
 

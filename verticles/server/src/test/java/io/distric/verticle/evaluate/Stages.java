@@ -203,7 +203,8 @@ final class Stages implements AfterEachCallback, CountStage.Log {
         null,
         false,
         InboundMessage.ALONE,
-        false);
+        false,
+        null);
   }
 
   private void note(ReplyBatch batch) {

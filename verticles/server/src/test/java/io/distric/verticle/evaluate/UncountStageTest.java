@@ -140,7 +140,8 @@ final class UncountStageTest {
             null,
             false,
             InboundMessage.ALONE,
-            false);
+            false,
+            null);
     Batch batch = stages.batch("server", List.of(message));
     batch.use(rules);
     CountStage count = stages.countStage(HOUR);

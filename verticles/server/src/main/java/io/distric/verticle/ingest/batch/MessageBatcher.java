@@ -187,7 +187,8 @@ public final class MessageBatcher {
             client,
             false,
             origin.connection(),
-            false));
+            false,
+            null));
   }
 
   private static PendingTable.Answer traced(

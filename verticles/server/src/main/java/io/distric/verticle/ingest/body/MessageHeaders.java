@@ -275,7 +275,8 @@ public record MessageHeaders(
         null,
         false,
         InboundMessage.ALONE,
-        false);
+        false,
+        null);
   }
 
   /** Returns the error if a header is empty or too long. */

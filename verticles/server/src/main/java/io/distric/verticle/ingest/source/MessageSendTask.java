@@ -109,7 +109,8 @@ public final class MessageSendTask implements HideableTask {
                 null,
                 false,
                 InboundMessage.ALONE,
-                false);
+                false,
+                null);
     return switch (finalReply(json.length, message)) {
       case Receipt receipt -> TaskOutcome.completed(result(receipt));
       case Problem problem ->

@@ -9,6 +9,7 @@ import io.distric.command.TaggedFields;
 import io.distric.config.NodeConfig;
 import io.distric.protocol.Addresses;
 import io.distric.protocol.InboundMessage;
+import io.distric.protocol.InboundMessage.IdScope;
 import io.distric.protocol.MessageBatch;
 import io.distric.source.SourceRecord;
 import io.distric.verticle.http.MemoryBudget;
@@ -34,6 +35,7 @@ import java.util.TreeMap;
 import java.util.WeakHashMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongFunction;
+import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -82,14 +84,19 @@ public final class SourceIngest extends VerticleBase {
     return Future.succeededFuture();
   }
 
-  /** Processes records, see {@link io.distric.source.SourceNode#take}. Any thread. */
-  public CompletableFuture<List<Reply>> take(List<SourceRecord> records) {
+  /**
+   * Processes records, see {@link io.distric.source.SourceNode#take}. Any thread.
+   *
+   * @param globalUntil returns {@link IdScope#globalUntil}, or -1 while ids count in all topics
+   */
+  public CompletableFuture<List<Reply>> take(List<SourceRecord> records, LongSupplier globalUntil) {
     CompletableFuture<List<Reply>> done = new CompletableFuture<>();
     if (records.isEmpty()) {
       done.complete(List.of());
       return done;
     }
-    context.runOnContext(event -> send(records, done));
+    long until = ids.scope() == RecordIds.Scope.GLOBAL ? -1 : globalUntil.getAsLong();
+    context.runOnContext(event -> send(records, until, done));
     return done;
   }
 
@@ -110,7 +117,8 @@ public final class SourceIngest extends VerticleBase {
     return done;
   }
 
-  private void send(List<SourceRecord> records, CompletableFuture<List<Reply>> done) {
+  private void send(
+      List<SourceRecord> records, long globalUntil, CompletableFuture<List<Reply>> done) {
     long nanos = System.nanoTime();
     List<InboundMessage> messages = new ArrayList<>(records.size());
     int allowed = withinRate(records, nanos);
@@ -135,9 +143,14 @@ public final class SourceIngest extends VerticleBase {
         meters.received(1, record.content().length);
       }
       try {
-        MessageBody body = read(record);
+        String topic = record.context() == null ? null : record.context().source();
+        MessageHeaders headers = ids.applyTo(headers(record), topic);
+        MessageBody body = read(record, headers);
+        boolean coversKey = ids.lacksTopic(body.headers().idempotencyKey(), headers);
+        IdScope scope =
+            topic == null || globalUntil < 0 ? null : new IdScope(topic, coversKey, globalUntil);
         long correlation = pending.add(replies, i, body.length(), nanos);
-        messages.add(message(correlation, record, body, connection, repeated));
+        messages.add(message(correlation, record, body, scope, connection, repeated));
       } catch (Refused e) {
         replies.reply(i, e.problem());
       } catch (RuntimeException bug) {
@@ -184,13 +197,12 @@ public final class SourceIngest extends VerticleBase {
     vertx.eventBus().send(Addresses.evaluator(evaluator), batch, Delivery.LOCAL);
   }
 
-  private MessageBody read(SourceRecord record) throws Refused {
+  private MessageBody read(SourceRecord record, MessageHeaders headers) throws Refused {
     MessageBody body =
         MessageBody.read(
             record.contentType(),
             null,
-            ids.applyTo(
-                headers(record), record.context() == null ? null : record.context().source()),
+            headers,
             record.content(),
             record.content().length,
             config.ingest());
@@ -236,7 +248,12 @@ public final class SourceIngest extends VerticleBase {
   }
 
   private InboundMessage message(
-      long correlation, SourceRecord record, MessageBody body, int connection, boolean repeated) {
+      long correlation,
+      SourceRecord record,
+      MessageBody body,
+      @Nullable IdScope scope,
+      int connection,
+      boolean repeated) {
     MessageHeaders headers = body.headers();
     String id = record.id();
     TaggedFields fields = TaggedFields.NONE;
@@ -264,6 +281,7 @@ public final class SourceIngest extends VerticleBase {
         client,
         false,
         connection,
-        repeated);
+        repeated,
+        scope);
   }
 }

@@ -250,6 +250,7 @@ final class SimulatedEntrances {
         null,
         false,
         InboundMessage.ALONE,
-        false);
+        false,
+        null);
   }
 }
