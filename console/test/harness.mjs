@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync } from 'node:fs';
-import { mkdir, mkdtemp, realpath, rm, writeFile } from 'node:fs/promises';
+import { mkdir, mkdtemp, readFile, realpath, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
@@ -74,14 +74,15 @@ export async function startNode({ flags = [], demo = false, port = 0 } = {}) {
   const exited = once(child, 'exit');
   let output = '';
   for (const stream of [child.stdout, child.stderr]) stream.on('data', (text) => (output += text));
-  const [url, key] = await until('the node prints its console and its key', () => {
+  const [url, keyFile] = await until('the node prints its console and the file of its key', () => {
     assert.equal(child.exitCode, null, output);
-    const found = [/console +(http:\S+)\s/.exec(output)?.[1], /(dk_\S+)\s/.exec(output)?.[1]];
+    const found = [/console +(http:\S+)\s/.exec(output)?.[1], /key +in (\S+)\s/.exec(output)?.[1]];
     return found.every(Boolean) && found;
   }).catch((error) => {
     child.kill('SIGKILL');
     throw error;
   });
+  const key = (await readFile(keyFile, 'utf8')).trim();
   return {
     /** Ends with a slash. */
     url: new URL(url).href,

@@ -47,19 +47,25 @@ public record LoadedConfig(NodeConfig config, Map<String, Setting> settings) {
         Set.of(
             "http.key",
             "backup.secretKey",
+            "gossip.keys",
             "history.password",
             "mqtt.password",
             "oidc.clientSecret",
             "proxy.password",
             "tracing.headers");
     private static final Pattern PASSWORD_IN_URL = Pattern.compile("(://[^:/]*:).*@");
+    private static final Pattern SECRET_PARAMETER =
+        Pattern.compile("(?i)([?&][^=&]*(?:password|secret|token|key)[^=&]*=)[^&]*");
     private static final String HIDDEN = "***";
 
     /** Returns the value for output, with asterisks instead of secrets. */
     public String shown() {
-      return SECRETS.contains(key) && !value.isEmpty()
-          ? HIDDEN
-          : PASSWORD_IN_URL.matcher(value).replaceFirst("$1" + HIDDEN + "@");
+      if (SECRETS.contains(key) && !value.isEmpty()) {
+        return HIDDEN;
+      }
+      // Parameters first, because an @ in one of them would pass for the end of the user's part.
+      String masked = SECRET_PARAMETER.matcher(value).replaceAll("$1" + HIDDEN);
+      return PASSWORD_IN_URL.matcher(masked).replaceFirst("$1" + HIDDEN + "@");
     }
   }
 }

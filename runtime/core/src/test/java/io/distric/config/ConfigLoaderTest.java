@@ -112,6 +112,21 @@ class ConfigLoaderTest {
     assertFalse(tooShort.getMessage().contains("dk_3"), tooShort.getMessage());
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "gossip.keys, c2VjcmV0, ***",
+    "history.url, postgresql://db:1/d?user=a&password=x@y&port=2,"
+        + " postgresql://db:1/d?user=a&password=***&port=2",
+    "tracing.endpoint, https://otel.test/?API_KEY=x, https://otel.test/?API_KEY=***"
+  })
+  void shouldMaskKeysAndSecretParameters(String key, String value, String shown) {
+    // given
+    Origin origin = ConfigLoader.load(null, Map.of(), Map.of()).origin(key);
+
+    // when, then
+    assertEquals(shown, new LoadedConfig.Setting(key, value, origin).shown());
+  }
+
   private static String show(ServerConfig http) {
     return "%s %d %d %ds"
         .formatted(http.host(), http.port(), http.bodyBytesMax(), http.drainTimeout().toSeconds());

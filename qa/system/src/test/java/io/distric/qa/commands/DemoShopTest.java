@@ -60,6 +60,7 @@ final class DemoShopTest {
     try {
       LocalCluster.await("the shop is open", () -> text(shown).contains("Ctrl-C"));
       assertTrue(text(shown).contains("console  " + node.url() + "/"), text(shown));
+      assertFalse(text(shown).contains("dk_"), text(shown));
       assertLiving(Client.builder().url(node.url()).key(node.key().orElseThrow()).build());
     } finally {
       node.stop();

@@ -4,9 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.distric.qa.fixtures.LocalCluster;
 import io.distric.verticle.launch.Main;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -46,14 +48,26 @@ final class DevIT {
       assertEquals(200, get(url + "/health/ready", ""));
       assertEquals(401, get(url + "/api/v1/tasks", "dk_wrong"));
       assertEquals(200, get(url + "/api/v1/tasks", key));
+      LocalCluster.await("the node has greeted", () -> output().contains("Ctrl-C"));
       process.destroy();
       assertTrue(process.waitFor(DEADLINE.toSeconds(), TimeUnit.SECONDS));
       assertEquals(0, process.exitValue());
       assertFalse(Files.exists(data.resolve("node.json")));
-      String output = Files.readString(folder.resolve("out.txt"));
+      String output = output();
       assertFalse(output.contains("sun.misc.Unsafe"), output);
+      assertFalse(output.contains(key), output);
+      assertTrue(output.contains("key      in " + data.resolve("key")), output);
+      assertEquals("*\n", Files.readString(data.resolve(".gitignore")));
     } finally {
       process.destroyForcibly().waitFor();
+    }
+  }
+
+  private String output() {
+    try {
+      return Files.readString(folder.resolve("out.txt"));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
   }
 

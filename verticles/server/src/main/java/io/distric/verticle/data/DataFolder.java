@@ -12,14 +12,12 @@ import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
-import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
 import java.util.HexFormat;
@@ -28,7 +26,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -106,7 +103,7 @@ public final class DataFolder implements AutoCloseable {
   public static DataFolder open(String path) throws IOException {
     Path dir = Path.of(path).toAbsolutePath().normalize();
     Files.createDirectories(dir);
-    closeIfNew(dir);
+    FolderPrivacy.close(dir);
     foreignOwner(dir, System.getProperty("user.name"))
         .ifPresent(
             owner ->
@@ -134,30 +131,6 @@ public final class DataFolder implements AutoCloseable {
     folder.watch(dir);
     folder.watch(dir.resolve("lock"));
     return folder;
-  }
-
-  /**
-   * Closes a new folder to other users. A folder with other files keeps its mode, because it may
-   * have further purposes.
-   */
-  private static void closeIfNew(Path dir) throws IOException {
-    if (Files.exists(dir.resolve("lock")) || Files.exists(dir.resolve(IdentityFile.NAME))) {
-      return;
-    }
-    try (Stream<Path> files = Files.list(dir)) {
-      if (files.allMatch(file -> file.endsWith("lost+found"))) {
-        Files.setPosixFilePermissions(dir, PosixFilePermissions.fromString("rwx------"));
-      }
-    } catch (FileSystemException notTheOwner) {
-      LOG.debug("The mode of the data folder was not changed", notTheOwner);
-    }
-    if (Files.getPosixFilePermissions(dir).contains(PosixFilePermission.OTHERS_EXECUTE)) {
-      LOG.warn(
-          "Other users of this machine can read the messages in the data folder {}. To prevent"
-              + " this, run chmod 700 {}",
-          dir,
-          dir);
-    }
   }
 
   /**
@@ -367,6 +340,7 @@ public final class DataFolder implements AutoCloseable {
    * @param configured the key from the configuration; empty: the first start creates one
    */
   String key(String configured) throws IOException {
+    FolderPrivacy.hideFromGit(dir);
     Path file = dir.resolve(KeyFile.NAME);
     if (!configured.isEmpty()) {
       write(file, configured + "\n");
@@ -380,6 +354,7 @@ public final class DataFolder implements AutoCloseable {
 
   /** Writes {@code node.json} atomically. */
   public void writeNodeFile(byte[] json) throws IOException {
+    FolderPrivacy.hideFromGit(dir);
     write(dir.resolve("node.json"), new String(json, StandardCharsets.UTF_8));
   }
 

@@ -340,7 +340,7 @@ public final class KeyGate {
   public Problem unauthorized() {
     return ProblemCode.UNAUTHORIZED.problem(
         "the request has no valid key; send Authorization: Bearer dk_… or X-API-Key: dk_… with the"
-            + " key that distric dev prints, or with one from distric token create. A ticket is"
+            + " key in the data folder, or with one from distric token create. A ticket is"
             + " valid for one minute, and only for streams. Logins and access tokens expire");
   }
 

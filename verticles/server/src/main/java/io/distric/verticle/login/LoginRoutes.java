@@ -108,7 +108,7 @@ final class LoginRoutes {
     if (login == null) {
       throw new RefusedException(
           ProblemCode.UNAUTHORIZED.problem(
-              "the key is unknown, revoked or expired; use the key that distric dev prints, or one"
+              "the key is unknown, revoked or expired; use the key in the data folder, or one"
                   + " from distric token create"));
     }
     return login;

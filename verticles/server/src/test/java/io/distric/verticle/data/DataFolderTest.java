@@ -12,7 +12,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -26,25 +25,56 @@ final class DataFolderTest {
 
   @TempDir private Path dir;
 
-  @Test
-  void shouldCloseOnlyANewOrEmptyFolderToOtherUsers() throws IOException {
+  @ParameterizedTest
+  @ValueSource(strings = {".gitkeep", "lost+found", "lock"})
+  void shouldCloseTheFolderToOtherUsers(String file) throws IOException {
     // given
-    Files.writeString(Files.createDirectory(dir.resolve("used")).resolve("notes"), "");
-    Files.createDirectory(dir.resolve("empty"));
-    for (String name : List.of("used", "empty")) {
-      Files.setPosixFilePermissions(
-          dir.resolve(name), PosixFilePermissions.fromString("rwxr-xr-x"));
-    }
+    openToOthersWith(file);
 
     // when
-    List<String> modes = new ArrayList<>();
-    for (String name : List.of("new/data", "empty", "used")) {
-      DataFolder.open(dir.resolve(name).toString()).close();
-      modes.add(PosixFilePermissions.toString(Files.getPosixFilePermissions(dir.resolve(name))));
+    open().close();
+
+    // then
+    assertEquals("rwx------", mode());
+  }
+
+  @Test
+  void shouldRefuseAnOpenFolderWithOtherFiles() throws IOException {
+    // given
+    openToOthersWith("notes");
+
+    // when
+    IOException refused = assertThrows(IOException.class, this::open);
+
+    // then
+    assertTrue(refused.getMessage().endsWith("chmod 700 " + dir), refused.getMessage());
+    assertEquals("rwxr-xr-x", mode());
+  }
+
+  @Test
+  void shouldLetGitIgnoreTheDataButNoProject() throws IOException {
+    // given
+    Files.createDirectories(dir.resolve("project/.git"));
+
+    // when
+    for (String name : List.of("project", "project/data")) {
+      try (DataFolder folder = DataFolder.open(dir.resolve(name).toString())) {
+        folder.key("");
+      }
     }
 
     // then
-    assertEquals(List.of("rwx------", "rwx------", "rwxr-xr-x"), modes);
+    assertEquals("*\n", Files.readString(dir.resolve("project/data/.gitignore")));
+    assertFalse(Files.exists(dir.resolve("project/.gitignore")));
+  }
+
+  private void openToOthersWith(String file) throws IOException {
+    Files.createFile(dir.resolve(file));
+    Files.setPosixFilePermissions(dir, PosixFilePermissions.fromString("rwxr-xr-x"));
+  }
+
+  private String mode() throws IOException {
+    return PosixFilePermissions.toString(Files.getPosixFilePermissions(dir));
   }
 
   @Test

@@ -9,6 +9,7 @@ import io.distric.verticle.cli.session.ExitCode;
 import io.distric.verticle.cli.session.Session;
 import io.distric.verticle.cli.session.Terminal;
 import io.distric.verticle.node.RunningNode;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -87,6 +88,11 @@ public final class DemoCommand implements CliCommand {
     }
   }
 
+  /** Output that is no terminal can end in a log, so it gets only the name of a file. */
+  private static String shown(Terminal terminal, String key, Path file) throws IOException {
+    return terminal.interactive() ? key : "in " + Files.writeString(file, key + "\n");
+  }
+
   private int runShop(Session session, Path folder) throws Exception {
     Terminal terminal = session.terminal();
     try (ShopServices services = ShopServices.open();
@@ -101,8 +107,10 @@ public final class DemoCommand implements CliCommand {
                     e -> terminal.printError("a request of the shop failed: " + e.getMessage())));
         terminal.print("A simulated shop is running, with orders, payments and some failures.");
         terminal.print("  console  " + node.url() + "/");
-        terminal.print("  key      " + node.key().orElseThrow() + "  (log in with it; all roles)");
-        terminal.print("  maria    " + shop.clerkKey() + "  (reads, and answers approvals)");
+        String admin = shown(terminal, node.key().orElseThrow(), folder.resolve("admin.key"));
+        String clerk = shown(terminal, shop.clerkKey(), folder.resolve("maria.key"));
+        terminal.print("  key      " + admin + "  (log in with it; all roles)");
+        terminal.print("  maria    " + clerk + "  (reads, and answers approvals)");
         terminal.print("Ctrl-C stops it and deletes its data.");
         Optional<String> fault = node.awaitStop();
         fault.ifPresent(terminal::printError);

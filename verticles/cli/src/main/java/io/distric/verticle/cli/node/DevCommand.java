@@ -3,6 +3,7 @@ package io.distric.verticle.cli.node;
 import io.distric.client.Messages;
 import io.distric.config.NamespaceSettings;
 import io.distric.config.NodeConfig;
+import io.distric.folder.KeyFile;
 import io.distric.task.isolation.TaskIsolation;
 import io.distric.time.NodeClock;
 import io.distric.verticle.cli.session.CliCommand;
@@ -53,10 +54,15 @@ public final class DevCommand implements CliCommand {
     NodeConfig loaded = load(terminal);
     NodeConfig config =
         testClock ? NamespaceSettings.withClock(loaded, new NodeClock.Skipping()) : loaded;
-    NodeLauncher launcher = session.launcher().reporting(node -> waiting(terminal, node));
+    // Output that is no terminal can end in a log, and a key that is not new can be in use.
+    boolean showsKey =
+        terminal.interactive()
+            && config.http().key().isEmpty()
+            && !Files.exists(Path.of(config.node().data(), KeyFile.NAME));
+    NodeLauncher launcher = session.launcher().reporting(node -> waiting(terminal, node, showsKey));
     Session reporting =
         new Session(terminal, launcher, session.members(), session.workers(), session.erasures());
-    return Nodes.run(reporting, config, node -> welcome(terminal, config, node));
+    return Nodes.run(reporting, config, node -> welcome(terminal, config, node, showsKey));
   }
 
   /** On a system without the sandbox, scripts and plugins run without it. */
@@ -95,25 +101,28 @@ public final class DevCommand implements CliCommand {
     }
   }
 
-  private static void waiting(Terminal terminal, RunningNode node) {
+  private static void waiting(Terminal terminal, RunningNode node, boolean showsKey) {
     terminal.print("DistriC " + ProductVersion.text() + " waits for its rules: " + node.url());
-    printKey(terminal, node);
+    printKey(terminal, node, showsKey);
     terminal.print(
         "Messages get status 503 until the watched folder is applied. The log shows its errors.");
   }
 
-  private static void printKey(Terminal terminal, RunningNode node) {
-    node.key().ifPresent(key -> terminal.print("  key      " + key + "  (send it as X-API-Key)"));
+  private static void printKey(Terminal terminal, RunningNode node, boolean showsKey) {
+    node.key()
+        .map(key -> showsKey ? key : "in " + node.data().resolve(KeyFile.NAME))
+        .ifPresent(key -> terminal.print("  key      " + key + "  (send it as X-API-Key)"));
   }
 
-  private static void welcome(Terminal terminal, NodeConfig config, RunningNode node) {
+  private static void welcome(
+      Terminal terminal, NodeConfig config, RunningNode node, boolean showsKey) {
     terminal.print("DistriC " + ProductVersion.text() + " is ready: " + node.url());
     if (config.console().enabled()) {
       String address = config.console().address().map(URI::toString).orElse(node.url() + "/");
       terminal.print(
           "  console  " + address + (node.key().isPresent() ? "  (log in with the key)" : ""));
     }
-    printKey(terminal, node);
+    printKey(terminal, node, showsKey);
     terminal.print("  data     " + node.data());
     if (!config.catalog().dir().isEmpty()) {
       terminal.print(
@@ -121,7 +130,8 @@ public final class DevCommand implements CliCommand {
     } else {
       terminal.print("  rules    distric apply -f DIR (apply them before you send messages)");
     }
-    String key = node.key().map(text -> "-H 'X-API-Key: " + text + "' ").orElse("");
+    String file = node.data().resolve(KeyFile.NAME).toString().replace("'", "'\\''");
+    String key = node.key().isPresent() ? "-H \"X-API-Key: $(cat '" + file + "')\" " : "";
     terminal.print("  example  of a message; change its fields to those that your rules read:");
     terminal.print(
         "           curl %s-H 'Content-Type: application/json' -d '%s'  %s"
