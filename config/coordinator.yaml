@@ -22,6 +22,8 @@ tls:
 http:
   host: 0.0.0.0
   port: 8080
+  # HTTPS, with the certificate above. Behind a proxy that ends TLS, write behindProxy: true instead.
+  tls: true
 ports:
   grpc: 9090
   gossip: 7946

@@ -46,6 +46,10 @@ http:
   key: ""
   # Serve HTTPS, also with HTTP/2, with the certificate in the section `tls`.
   tls: false
+  # Take keys without TLS although `http.host` is no loopback address. Set it only if all clients
+  # come through a proxy that ends TLS, or through a port that a container publishes on the
+  # loopback address.
+  behindProxy: false
   # Web pages that may use the API from a browser, as origins separated by commas:
   # `https://app.example.com, http://localhost:5173`. Empty: only pages of the node itself.
   origins: ""
@@ -361,6 +365,7 @@ history:
   # Folder with the jars of the package; empty: the package is on the class path.
   packageDir: ""
   # Address of the database server, such as `postgresql://distric@db.example.com:5432/distric`.
+  # Without `sslmode`, a server on another machine must have a certificate with its name.
   url: ""
   # Password for the database server. Prefer `DISTRIC_HISTORY_PASSWORD_FILE`, which names a file.
   password: ""

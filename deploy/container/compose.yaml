@@ -44,6 +44,8 @@ x-coordinator: &coordinator
 
 x-coordinator-settings: &coordinator-settings
   <<: *settings
+  # Allows plain HTTP, since the ports are published only on 127.0.0.1. For other machines, set DISTRIC_HTTP_TLS instead.
+  DISTRIC_HTTP_BEHIND_PROXY: "true"
   DISTRIC_CLUSTER_HOST: 0.0.0.0
   DISTRIC_PORTS_GRPC: 9090
   DISTRIC_REPLICA_HOST: 0.0.0.0

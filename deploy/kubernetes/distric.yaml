@@ -131,6 +131,7 @@ data:
     http:
       host: 0.0.0.0
       port: 8080
+      tls: true
     ports:
       admin: 8081
       gossip: 7946
@@ -367,7 +368,7 @@ spec:
         app.kubernetes.io/component: coordinator
       annotations:
         # Restarts these pods, one after the other, if their configuration changes.
-        distric.io/config: 1cd437c932c6b33d01254fe12e012c982572775f3b28abf7464dab37e7f98226
+        distric.io/config: eb9cd427a8fa850c6247e17c9f6abdbe29dc8ac14f1d9d7a6acd16d117554af9
     spec:
       # Variables such as DISTRIC_PORT, which Kubernetes would add for a service named distric, are unknown settings.
       enableServiceLinks: false
@@ -429,6 +430,11 @@ spec:
             # All names that this StatefulSet can have.
             - name: DISTRIC_CLUSTER_ADMIT
               value: distric-coordinator-0.distric-coordinators.distric.svc:9090,distric-coordinator-1.distric-coordinators.distric.svc:9090,distric-coordinator-2.distric-coordinators.distric.svc:9090,distric-coordinator-3.distric-coordinators.distric.svc:9090,distric-coordinator-4.distric-coordinators.distric.svc:9090,distric-coordinator-5.distric-coordinators.distric.svc:9090,distric-coordinator-6.distric-coordinators.distric.svc:9090
+            # For commands in the pod, which check the name in the certificate.
+            - name: DISTRIC_URL
+              value: https://$(DISTRIC_NODE_ID).distric-coordinators.distric.svc:8080
+            - name: DISTRIC_AUTHORITIES
+              value: /etc/distric/tls/ca.crt
             - name: DISTRIC_JAVA_OPTS
               value: "-XX:MaxRAMPercentage=60"
           ports:
@@ -441,17 +447,17 @@ spec:
             - {name: gossip-udp, containerPort: 7946, protocol: UDP}
           # A coordinator opens this port when it has found the cluster.
           startupProbe:
-            httpGet: {path: /health/live, port: admin}
+            httpGet: {path: /health/live, port: admin, scheme: HTTPS}
             periodSeconds: 2
             failureThreshold: 300
           livenessProbe:
-            httpGet: {path: /health/live, port: admin}
+            httpGet: {path: /health/live, port: admin, scheme: HTTPS}
             periodSeconds: 10
             timeoutSeconds: 5
             failureThreshold: 6
           # A rolling update stops the next coordinator when this one has caught up with all its namespaces.
           readinessProbe:
-            httpGet: {path: "/health/ready?namespaces=true", port: admin}
+            httpGet: {path: "/health/ready?namespaces=true", port: admin, scheme: HTTPS}
             periodSeconds: 2
             timeoutSeconds: 2
             failureThreshold: 2

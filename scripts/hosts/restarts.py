@@ -120,4 +120,5 @@ def _configure(texts: dict[Host, str], tls: bool) -> None:
 
 def _without_tls(text: str) -> str:
     text = re.sub(r"^tls:\n( .*\n)+|^  tls: true\n", "", text, flags=re.M)
+    text = text.replace("\nhttp:\n", "\nhttp:\n  behindProxy: true\n")
     return text.replace("\ncluster:\n", "\ncluster:\n  insecure: true\n")

@@ -20,8 +20,9 @@ tls:
   # A worker with this key can then also pose as a coordinator.
   enabled: true
   # Secrets with `tls.crt`, `tls.key` and `ca.crt`, as cert-manager creates them. The certificate of the coordinators has
-  # the name *.RELEASE-coordinators.NAMESPACE.svc, that of the workers RELEASE-workers.NAMESPACE.svc. If `config` sets
-  # `http.tls`, clients check the certificate of the coordinators too: it also needs the name RELEASE.NAMESPACE.svc.
+  # the name *.RELEASE-coordinators.NAMESPACE.svc, that of the workers RELEASE-workers.NAMESPACE.svc. Coordinators
+  # serve HTTPS, so theirs also needs the name RELEASE.NAMESPACE.svc. For plain HTTP behind a proxy that ends TLS, set
+  # `coordinators.config.http.behindProxy`.
   coordinatorSecret: distric-coordinator-tls
   workerSecret: distric-worker-tls
 

@@ -3,6 +3,7 @@
 node:
   data: /var/lib/distric/data
 http:
+  # Another address needs tls: true with a certificate, or behindProxy: true.
   host: 127.0.0.1
   port: 8080
 execute:

@@ -19,6 +19,8 @@ from hosts.pods.kubelet import Kubelet, Machine
 _GUIDE = "operate/kubernetes.md"
 _EXEC = re.compile(r"kubectl -n distric exec (\S+) -- +(.*?)(?: > (\S+))?")
 _CONTROLLERS = {"coordinator": "statefulsets", "worker": "deployments"}
+# The clients and the kubelet of the test speak plain HTTP.
+_PLAIN = "coordinators.config.http.behindProxy=true"
 _LEAN = "workers.replicas=1,workers.minReadySeconds=0,coordinators.minReadySeconds=0"
 
 
@@ -59,6 +61,8 @@ class Installation:
         image = machine.previous_image if shape.previous else machine.image
         chart = shlex.quote(str(image.sources / CHART))
         values = f"{_LEAN},coordinators.replicas={shape.replicas}"
+        if not shape.previous:
+            values += f",{_PLAIN}"
         self.run(f"helm install distric {chart} -n distric --set {values}")
         self.await_rollout()
         self.clients.apply()
@@ -73,7 +77,7 @@ class Installation:
         self.await_rollout()
 
     def upgrade(self, values: str) -> None:
-        self.run(f"helm upgrade distric {CHART} -n distric --reuse-values --set {values}")
+        self.run(f"helm upgrade distric {CHART} -n distric --reuse-values --set {_PLAIN},{values}")
         self.await_rollout()
 
     def run(self, command: str) -> None:

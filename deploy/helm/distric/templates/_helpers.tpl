@@ -56,7 +56,25 @@ tls:
 {{- end }}
 {{- end }}
 
+{{/*
+How clients' keys reach coordinators: the settings http.tls and http.behindProxy. An installation that has neither keeps
+plain HTTP for its clients, until `distric cluster finish-upgrade` asks for one of them.
+*/}}
+{{- define "distric.clientTls" -}}
+{{- $own := mergeOverwrite (dict) (deepCopy .Values.config) (deepCopy .Values.coordinators.config) | dig "http" dict -}}
+{{- $map := lookup "v1" "ConfigMap" .Release.Namespace (print .Release.Name "-config") -}}
+{{- $installed := dig "data" "coordinator.yaml" "" $map | fromYaml | dig "http" dict -}}
+{{- if or $own.tls $own.behindProxy (and $map (not $installed.tls) (not $installed.behindProxy)) -}}
+{{ pick $own "tls" "behindProxy" | toYaml }}
+{{- else if .Values.tls.enabled -}}
+tls: {{ dig "tls" true $own }}
+{{- else -}}
+behindProxy: true
+{{- end -}}
+{{- end }}
+
 {{- define "distric.coordinatorConfig" -}}
+http: {{- include "distric.clientTls" . | nindent 2 }}
 ports:
   grpc: 9090
   tcp: 7400

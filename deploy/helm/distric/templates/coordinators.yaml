@@ -1,5 +1,5 @@
 {{- $values := .Values.coordinators }}
-{{- $https := dig "http" "tls" (dig "http" "tls" false .Values.config) $values.config }}
+{{- $https := (include "distric.clientTls" . | fromYaml).tls }}
 {{- /* An upgrade with --reuse-values has no defaults for values that the installed chart lacks. */}}
 {{- $backup := .Values.backup | default dict }}
 {{- $part := dict "root" . "component" "coordinator" "values" $values "tlsSecret" .Values.tls.coordinatorSecret }}

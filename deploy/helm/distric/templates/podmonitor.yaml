@@ -26,7 +26,8 @@ spec:
       metricRelabelings:
         - {sourceLabels: [exported_namespace], regex: "(.+)", targetLabel: namespace, replacement: "{{ $root.Release.Namespace }}/$1"}
       {{- end }}
-      {{- if dig "http" "tls" (dig "http" "tls" false $root.Values.config) $values.config }}
+      {{- $own := dig "http" "tls" (dig "http" "tls" false $root.Values.config) $values.config }}
+      {{- if or $own (and (eq $component "coordinator") (include "distric.clientTls" $root | fromYaml).tls) }}
       scheme: https
       tlsConfig:
         # Prometheus connects to the IP addresses of the pods, which are not in the certificate.

@@ -13,6 +13,7 @@ import io.distric.catalog.change.ChangePlanner;
 import io.distric.catalog.change.FolderMemory;
 import io.distric.catalog.change.ItemMeanings;
 import io.distric.catalog.change.UpgradeEntry;
+import io.distric.catalog.change.UpgradeSettings;
 import io.distric.catalog.change.WarmUpChange;
 import io.distric.catalog.item.CatalogLanguage;
 import io.distric.catalog.item.RefusedException;
@@ -76,6 +77,7 @@ final class CatalogWriter {
   private final Supplier<PartitionFields> partitionFields;
   private final IntSupplier level;
   private final TaskTypes types;
+  private final List<UpgradeEntry> settings;
   private final InstantSource clock;
 
   /** Gives items their times, after which schedules begin. */
@@ -105,6 +107,7 @@ final class CatalogWriter {
     this.config = config.catalog();
     this.partitions = config.coordinate().partitions();
     this.types = types;
+    this.settings = UpgradeSettings.of(config);
     this.clock = clock;
     this.itemClock = () -> clock.instant().plusMillis(config.scope().clock().skippedMillis());
     this.proposals = new ProposalWriter(machine, proposer, config.catalog(), clock);
@@ -319,6 +322,7 @@ final class CatalogWriter {
         itemClock.millis(),
         memory,
         approvals,
+        settings,
         isUpgraded(view));
   }
 

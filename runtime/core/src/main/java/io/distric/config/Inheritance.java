@@ -15,6 +15,7 @@ enum Inheritance {
       """
       node: id zone eventLoops
       http: host port bodyBytesMax connectionsMax idleTimeout drainTimeout insecure key tls origins
+      http: behindProxy
       ports: grpc tcp gossip admin
       ingest: instances inflightBytesMax messageBytesMax waitTimeoutMax unmatchedBytesMax
       evaluate: instances slice

@@ -26,6 +26,9 @@ import java.util.regex.Pattern;
  *     of a cluster need the same key. Workers need only an access key with the role {@code worker}.
  *     Prefer {@code DISTRIC_HTTP_KEY_FILE}, which names a file
  * @param tls serve HTTPS, also with HTTP/2, with the certificate in the section {@code tls}
+ * @param behindProxy take keys without TLS although {@code http.host} is no loopback address. Set
+ *     it only if all clients come through a proxy that ends TLS, or through a port that a container
+ *     publishes on the loopback address
  * @param origins web pages that may use the API from a browser, as origins separated by commas:
  *     {@code https://app.example.com, http://localhost:5173}. Empty: only pages of the node itself
  */
@@ -40,6 +43,7 @@ public record ServerConfig(
     @Default("64") int readsInflightMax,
     @Default("") String key,
     @Default("false") boolean tls,
+    @Default("false") boolean behindProxy,
     @Default("") String origins) {
 
   private static final Pattern ORIGIN =
@@ -63,6 +67,11 @@ public record ServerConfig(
             "origins",
             "must list origins such as https://app.example.com, in lower case, without * or a path")
         .verify();
+  }
+
+  /** Whether other machines could send keys without TLS, and no setting allows this. */
+  public boolean exposesKeys() {
+    return !tls && !behindProxy && !HostPort.isLoopback(host);
   }
 
   /** Returns the origins in {@code origins}. */

@@ -119,7 +119,7 @@ class ConfigLoaderTest {
         + " postgresql://db:1/d?user=a&password=***&port=2",
     "tracing.endpoint, https://otel.test/?API_KEY=x, https://otel.test/?API_KEY=***"
   })
-  void shouldMaskKeysAndSecretParameters(String key, String value, String shown) {
+  void shouldMaskKeysAndSecretParameters(String key, String value, String shown) throws Exception {
     // given
     Origin origin = ConfigLoader.load(null, Map.of(), Map.of()).origin(key);
 

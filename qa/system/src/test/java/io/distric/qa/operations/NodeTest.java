@@ -292,6 +292,34 @@ final class NodeTest {
   }
 
   @Test
+  void shouldTakeKeysBeyondLoopbackWithoutTlsOnlyBehindAProxy() throws Exception {
+    // when
+    IOException refusal =
+        assertThrows(
+            IOException.class,
+            () ->
+                Node.start(
+                    ConfigLoader.with(
+                        Map.of(
+                            "node.data", dir.resolve("data").toString(), "http.host", "0.0.0.0"))));
+
+    // then
+    assertTrue(refusal.getMessage().contains("http.behindProxy"), refusal.getMessage());
+    try (LocalNode allowed =
+        LocalNode.start(
+            dir,
+            "rules: []",
+            "http.insecure",
+            "false",
+            "http.host",
+            "0.0.0.0",
+            "http.behindProxy",
+            "true")) {
+      assertEquals(200, allowed.get("/health/ready").statusCode());
+    }
+  }
+
+  @Test
   void shouldAnnounceANodeWhoseFirstCatalogWasRefused() throws Exception {
     try (ExecutorService threads = Executors.newSingleThreadExecutor()) {
       // when

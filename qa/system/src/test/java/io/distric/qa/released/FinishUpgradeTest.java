@@ -79,6 +79,23 @@ final class FinishUpgradeTest {
   }
 
   @Test
+  void shouldStartWithPlainConnectionsAndListTheirSettings() throws Exception {
+    // given
+    node.close();
+
+    // when
+    node = LocalNode.start(dir, "rules: []", "http.insecure", "false", "http.host", "0.0.0.0");
+
+    // then
+    String key = " --key " + node.node().key().orElseThrow();
+    LocalCluster.await(
+        "shop is open", () -> node.get("/health/ready?namespaces=true").statusCode() == 200);
+    String listed = run(0, FINISH + " --dry-run" + key);
+    assertHas(listed, "setting/http.host: change", "http.behindProxy: true");
+    assertFalse(listed.contains("shop=setting"), listed);
+  }
+
+  @Test
   void shouldBehaveAsBeforeUntilEachEntryIsCorrectedOrAccepted() throws Exception {
     // when, then
     assertEquals("/api/users/old/7", requestOf(startFor("old/7")));

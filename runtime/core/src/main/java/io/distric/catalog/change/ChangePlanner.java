@@ -48,6 +48,7 @@ public final class ChangePlanner {
   private final TaskTypes types;
   private final FolderMemory memory;
   private final Approvals approvals;
+  private final List<UpgradeEntry> settings;
 
   private final List<Diagnostic> diagnostics = new ArrayList<>();
 
@@ -66,6 +67,7 @@ public final class ChangePlanner {
       long now,
       FolderMemory memory,
       Approvals approvals,
+      List<UpgradeEntry> settings,
       boolean upgraded) {
     this.level = upgraded ? Level.REACHED : Level.BELOW;
     this.view = view;
@@ -78,6 +80,7 @@ public final class ChangePlanner {
     this.types = types;
     this.memory = memory;
     this.approvals = approvals;
+    this.settings = settings;
   }
 
   public ChangePlan plan(CatalogChange change) throws RefusedException {
@@ -98,7 +101,7 @@ public final class ChangePlanner {
     }
     List<UpgradeEntry> entries =
         change instanceof CatalogChange.Upgrade
-            ? mistakes.entries(level == Level.REACHED)
+            ? mistakes.entries(settings, level == Level.REACHED)
             : List.of();
     if (change instanceof CatalogChange.Adopt) {
       // The other warnings are as old as the items.

@@ -23,10 +23,15 @@ import java.util.function.Consumer;
  * Finds all that an operator has to correct or accept for engine level 13. The dry run, the refusal
  * of an upgrade, the decision of a single node and {@code doctor} use this list.
  *
+ * @param settings the entries of {@link UpgradeSettings}
  * @param upgraded whether the catalog has this level already, so that only its mistakes are left
  */
 public record UpgradeList(
-    CatalogLanguage language, TaskTypes types, InheritedMeaning inherited, boolean upgraded) {
+    CatalogLanguage language,
+    TaskTypes types,
+    InheritedMeaning inherited,
+    List<UpgradeEntry> settings,
+    boolean upgraded) {
 
   private static final String ISOLATED =
       "it will run in a sandbox, where it can write no file, and read only its folder and the"
@@ -47,6 +52,7 @@ public record UpgradeList(
             entries.add(
                 new UpgradeEntry(key.kind().word(), key.id(), it.code(), it.message(), it.hint())));
     if (!upgraded) {
+      entries.addAll(settings);
       entries.addAll(changes(stored, corrected));
       addIsolation(corrected, entries);
     }

@@ -37,7 +37,7 @@ public final class HistoryPackage {
    * @param config configuration of the namespace
    * @throws IOException if the database does not answer; the message is for the operator
    */
-  public static void drop(NodeConfig config) throws IOException {
+  public static void drop(NodeConfig config, HistoryConfig database) throws IOException {
     if (config.history().enabled() && !config.scope().isDefault()) {
       HistoryProvider.NodeContext context =
           new HistoryProvider.NodeContext(
@@ -45,9 +45,9 @@ public final class HistoryPackage {
               .in(config.scope());
       var _ =
           use(
-              config.history(),
+              database,
               provider -> {
-                provider.drop(config.history(), context);
+                provider.drop(database, context);
                 return provider;
               });
     }

@@ -52,12 +52,11 @@ final class DatabaseAddress {
     PgConnectOptions address;
     try {
       address = PgConnectOptions.fromUri(config.url());
-    } catch (IllegalArgumentException malformed) {
-      // The URL may contain a password, so the message does not repeat it.
+    } catch (IllegalArgumentException _) {
+      // The URL may contain a password, so the error has neither the URL nor the cause.
       throw new IOException(
           "history.url must be the address of a database, such as"
-              + " postgresql://distric@db.example.com:5432/distric",
-          malformed);
+              + " postgresql://distric@db.example.com:5432/distric");
     }
     if (!config.password().isEmpty()) {
       address.setPassword(config.password());
@@ -74,7 +73,8 @@ final class DatabaseAddress {
         .setCachePreparedStatements(true)
         .setPreparedStatementCacheMaxSize(CACHED_STATEMENTS)
         .addProperty("application_name", "distric");
-    SslMode mode = parameters.contains("sslmode") ? address.getSslMode() : SslMode.PREFER;
+    SslMode byDefault = config.verifiesByDefault() ? SslMode.VERIFY_FULL : SslMode.PREFER;
+    SslMode mode = parameters.contains("sslmode") ? address.getSslMode() : byDefault;
     boolean hasAuthorities = !config.authoritiesFile().isEmpty();
     if (mode == SslMode.DISABLE) {
       if (hasAuthorities) {
@@ -120,10 +120,13 @@ final class DatabaseAddress {
     if (!Files.isReadable(Path.of(config.authoritiesFile()))
         || config.authoritiesFile().isEmpty()) {
       throw new IOException(
-          "to check the certificate of the database server, history.authoritiesFile must be a readable file, not '%s'%s"
+          "to check the certificate of the database server, history.authoritiesFile must be a readable file, not '%s'%s%s"
               .formatted(
                   config.authoritiesFile(),
-                  UnreadableFile.ownershipSuffix(Path.of(config.authoritiesFile()))));
+                  UnreadableFile.ownershipSuffix(Path.of(config.authoritiesFile())),
+                  config.verifiesByDefault()
+                      ? ". To connect without this check, write sslmode=prefer into history.url"
+                      : ""));
     }
     return tls.setTrustOptions(new PemTrustOptions().addCertPath(config.authoritiesFile()));
   }

@@ -11,6 +11,7 @@ import io.distric.qa.fixtures.TestCertificate;
 import io.distric.storage.HistoryBackend;
 import io.distric.storage.HistoryProvider.NodeContext;
 import io.distric.storage.contract.TestHistory;
+import io.vertx.pgclient.SslMode;
 import io.vertx.sqlclient.Tuple;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -21,6 +22,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests TLS connections to PostgreSQL. */
 @Tag("all")
@@ -72,6 +75,33 @@ final class PostgresTlsTest {
       IOException missing =
           assertThrows(IOException.class, () -> open(server.config("history.url", url)));
       assertTrue(missing.getMessage().contains("history.authoritiesFile"), missing.getMessage());
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "db.example.com/d, true",
+    "a:localhost@10.0.0.7:5432/d?user=a, true",
+    "localhost/d?host=db.example.com, true",
+    "db.example.com/d?sslmode=prefer, false",
+    "a:b@127.0.0.1:5432/d, false",
+    "[::1]/d, false"
+  })
+  void shouldVerifyAServerBeyondLoopbackByDefault(String server, boolean verifies)
+      throws Exception {
+    // given
+    Map<String, String> settings =
+        Map.of("history.store", "postgresql", "history.url", "postgresql://" + server);
+    HistoryConfig config = ConfigLoader.with(settings).history();
+
+    // when, then
+    assertEquals(SslMode.PREFER, DatabaseAddress.of(config.beforeUpgrade(), _ -> {}).getSslMode());
+    if (verifies) {
+      IOException refused =
+          assertThrows(IOException.class, () -> DatabaseAddress.of(config, _ -> {}));
+      assertTrue(refused.getMessage().contains("sslmode=prefer"), refused.getMessage());
+    } else {
+      assertEquals(SslMode.PREFER, DatabaseAddress.of(config, _ -> {}).getSslMode());
     }
   }
 

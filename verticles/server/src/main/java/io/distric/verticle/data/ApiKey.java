@@ -21,6 +21,14 @@ public final class ApiKey {
       }
       return Optional.empty();
     }
+    if (config.http().exposesKeys() && !StoredData.awaitsUpgrade(config)) {
+      throw new IOException(
+          ("http.host = %s is not a loopback address, and clients would send their keys without"
+                  + " TLS; set http.tls: true, or http.behindProxy: true"
+                  + " (DISTRIC_HTTP_BEHIND_PROXY=true) if only a proxy that ends TLS, or only this"
+                  + " machine, can reach the ports")
+              .formatted(config.http().host()));
+    }
     if (config.cluster().enabled() && config.http().key().isEmpty() && !folder.hasKey()) {
       throw new IOException(
           "http.key is not set, but all coordinators of a cluster need the same key; write one into"

@@ -3,6 +3,7 @@ package io.distric.verticle.data;
 import io.distric.catalog.log.CatalogMachine;
 import io.distric.command.Hold;
 import io.distric.config.CoordinateConfig;
+import io.distric.config.HistoryConfig;
 import io.distric.config.JournalConfig;
 import io.distric.config.NodeConfig;
 import io.distric.counts.Counts;
@@ -406,7 +407,11 @@ public final class Partitions implements AutoCloseable {
    * @throws IOException if it cannot be opened; the message is for the operator
    */
   public void openDatabase(
-      DataFolder folder, NodeConfig config, Health health, MeterRegistry registry)
+      DataFolder folder,
+      NodeConfig config,
+      HistoryConfig settings,
+      Health health,
+      MeterRegistry registry)
       throws IOException {
     if (!config.history().enabled()) {
       return;
@@ -414,7 +419,7 @@ public final class Partitions implements AutoCloseable {
     HistoryProvider.NodeContext context =
         new HistoryProvider.NodeContext(
             folder.dir().resolve("history"), folder.identity().clusterId(), listScanMax);
-    HistoryBackend backend = HistoryPackage.open(config.history(), context.in(config.scope()));
+    HistoryBackend backend = HistoryPackage.open(settings, context.in(config.scope()));
     InstantSource clock = retentionClock(this::engineTime);
     DatabaseHistory opened =
         new DatabaseHistory(

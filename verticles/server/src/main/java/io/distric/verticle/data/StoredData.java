@@ -1,5 +1,7 @@
 package io.distric.verticle.data;
 
+import io.distric.command.EngineFeature;
+import io.distric.config.HistoryConfig;
 import io.distric.config.NodeConfig;
 import io.distric.folder.CheckedFolder;
 import io.distric.folder.DamagedDataException;
@@ -8,6 +10,7 @@ import io.distric.folder.FolderCheck;
 import io.distric.folder.KeyFile;
 import io.distric.replica.LogDamage;
 import io.distric.replica.folder.StoredLogs;
+import io.distric.replica.supervision.Replicas;
 import io.distric.storage.damage.Damage;
 import io.distric.workflow.state.snapshot.UnknownLevelException;
 import java.io.IOException;
@@ -89,6 +92,23 @@ public final class StoredData {
   /** Returns whether the folder has data that has not run at an engine level yet. */
   public static boolean isBelow(DataFolder folder, int level) throws IOException {
     return folder.hasLogs() && StoredLogs.level(folder.raft()) < level;
+  }
+
+  /**
+   * Returns whether a node has data whose upgrade to engine level 13 is not finished. Call it
+   * before the logs of {@code default} open, because new logs have no note of their level yet.
+   *
+   * @param config the configuration of any of its namespaces
+   */
+  static boolean awaitsUpgrade(NodeConfig config) throws IOException {
+    Path data = Path.of(config.node().data());
+    Path raft = data.resolve(config.scope().isDefault() ? "raft" : "../../raft").normalize();
+    return Replicas.exist(raft) && !EngineFeature.SAFE_PLANS.isIn(StoredLogs.level(raft));
+  }
+
+  /** Returns the section {@code history}, with the defaults of the data's engine level. */
+  public static HistoryConfig history(NodeConfig config) throws IOException {
+    return awaitsUpgrade(config) ? config.history().beforeUpgrade() : config.history();
   }
 
   /** Notes the engine level that the data has reached, unless the note has it already. */

@@ -12,17 +12,15 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
  * Finds the open points of the checklist for production in {@code docs/operate/security.md}. A
- * point is a hint if there can be a good reason for it, such as a proxy that ends TLS.
+ * point is a hint if there can be a good reason for it.
  */
 public final class Checklist {
 
-  private static final Set<String> LOOPBACK = Set.of("127.0.0.1", "::1", "localhost");
   private static final int NAMES_SHOWN_MAX = 10;
 
   private final List<Finding> findings = new ArrayList<>();
@@ -127,10 +125,6 @@ public final class Checklist {
   private void checkNetwork(String node, NodeConfig config) {
     problemIf(
         config.http().insecure(), node + " accepts requests without a key", "remove http.insecure");
-    hintIf(
-        !config.http().tls() && !LOOPBACK.contains(config.http().host()),
-        node + " serves HTTP without TLS on " + config.http().host(),
-        "set http.tls, unless only a proxy that ends TLS can reach this port");
     problemIf(
         config.cluster().insecure() && !config.tls().enabled(),
         node + " connects to other nodes without TLS",

@@ -8,6 +8,7 @@ import io.distric.config.NodeConfig;
 import io.distric.config.Scope;
 import io.distric.storage.HistoryTables;
 import io.distric.storage.database.HistoryPackage;
+import io.distric.verticle.data.StoredData;
 import io.distric.verticle.http.ClientPorts;
 import io.distric.verticle.monitoring.NamespaceMetrics;
 import io.distric.verticle.running.RunningNamespace;
@@ -42,7 +43,8 @@ record NamespaceHost(
         .start(
             () -> {
               try {
-                HistoryPackage.drop(settings(name, id));
+                NodeConfig settings = settings(name, id);
+                HistoryPackage.drop(settings, StoredData.history(settings));
               } catch (IOException failed) {
                 LOG.warn(
                     "The history database may still have the tables of the deleted namespace '{}'"

@@ -7,6 +7,7 @@ import io.distric.catalog.CatalogService;
 import io.distric.catalog.keys.AccessService;
 import io.distric.catalog.keys.NamespaceAccess;
 import io.distric.catalog.log.CatalogMachine;
+import io.distric.config.HistoryConfig;
 import io.distric.config.NodeConfig;
 import io.distric.config.Scope;
 import io.distric.dsl.ast.Model;
@@ -123,6 +124,7 @@ public final class RunningNamespace {
 
     LocalMember.Start start = cluster.decideStart();
     boolean upgrades = StoredData.isBelow(folder, shared.engineLevelMax());
+    HistoryConfig database = StoredData.history(config);
     partitions = Partitions.open(folder, config, jobs, shared.engineLevelMax(), health, registry);
     place.journals().add("journals", partitions);
     CatalogMachine machine = new CatalogMachine();
@@ -133,7 +135,7 @@ public final class RunningNamespace {
     if (upgrades) {
       Readiness.awaitReplay(replicas.groups(), identity.nodeId());
     }
-    partitions.openDatabase(folder, config, health, registry);
+    partitions.openDatabase(folder, config, database, health, registry);
 
     queries = partitions.queries();
     choice = openChoice();

@@ -1,0 +1,36 @@
+package io.distric.catalog.change;
+
+import io.distric.config.NodeConfig;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Finds the settings of a coordinator that need an exception at engine level 13. */
+public final class UpgradeSettings {
+
+  private UpgradeSettings() {}
+
+  /** Returns the entries for {@link UpgradeList}. Only {@code default} has those of the node. */
+  public static List<UpgradeEntry> of(NodeConfig config) {
+    List<UpgradeEntry> entries = new ArrayList<>();
+    if (config.scope().isDefault() && config.http().exposesKeys()) {
+      entries.add(
+          entry(
+              "http.host",
+              "a coordinator will not start while it takes keys from other machines without TLS",
+              "write 'http.tls: true', or 'http.behindProxy: true', on each coordinator"));
+    }
+    if (config.scope().isDefault() && config.history().verifiesByDefault()) {
+      entries.add(
+          entry(
+              "history.url",
+              "from its next start, a coordinator will demand TLS and check the server's name",
+              "write sslmode=verify-full into it and set history.authoritiesFile, or write"
+                  + " sslmode=prefer to connect as before"));
+    }
+    return List.copyOf(entries);
+  }
+
+  private static UpgradeEntry entry(String key, String change, String remedy) {
+    return new UpgradeEntry("setting", key, "", change, remedy);
+  }
+}
