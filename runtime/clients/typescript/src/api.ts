@@ -1960,7 +1960,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Lets a cluster start its work that was restored from a backup with a hold; has no effect on other clusters */
+        /** Lets a cluster start its work that was restored from a backup; has no effect on other clusters */
         post: operations["releaseCluster"];
         delete?: never;
         options?: never;

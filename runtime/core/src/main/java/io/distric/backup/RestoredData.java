@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Writes the logs and journals of one namespace from a backup into a folder. They get a new cluster
- * id, and one member. Confined to one thread.
+ * id and one member, and are held. Confined to one thread.
  */
 final class RestoredData {
 
@@ -39,7 +39,6 @@ final class RestoredData {
 
   private final Path folder;
   private final LocalMember member;
-  private final boolean hold;
   private @Nullable BackupInfo source;
 
   /** The offsets at which journal files lack pieces. */
@@ -52,14 +51,12 @@ final class RestoredData {
    * Begins to restore.
    *
    * @param node id of the only member
-   * @param hold whether the data starts no work until it is released
    */
-  RestoredData(Path folder, String node, boolean hold) {
+  RestoredData(Path folder, String node) {
     String cluster = UUID.randomUUID().toString();
     this.folder = folder;
     this.member =
         new LocalMember(folder.resolve("raft"), cluster, node, LocalMember.Start.FOUNDER, null);
-    this.hold = hold;
   }
 
   /** Restores a file of the backup. */
@@ -72,7 +69,7 @@ final class RestoredData {
       if (at != null) {
         try (InstanceFiles files = InstanceFiles.open(folder.resolve("instances"))) {
           LogMachine.Snapshot state =
-              hold && log.startsWith(PARTITION)
+              log.startsWith(PARTITION)
                   ? HeldState.of(partition(log), content, files)
                   : content::transferTo;
           RestoredLogs.write(member, log, at.term(), at.index(), state);

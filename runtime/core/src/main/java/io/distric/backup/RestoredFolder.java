@@ -42,11 +42,9 @@ public final class RestoredFolder {
    *
    * @param node id of the coordinator; empty: a random one
    * @param replace whether a folder with data can be replaced; it is renamed, not deleted
-   * @param hold whether the new cluster starts no work until it is released
    * @throws IOException if this is not possible; the message is for the operator
    */
-  public static Result create(
-      BackupSource backup, Path target, String node, boolean replace, boolean hold)
+  public static Result create(BackupSource backup, Path target, String node, boolean replace)
       throws IOException {
     Path data = target.toAbsolutePath().normalize();
     boolean filled = hasFiles(data);
@@ -62,7 +60,7 @@ public final class RestoredFolder {
     try {
       Path model = Files.exists(data) ? data : parent;
       String id = node.isEmpty() ? UUID.randomUUID().toString() : node;
-      BackupInfo info = fill(backup, part, id, hold);
+      BackupInfo info = fill(backup, part, id);
       Files.setPosixFilePermissions(part, PosixFilePermissions.fromString("rwx------"));
       copyOwner(model, part);
       Optional<Path> replaced = Optional.empty();
@@ -92,15 +90,14 @@ public final class RestoredFolder {
     }
   }
 
-  private static BackupInfo fill(BackupSource backup, Path folder, String node, boolean hold)
-      throws IOException {
+  private static BackupInfo fill(BackupSource backup, Path folder, String node) throws IOException {
     Map<String, RestoredData> parts = new TreeMap<>();
     BackupInfo info =
         backup.read(
             (of, name, changed, content) ->
                 parts
                     .computeIfAbsent(
-                        of.namespace(), it -> new RestoredData(folderOf(it, folder), node, hold))
+                        of.namespace(), it -> new RestoredData(folderOf(it, folder), node))
                     .restore(of, name, changed, content));
     if (!info.namespace().isEmpty()) {
       throw new IOException(

@@ -49,7 +49,6 @@ public record RestoredNamespace(
    * @param backup of this namespace, or of its cluster
    * @param namespace its name in the backup
    * @param name its name in the cluster
-   * @param hold whether it starts no work until it is released
    * @param memoryPercent replaces the share in the backup
    * @return the description of its data
    * @throws IOException if this is not possible; the message is for the operator
@@ -59,7 +58,6 @@ public record RestoredNamespace(
       String namespace,
       Path dataFolder,
       String name,
-      boolean hold,
       OptionalInt memoryPercent)
       throws IOException {
     Path data = dataFolder.toAbsolutePath().normalize();
@@ -69,7 +67,7 @@ public record RestoredNamespace(
     Path part = Files.createTempDirectory(all, "part-");
     try {
       String node = IdentityFile.read(data).nodeId();
-      BackupInfo info = fill(backup, namespace, new RestoredData(part, node, hold));
+      BackupInfo info = fill(backup, namespace, new RestoredData(part, node));
       requireLevel(part, data);
       Optional<NamespaceBudget> budget = budget(info, memoryPercent);
       if (budget.isPresent()) {

@@ -10,7 +10,7 @@ public final class Hold {
 
   /** The reason for which a held cluster refuses or delays work. */
   public static final String REASON =
-      "the cluster was restored with --hold, and starts nothing until 'distric cluster release'";
+      "the cluster was restored from a backup, and starts nothing until 'distric cluster release'";
 
   private static final String KEY = "hold";
 
@@ -20,7 +20,7 @@ public final class Hold {
   public static String reason(String namespace) {
     return namespace.equals("default")
         ? REASON
-        : "the namespace was restored with --hold, and starts nothing until 'distric cluster release --namespace %s'"
+        : "the namespace was restored from a backup, and starts nothing until 'distric cluster release --namespace %s'"
             .formatted(namespace);
   }
 

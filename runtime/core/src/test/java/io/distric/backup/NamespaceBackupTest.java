@@ -6,7 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.distric.command.Command;
+import io.distric.command.EngineFeature;
+import io.distric.command.Entry;
+import io.distric.partition.DefinitionReader;
+import io.distric.replica.LogMachine;
 import io.distric.replica.folder.StoredLogs;
+import io.distric.workflow.PartitionEngine;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -59,7 +65,7 @@ class NamespaceBackupTest {
     Path data = dir.resolve("data");
 
     // when
-    RestoredFolder.create(BackupFile.at(backup), data, "n1", false, false);
+    RestoredFolder.create(BackupFile.at(backup), data, "n1", false);
 
     // then
     List<RestoredNamespace> waiting = RestoredNamespace.in(data);
@@ -92,8 +98,7 @@ class NamespaceBackupTest {
       Path data = dir.resolve("data" + length);
 
       // when
-      BackupInfo info =
-          RestoredFolder.create(BackupFile.at(backup), data, "n1", false, false).info();
+      BackupInfo info = RestoredFolder.create(BackupFile.at(backup), data, "n1", false).info();
 
       // then
       assertEquals(Map.of("pay", "no leader"), info.skipped());
@@ -104,14 +109,14 @@ class NamespaceBackupTest {
           "could not be saved: no leader",
           () ->
               RestoredNamespace.create(
-                  BackupFile.at(backup), "pay", data, "pay", false, OptionalInt.empty()));
+                  BackupFile.at(backup), "pay", data, "pay", OptionalInt.empty()));
     }
   }
 
   private Path withSkipped(byte[] part) throws IOException {
     ByteArrayOutputStream file = new ByteArrayOutputStream();
     BackupWriter writer = new BackupWriter(file, info("c", "", Map.of("pay", "a", "pay2", "b")));
-    writer.addLog("tasks-0", NOW, out -> out.write(1));
+    writer.addLog("tasks-0", NOW, state("state of c")::writeTo);
     writer.addNamespace("pay", NOW, out -> out.write(part));
     writer.skipNamespace("pay", NOW, "no leader");
     writer.addNamespace("pay2", NOW, out -> out.write(alone("pay2", "b")));
@@ -129,8 +134,7 @@ class NamespaceBackupTest {
             Map.of("pay", alone("pay", "a"), "pay2", alone("pay2", "b")));
 
     // when
-    RestoredNamespace.create(
-        BackupFile.at(backup), "pay2", data, "copy", false, OptionalInt.empty());
+    RestoredNamespace.create(BackupFile.at(backup), "pay2", data, "copy", OptionalInt.empty());
 
     // then
     List<RestoredNamespace> waiting = RestoredNamespace.in(data);
@@ -141,7 +145,7 @@ class NamespaceBackupTest {
         "already waits",
         () ->
             RestoredNamespace.create(
-                BackupFile.at(backup), "pay", data, "copy", false, OptionalInt.empty()));
+                BackupFile.at(backup), "pay", data, "copy", OptionalInt.empty()));
   }
 
   @Test
@@ -154,33 +158,25 @@ class NamespaceBackupTest {
     // when
     assertRefused(
         "only [pay]",
+        () -> RestoredNamespace.create(BackupFile.at(pay), "x", data, "x", OptionalInt.empty()));
+    assertRefused(
+        "the name",
         () ->
-            RestoredNamespace.create(
-                BackupFile.at(pay), "x", data, "x", false, OptionalInt.empty()));
+            RestoredNamespace.create(BackupFile.at(pay), "pay", data, "../x", OptionalInt.empty()));
     assertRefused(
         "the name",
         () ->
             RestoredNamespace.create(
-                BackupFile.at(pay), "pay", data, "../x", false, OptionalInt.empty()));
-    assertRefused(
-        "the name",
-        () ->
-            RestoredNamespace.create(
-                BackupFile.at(pay), "pay", data, "default", false, OptionalInt.empty()));
+                BackupFile.at(pay), "pay", data, "default", OptionalInt.empty()));
     assertRefused(
         "not the data",
-        () ->
-            RestoredNamespace.create(
-                BackupFile.at(pay), "pay", empty, "x", false, OptionalInt.empty()));
+        () -> RestoredNamespace.create(BackupFile.at(pay), "pay", empty, "x", OptionalInt.empty()));
     assertRefused(
-        "--namespace pay",
-        () -> RestoredFolder.create(BackupFile.at(pay), empty, "", false, false));
+        "--namespace pay", () -> RestoredFolder.create(BackupFile.at(pay), empty, "", false));
     StoredLogs.noteLevel(data.resolve("raft"), 11);
     assertRefused(
         "has level 11",
-        () ->
-            RestoredNamespace.create(
-                BackupFile.at(pay), "pay", data, "x", false, OptionalInt.empty()));
+        () -> RestoredNamespace.create(BackupFile.at(pay), "pay", data, "x", OptionalInt.empty()));
 
     // then
     assertFalse(Files.exists(empty));
@@ -194,7 +190,7 @@ class NamespaceBackupTest {
 
   private Path coordinator() throws IOException {
     Path data = dir.resolve("data");
-    RestoredFolder.create(BackupFile.at(cluster(Map.of(), Map.of())), data, "n1", false, false);
+    RestoredFolder.create(BackupFile.at(cluster(Map.of(), Map.of())), data, "n1", false);
     return data;
   }
 
@@ -227,11 +223,20 @@ class NamespaceBackupTest {
     return Files.write(Files.createTempFile(dir, "", ""), backup(info("c", "", listed), parts));
   }
 
+  private static LogMachine.Snapshot state(String mark) {
+    PartitionEngine engine = new PartitionEngine(0, DefinitionReader::read);
+    List<Command> commands =
+        List.of(
+            new Command.RaiseLevel(EngineFeature.LEVEL_WORKING),
+            new Command.SetValue("mark", mark.getBytes(StandardCharsets.UTF_8), null));
+    engine.apply(7, new Entry(0, 1, List.of(), List.of(), commands));
+    return engine.view()::writeTo;
+  }
+
   private static byte[] backup(BackupInfo info, Map<String, byte[]> parts) throws IOException {
     ByteArrayOutputStream file = new ByteArrayOutputStream();
     BackupWriter writer = new BackupWriter(file, info);
-    byte[] state = ("state of " + info.cluster()).getBytes(StandardCharsets.UTF_8);
-    writer.addLog("tasks-0", NOW, out -> out.write(state));
+    writer.addLog("tasks-0", NOW, state("state of " + info.cluster())::writeTo);
     for (Map.Entry<String, byte[]> part : parts.entrySet()) {
       writer.addNamespace(part.getKey(), NOW, out -> out.write(part.getValue()));
     }

@@ -120,11 +120,14 @@ record ClusterScenarios(ClusterProcesses cluster) {
     Cursor.Position old = cursor.positions().getFirst();
     int copy = cluster.size();
     RestoredFolder.create(
-        BackupFile.at(backup), cluster.data(copy), ClusterLinks.name(copy), false, false);
+        BackupFile.at(backup), cluster.data(copy), ClusterLinks.name(copy), false);
     Files.delete(backup);
     cluster.restart(copy, Map.of("cluster.coordinators", "", "gossip.enabled", "false"));
     cluster.awaitReady(copy);
     String url = cluster.url(copy);
+    HttpRequest release =
+        request(url + "/api/v1/cluster/release").POST(HttpRequest.BodyPublishers.noBody()).build();
+    assertEquals(200, cluster.client().send(release, BodyHandlers.discarding()).statusCode());
     // A cursor after the end of the log would get a gap for that reason alone.
     long index = 0;
     while (index <= old.index()) {

@@ -140,7 +140,9 @@ final class InstallationLifeIT {
     ids.set(0, "n1");
     nodes.startCoordinators(ALL);
     nodes.awaitReady(ALL);
+    nodes.command("cluster release --keep-keys all --yes");
     nodes.command("namespace place shop --on n1,n2,n3");
+    nodes.command("cluster release --namespace shop --yes");
     shop.resume();
     check("the restore", 1);
     checkNamespace();

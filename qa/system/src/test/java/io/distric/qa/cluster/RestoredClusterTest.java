@@ -64,7 +64,7 @@ final class RestoredClusterTest {
       }
       Path copy = Files.createDirectories(dir.resolve("copy"));
       Console console = new Console();
-      int exit = console.run("backup restore " + backup + " --hold --data " + copy.resolve("data"));
+      int exit = console.run("backup restore " + backup + " --data " + copy.resolve("data"));
       assertEquals(0, exit, console::err);
 
       // when
@@ -82,7 +82,7 @@ final class RestoredClusterTest {
         assertEquals(List.of(2, 3), List.of(calls.received(), hooks.accepted().size()));
 
         // when
-        assertFalse(run(node, 0, "cluster release").contains("Held"));
+        assertFalse(run(node, 0, "cluster release --yes").contains("Held"));
 
         // then
         await("both tasks start", () -> calls.received() == 4);

@@ -206,6 +206,7 @@ final class WindowsNodeTest {
     // then
     try (LocalNode restored =
         start(copy, RULES, "facts.windowBytesMax", "20Ki", "coordinate.openInstancesMax", "1")) {
+      restored.release();
       restored.send(pay("r1", "kept", 1));
       restored.send(pay("r3", "kept", 1));
       assertEquals(3, count(restored, "kept"));

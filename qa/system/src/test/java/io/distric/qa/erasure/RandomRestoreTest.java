@@ -67,7 +67,7 @@ final class RandomRestoreTest {
     for (int i = 0; i < backups.size(); i++) {
       // when
       String name = "restored-" + i;
-      String output = run(0, site.restore(name) + " --hold --before " + backups.get(i).end);
+      String output = run(0, site.restore(name) + " --before " + backups.get(i).end);
 
       // then
       assertEquals(List.of(), FileSearch.filesWith("MARK-gone", site.data(name)), output);

@@ -59,7 +59,7 @@ final class RemainingTextsTest {
     String output = run(0, site.restore("second") + " --before " + old);
     assertTrue(output.contains("is stopped, because the erasure"), output);
     assertEquals(List.of(), FileSearch.filesWith("MARK", site.data("second")));
-    try (LocalNode node = site.start("second")) {
+    try (LocalNode node = site.start("second").release()) {
       await("the stop", () -> node.json(action).getString("status").equals("stopped"));
     }
   }

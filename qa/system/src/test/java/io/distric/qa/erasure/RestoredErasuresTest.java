@@ -95,7 +95,7 @@ final class RestoredErasuresTest {
     assertTrue(output.contains("Applying 2 later erasures"), output);
     assertEquals(List.of("IBAN-BOB", "IBAN-DAN"), markers("second"));
     assertEquals(List.of("IBAN-BOB", "IBAN-DAN", "IBAN-NEW"), markers("newest"));
-    try (LocalNode node = site.start("second")) {
+    try (LocalNode node = site.start("second").release()) {
       assertEquals(404, node.get("/api/v1/instances/" + open).statusCode());
       assertTrue(node.instance(neighbour).encode().contains("IBAN-BOB"));
       assertEquals(1, node.count("completed"));
@@ -103,7 +103,7 @@ final class RestoredErasuresTest {
       assertTrue(send(node, "default", "seen", "c-9", "other").encode().contains("\"count\":1"));
       erase(node, "--label customer:c-6");
     }
-    run(0, site.restore("third") + " --hold --before " + old);
+    run(0, site.restore("third") + " --before " + old);
     assertEquals(List.of("IBAN-BOB"), markers("third"));
   }
 
@@ -243,7 +243,7 @@ final class RestoredErasuresTest {
     }
     run(0, site.restore("first") + " --replace --cluster " + lost);
 
-    try (LocalNode node = site.start("first")) {
+    try (LocalNode node = site.start("first").release()) {
       // when
       site.awaitBackup();
       String result = erase(node, "--message m-2");

@@ -68,7 +68,8 @@ final class StoredDecisionsTest {
     assertTrue(printed.contains("Applying 1 later erasure"), printed);
     assertFalse(inFiles(site.data("second"), "user-3."));
     try (LocalNode node =
-        LocalNode.start(dir.resolve("second"), "rules: []", "coordinate.partitions", "2")) {
+        LocalNode.start(dir.resolve("second"), "rules: []", "coordinate.partitions", "2")
+            .release()) {
       assertEquals(List.of(200, 404), List.of(explain(node, 2), explain(node, 3)));
       pay(node, 40, 80);
       assertEquals(200, explain(node, 41));
@@ -114,7 +115,7 @@ final class StoredDecisionsTest {
     run(0, "backup restore %s --data %s".formatted(backup, dir.resolve("data")));
 
     // then
-    try (LocalNode node = LocalNode.start(dir, "rules: []")) {
+    try (LocalNode node = LocalNode.start(dir, "rules: []").release()) {
       pay(node, 40, 80);
       String gone = node.get("/api/v1/messages/m0/explain").body();
       assertTrue(gone.contains("this node lacks messages with a reply"), gone);

@@ -75,7 +75,7 @@ final class NamespaceAdviceTest {
 
       // when
       succeed(restore);
-      succeed(restore + " --as copy --hold");
+      succeed(restore + " --as copy");
 
       // then
       String release = "distric cluster release --namespace copy";

@@ -44,7 +44,7 @@ final class OwnPartitionsTest {
 
     // then
     try (LocalNode whole = LocalNode.start(dir.resolve("whole"), NO_RULES)) {
-      shipAll(whole);
+      shipAll(whole.release("Namespace", "shop"));
       assertEquals(List.of(1L, 4L), List.of(logs(whole, "default"), logs(whole, "shop")));
     }
     try (LocalNode other =
@@ -53,7 +53,7 @@ final class OwnPartitionsTest {
           0,
           "backup restore %s --namespace shop --data %s"
               .formatted(backup, dir.resolve("other/data")));
-      shipAll(other);
+      shipAll(other.release("Namespace", "shop"));
       run(other, 0, "namespace create plain");
       run(other, 0, "namespace create small --partitions 1");
       assertEquals(

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.qa.fixtures.LocalCluster;
 import io.distric.qa.fixtures.LocalNode;
+import io.distric.verticle.cli.Console;
 import io.distric.verticle.launch.Main;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -67,7 +68,7 @@ final class BackupTest {
 
     // then
     assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(backup)));
-    try (LocalNode node = LocalNode.start(dir.resolve("new"), CATALOG)) {
+    try (LocalNode node = LocalNode.start(dir.resolve("new"), CATALOG).release()) {
       JsonObject all = LocalNode.object(node.get("/api/v1/instances?limit=1000"));
       assertEquals(FINISHED + OPEN, all.getJsonArray("instances").size());
       assertFalse(all.containsKey("missing"), all.encode());
@@ -95,20 +96,63 @@ final class BackupTest {
     String data = dir.resolve("new/n0/data").toString();
 
     // when
-    assertEquals(
-        0,
-        cli("backup", "restore", backup.toString(), "--data", data, "--node-id", "n0", "--hold"));
+    assertEquals(0, cli("backup", "restore", backup.toString(), "--data", data, "--node-id", "n0"));
 
     // then
     try (LocalCluster cluster = LocalCluster.start(dir.resolve("new"), CATALOG)) {
       String url = cluster.node(2).node().url();
       assertTrue(cluster.node(2).json("/api/v1/cluster/status").getBoolean("held"));
-      assertEquals(0, cli("cluster", "release", "--url", url));
+      assertEquals(0, cli("cluster", "release", "--yes", "--url", url));
       for (LocalNode node : cluster.nodes()) {
         assertEquals("completed", node.result(message(2, "1ms")).getString("status"));
         awaitCompleted(node, 2);
       }
     }
+  }
+
+  @Test
+  void shouldHoldARestoreUntilItsKeysAndErasuresAreConfirmed() throws Exception {
+    // given
+    String own = "k".repeat(40);
+    String[] withKey = {"http.insecure", "false", "http.key", own};
+    Path backup = dir.resolve("one.backup");
+    List<JsonObject> keys = new ArrayList<>();
+    try (LocalNode node = LocalNode.start(dir, CATALOG, withKey)) {
+      String at = " --url " + node.node().url() + " --key " + own;
+      for (String client : List.of("kept", "revoked")) {
+        keys.add(new JsonObject(run(0, "token create " + client + " --role admin -o json" + at)));
+      }
+      run(0, "backup create " + backup + at);
+    }
+    run(0, "backup restore " + backup + " --data " + dir.resolve("new/data"));
+
+    try (LocalNode node = LocalNode.start(dir.resolve("new"), CATALOG, withKey)) {
+      String release = "cluster release --url " + node.node().url() + " --key " + own;
+      String keep = " --keep-keys " + keys.getFirst().getString("token_id");
+
+      // when, then
+      assertTrue(run(2, release + " --yes").contains("--keep-keys"));
+      assertTrue(run(2, release + " --yes --keep-keys other").contains("[other]"));
+      assertTrue(run(2, release + keep).contains("distric erase"));
+      assertEquals(503, node.send(message(1, "1ms"), "X-API-Key", own).statusCode());
+
+      // when: a repetition finds nothing held, and revokes nothing
+      run(0, release + keep + " --yes");
+      run(0, release + " --keep-keys none");
+
+      // then
+      List<Integer> answers = new ArrayList<>();
+      for (JsonObject key : keys) {
+        answers.add(node.send(message(1, "1ms"), "X-API-Key", key.getString("key")).statusCode());
+      }
+      assertEquals(List.of(202, 401), answers);
+    }
+  }
+
+  private static String run(int code, String command) {
+    Console console = new Console();
+    assertEquals(code, console.run(command), console::err);
+    return code == 0 ? console.out() : console.err();
   }
 
   @Test
@@ -131,7 +175,7 @@ final class BackupTest {
     assertEquals(0, cli("backup", "restore", backup.toString(), "--data", data.toString()));
 
     // then
-    try (LocalNode node = LocalNode.start(dir.resolve("new"), CATALOG)) {
+    try (LocalNode node = LocalNode.start(dir.resolve("new"), CATALOG).release()) {
       assertEquals("completed", node.result(message(2, "1ms")).getString("status"));
       JsonObject all = LocalNode.object(node.get("/api/v1/instances"));
       assertEquals(1, all.getJsonArray("instances").size());

@@ -199,7 +199,7 @@ final class DamagedBackupTest {
 
     // then
     int kept;
-    try (LocalNode node = start("new")) {
+    try (LocalNode node = start("new").release()) {
       kept = node.count("completed");
       assertTrue(kept > 50 && kept < 100, "kept: " + kept);
       assertEquals("completed", node.instance(finished.getFirst()).getString("status"));

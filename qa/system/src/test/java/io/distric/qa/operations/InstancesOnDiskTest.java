@@ -60,12 +60,12 @@ final class InstancesOnDiskTest {
     }
     Path other = Files.createDirectories(dir.resolve("other"));
     String data = other.resolve("data").toString();
-    assertEquals(0, cli("backup", "restore", backup.toString(), "--data", data, "--hold"));
+    assertEquals(0, cli("backup", "restore", backup.toString(), "--data", data));
 
     // then
     try (LocalNode node = start(other)) {
       assertOnDisk(node, ORDERS - 2);
-      assertEquals(0, cli("cluster", "release", "--url", node.node().url()));
+      assertEquals(0, cli("cluster", "release", "--yes", "--url", node.node().url()));
       ship(node, 2);
     }
   }

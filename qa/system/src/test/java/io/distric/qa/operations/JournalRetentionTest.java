@@ -99,7 +99,7 @@ final class JournalRetentionTest {
 
   /** Starts the restored node, and lets its time jump to today. */
   private LocalNode start(String... keys) throws Exception {
-    LocalNode node = LocalNode.start(dir, RULES, keys);
+    LocalNode node = LocalNode.start(dir, RULES, keys).release();
     run("cluster confirm-clock --yes --url " + node.node().url());
     return node;
   }

@@ -93,6 +93,9 @@ final class LostSiteIT {
     run(fromGuide("backup restore") + " --cluster " + lost);
     startAll(tls);
     request(fromGuide("namespace place"));
+    request(fromGuide("cluster release --keep-keys") + " --yes");
+    request(fromGuide("cluster release --namespace") + " --yes");
+    request("cluster release --namespace shop --yes");
 
     // then
     for (String namespace : NAMESPACES) {
@@ -121,6 +124,7 @@ final class LostSiteIT {
         .substring("distric ".length())
         .replace("/mnt/backups", dir.resolve("backups").toString())
         .replaceAll("(?<=[ =])backup.key(?= |$)", dir.resolve("backup.key").toString())
+        .replace("ID1,ID2", "all")
         .replace("DIR", data(0).toString())
         .replace("every=15m", "every=3s");
   }

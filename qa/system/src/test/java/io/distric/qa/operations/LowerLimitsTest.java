@@ -55,7 +55,7 @@ final class LowerLimitsTest {
     run("backup restore " + dir.resolve("backup") + " --data " + dir.resolve("data"));
 
     // then
-    try (LocalNode node = LocalNode.start(dir, NO_RULES, data.defaults(LOWER))) {
+    try (LocalNode node = LocalNode.start(dir, NO_RULES, data.defaults(LOWER)).release()) {
       data.assertWhole(node);
     }
   }
@@ -78,11 +78,11 @@ final class LowerLimitsTest {
     try (LocalNode node = LocalNode.start(dir, NO_RULES, data.defaults(1))) {
       // when
       run(restore);
-      run(restore + " --as small --memory 1 --hold");
+      run(restore + " --as small --memory 1");
       assertTrue(console.out().contains("gets the share --memory 1."), console.out());
 
       // then
-      data.assertWhole(node);
+      data.assertWhole(node.release("Namespace", "team"));
       await(
           "both have their budgets",
           () ->

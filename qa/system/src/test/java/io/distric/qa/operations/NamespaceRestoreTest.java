@@ -63,13 +63,14 @@ final class NamespaceRestoreTest {
 
       // when
       run(0, restore);
-      run(0, restore + " --as copy --hold");
+      run(0, restore + " --as copy");
 
       // then: the name pay is taken, so that only the copy appears
       awaitInstances(node, "copy", 2);
       awaitInstances(node, "pay", 3);
       assertEquals(503, post(node, "copy", 5).statusCode());
-      run(node, 0, "cluster release --namespace copy");
+      run(node, 2, "cluster release --namespace copy --yes --keep-keys none");
+      run(node, 0, "cluster release --namespace copy --yes");
       send(node, "copy", 5);
 
       // when
@@ -77,6 +78,8 @@ final class NamespaceRestoreTest {
 
       // then
       awaitInstances(node, "pay", 2);
+      assertEquals(503, post(node, "pay", 7).statusCode());
+      run(node, 0, "cluster release --namespace pay --yes");
       send(node, "pay", 7);
       awaitInstances(node, "pay2", 1);
       run(node, 0, "audit verify");
@@ -179,6 +182,7 @@ final class NamespaceRestoreTest {
       awaitInstances(node, "pay2", 3);
       assertEquals(3, instances(node.get("/api/v1/instances", "X-API-Key", key)));
       run(node, 0, "namespace place pay --on n1,n2");
+      node.release("Namespace", "pay", "X-API-Key", KEY);
       send(node, "pay", 9);
       awaitInstances(node, "pay", 3);
       run(node, 0, "audit verify");

@@ -271,6 +271,7 @@ final class PartitionByTest {
 
     // then
     try (LocalNode restored = LocalNode.start(home, "rules: []", COUNT, "4", BY, "type")) {
+      restored.release().release("Namespace", "shop");
       LocalCluster.await(
           "the namespace", () -> restored.send("{}", "Namespace", "shop").statusCode() < 300);
       for (int i = 0; i < KEYS; i++) {

@@ -93,7 +93,7 @@ final class RestoredKeysTest {
 
     // when
     Map<String, String> after;
-    try (LocalNode node = LocalNode.start(dir.resolve("new"), catalog)) {
+    try (LocalNode node = LocalNode.start(dir.resolve("new"), catalog).release()) {
       after = sendAll(node, 2);
     }
 

@@ -95,7 +95,7 @@ final class ScheduledBackupTest {
     assertContains("is damaged", run(1, restore));
     assertContains("is damaged", run(1, backup("verify")));
     Files.move(target.resolve("objects"), target.resolve("lost"));
-    assertContains("is missing", run(1, restore + " --hold"));
+    assertContains("is missing", run(1, restore));
     assertContains("no good backup", run(0, backup("list")));
     assertContains("--key-file", run(2, "backup verify " + target));
     assertEquals(before, files(dir.resolve("old")));
@@ -133,7 +133,7 @@ final class ScheduledBackupTest {
     run(0, restore("copy"));
 
     // when
-    try (var _ = start("copy", "1ms")) {
+    try (var _ = start("copy", "1ms").release()) {
       awaitBackup();
       awaitBackup();
     }

@@ -131,7 +131,7 @@ final class Level7DataTest {
   @Test
   void shouldHoldARestoredClusterAndKeepItsKeys() throws Exception {
     // given
-    run(0, "backup restore " + BACKUP + " --hold --data " + dir.resolve("data"));
+    run(0, "backup restore " + BACKUP + " --data " + dir.resolve("data"));
 
     // when
     try (LocalNode node = LocalNode.start(dir, EMPTY)) {
@@ -171,7 +171,7 @@ final class Level7DataTest {
             IOException.class,
             () ->
                 RestoredNamespace.create(
-                    BackupFile.at(BACKUP), "team-0", data, "team-0", false, OptionalInt.empty()));
+                    BackupFile.at(BACKUP), "team-0", data, "team-0", OptionalInt.empty()));
 
     // then
     assertHas(String.valueOf(refusal.getMessage()), "needs engine level 12", "has level 7");

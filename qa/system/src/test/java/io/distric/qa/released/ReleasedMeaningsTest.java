@@ -44,7 +44,7 @@ final class ReleasedMeaningsTest {
     String backup = SAMPLES.resolve(release + ".bin").toString();
     assertEquals(0, run("backup", "restore", backup, "--data", dir.resolve("data").toString()));
 
-    try (LocalNode node = LocalNode.start(dir, "rules: []")) {
+    try (LocalNode node = LocalNode.start(dir, "rules: []").release()) {
       assertAnswers(sample, node, input);
       assertEquals(0, run("apply", "-f", editedRules().toString(), "--url", node.node().url()));
       assertAnswers(sample, node, input);

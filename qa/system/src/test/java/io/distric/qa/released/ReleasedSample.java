@@ -46,6 +46,16 @@ record ReleasedSample(Path folder, JsonObject expected) {
     assertEquals(0, Main.run(restore));
   }
 
+  /** Releases all namespaces of a restored node. */
+  void release(LocalNode node) throws Exception {
+    node.release(headers(nodeKey(), new JsonObject()));
+    JsonObject status = LocalNode.object(get(node, "/api/v1/cluster/status"));
+    for (Object namespace : status.getJsonArray("namespaces")) {
+      String name = ((JsonObject) namespace).getString("name");
+      node.release(headers(nodeKey(), JsonObject.of("Namespace", name)));
+    }
+  }
+
   /** Returns the output of {@code backup verify}, which must accept the backup. */
   String verifyBackup() {
     String[] verify = {"backup", "verify", folder.resolve("backup.bin").toString()};

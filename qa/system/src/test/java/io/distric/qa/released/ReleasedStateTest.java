@@ -80,6 +80,7 @@ final class ReleasedStateTest {
 
     // when
     try (LocalNode node = start(sample)) {
+      sample.release(node);
 
       // then
       assertContinues(sample, node, "backup.bin");
@@ -97,6 +98,7 @@ final class ReleasedStateTest {
 
     // when
     try (LocalNode node = start(sample)) {
+      sample.release(node);
 
       // then
       assertContinues(sample, node, "target.tgz");

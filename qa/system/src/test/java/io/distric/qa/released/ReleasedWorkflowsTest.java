@@ -60,6 +60,7 @@ final class ReleasedWorkflowsTest {
 
     // when
     try (LocalNode node = LocalNode.start(dir, NO_RULES, KEEP_ALL)) {
+      sample.release(node);
 
       // then
       sample.assertStored(node);
@@ -76,6 +77,7 @@ final class ReleasedWorkflowsTest {
 
     // when
     try (LocalNode node = LocalNode.start(dir, NO_RULES, KEEP_ALL)) {
+      sample.release(node);
 
       // then
       sample.assertStored(node);

@@ -268,7 +268,7 @@ final class OnceTest {
     assertEquals(
         0, console.run("backup restore " + file + " --data " + dir.resolve("data")), console::err);
 
-    try (LocalNode restored = LocalNode.start(dir, RULES, PARTITIONS, "2")) {
+    try (LocalNode restored = LocalNode.start(dir, RULES, PARTITIONS, "2").release()) {
       assertEquals(first, instance(place(restored, "d", 1)));
     }
   }

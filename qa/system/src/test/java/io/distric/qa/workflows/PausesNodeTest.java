@@ -64,7 +64,7 @@ final class PausesNodeTest {
       assertEquals(0, new Console().run(restore + dir.resolve("data")));
     }
 
-    try (LocalNode node = start()) {
+    try (LocalNode node = start().release()) {
       Client client = client(node);
       for (String id : ids) {
         assertTrue(client.instance(id).get().paused().orElseThrow().isStopped());

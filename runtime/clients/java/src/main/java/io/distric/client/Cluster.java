@@ -92,7 +92,7 @@ public final class Cluster {
     return call(Request.post("/cluster/finish-upgrade").query("keep_catalogs", true));
   }
 
-  /** Lets a cluster start its work that was restored from a backup with a hold. */
+  /** Lets a cluster start its work that was restored from a backup. */
   public ClusterStatus release() {
     return call(Request.post("/cluster/release"));
   }

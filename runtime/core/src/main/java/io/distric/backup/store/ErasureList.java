@@ -219,7 +219,7 @@ public record ErasureList(BackupTarget target, String origin) {
           unusable.reason(),
           unusable.getMessage()
               + ". A restore needs this erasure. A running cluster that has it writes a damaged one"
-              + " again within backup.every. Without one, delete the object, restore with --hold,"
+              + " again within backup.every. Without one, delete the object, restore,"
               + " and repeat the erasure, because its data is back",
           unusable);
     }

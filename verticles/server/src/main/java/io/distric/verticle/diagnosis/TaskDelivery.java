@@ -21,7 +21,7 @@ final class TaskDelivery {
       findings.add(
           new Finding(
               true,
-              "the %s was restored with --hold, so that it starts nothing and takes no messages"
+              "the %s was restored from a backup, so that it starts nothing and takes no messages"
                   .formatted(report.isOfDefault() ? "cluster" : "namespace"),
               report.isOfDefault()
                   ? "stop the old cluster for good, then run 'distric cluster release'"

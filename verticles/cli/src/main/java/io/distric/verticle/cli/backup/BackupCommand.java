@@ -94,7 +94,8 @@ public final class BackupCommand implements CliCommand {
     @VerbSpec(
         description = {
           "Creates the data folder for the first node of a new cluster.",
-          "TARGET is a folder or s3://BUCKET/PREFIX."
+          "TARGET is a folder or s3://BUCKET/PREFIX. The cluster starts no work until 'distric"
+              + " cluster release'."
         },
         arguments = "FILE|TARGET",
         options =
@@ -105,7 +106,7 @@ public final class BackupCommand implements CliCommand {
           "--namespace Only add this namespace to the coordinator that has the folder.",
           "--replace Rename an existing data folder."
         },
-        example = "monday.backup --data restored --hold")
+        example = "monday.backup --data restored")
     restore
   }
 
@@ -143,7 +144,8 @@ public final class BackupCommand implements CliCommand {
   @Option(names = "--replace", description = "Replace an existing file.")
   private boolean replace;
 
-  @Option(names = "--hold", description = "Start nothing until 'distric cluster release'.")
+  @Option(names = "--hold", description = "Has no effect: each restore is held.")
+  @SuppressWarnings("UnusedVariable") // scripts can have the option
   private boolean hold;
 
   @Option(
@@ -339,7 +341,7 @@ public final class BackupCommand implements CliCommand {
     }
     String name = newName == null ? namespace : newName;
     OptionalInt percent = memoryPercent();
-    BackupInfo info = RestoredNamespace.create(backup, namespace, node.data(), name, hold, percent);
+    BackupInfo info = RestoredNamespace.create(backup, namespace, node.data(), name, percent);
     print(terminal, backup, "was restored to '" + node.data() + "'", info);
     percent.ifPresent(
         it -> terminal.print("The namespace gets the share --memory %d.".formatted(it)));
@@ -355,9 +357,7 @@ public final class BackupCommand implements CliCommand {
               + " its data. Set them with 'distric namespace limit'.");
     }
     terminal.print(
-        hold
-            ? "It starts nothing until 'distric cluster release --namespace %s'.".formatted(name)
-            : "If the original still runs, both run the open workflows, and each task runs twice.");
+        "It starts nothing until 'distric cluster release --namespace %s'.".formatted(name));
     terminal.print(REPEATED_MESSAGES);
   }
 
@@ -375,16 +375,12 @@ public final class BackupCommand implements CliCommand {
   }
 
   private void restoreCluster(Terminal terminal, BackupSource backup) throws IOException {
-    RestoredFolder.Result restored =
-        RestoredFolder.create(backup, node.data(), nodeId, replace, hold);
+    RestoredFolder.Result restored = RestoredFolder.create(backup, node.data(), nodeId, replace);
     print(terminal, backup, "was restored to '" + node.data() + "'", restored.info());
     restored.replaced().ifPresent(old -> terminal.print("the previous data is in '" + old + "'"));
     terminal.print(
-        "Stop all coordinators of the old cluster before you %s: otherwise both clusters run the open workflows, and each task runs twice."
-            .formatted(
-                hold
-                    ? "run 'distric cluster release' for the new one"
-                    : "start a node with this folder"));
+        "The new cluster starts no work until 'distric cluster release'. The access keys of the"
+            + " backup are valid until then, also those that were revoked after it.");
     terminal.print(REPEATED_MESSAGES);
     if (!restored.info().skipped().isEmpty()) {
       terminal.print(
@@ -394,8 +390,7 @@ public final class BackupCommand implements CliCommand {
     if (!restored.info().namespaces().isEmpty()) {
       terminal.print(
           "All namespaces start on this node alone; add coordinators with 'distric namespace"
-              + " place'."
-              + (hold ? " Release each with 'distric cluster release --namespace NAME'." : ""));
+              + " place'. Release each with 'distric cluster release --namespace NAME'.");
     }
   }
 

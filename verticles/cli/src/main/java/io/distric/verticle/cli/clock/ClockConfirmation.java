@@ -10,10 +10,7 @@ import io.distric.verticle.cli.session.ItemList;
 import io.distric.verticle.cli.session.OutputOption;
 import io.distric.verticle.cli.session.Terminal;
 import io.vertx.core.json.JsonObject;
-import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStreamReader;
-import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Collection;
@@ -42,6 +39,10 @@ public final class ClockConfirmation {
     return dryRun;
   }
 
+  public boolean isAgreed() {
+    return yes;
+  }
+
   /**
    * Shows the previews, asks, and confirms. Returns the exit code.
    *
@@ -62,7 +63,7 @@ public final class ClockConfirmation {
     if (late.isEmpty() || dryRun) {
       return refusals.exitCode;
     }
-    if (!yes && !agrees(terminal)) {
+    if (!yes && !terminal.agrees("This cannot be undone. Is the clock right?")) {
       terminal.printError("the clock was not confirmed; answer 'yes', or add --yes");
       return ExitCode.FAILED;
     }
@@ -130,13 +131,5 @@ public final class ClockConfirmation {
       terminal.print("Business keys with 'once' become free if their time has passed.");
       terminal.print("The jump also applies to work that arrives before you confirm.");
     }
-  }
-
-  private static boolean agrees(Terminal terminal) throws IOException {
-    terminal.err().print("This cannot be undone. Is the clock right? [yes/no] ");
-    terminal.err().flush();
-    String answer =
-        new BufferedReader(new InputStreamReader(terminal.in(), StandardCharsets.UTF_8)).readLine();
-    return answer != null && answer.strip().matches("(?i)y|yes");
   }
 }

@@ -12,6 +12,7 @@ import io.distric.verticle.cli.catalog.CatalogUpgrades;
 import io.distric.verticle.cli.client.NamespaceCommand;
 import io.distric.verticle.cli.client.NodeOption;
 import io.distric.verticle.cli.clock.ClockConfirmation;
+import io.distric.verticle.cli.data.Release;
 import io.distric.verticle.cli.session.AnswerJson;
 import io.distric.verticle.cli.session.CliCommand;
 import io.distric.verticle.cli.session.CliException;
@@ -127,8 +128,12 @@ public final class ClusterCommand implements CliCommand {
     resume,
 
     @VerbSpec(
-        description = "Lets a cluster start its work after 'backup restore --hold'.",
-        options = "node output")
+        description = {
+          "Lets a restored cluster or namespace start its work.",
+          "First asks whether the original is stopped, and whether later erasures are repeated."
+        },
+        options = "node output --keep-keys --yes",
+        example = "--keep-keys none")
     release;
 
     @Override
@@ -158,6 +163,15 @@ public final class ClusterCommand implements CliCommand {
           "Accept that these namespaces have no majority while the coordinator is stopped.")
   private List<String> confirmed = new ArrayList<>();
 
+  @Option(
+      names = "--keep-keys",
+      paramLabel = "ID",
+      split = ",",
+      description =
+          "The access keys of the backup that stay valid, separated by commas, or all, or none."
+              + " The others are revoked.")
+  private List<String> keptKeys = List.of();
+
   private final Verb verb;
 
   private ClusterCommand(Verb verb) {
@@ -182,7 +196,7 @@ public final class ClusterCommand implements CliCommand {
       case nodes -> print(terminal, cluster().members());
       case status -> print(terminal, cluster().status());
       case finishUpgrade -> finishUpgrade(terminal);
-      case release -> print(terminal, cluster().release());
+      case release -> release(terminal);
       case add -> change(terminal, Cluster::add);
       case remove -> change(terminal, (cluster, id) -> cluster.remove(id, confirmed));
       case transferLeader -> change(terminal, Cluster::transferLeader);
@@ -198,6 +212,15 @@ public final class ClusterCommand implements CliCommand {
     boolean complete = upgrade.finish(terminal, output, node);
     // The second request waits until all coordinators report the new level.
     return print(terminal, complete ? cluster().finishUpgrade() : cluster().status());
+  }
+
+  private int release(Terminal terminal) throws IOException, CliException, InterruptedException {
+    // Programs read only the status from the standard output.
+    Terminal dialog =
+        output.json() || output.names()
+            ? new Terminal(terminal.in(), terminal.err(), terminal.err(), false)
+            : terminal;
+    return print(terminal, new Release(dialog, keptKeys, clock.isAgreed()).run(node.client()));
   }
 
   private Cluster cluster() throws CliException {

@@ -119,22 +119,15 @@ record ClusterLoss(Terminal terminal, ClientBuilder settings, List<String> lost)
   private int confirmKeys(Confirmation confirmation) throws CliException, InterruptedException {
     terminal.print("Checking the access keys. If this fails, repeat the command with --keep-keys.");
     Client patient = settings.retryFor(ELECTION_MAX).build();
-    awaitCatalog(patient);
-    List<Confirmation.Key> keys =
-        patient.access().keys().stream().map(Confirmation.Key::of).toList();
+    List<Confirmation.Key> keys = awaitKeys(patient);
     confirmation.requireChoice(keys, "all listed keys are valid, and none is confirmed");
     confirmation.requireGiven();
-    for (Confirmation.Key key : keys) {
-      if (!confirmation.keeps(key.id())) {
-        patient.access().revokeKey(key.id());
-      }
-    }
-    confirmation.printResult(keys);
+    confirmation.revokeOthers(patient, keys);
     return ExitCode.OK;
   }
 
   /** The node knows all keys only when it has applied the kept copy. */
-  private static void awaitCatalog(Client client) throws CliException, InterruptedException {
+  static List<Confirmation.Key> awaitKeys(Client client) throws CliException, InterruptedException {
     long deadline = System.nanoTime() + ELECTION_MAX.toNanos();
     while (client.cluster().readiness().checks().stream()
         .noneMatch(it -> it.name().equals("log-catalog") && it.isUp())) {
@@ -145,5 +138,6 @@ record ClusterLoss(Terminal terminal, ClientBuilder settings, List<String> lost)
       }
       TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
     }
+    return client.access().keys().stream().map(Confirmation.Key::of).toList();
   }
 }

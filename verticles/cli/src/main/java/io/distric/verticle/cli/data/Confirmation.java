@@ -1,6 +1,7 @@
 package io.distric.verticle.cli.data;
 
 import io.distric.access.Token;
+import io.distric.client.Client;
 import io.distric.client.model.AccessKey;
 import io.distric.verticle.cli.session.CliException;
 import io.distric.verticle.cli.session.Table;
@@ -11,8 +12,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The operator's consent to a loss of data. A loss in the catalog can include the revocation of an
- * access key, so only confirmed keys stay valid.
+ * The operator's consent to a loss of data. A loss in the catalog, or a restore, can undo the
+ * revocation of an access key, so only confirmed keys stay valid.
  *
  * @param kept ids of keys, {@code all} or {@code none}; empty if the operator has not chosen
  */
@@ -58,7 +59,9 @@ record Confirmation(Terminal terminal, boolean given, List<String> kept) {
     if (kept.isEmpty()) {
       throw CliException.usage(
           state
-              + ". Repeat the command with --confirm, and --keep-keys with the ids of the keys"
+              + ". Repeat the command with "
+              + (given ? "" : "--confirm, and ")
+              + "--keep-keys with the ids of the keys"
               + " that stay valid, or with all or none");
     }
     List<String> unknown = new ArrayList<>(kept);
@@ -91,6 +94,15 @@ record Confirmation(Terminal terminal, boolean given, List<String> kept) {
 
   boolean keeps(String id) {
     return kept.equals(ALL) || kept.contains(id);
+  }
+
+  void revokeOthers(Client client, List<Key> keys) {
+    for (Key key : keys) {
+      if (!keeps(key.id)) {
+        client.access().revokeKey(key.id);
+      }
+    }
+    printResult(keys);
   }
 
   void printResult(List<Key> keys) {

@@ -1,10 +1,14 @@
 package io.distric.verticle.cli.session;
 
+import java.io.BufferedReader;
 import java.io.Console;
+import java.io.IOException;
 import java.io.InputStream;
+import java.io.InputStreamReader;
 import java.io.OutputStreamWriter;
 import java.io.PrintStream;
 import java.io.PrintWriter;
+import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
 /**
@@ -31,6 +35,15 @@ public record Terminal(InputStream in, PrintStream out, PrintStream err, boolean
 
   public static PrintWriter writer(PrintStream stream) {
     return new PrintWriter(new OutputStreamWriter(stream, stream.charset()), true);
+  }
+
+  /** Asks a question. Returns false unless the answer is yes. */
+  public boolean agrees(String question) throws IOException {
+    err.print(question + " [yes/no] ");
+    err.flush();
+    String answer =
+        new BufferedReader(new InputStreamReader(in, StandardCharsets.UTF_8)).readLine();
+    return answer != null && answer.strip().matches("(?i)y|yes");
   }
 
   public void printError(String line) {
