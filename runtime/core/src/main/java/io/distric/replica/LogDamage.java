@@ -47,8 +47,8 @@ public record LogDamage(
               + " 'distric data accept-loss'";
       case REFUSES ->
           "Put the file back, or restore a backup. A member of a cluster can start with a new,"
-              + " empty folder instead. To continue without the lost data, run 'distric data"
-              + " accept-loss'";
+              + " empty folder instead; keep the old one. To continue without the lost data, run"
+              + " 'distric data accept-loss'";
     };
   }
 }

@@ -257,6 +257,7 @@ final class RestoredErasuresTest {
         assertFalse(output.contains(unrelated), output);
       }
       assertTrue(doctor.contains("checks/" + lost), doctor);
+      assertTrue(doctor.contains("the only copy of the work after the backup"), doctor);
     }
     BackupSite moved = new BackupSite(dir, dir.resolve("other"));
     try (LocalNode node = moved.start("first")) {

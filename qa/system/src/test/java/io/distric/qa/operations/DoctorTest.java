@@ -83,6 +83,7 @@ final class DoctorTest {
       assertEquals(1, code, out);
       assertTrue(out.matches("(?s)problem .* accepts requests without a key.*"), out);
       assertTrue(out.contains("runs MVEL code of authors"), out);
+      assertTrue(out.contains("writes no scheduled backups"), out);
       assertTrue(out.matches("(?s).*admin never expire: \\w+ \\(root\\)\\R.*"), out);
       assertTrue(out.matches("(?s).*read these keys: \\w+ \\(both\\)\\R.*"), out);
       assertTrue(out.matches("(?s).*keys have no scope: \\w+ \\(both\\)\\R.*"), out);

@@ -7,8 +7,8 @@ public record Blob(String hash, byte[] bytes) {
 
   /** Advice for error messages about damaged catalog data. */
   static final String REPAIR =
-      "; restore a backup of the data folder. If the cluster has other coordinators, start this"
-          + " node with an empty data folder instead: it copies the data from them";
+      "; restore a backup of the data folder. If the cluster has other coordinators, keep the old"
+          + " folder, and start this node with an empty one instead: it copies the data from them";
 
   /** Calculates the hash of the content. */
   public Blob(byte[] bytes) {

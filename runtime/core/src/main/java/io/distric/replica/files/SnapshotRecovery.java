@@ -103,7 +103,7 @@ public final class SnapshotRecovery {
           ("replicated log '%s' cannot be opened, because entries are missing: %s, but %s needs the"
                + " entries from index %d on. A single node needs a backup of its data folder. A"
                + " member of a cluster needs a new, empty data folder: it then copies the data from"
-               + " the others")
+               + " the others. Keep the old folder")
               .formatted(
                   group,
                   logFrom < 0 ? "the log is empty" : "the log begins at index " + logFrom,

@@ -72,7 +72,8 @@ public final class LogCheck {
       if (log.refuses() && !log.isSole()) {
         throw new IOException(
             ("the loss in replicated log '%s' is not accepted, because the log can have other"
-                    + " members. Start this node with a new, empty folder: it copies their data")
+                    + " members. Keep this folder, and start the node with a new, empty one: it"
+                    + " copies their data")
                 .formatted(name));
       }
       if (log.refuses() || (log.isSole() && log.last().getIndex() < seen)) {

@@ -135,7 +135,9 @@ public final class OldCopies {
 
   private Copy ofFolder(Path folder) {
     String place = folder + " of coordinator " + backups.home().identity.nodeId();
-    return new Copy("folder", place, "delete the folder");
+    boolean isReplaced = String.valueOf(folder.getFileName()).matches(".*\\.replaced-\\d+");
+    String loss = isReplaced ? ". It can have the only copy of the work after the backup" : "";
+    return new Copy("folder", place, "delete the folder" + loss);
   }
 
   private static Path folderOf(RunningNamespace of) {

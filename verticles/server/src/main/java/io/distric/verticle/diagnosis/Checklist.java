@@ -34,6 +34,11 @@ public final class Checklist {
     list.checkNetwork(node, config);
     list.checkAuthors(node, config);
     list.checkLogins(node, config.oidc());
+    list.hintIf(
+        !config.backup().enabled(),
+        node + " writes no scheduled backups",
+        "set backup.target, unless you run 'distric backup create' regularly; see"
+            + " docs/operate/backups.md");
     return List.copyOf(list.findings);
   }
 

@@ -45,6 +45,11 @@ record ClusterLoss(Terminal terminal, ClientBuilder settings, List<String> lost)
           "Nothing was changed: no open log of this coordinator waits for a decision. Ask one that"
               + " holds the damaged namespace. If that does not open, stop its coordinator, and use"
               + " --data.");
+      if (!lost.isEmpty()) {
+        terminal.print(
+            "With --confirm, each of %s that does not answer is still removed from the cluster."
+                .formatted(lost));
+      }
       return ExitCode.OK;
     }
     requirePresent(losses);
