@@ -77,6 +77,7 @@ public final class CatalogService implements AutoCloseable {
   private final MeterRegistry registry;
   private volatile boolean caughtUp;
   private volatile Supplier<PartitionFields> partitionFields = () -> PartitionFields.NONE;
+  private volatile Supplier<List<UpgradeEntry>> nodeEntries = List::of;
 
   /**
    * Creates a catalog. No version is active until the log has been replayed, see {@link #catchUp}.
@@ -159,6 +160,7 @@ public final class CatalogService implements AutoCloseable {
             types,
             clock,
             () -> partitionFields.get(),
+            () -> nodeEntries.get(),
             level);
     this.freshness = new LogFreshness(group, System::nanoTime);
     reference.setBehind(() -> !freshness.isComplete() || !isActive());
@@ -168,6 +170,11 @@ public final class CatalogService implements AutoCloseable {
     this.writes = registry.timer(Metrics.CATALOG_WRITE);
     gauges(registry);
     machine.listen(this::askForLoad, this::caughtUp);
+  }
+
+  /** Adds what the upgrade changes outside of the catalog, such as for workers and settings. */
+  public void followUpgradeEntries(Supplier<List<UpgradeEntry>> entries) {
+    nodeEntries = entries;
   }
 
   /** Names the fields that select partitions. Rules whose keys are these fields get no warning. */

@@ -48,6 +48,7 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -75,6 +76,7 @@ final class CatalogWriter {
   private final CatalogConfig config;
   private final int partitions;
   private final Supplier<PartitionFields> partitionFields;
+  private final Supplier<List<UpgradeEntry>> nodeEntries;
   private final IntSupplier level;
   private final TaskTypes types;
   private final List<UpgradeEntry> settings;
@@ -96,9 +98,11 @@ final class CatalogWriter {
       TaskTypes types,
       InstantSource clock,
       Supplier<PartitionFields> partitionFields,
+      Supplier<List<UpgradeEntry>> nodeEntries,
       IntSupplier level) {
     this.level = level;
     this.partitionFields = partitionFields;
+    this.nodeEntries = nodeEntries;
     this.machine = machine;
     this.language = language;
     this.loader = loader;
@@ -293,7 +297,13 @@ final class CatalogWriter {
         plan.only(),
         dryRun,
         plan.level() == Level.REACHED,
-        plan.entries());
+        entries(plan));
+  }
+
+  private List<UpgradeEntry> entries(ChangePlan plan) {
+    return plan.level() == Level.RAISED
+        ? Stream.concat(plan.entries().stream(), nodeEntries.get().stream()).toList()
+        : plan.entries();
   }
 
   private ChangePlan plan(
@@ -356,7 +366,7 @@ final class CatalogWriter {
 
   private void requireAllowed(CatalogChange.Upgrade upgrade, ChangePlan plan)
       throws RefusedException {
-    List<UpgradeEntry> open = upgrade.open(plan.entries());
+    List<UpgradeEntry> open = upgrade.open(entries(plan));
     if (plan.level() == Level.RAISED && !open.isEmpty()) {
       throw new RefusedException(UpgradeEntry.refusal(open));
     }

@@ -24,7 +24,6 @@ import org.junit.jupiter.api.io.TempDir;
 final class UpperLimitTest {
 
   private static final String MARKER = "DE02120300000000202051";
-  private static final String NO_UPPER_LIMIT = "journal.retention is no upper limit";
 
   private static final String[] SHORT_TIMES = {
     "journal.retention", "4s",
@@ -67,7 +66,7 @@ final class UpperLimitTest {
 
       // then
       assertNoMarker(node, paths);
-      assertFalse(findings(node).contains(NO_UPPER_LIMIT));
+      assertTrue(node.get("/metrics").body().contains("distric_retention_upper_limit 1"));
     }
     try (LocalNode node = LocalNode.start(dir, "rules: []", SHORT_TIMES)) {
       assertEquals(List.of(), filesWithMarker(data));

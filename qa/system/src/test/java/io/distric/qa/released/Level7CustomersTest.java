@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.distric.qa.fixtures.FileSearch;
 import io.distric.qa.fixtures.LocalCluster;
 import io.distric.qa.fixtures.LocalNode;
+import io.distric.qa.fixtures.OtherDefaults;
 import io.distric.qa.fixtures.ScriptedWorker;
 import io.distric.verticle.cli.Console;
 import io.vertx.core.json.JsonObject;
@@ -16,6 +17,7 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -31,7 +33,7 @@ final class Level7CustomersTest {
 
   private static final String EMPTY = "rules: []";
   private static final String IBAN = "IBAN-ANN";
-  private static final String NO_UPPER_LIMIT = "journal.retention is no upper limit";
+  private static final String NO_UPPER_LIMIT = "setting/journal.retention";
 
   @TempDir private Path dir;
 
@@ -90,7 +92,7 @@ final class Level7CustomersTest {
 
   @Test
   @Tag("all")
-  void shouldGetAnUpperLimitOnlyWhenTheOperatorSetsIt() throws Exception {
+  void shouldGetAnUpperLimitWhenTheOperatorSetsIt() throws Exception {
     // when
     try (LocalNode node = LocalNode.start(dir, EMPTY, "coordinate.purgeWithin", "1s")) {
       // then
@@ -98,7 +100,7 @@ final class Level7CustomersTest {
       LocalCluster.await(
           "the log is swept", () -> Files.readString(swept).matches("(?s).*tasks-0 \\d.*"));
       assertFalse(FileSearch.filesWith(IBAN, dir.resolve("data/journal")).isEmpty());
-      assertTrue(findings(node).contains(NO_UPPER_LIMIT));
+      assertTrue(upgrade(node, 0, "--dry-run").contains(NO_UPPER_LIMIT));
     }
 
     // when
@@ -107,12 +109,32 @@ final class Level7CustomersTest {
       // then
       LocalCluster.await(
           "no file has the value", () -> FileSearch.filesWith(IBAN, dir.resolve("data")).isEmpty());
-      assertFalse(findings(node).contains(NO_UPPER_LIMIT));
+      assertFalse(upgrade(node, 0, "--dry-run").contains(NO_UPPER_LIMIT));
     }
   }
 
-  private static String findings(LocalNode node) {
-    return node.json("/api/v1/cluster/findings").encode();
+  @Test
+  void shouldGetTheRetentionOfNewClustersOnceItIsAcceptedAndKeepTheKeys() throws Exception {
+    String[] defaults = OtherDefaults.keys(Map.of("journal.retention", 4_000L));
+    try (LocalNode node = LocalNode.start(dir, EMPTY, defaults)) {
+      // when, then
+      assertTrue(upgrade(node, 1, "").contains("older than 4s will be deleted"));
+      assertTrue(node.count("completed") > 0);
+
+      // when
+      upgrade(node, 0, "--accept-all");
+
+      // then
+      LocalCluster.await("the instances expire", () -> node.count("completed") == 0);
+      assertEquals("instance", node.json("/api/v1/cluster/status").getString("default_keys"));
+    }
+  }
+
+  private static String upgrade(LocalNode node, int code, String options) {
+    Console console = new Console();
+    String command = "cluster finish-upgrade --url " + node.node().url() + " " + options;
+    assertEquals(code, console.run(command.strip()), console::err);
+    return console.out();
   }
 
   private static HttpResponse<String> post(LocalNode node, String path, String json)

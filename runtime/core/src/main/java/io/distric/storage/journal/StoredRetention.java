@@ -26,7 +26,8 @@ import java.util.Optional;
  * @param journal limit of the event journal
  * @param history limit of the history database
  * @param upperLimit whether the age of the journal is an upper limit, and not only the age at which
- *     full files are deleted. True for a new partition, and once the operator has set the age
+ *     full files are deleted. True for a new partition, and once the operator has set the age or
+ *     accepted it for the upgrade
  */
 public record StoredRetention(RetentionLimit journal, RetentionLimit history, boolean upperLimit) {
 
@@ -68,7 +69,12 @@ public record StoredRetention(RetentionLimit journal, RetentionLimit history, bo
 
   /** Returns these limits for a new partition, which has no data that a default could delete. */
   public StoredRetention ofNewPartition() {
-    return new StoredRetention(journal, history, true);
+    return withUpperLimit(journal.age());
+  }
+
+  /** Returns these limits with an age at which the records of the journal expire. */
+  public StoredRetention withUpperLimit(Duration age) {
+    return new StoredRetention(new RetentionLimit(age, journal.bytes()), history, true);
   }
 
   /**

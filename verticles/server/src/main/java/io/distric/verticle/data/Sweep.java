@@ -66,7 +66,7 @@ public final class Sweep {
   /** Starts the job, and adds its metrics. */
   public void start(Jobs jobs, MeterRegistry registry) {
     registry.gauge(Metrics.PURGE_OVERDUE, this, Sweep::overdueSeconds);
-    registry.gauge(Metrics.RETENTION_UPPER_LIMIT, this, it -> it.hasUpperLimit() ? 1 : 0);
+    registry.gauge(Metrics.RETENTION_UPPER_LIMIT, this, it -> it.hasUpperLimit(config) ? 1 : 0);
     var _ = jobs.start("sweep", RunsOn.PLATFORM_THREAD, this::round);
   }
 
@@ -97,10 +97,10 @@ public final class Sweep {
   }
 
   /** A partition whose leader has not stored the limits yet is about to get an upper limit. */
-  private boolean hasUpperLimit() {
+  public boolean hasUpperLimit(NodeConfig settings) {
     return IntStream.range(0, partitions.size())
         .mapToObj(partitions::machine)
-        .allMatch(machine -> machine.isNew() || machine.retention(config).upperLimit());
+        .allMatch(machine -> machine.isNew() || machine.retention(settings).upperLimit());
   }
 
   private double overdueSeconds() {

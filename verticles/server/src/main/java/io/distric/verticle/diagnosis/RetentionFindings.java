@@ -16,17 +16,6 @@ final class RetentionFindings {
   static List<Finding> of(Diagnosis.Report report) {
     List<Finding> found = new ArrayList<>();
     String where = report.isOfDefault() ? "" : "namespace '%s': ".formatted(report.namespace());
-    if (report.metrics().min("distric_retention_upper_limit").orElse(1) == 0) {
-      found.add(
-          new Finding(
-              false,
-              where
-                  + "journal.retention is no upper limit for data that an earlier release has"
-                  + " created: only full files are deleted, so events and finished instances can"
-                  + " stay for months",
-              "to delete them on time, set journal.retention on all coordinators, also if you want"
-                  + " the default of 7d; see docs/reference/retention.md"));
-    }
     if (report.metrics().sum("distric_purge_overdue_seconds") > 0) {
       found.add(
           new Finding(

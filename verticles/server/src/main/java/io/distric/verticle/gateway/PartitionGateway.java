@@ -115,7 +115,8 @@ public final class PartitionGateway {
   }
 
   /** Does the same as {@link #send}, but refuses the commands if another node leads. */
-  CompletableFuture<CommandResult> sendAsLeader(int partition, List<? extends Command> commands) {
+  public CompletableFuture<CommandResult> sendAsLeader(
+      int partition, List<? extends Command> commands) {
     return request(partition, commands, Delivery.RELAYED);
   }
 

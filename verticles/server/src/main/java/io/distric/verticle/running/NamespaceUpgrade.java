@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -44,9 +45,13 @@ public final class NamespaceUpgrade implements Upgrade {
   private final RunningNamespace namespace;
   private final CatalogService catalog;
   private final ClusterUpgrade levels;
+  private final UpgradedRetention retention;
 
   /** The names of the entries in the catalog version that was searched last. */
   private volatile List<String> listed = List.of();
+
+  /** The entries of the catalog version that was searched last. Only the job uses them. */
+  private List<UpgradeEntry> ofCatalog = List.of();
 
   private volatile long searchedVersion = -1;
   private volatile boolean hasDecided;
@@ -58,6 +63,8 @@ public final class NamespaceUpgrade implements Upgrade {
     this.namespace = namespace;
     this.catalog = namespace.catalog;
     this.levels = namespace.upgrade;
+    this.retention = new UpgradedRetention(namespace);
+    catalog.followUpgradeEntries(retention::entries);
     levels.followCatalog(this::isUpgraded);
     namespace.resources.add("upgrade", levels.report(namespace.config.scope().id(), this::isReady));
     namespace.health.register(CatalogService.CHECK, this::health);
@@ -122,7 +129,9 @@ public final class NamespaceUpgrade implements Upgrade {
       long began = System.nanoTime();
       search(stored);
       Duration pause = PAUSE.plusNanos(PAUSE_FACTOR * (System.nanoTime() - began));
-      if (isRaised && !hadEntries && stored.hasOnlyUpgradedVersions()) {
+      if (isRaised && isUpgraded() && retention.isPending()) {
+        retention.begin();
+      } else if (isRaised && !hadEntries && stored.hasOnlyUpgradedVersions()) {
         return NextRound.NEVER;
       }
       if (isReady()) {
@@ -135,14 +144,10 @@ public final class NamespaceUpgrade implements Upgrade {
   }
 
   private void search(CatalogQueries stored) {
-    if (stored.catalogVersion() == searchedVersion) {
-      return;
+    if (stored.catalogVersion() != searchedVersion) {
+      ofCatalog = stored.upgradeEntries(catalog.taskTypes());
     }
-    listed =
-        stored.upgradeEntries(catalog.taskTypes()).stream()
-            .map(UpgradeEntry::name)
-            .distinct()
-            .toList();
+    listed = withNodeEntries(ofCatalog).stream().map(UpgradeEntry::name).distinct().toList();
     searchedVersion = stored.catalogVersion();
     if (!listed.isEmpty() && !hadEntries) {
       hadEntries = true;
@@ -151,6 +156,12 @@ public final class NamespaceUpgrade implements Upgrade {
               + " cluster finish-upgrade --dry-run' lists them",
           listed.size());
     }
+  }
+
+  private List<UpgradeEntry> withNodeEntries(List<UpgradeEntry> entries) {
+    return isUpgraded()
+        ? entries
+        : Stream.concat(entries.stream(), retention.entries().stream()).toList();
   }
 
   private void follow(boolean isRaised) throws InterruptedException {
@@ -185,7 +196,8 @@ public final class NamespaceUpgrade implements Upgrade {
     }
     Problem problem = levels.obstacle();
     if (problem == null && !isUpgraded()) {
-      List<UpgradeEntry> entries = catalog.queries().upgradeEntries(catalog.taskTypes());
+      List<UpgradeEntry> entries =
+          withNodeEntries(catalog.queries().upgradeEntries(catalog.taskTypes()));
       problem = entries.isEmpty() ? null : UpgradeEntry.refusal(entries);
     }
     problem = problem == null ? levels.awaitReady(namespaces()) : problem;
