@@ -15,7 +15,7 @@ import io.distric.dsl.match.Matcher;
 import io.distric.dsl.meaning.Meaning;
 import io.distric.message.ProtobufTypes;
 import io.distric.protocol.PayloadDecoder;
-import io.distric.protocol.TaskGuard;
+import io.distric.protocol.TaskReferences.TaskGuard;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package io.distric.task;
 
 import io.distric.command.Entry.Delivery;
-import io.distric.protocol.TaskGuard;
+import io.distric.protocol.TaskReferences.TaskGuard;
 import org.jspecify.annotations.Nullable;
 
 /** The part of an attempt's context with which a built-in task says how far its request got. */

@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import io.distric.command.Entry.Delivery;
 import io.distric.dsl.ast.TaskError;
 import io.distric.job.RetryAfter;
-import io.distric.protocol.TaskGuard;
+import io.distric.protocol.TaskReferences.TaskGuard;
 import io.distric.task.api.TaskContext;
 import io.distric.task.api.TaskOutcome;
 import io.distric.task.http.HttpTransport.Failure;

@@ -6,7 +6,7 @@ import io.distric.config.ExecuteConfig;
 import io.distric.dsl.ast.TaskError;
 import io.distric.dsl.task.TaskDescription;
 import io.distric.dsl.task.TaskDescriptions;
-import io.distric.protocol.TaskGuard;
+import io.distric.protocol.TaskReferences.TaskGuard;
 import io.distric.secret.SecretHosts;
 import io.distric.security.ClientTls;
 import io.distric.task.DeliveringAttempt;

@@ -10,7 +10,7 @@ import com.fasterxml.jackson.core.JsonToken;
 import io.distric.command.Command;
 import io.distric.dsl.ast.TaskError;
 import io.distric.dsl.expand.SecretCalls;
-import io.distric.protocol.TaskGuard.Read;
+import io.distric.protocol.TaskReferences.TaskGuard.Read;
 import io.distric.secret.Mask;
 import io.distric.task.PlainJson;
 import java.io.ByteArrayOutputStream;

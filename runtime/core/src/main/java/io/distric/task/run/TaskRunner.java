@@ -7,7 +7,7 @@ import io.distric.dsl.ast.TaskError;
 import io.distric.dsl.expand.TaskSettings;
 import io.distric.packages.PackageFaults;
 import io.distric.protocol.Assignment;
-import io.distric.protocol.TaskGuard;
+import io.distric.protocol.TaskReferences.TaskGuard;
 import io.distric.secret.Mask;
 import io.distric.task.Causes;
 import io.distric.task.PlainJson;

@@ -10,9 +10,9 @@ import io.distric.dsl.expand.WorkflowConstants;
 import io.distric.dsl.text.ServerText;
 import io.distric.dsl.text.TaskText;
 import io.distric.dsl.text.TextReader;
-import io.distric.protocol.TaskGuard;
+import io.distric.protocol.TaskReferences.TaskGuard;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -33,7 +33,7 @@ public record GuardPlan(String chooser, List<TaskGuard.Read> reads) {
     private final Workflow workflow;
 
     /** The steps in each loop. */
-    private final Map<String, List<Step>> inside = new HashMap<>();
+    private final Map<String, List<Step>> inside = new LinkedHashMap<>();
 
     /** What is read of each step's result. Null until a task has secrets. */
     private @Nullable Map<String, List<TaskGuard.Read>> byStep;
@@ -59,7 +59,7 @@ public record GuardPlan(String chooser, List<TaskGuard.Read> reads) {
 
     private List<TaskGuard.Read> reads(String id) {
       if (byStep == null) {
-        byStep = new HashMap<>();
+        byStep = new LinkedHashMap<>();
         workflow.allSteps().stream()
             .filter(it -> it instanceof Step.Foreach || it instanceof Step.Repeat)
             .forEach(it -> inside.put(it.id(), Step.all(it.inside().getFirst())));

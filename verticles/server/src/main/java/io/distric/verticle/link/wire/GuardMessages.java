@@ -3,7 +3,7 @@ package io.distric.verticle.link.wire;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnknownFieldSet;
 import com.google.protobuf.UnknownFieldSet.Field;
-import io.distric.protocol.TaskGuard;
+import io.distric.protocol.TaskReferences.TaskGuard;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;

@@ -7,8 +7,8 @@ import io.distric.grpc.v1.Connection;
 import io.distric.grpc.v1.TaskType;
 import io.distric.grpc.v1.TextPart;
 import io.distric.protocol.SecretText;
-import io.distric.protocol.TaskGuard;
 import io.distric.protocol.TaskReferences;
+import io.distric.protocol.TaskReferences.TaskGuard;
 import java.util.ArrayList;
 import java.util.List;
 
