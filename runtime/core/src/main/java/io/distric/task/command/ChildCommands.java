@@ -39,8 +39,8 @@ final class ChildCommands implements CommandRunner {
     return new ChildCommands(supervisor, limited);
   }
 
-  boolean isIsolated() {
-    return sandbox != null;
+  boolean isIsolatedByDefault() {
+    return sandbox != null && sandbox.config().isolatedCommands().isDefault();
   }
 
   @Override

@@ -20,6 +20,7 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** A task type that runs an executable file. No process of an attempt outlasts it. */
 public final class CommandTask implements TaskPlugin {
@@ -35,8 +36,11 @@ public final class CommandTask implements TaskPlugin {
 
   private static final String EXIT = "exit_";
 
+  /** With these codes, shells and common programs exit when they cannot open a file. */
+  private static final Set<Integer> EXITS_OF_DENIAL = Set.of(1, 2, 126);
+
   private static final String TRUST =
-      "; the command is isolated. To trust its folder, set execute.isolatedCommands to requested";
+      "; the command is isolated. If it needs files, set execute.isolatedCommands to requested";
 
   /** A longer line is left out of an error, because a cut could keep a secret from being masked. */
   private static final int QUOTED_CHARS_MAX = 500;
@@ -115,8 +119,8 @@ public final class CommandTask implements TaskPlugin {
       String quoted = line.isEmpty() || line.length() > QUOTED_CHARS_MAX ? "" : ": " + line;
       boolean denied =
           runner instanceof ChildCommands children
-              && children.isIsolated()
-              && line.contains("Permission denied");
+              && children.isIsolatedByDefault()
+              && EXITS_OF_DENIAL.contains(exit);
       return TaskOutcome.failed(
           EXIT + exit, type + " has exited with " + exit + quoted + (denied ? TRUST : ""));
     }

@@ -20,7 +20,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
 
 /** A task type of a plugin that runs in processes of its own. */
 public final class IsolatedTask implements TaskPlugin {
@@ -28,9 +27,8 @@ public final class IsolatedTask implements TaskPlugin {
   /** Maximum time to check parameters. The start of a process alone can take seconds. */
   private static final Duration VALIDATE_MAX = Duration.ofSeconds(30);
 
-  private static final Pattern DENIED = Pattern.compile("Permission denied|AccessDeniedException");
   private static final String TRUST =
-      "; the task is isolated. To trust its folder, set execute.isolatedJars to false";
+      "; the task is isolated. If it needs files, set execute.isolatedJars to false";
 
   private final String type;
   private final TaskProcesses processes;
@@ -170,10 +168,15 @@ public final class IsolatedTask implements TaskPlugin {
     if (reply.result() == TaskReply.COMPLETED) {
       return TaskOutcome.completed(output);
     }
+    String code = output.get("code") instanceof String it ? it : TaskError.PLUGIN_ERROR.code();
+    boolean mayLackRights =
+        code.equals(TaskError.PLUGIN_ERROR.code())
+            && processes.isJar()
+            && config.isolatedJars().isDefault();
     return new TaskOutcome.Failed(
-        output.get("code") instanceof String code ? code : TaskError.PLUGIN_ERROR.code(),
+        code,
         output.get("message") instanceof String message
-            ? message + (processes.isJar() && DENIED.matcher(message).find() ? TRUST : "")
+            ? message + (mayLackRights ? TRUST : "")
             : type + " returned " + reply.result(),
         reply.result() != TaskReply.REJECTED);
   }
