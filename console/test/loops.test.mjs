@@ -60,7 +60,9 @@ before(async () => {
   for (const [name, script] of Object.entries(COMMANDS)) {
     await writeFile(join(commands, `${name}.sh`), `#!/bin/sh\n${script}\n`, { mode: 0o755 });
   }
-  node = await startNode({ flags: ['--set', `execute.commandsDir=${commands}`] });
+  // Hundreds of sandboxes would take minutes.
+  const trusted = ['--set', 'execute.isolatedCommands=requested'];
+  node = await startNode({ flags: ['--set', `execute.commandsDir=${commands}`, ...trusted] });
   browser = await startBrowser();
   await node.apply(CATALOG);
 });
