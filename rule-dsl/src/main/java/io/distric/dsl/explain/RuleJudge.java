@@ -154,7 +154,10 @@ public final class RuleJudge implements Judge {
   private Optional<Violation> doubt(String kind, Rule rule, RuleVariables names, Received message) {
     RuleVariables typed = names.with(List.of(), rule.on().map(schemas::get));
     RuleDoubts doubts = new RuleDoubts(kind + " '" + rule.id() + "'", numbers.apply(rule), typed);
-    return ValueBudget.call(bytesMax(message), () -> doubts.in(rule));
+    // A message that violates its schema gets this far only if the author or operator handles it.
+    List<String> known = message.view().violations().stream().map(Violation::pointer).toList();
+    return ValueBudget.call(bytesMax(message), () -> doubts.in(rule))
+        .filter(it -> !known.contains(it.pointer()));
   }
 
   /** Some values are computed several times. */
