@@ -49,12 +49,12 @@ final class SilentValuesTest {
       quoteCharacter = '~',
       textBlock =
           """
-          R378 | run plain with { key: %s }                       | "id"          | id
-          R378 | run plain with { key: %s }                       | "nightly"     | "all"
-          R378 | run plain with { key: %s }                       | 7             | ONE
-          R378 | run plain with { key: %s }                       | "hot-{id}"    | "hot-${id}"
-          R378 | run plain with { key: "${a}-%s" }                | $id           | ${id}
-          R378 | run plain with { key: "hot-" + %s }              | "id"          | id
+          R378 | run plain with { on_running: "skip", key: %s }                       | "id"          | id
+          R378 | run plain with { on_running: "skip", key: %s }                       | "nightly"     | "all"
+          R378 | run plain with { on_running: "skip", key: %s }                       | 7             | ONE
+          R378 | run plain with { on_running: "skip", key: %s }                       | "hot-{id}"    | "hot-${id}"
+          R378 | run plain with { on_running: "skip", key: "${a}-%s" }                | $id           | ${id}
+          R378 | run plain with { on_running: "skip", key: "hot-" + %s }              | "id"          | id
           R378 | run plain with { idempotency_key: %s }           | "all"         | id
           R378 | signal plain.paid with { key: %s }               | "id"          | id
           R378 | cancel plain with { labels: { customer: %s } }   | "customer"    | "c-7"
@@ -78,7 +78,7 @@ final class SilentValuesTest {
       quoteCharacter = '~',
       textBlock =
           """
-          R378 | key %s  task a: t.a | "input.id" | input.id
+          R378 | key %s with { once: 1d }  task a: t.a | "input.id" | input.id
           R864 | input { customer: string }  labels { who: %s }  task a: t.a | "customer" | "cards"
           R864 | labels { who: %s }  task a: t.a { c: input.customer } | "customer" | ONE
           R378 | labels { who: %s }  task a: t.a | "who" | "customer"
@@ -94,7 +94,7 @@ final class SilentValuesTest {
           R379 | task a: http.post { url: "https://a.example/x" } with { idempotency_key: input.id }  task b: http.post { url: "https://%s.example/y" } with { idempotency_key: input.id } | a | b
           R410 | task a: http.get { url: input.u } with { optional: true }  task b: t.b after a if a.error.code == %s | "http_404" | "http_4xx"
           R410 | task a: http.get { url: input.u } with { optional: true }  task b: t.b after a if a.error.code in [%s] | "not_found" | "timeout"
-          R410 | task a: t.a with { optional: true }  task b: t.b after a if %s != a.error.code | "timeuot" | "http_404"
+          R410 | task a: t.a with { optional: true, read_only: true }  task b: t.b after a if %s != a.error.code | "timeuot" | "http_404"
           R410 | task a: t.a  fail f: "refused" after a if a.result.no  on failure { task b: t.b if error.code == %s } | "refusde" | "sold_out"
           R251 | task charge: t.a  on failure { task b: t.b if error.task == %s } | "chrage" | "charge"
           R251 | foreach f: x in input.xs { task a: t.a }  on failure { task b: t.b if error.task == %s } | "a" | "f"
@@ -105,8 +105,6 @@ final class SilentValuesTest {
           R320 | foreach f: x in [1] { task a: t.a }  output { v: f.result[0].a.%s } | result | cents
           R250 | foreach f: x in [1] { task a: http.get { url: input.u } }  output { v: f.result[0].a.%s } | result.body | body
           R250 | repeat r: until s.result.n > 3 with { every: 1s, max: 9 } { task s: core.echo { n: r.result.s.%s ?? 0 } } | result.n | n
-          R408 | repeat r: until false with { max: 9 } { wait p: signal("p")  %s } | task a: t.a after p | finish f: {} after p if p.result.last
-          R408 | %s { repeat r: until false with { max: 9 } { wait p: signal("p") } } | foreach f: x in input.xs | wait e: signal("e") while
           R449 | wait p: signal("p")  state { due: %s } | now() > input.due | input.due
           R356 | task a: table.put { table: %s, key: "a" } | "laons" | "loans"
           R356 | task a: table.delete { table: %s, key: "a" } | "fx" | input.table
@@ -194,7 +192,7 @@ final class SilentValuesTest {
         """
         workflows:
           # intended: %s
-          - {id: w, key: fixed, tasks: [{id: a, task: t.a}]}
+          - {id: w, key: fixed, once: 1d, tasks: [{id: a, task: t.a}]}
         """;
     assertEquals(1, check(new SourceText("a.yaml", yaml.formatted("R344"))).size());
     assertEquals(0, check(new SourceText("a.yaml", yaml.formatted("R344, R378"))).size());

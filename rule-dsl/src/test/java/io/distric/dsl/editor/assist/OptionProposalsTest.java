@@ -43,6 +43,7 @@ final class OptionProposalsTest {
       batch = { quiet: 1m } ; { quiet: 1m }, key: "k"
       overlap = "skip"
       missed = "once"
+      days = "both"
       labels = { customer: "a" }
       sign = github(secret("s"))
       ok = [200]
@@ -87,7 +88,7 @@ final class OptionProposalsTest {
         "rule r { signal order.ok with { | } }",
         "rule r { signal order.ok with { key: 1, | } }",
         "rule r { cancel order with { | } }",
-        "schedule s \"0 2 * * *\" run order with { | }",
+        "schedule s \"0 2 1 * 1\" run order with { | }",
         "test \"t\" { given {} with { | } }",
         "test \"t\" { given from \"/workflows\" {} with { | } }",
         "test \"t\" { given workflow order with { | } }",

@@ -401,8 +401,12 @@ class DmnTest {
   }
 
   static String decide(Model model, String message) throws Exception {
+    return decide(new MatcherCompiler(DecoderLimits.STANDARD), model, message);
+  }
+
+  static String decide(MatcherCompiler compiler, Model model, String message) throws Exception {
     assertEquals(List.of(), Checker.check(model, new DeclarationFiles()));
-    Matcher matcher = new MatcherCompiler(DecoderLimits.STANDARD, Dialects.NONE).compile(model, 1);
+    Matcher matcher = compiler.compile(model, 1);
     MessageView view = matcher.newView();
     byte[] json = message.getBytes(StandardCharsets.UTF_8);
     view.readData(json, 0, json.length, 0, null);

@@ -13,8 +13,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.dsl.ast.Decision;
 import io.distric.dsl.ast.Model;
+import io.distric.dsl.compile.MatcherCompiler;
 import io.distric.dsl.expand.WrongResult;
 import io.distric.dsl.feel.DmnEngine;
+import io.distric.dsl.match.DecoderLimits;
 import io.distric.dsl.print.ModelPrinter;
 import java.io.IOException;
 import java.io.InputStream;
@@ -66,14 +68,15 @@ class MeaningsTest {
 
     // then
     assertEquals(ModelPrinter.model(today), ModelPrinter.model(earlier));
-    String answer = decide(earlier, message);
+    MatcherCompiler released = new MatcherCompiler(DecoderLimits.STANDARD).beforeUpgrade();
+    String answer = decide(released, earlier, message);
     if (!ofLevel7.equals(REFUSED)) {
       assertEquals(CORRECTED.getOrDefault(file + " " + message, ofLevel7), answer);
     }
     if (!ofLevel8.equals(REFUSED)) {
-      assertEquals(ofLevel8, decide(today, message));
+      assertEquals(ofLevel8, decide(released, today, message));
     }
-    if (!answer.equals(decide(today, message))) {
+    if (!answer.equals(decide(released, today, message))) {
       assertTrue(DmnFile.difference(decision(today)).isPresent());
     }
   }

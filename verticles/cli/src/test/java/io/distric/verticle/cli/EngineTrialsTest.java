@@ -75,7 +75,7 @@ final class EngineTrialsTest {
         mock payout.score => { value: "ok" }
         expect workflow payout completed with { output: { verdict: "ok" } }
         """);
-    passes("5", "mock payout.scroe => 1\nexpect no match");
+    assertEquals(1, run("5", "mock payout.scroe => 1\nexpect no match"));
     assertTrue(console.err().contains("the mock 'payout.scroe' is never used"), console.err());
   }
 

@@ -139,7 +139,10 @@ final class OutcomeTableTest {
     String safe = FILES.getOrDefault(name, "");
 
     // when
-    List<String> rows = texts(safe.replace(safeguard, instead));
+    String unsafe = safe.replace(safeguard, instead);
+    List<String> rows =
+        texts(
+            safeguard.startsWith("undo") ? unsafe.replace("mock bank.release => {}", "") : unsafe);
 
     // then
     assertTrue(rows.contains(row), () -> String.join("\n", rows));

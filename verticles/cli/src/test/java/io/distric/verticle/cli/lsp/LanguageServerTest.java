@@ -148,14 +148,14 @@ final class LanguageServerTest {
     // given
     String text =
         """
-        rule large { on Payment  when amount > 10  run review { payment: "p" } }
+        rule large { on Payment  when amount > 10  run review { payment: 1 } }
         test "large" {
-          given Payment { amount: 11 }
+          given Payment { amount: 11, user: { id: "u" } }
           expect match large
           expect workflow review completed with { ran: ["a"] }
         }
         test "small" {
-          given Payment { amount: 9 }
+          given Payment { amount: 9, user: { id: "u" } }
           expect match large
         }
         """;
