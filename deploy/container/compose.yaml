@@ -18,7 +18,6 @@ x-node: &node
     start_period: 2m
 
 x-settings: &settings
-  DISTRIC_HTTP_KEY_FILE: /run/secrets/http-key
   DISTRIC_CLUSTER_COORDINATORS: c1.distric.internal:9090,c2.distric.internal:9090,c3.distric.internal:9090
   DISTRIC_PORTS_GOSSIP: 7946
   DISTRIC_GOSSIP_HOST: 0.0.0.0
@@ -46,6 +45,9 @@ x-coordinator-settings: &coordinator-settings
   <<: *settings
   # Allows plain HTTP, since the ports are published only on 127.0.0.1. For other machines, set DISTRIC_HTTP_TLS instead.
   DISTRIC_HTTP_BEHIND_PROXY: "true"
+  DISTRIC_HTTP_KEY_FILE: /run/secrets/http-key
+  # The worker needs no key, because its certificate has the role.
+  DISTRIC_TLS_CLIENTS: worker=distric-workers.internal
   DISTRIC_CLUSTER_HOST: 0.0.0.0
   DISTRIC_PORTS_GRPC: 9090
   DISTRIC_REPLICA_HOST: 0.0.0.0
@@ -90,7 +92,6 @@ services:
       DISTRIC_EXECUTE_CAPACITY: 256
     volumes: [/var/lib/distric]
     secrets:
-      - {source: worker-http-key, target: http-key}
       - gossip-keys
       - ca.crt
       - {source: worker.crt, target: tls.crt}
@@ -99,8 +100,6 @@ services:
 volumes: {c1: {}, c2: {}, c3: {}}
 
 secrets:
-  # The worker has the API key until WORKER_KEY in .env names a file from `distric token create workers --role worker`.
-  worker-http-key: {file: "keys/${WORKER_KEY:-http-key}"}
   http-key: {file: keys/http-key}
   gossip-keys: {file: keys/gossip-keys}
   ca.crt: {file: keys/ca.crt}

@@ -143,6 +143,7 @@ data:
     tls:
       authoritiesFile: /etc/distric/tls/ca.crt
       certificateFile: /etc/distric/tls/tls.crt
+      clients: worker=distric-workers.distric.svc
       coordinators: '*.distric-coordinators.distric.svc'
       keyFile: /etc/distric/tls/tls.key
       workers: distric-workers.distric.svc
@@ -240,7 +241,7 @@ spec:
         app.kubernetes.io/component: worker
       annotations:
         # Restarts these pods, one after the other, if their configuration changes.
-        distric.io/config: af17e25c084d3b80e059c463a44e8de44dcc9ca5fd6e08e5af56b66a2c8ab92d
+        distric.io/config: 0dddccfc98760fb0994ba351b9ad2d4f9625e1714f43c7a9c27e748ad40f02f1
     spec:
       # Variables such as DISTRIC_PORT, which Kubernetes would add for a service named distric, are unknown settings.
       enableServiceLinks: false
@@ -289,8 +290,6 @@ spec:
               memory: 1Gi
           args: [worker, --config, /etc/distric/config/worker.yaml, --data, data]
           env:
-            - name: DISTRIC_HTTP_KEY_FILE
-              value: /etc/distric/keys/http-key
             - name: DISTRIC_JAVA_OPTS
               value: "-XX:MaxRAMPercentage=60"
           ports:
@@ -329,9 +328,12 @@ spec:
           configMap:
             name: distric-config
         - name: keys
-          secret:
-            secretName: distric-keys
+          projected:
             defaultMode: 0440
+            sources:
+              - secret:
+                  name: distric-keys
+                  items: [{key: gossip-keys, path: gossip-keys}]
         - name: temporary
           emptyDir: {}
         - name: tls
@@ -368,7 +370,7 @@ spec:
         app.kubernetes.io/component: coordinator
       annotations:
         # Restarts these pods, one after the other, if their configuration changes.
-        distric.io/config: eb9cd427a8fa850c6247e17c9f6abdbe29dc8ac14f1d9d7a6acd16d117554af9
+        distric.io/config: 42782c8ff477e89d0f73b022ae36dd48ced713b49d08f54da960a904027210f4
     spec:
       # Variables such as DISTRIC_PORT, which Kubernetes would add for a service named distric, are unknown settings.
       enableServiceLinks: false

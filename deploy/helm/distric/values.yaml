@@ -12,12 +12,11 @@ keys:
   # Secret with the API key in `http-key`, and the encryption keys of the gossip protocol in `gossip-keys`.
   secret: distric-keys
   # Secret with a key in `http-key` that can only run tasks, from `distric token create workers --role worker`. Empty:
-  # workers use the API key, with which their plugins could do everything.
+  # the certificate of the workers gives them this role. Without TLS, they need the secret.
   workerSecret: ""
 
 tls:
   # Without TLS, everyone who can read the network traffic of the pods can read messages and the API key.
-  # A worker with this key can then also pose as a coordinator.
   enabled: true
   # Secrets with `tls.crt`, `tls.key` and `ca.crt`, as cert-manager creates them. The certificate of the coordinators has
   # the name *.RELEASE-coordinators.NAMESPACE.svc, that of the workers RELEASE-workers.NAMESPACE.svc. Coordinators
@@ -149,6 +148,7 @@ networkPolicy:
 podMonitor:
   # Lets the Prometheus operator read the metrics of all nodes. List its pods in networkPolicy.admin too.
   enabled: false
-  # Secret whose `http-key` Prometheus sends to coordinators. Empty: keys.secret, whose key has all roles.
+  # Secret whose `http-key` Prometheus sends to coordinators. Create the key with
+  # `distric token create prometheus --role metrics:read`. Empty: RELEASE-metrics-key.
   keySecret: ""
   labels: {}

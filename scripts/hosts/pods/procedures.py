@@ -51,7 +51,7 @@ def _change_workers(chart: Installation) -> None:
     repeated = chart.clients.repeated_tasks()
     (old,) = chart.kubelet.pods("worker")
     with _replacing(chart, 0):
-        chart.follow("A key for the workers")
+        chart.upgrade("workers.config.execute.capacity=128")
     _expect("the old worker has stopped", old.deleted.is_set(), True)
     chart.clients.await_next_task()
     _expect("interrupted tasks", chart.clients.repeated_tasks() - repeated, 0)

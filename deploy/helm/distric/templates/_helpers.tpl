@@ -116,6 +116,14 @@ execute:
 {{ $seconds }}
 {{- end }}
 
+{{- define "distric.metricsSecret" -}}
+{{- $name := .Values.podMonitor.keySecret | default (printf "%s-metrics-key" .Release.Name) -}}
+{{- if eq $name .Values.keys.secret -}}
+{{- fail "podMonitor.keySecret names the secret with the admin key; name one with a key from 'distric token create prometheus --role metrics:read'" -}}
+{{- end -}}
+{{ $name }}
+{{- end }}
+
 {{/* Not empty if the chart sets cluster.admit. */}}
 {{- define "distric.admits" -}}
 {{- $values := .Values.coordinators -}}
@@ -242,13 +250,15 @@ resources: {{- toYaml .values.resources | nindent 2 }}
   configMap:
     name: {{ .root.Release.Name }}-config
 - name: keys
-  {{- if and (eq .component "worker") .root.Values.keys.workerSecret }}
+  {{- if eq .component "worker" }}
   projected:
     defaultMode: 0440
     sources:
+      {{- with .root.Values.keys.workerSecret }}
       - secret:
-          name: {{ .root.Values.keys.workerSecret }}
+          name: {{ . }}
           items: [{key: http-key, path: http-key}]
+      {{- end }}
       - secret:
           name: {{ .root.Values.keys.secret }}
           items: [{key: gossip-keys, path: gossip-keys}]

@@ -21,7 +21,7 @@ spec:
       path: /metrics
       {{- if eq $component "coordinator" }}
       authorization:
-        credentials: {name: {{ $root.Values.podMonitor.keySecret | default $root.Values.keys.secret }}, key: http-key}
+        credentials: {name: {{ include "distric.metricsSecret" $root }}, key: http-key}
       # Prometheus renames the label of DistriC's namespaces, because Kubernetes has one with this name.
       metricRelabelings:
         - {sourceLabels: [exported_namespace], regex: "(.+)", targetLabel: namespace, replacement: "{{ $root.Release.Namespace }}/$1"}

@@ -1,3 +1,6 @@
+{{- if eq .Values.keys.secret (.Values.keys.workerSecret | default "") }}
+{{- fail "keys.workerSecret names the secret with the admin key; leave it empty, or name one with a key from 'distric token create workers --role worker'" }}
+{{- end }}
 {{- $values := .Values.workers }}
 {{- $https := dig "http" "tls" (dig "http" "tls" false .Values.config) $values.config }}
 {{- $part := dict "root" . "component" "worker" "values" $values "tlsSecret" .Values.tls.workerSecret }}
@@ -25,8 +28,10 @@ spec:
           {{- include "distric.container" $part | nindent 10 }}
           args: [worker, --config, /etc/distric/config/worker.yaml, --data, data]
           env:
+            {{- if .Values.keys.workerSecret }}
             - name: DISTRIC_HTTP_KEY_FILE
               value: /etc/distric/keys/http-key
+            {{- end }}
             - name: DISTRIC_JAVA_OPTS
               value: {{ $values.javaOptions | quote }}
             {{- with $values.env }}
