@@ -693,7 +693,7 @@ tls:
   clients: ""
   # Whether a coordinator closes the connection of an agent when its certificate expires.
   # Otherwise, the agent runs commands until it has to connect again.
-  disconnectExpiredAgents: false
+  disconnectExpiredAgents: true
 
 # The web console that coordinators serve at `/`.
 console:
@@ -723,7 +723,8 @@ oidc:
   # Value of the claim `aud` in access tokens for the API; empty: the API accepts no access tokens.
   # It must differ from `oidc.clientId`.
   audience: ""
-  # Scope that access tokens must have; empty: each token for the audience is accepted.
+  # Scope that access tokens must have; empty: they are refused. With `*`, each application that
+  # gets a token for the audience has the roles of the person.
   tokenScope: ""
   # Claim of ID tokens that identifies a person, such as `oid` for Entra ID. People must not be
   # able to change its value.

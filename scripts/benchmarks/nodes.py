@@ -181,11 +181,19 @@ def start(product: Product, layout: Layout, parent: Path) -> Iterator[Cluster]:
         settings: dict[str, object] = {"catalog.dir": folder / "catalog", **layout.settings}
         if role == "dev":
             settings["ingest.unmatchedBytesMax"] = 0
+        first = [node(role, f"n{number}", own, settings) for number, own in enumerate(ports, 1)]
+        of_workers = _worker_key(first[0]) if layout.asks_for_keys and layout.workers else {}
         cluster = Cluster(
-            [node(role, f"n{number}", own, settings) for number, own in enumerate(ports, 1)],
-            [node("worker", f"w{number + 1}", {}, {}) for number in range(layout.workers)],
+            first,
+            [node("worker", f"w{number + 1}", {}, of_workers) for number in range(layout.workers)],
             folder / "catalog" / layout.catalog_file,
         )
         for each in cluster.nodes:
             each.await_ready()
         yield cluster
+
+
+def _worker_key(node: Node) -> dict[str, object]:
+    node.await_ready()
+    created = web.post(node.port, "/api/v1/tokens", {"client": "workers", "roles": ["worker"]})
+    return {"http.key": created["key"]}

@@ -2145,7 +2145,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** All metrics, in the format of Prometheus */
+        /** All metrics, in the format of Prometheus. Needs a key, such as one with the role metrics:read */
         get: operations["getMetrics"];
         put?: never;
         post?: never;

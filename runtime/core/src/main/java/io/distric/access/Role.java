@@ -32,7 +32,9 @@ public enum Role {
    * Erases personal data. Only access keys can have it. Its word has a colon, which the name of a
    * role cannot have, so no named role gives this right.
    */
-  ERASER;
+  ERASER,
+  /** Reads the metrics, and nothing else. Only access keys can have it, as {@link #ERASER}. */
+  METRICS;
 
   /** Roles that may erase. */
   public static final Set<Role> ERASERS = Set.of(ERASER, ADMIN);
@@ -53,9 +55,17 @@ public enum Role {
   public static final Set<Role> CLIENTS =
       Set.of(CLIENT, VIEWER, OPERATOR, AUTHOR, APPROVER, DATA, ADMIN);
 
+  /** Roles that may read the metrics. */
+  public static final Set<Role> MONITORS =
+      Set.of(METRICS, CLIENT, VIEWER, OPERATOR, AUTHOR, APPROVER, DATA, ADMIN);
+
   /** Returns the role as users write it. */
   public String word() {
-    return this == ERASER ? "data:erase" : name().toLowerCase(Locale.ROOT);
+    return switch (this) {
+      case ERASER -> "data:erase";
+      case METRICS -> "metrics:read";
+      default -> name().toLowerCase(Locale.ROOT);
+    };
   }
 
   public static Optional<Role> find(String word) {
@@ -76,7 +86,7 @@ public enum Role {
 
   /** Returns the roles that settings and rules can name. {@code admin} includes the others. */
   public static Set<Role> all() {
-    return EnumSet.complementOf(EnumSet.of(ERASER));
+    return EnumSet.complementOf(EnumSet.of(ERASER, METRICS));
   }
 
   /** Returns built-in roles in their order, and then named ones alphabetically. */

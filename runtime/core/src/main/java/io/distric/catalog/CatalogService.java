@@ -164,7 +164,7 @@ public final class CatalogService implements AutoCloseable {
             level);
     this.freshness = new LogFreshness(group, System::nanoTime);
     reference.setBehind(() -> !freshness.isComplete() || !isActive());
-    this.access = new AccessService(machine, group, proposer, clock, freshness);
+    this.access = new AccessService(machine, group, proposer, clock, freshness, level);
     this.writing = QueueThreads.bounded("catalog-write", config.catalog().writesQueuedMax());
     this.loading = QueueThreads.repeating("catalog-load");
     this.writes = registry.timer(Metrics.CATALOG_WRITE);

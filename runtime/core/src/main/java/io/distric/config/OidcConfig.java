@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
  * @param scopes scopes that a login requests besides {@code openid}, separated by commas
  * @param audience value of the claim {@code aud} in access tokens for the API; empty: the API
  *     accepts no access tokens. It must differ from {@code oidc.clientId}
- * @param tokenScope scope that access tokens must have; empty: each token for the audience is
- *     accepted
+ * @param tokenScope scope that access tokens must have; empty: they are refused. With {@code *},
+ *     each application that gets a token for the audience has the roles of the person
  * @param personClaim claim of ID tokens that identifies a person, such as {@code oid} for Entra ID.
  *     People must not be able to change its value
  * @param tokenPersonClaim claim of access tokens with the same value as {@code oidc.personClaim},
@@ -115,6 +115,11 @@ public record OidcConfig(
             "roles",
             "has more roles than fit into the cookie of a login; use fewer or shorter names")
         .verify();
+  }
+
+  /** Returns whether the API has an audience, but no scope for its tokens. */
+  public boolean lacksTokenScope() {
+    return !audience.isEmpty() && tokenScope.isEmpty();
   }
 
   /** Returns the entries of {@code roles}. */

@@ -32,7 +32,7 @@ public record TlsConfig(
     @Default("") String coordinators,
     @Default("") String workers,
     @Default("") String clients,
-    @Default("false") boolean disconnectExpiredAgents) {
+    @Default("true") boolean disconnectExpiredAgents) {
 
   public TlsConfig {
     boolean wanted =

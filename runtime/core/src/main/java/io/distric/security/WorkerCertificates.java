@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -108,6 +109,15 @@ public final class WorkerCertificates {
     return config.disconnectExpiredAgents()
         && NodeTls.peerCertificateEnd(session) < clock.millis()
         && CertificateNames.isAgent(NodeTls.names(session));
+  }
+
+  /** Returns a test for the label {@code host} of the other side. Coordinators may have any. */
+  public Predicate<String> hosts(@Nullable SSLSession session) {
+    List<String> names = NodeTls.names(session);
+    List<String> own = names.stream().map(WorkerCertificates::plainName).toList();
+    return kind(names) == WorkerCertificate.Kind.COORDINATOR
+        ? _ -> true
+        : host -> CertificateNames.match(own, List.of(host));
   }
 
   /** Returns a name as revocations have it: in lower case, and only the host of our own URIs. */

@@ -258,6 +258,24 @@ final class AccessTest {
   }
 
   @Test
+  void shouldGiveMetricsOnlyForAKeyAndNothingElseForThatOfPrometheus() throws Exception {
+    // given
+    String key = run(0, "token create prometheus --role metrics:read").strip();
+
+    // when
+    HttpResponse<String> without = node.get("/metrics");
+
+    // then
+    assertEquals(401, without.statusCode());
+    assertTrue(without.body().contains("--role metrics:read"), without::body);
+    assertTrue(node.get("/metrics", "X-API-Key", key).body().contains("\ndistric_"));
+    assertEquals(403, send(key).statusCode());
+    for (String path : List.of("/api/v1/rules", "/api/v1/instances", "/api/v1/tokens")) {
+      assertEquals(403, node.get(path, "X-API-Key", key).statusCode(), path);
+    }
+  }
+
+  @Test
   void shouldEndTheStreamOfAWorkerAfterItsKeyWasRevoked() throws Exception {
     // given
     String key = run(0, "token create shop --role worker").strip();

@@ -119,7 +119,7 @@ final class BrowserTest {
     }
     LocalCluster.await(
         "all streams are closed",
-        () -> node.get("/metrics").body().contains("\ndistric_streams_open 0"));
+        () -> node.get("/metrics", "X-API-Key", key).body().contains("\ndistric_streams_open 0"));
   }
 
   @Test

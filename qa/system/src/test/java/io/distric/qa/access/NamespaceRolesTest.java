@@ -54,6 +54,8 @@ final class NamespaceRolesTest {
             provider.issuer(),
             "oidc.clientId",
             "console",
+            "oidc.tokenScope",
+            "*",
             "oidc.audience",
             "api",
             "oidc.roles",

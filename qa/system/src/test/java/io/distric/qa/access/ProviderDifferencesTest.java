@@ -37,7 +37,7 @@ final class ProviderDifferencesTest {
   @BeforeAll
   static void start() throws Exception {
     provider = new ScriptedProvider();
-    node = start(dir, Map.of("oidc.tokenPersonClaim", "uid", "oidc.tokenScope", "distric"));
+    node = start(dir, Map.of("oidc.tokenPersonClaim", "uid"));
   }
 
   @AfterAll
@@ -70,6 +70,14 @@ final class ProviderDifferencesTest {
   }
 
   @Test
+  void shouldRefuseEachTokenWhileNoScopeIsSet(@TempDir Path other) throws Exception {
+    try (LocalNode unscoped = start(other, Map.of("oidc.tokenScope", ""))) {
+      assertAnswer(
+          401, "oidc.tokenScope is not set", holder(token("u")).settled(unscoped, IDENTITY));
+    }
+  }
+
+  @Test
   void shouldLetPeopleApproveTheProposalOfAProgram() throws Exception {
     // given
     Tab program = holder(token("").putNull("uid").put("sub", "0oa7").put("cid", "0oa7"));
@@ -84,7 +92,7 @@ final class ProviderDifferencesTest {
 
   @Test
   void shouldKeepTokensFromApprovalsUntilTheirClaimIsSet(@TempDir Path other) throws Exception {
-    try (LocalNode plain = start(other, Map.of())) {
+    try (LocalNode plain = start(other, Map.of("oidc.tokenScope", "*"))) {
       // given
       Tab login = logIn(plain, person("00u1", "Ada"));
       Tab token = holder(token("00u1"));
@@ -243,6 +251,7 @@ final class ProviderDifferencesTest {
             "oidc.issuer", provider.issuer(),
             "oidc.clientId", "console",
             "oidc.audience", "api",
+            "oidc.tokenScope", "distric",
             "oidc.roles", "admin=platform, finance=platform, viewer=*");
     String[] pairs =
         Stream.concat(settings.entrySet().stream(), more.entrySet().stream())

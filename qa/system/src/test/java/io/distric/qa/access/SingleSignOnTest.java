@@ -65,6 +65,7 @@ final class SingleSignOnTest {
             "oidc.clientId", "console",
             "oidc.clientSecret", TestProvider.SECRET,
             "oidc.audience", "distric-api",
+            "oidc.tokenScope", "*",
             "oidc.roles", "admin=platform, viewer=staff, client=accounting, finance=accounting");
     String[] pairs =
         settings.entrySet().stream()

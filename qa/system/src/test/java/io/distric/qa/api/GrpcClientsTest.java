@@ -180,7 +180,7 @@ final class GrpcClientsTest {
   }
 
   private static double streamsOpen() throws Exception {
-    return node.get("/metrics")
+    return node.get("/metrics", "X-API-Key", key)
         .body()
         .lines()
         .filter(line -> line.startsWith("distric_streams_open "))

@@ -113,6 +113,13 @@ final class AgentCertificatesTest {
   }
 
   @Test
+  void shouldRefuseALibraryThatHasTheKeyOfTheCluster() throws Exception {
+    Map<String, String> headers = Map.of("authorization", "Bearer " + KEY);
+
+    assertRefused("--role worker", open(client("w1.test"), 0, hello("w1.test"), headers));
+  }
+
+  @Test
   void shouldNeitherAssignNorAcceptTheTasksOfOthers() throws Exception {
     // given
     List<HostConnection> others =
@@ -200,10 +207,14 @@ final class AgentCertificatesTest {
   }
 
   @Test
-  void shouldNameAWorkerThatClaimsTheHostOfAnAgent() throws Exception {
+  void shouldGiveAWorkerOnlyTheHostOfItsCertificate() throws Exception {
     // given
     connect(client("web3.test"), hello("web3.test"));
-    connect(client("w2.test"), hello("db1", "mail.send").putLabels("host", "web3.test"));
+    Hello.Builder worker = hello("db1", "mail.send");
+    assertRefused(
+        "host=web3.test is not a name in the certificate 'w2.test'",
+        open(client("w2.test"), 0, worker.putLabels("host", "web3.test"), Map.of()));
+    connect(client("w2.test"), worker.putLabels("host", "w2.test"));
     Console console = new Console();
 
     // when
@@ -211,8 +222,7 @@ final class AgentCertificatesTest {
 
     // then
     String found = console.out().replaceAll("\\s+", " ");
-    assertHas("any name, label and task type: db1 (certificate w2.test)", found);
-    assertHas("host=web3.test, and share its tasks: db1 (certificate w2.test), web3.test", found);
+    assertHas("any name and task type: db1 (certificate w2.test)", found);
     assertHas("did you mean 'w2.test'?", failure("cluster revoke db1"));
     GrpcClient other = client("w2.test");
     LocalCluster.await(

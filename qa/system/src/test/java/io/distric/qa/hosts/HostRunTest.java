@@ -95,7 +95,7 @@ final class HostRunTest {
     startWorker("web1.test", "", "echo \"fine $DISTRIC_INPUT_DISK\"");
     startWorker("web2.test", "", "printf 'CRITICAL\\033[2J'; echo full >&2; exit 2");
     startWorker("web3.test", "", "echo fine");
-    startWorker("w1.test", "host=web1.test,role=web", "echo no agent");
+    startWorker("w1.test", "host=w1.test,role=web", "echo no agent");
     LocalCluster.await("all hosts", () -> selected("host.check --on role=web") == 3);
   }
 

@@ -64,7 +64,7 @@ final class HostTrustIT {
     HostAuthorities.install();
     settings = new HashMap<>(cluster.sign("n1", "ip:127.0.0.1,dns:n1.test"));
     settings.putAll(Map.of("tls.coordinators", "n1.test", "tls.workers", "*.test"));
-    settings.putAll(Map.of("http.tls", "true", "tls.disconnectExpiredAgents", "true"));
+    settings.putAll(Map.of("http.tls", "true"));
     String[] keys =
         settings.entrySet().stream()
             .flatMap(it -> Stream.of(it.getKey(), it.getValue()))

@@ -95,7 +95,7 @@ record SharedNode(LocalNode node) implements AutoCloseable {
 
   /** Returns the value of a series of the node's metrics; -1 if there is none. */
   double metric(String series) throws IOException, InterruptedException {
-    return node.get("/metrics")
+    return node.get("/metrics", "X-API-Key", ADMIN)
         .body()
         .lines()
         .filter(line -> line.startsWith(series + " "))

@@ -27,6 +27,13 @@ public final class UpgradeSettings {
               "write sslmode=verify-full into it and set history.authoritiesFile, or write"
                   + " sslmode=prefer to connect as before"));
     }
+    if (config.scope().isDefault() && config.oidc().lacksTokenScope()) {
+      entries.add(
+          entry(
+              "oidc.tokenScope",
+              "access tokens will be refused while this setting is empty",
+              "set it to the scope of the API, or to \"*\" for each token with its audience"));
+    }
     return List.copyOf(entries);
   }
 

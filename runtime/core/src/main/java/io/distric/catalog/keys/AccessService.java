@@ -19,6 +19,7 @@ import io.distric.catalog.log.CatalogEntry.Review;
 import io.distric.catalog.log.CatalogMachine;
 import io.distric.catalog.log.CatalogProposer;
 import io.distric.catalog.log.LogFreshness;
+import io.distric.command.EngineFeature;
 import io.distric.replica.ReplicaGroup;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -29,6 +30,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,6 +49,7 @@ public final class AccessService {
   private final CatalogProposer proposer;
   private final InstantSource clock;
   private final LogFreshness freshness;
+  private final IntSupplier level;
   private final SecureRandom salts = new SecureRandom();
   private final OriginalRecords originals = new OriginalRecords();
 
@@ -61,12 +64,19 @@ public final class AccessService {
       ReplicaGroup group,
       CatalogProposer proposer,
       InstantSource clock,
-      LogFreshness freshness) {
+      LogFreshness freshness,
+      IntSupplier level) {
+    this.level = level;
     this.machine = machine;
     this.group = group;
     this.proposer = proposer;
     this.clock = clock;
     this.freshness = freshness;
+  }
+
+  /** Whether the partitions have engine level 13, at which stricter rules of access begin. */
+  public boolean isUpgraded() {
+    return EngineFeature.SAFE_PLANS.isIn(level.getAsInt());
   }
 
   /** Returns the access keys and the audit log as this node knows them. */

@@ -128,6 +128,12 @@ final class AccessRoutes implements Routes {
     for (String role : roles(body)) {
       Role.find(role).ifPresentOrElse(builtIn::add, () -> named.add(role));
     }
+    if (builtIn.contains(Role.METRICS) && !access.cluster().isUpgraded()) {
+      // Release 2.2.0 could not read its log any more.
+      throw RefusedException.badParameter(
+          "the role metrics:read needs 'distric cluster finish-upgrade'; until then, use viewer",
+          "roles");
+    }
     named.forEach(role -> Role.confusion(role).ifPresent(warnings::add));
     KeyScope scope = ScopeJson.read(body.fields().fields().get(ScopeJson.FIELD), builtIn);
     Token token =

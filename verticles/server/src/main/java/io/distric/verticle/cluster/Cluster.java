@@ -4,6 +4,7 @@ import io.distric.access.NamespaceInfo;
 import io.distric.api.ClusterStatus;
 import io.distric.api.NodeResources;
 import io.distric.catalog.CatalogService;
+import io.distric.catalog.change.UpgradeEntry;
 import io.distric.catalog.log.CatalogMachine;
 import io.distric.config.NodeConfig;
 import io.distric.job.Jobs;
@@ -418,6 +419,11 @@ public final class Cluster {
   /** Refuses the names of agents from other workers. The test must not block. */
   public void reserveNames(Predicate<String> ofAgents) {
     link.reserveNames(ofAgents);
+  }
+
+  /** Sets the test whether a worker is refused for a fault. It must not block. */
+  public void judgeWorkersBy(Predicate<UpgradeEntry> refuses) {
+    link.judgeWorkersBy(refuses);
   }
 
   /** The certificates of this node; null: connections have no TLS. */

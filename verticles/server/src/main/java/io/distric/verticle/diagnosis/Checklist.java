@@ -7,12 +7,9 @@ import io.distric.access.WorkerCertificate;
 import io.distric.config.NodeConfig;
 import io.distric.config.OidcConfig;
 import io.distric.protocol.WorkerHello;
-import io.distric.security.AgentIdentity;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
@@ -71,29 +68,14 @@ public final class Checklist {
         workers.stream().filter(it -> choosesItsName(it, coordinators)).toList();
     list.hintOfNames(
         free.stream().filter(it -> !hasScope(it)).map(Checklist::describe).toList(),
-        "workers can claim any name, label and task type",
+        "workers can claim any name and task type",
         "replace them by agents from 'distric cluster add-host', or give them keys with"
             + " --task-types");
     list.hintOfNames(
         free.stream().filter(Checklist::hasScope).map(Checklist::describe).toList(),
-        "workers whose keys limit their task types can still claim any name and label",
+        "workers whose keys limit their task types can still claim any name",
         "use agents where a task must reach one host, and check that tls.clients does not admit"
             + " these workers without their keys");
-    Map<String, List<String>> byHost = new TreeMap<>();
-    for (WorkerHello worker : workers) {
-      String host = worker.labels().get(AgentIdentity.HOST);
-      if (host != null && worker.capacity() != 0) {
-        byHost.computeIfAbsent(host, _ -> new ArrayList<>()).add(describe(worker));
-      }
-    }
-    byHost.values().removeIf(names -> names.size() == 1);
-    byHost.forEach(
-        (host, names) ->
-            list.hintOfNames(
-                names,
-                "several workers have the label host=%s, and share its tasks"
-                    .formatted(VisibleText.of(host)),
-                "correct their labels, or shut one out with 'distric cluster revoke'"));
     return List.copyOf(list.findings);
   }
 
@@ -153,10 +135,6 @@ public final class Checklist {
 
   private void checkLogins(String node, OidcConfig oidc) {
     boolean takesTokens = !oidc.audience().isEmpty();
-    hintIf(
-        takesTokens && oidc.tokenScope().isEmpty(),
-        node + " accepts the access tokens of all applications with its audience",
-        "set oidc.tokenScope");
     hintIf(
         takesTokens && oidc.tokenPersonClaim().isEmpty(),
         node + " cannot identify people with access tokens, so that they cannot approve",

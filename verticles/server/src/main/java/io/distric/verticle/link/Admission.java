@@ -7,6 +7,7 @@ import io.distric.access.VisibleText;
 import io.distric.access.WorkerCertificate;
 import io.distric.api.Problem;
 import io.distric.api.ProblemCode;
+import io.distric.catalog.change.UpgradeEntry;
 import io.distric.cause.ReleasedTexts;
 import io.distric.grpc.v1.CoordinatorMessage;
 import io.distric.grpc.v1.WorkerMessage;
@@ -17,18 +18,21 @@ import io.distric.verticle.refusal.GrpcResponses;
 import io.vertx.core.MultiMap;
 import io.vertx.grpc.common.GrpcStatus;
 import io.vertx.grpc.server.GrpcServerRequest;
+import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Decides which nodes may open a stream. Coordinators need the API key of the cluster. For workers,
- * an access key with the role {@code worker} is enough. Confined to the context of the link.
+ * an access key with the role {@code worker} is enough, and one of an admin too much. Confined to
+ * the context of the link.
  */
 final class Admission {
 
@@ -39,6 +43,8 @@ final class Admission {
 
   private final String key;
   private final @Nullable NodeTls tls;
+  private final boolean isSingle;
+  private Predicate<UpgradeEntry> refuses = _ -> false;
   private Function<GrpcServerRequest<?, ?>, @Nullable Client> clients = request -> Client.UNCHECKED;
 
   /**
@@ -46,8 +52,10 @@ final class Admission {
    *
    * @param key API key of the cluster; empty: nodes need none
    * @param tls knows the roles of certificates; null: connections have no TLS
+   * @param isSingle whether this node belongs to no cluster
    */
-  Admission(String key, @Nullable NodeTls tls) {
+  Admission(String key, @Nullable NodeTls tls, boolean isSingle) {
+    this.isSingle = isSingle;
     this.key = key;
     this.tls = tls;
   }
@@ -58,6 +66,10 @@ final class Admission {
    */
   void identifyBy(Function<GrpcServerRequest<?, ?>, @Nullable Client> identify) {
     clients = identify;
+  }
+
+  void judgeBy(Predicate<UpgradeEntry> test) {
+    refuses = test;
   }
 
   /** Serves a coordinator, or refuses the request. */
@@ -91,15 +103,41 @@ final class Admission {
     Problem refusal =
         delay.isPresent() ? ProblemCode.NOT_READY.retry(delay.get(), 1) : refusal(client);
     if (refusal == null) {
+      Client worker = Objects.requireNonNull(client);
+      WorkerScope.Rights rights =
+          new WorkerScope.Rights(
+              hasAdminKey(request, worker),
+              tls == null ? _ -> true : tls.workers().hosts(session),
+              fault -> refuses.test(fault));
       streams.accept(
           request,
           bytesRead,
-          new WorkerScope(
-              Objects.requireNonNull(client), certificate, NodeTls.agent(session).orElse(null)),
+          new WorkerScope(worker, certificate, NodeTls.agent(session).orElse(null), rights),
           () -> !closeIfExpired(request) && isRevoked(request));
     } else {
       GrpcResponses.problem(request.response(), refusal);
     }
+  }
+
+  /**
+   * Coordinators have the key anyway. A program on the machine of a single node may use it too,
+   * because the test nodes of the libraries have only this key.
+   */
+  private boolean hasAdminKey(GrpcServerRequest<?, ?> request, Client client) {
+    String node = request.headers().get(NamespaceStreams.NODE);
+    String peer = request.connection().remoteAddress().hostAddress();
+    boolean isAllowed =
+        node == null
+            ? isSingle && InetAddress.ofLiteral(peer).isLoopbackAddress()
+            : node.equals(NamespaceStreams.COORDINATOR);
+    return !key.isEmpty()
+        && !isAllowed
+        && sendsKey(request.headers())
+        && client.roles().contains(Role.ADMIN);
+  }
+
+  private static boolean sendsKey(MultiMap headers) {
+    return headers.contains("authorization") || headers.contains("x-api-key");
   }
 
   /** Returns whether the certificate of a worker is accepted. Otherwise refuses the request. */
@@ -126,7 +164,7 @@ final class Admission {
 
   /** A key would take the place of the certificate, and could lead into another namespace. */
   private static Optional<String> refusalOfAgent(AgentIdentity agent, MultiMap headers) {
-    if (headers.contains("authorization") || headers.contains("x-api-key")) {
+    if (sendsKey(headers)) {
       return Optional.of(
           "an agent has the rights of its certificate, and cannot use a key; remove http.key");
     }

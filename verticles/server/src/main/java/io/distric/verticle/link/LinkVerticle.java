@@ -1,6 +1,7 @@
 package io.distric.verticle.link;
 
 import io.distric.access.Client;
+import io.distric.catalog.change.UpgradeEntry;
 import io.distric.config.ClusterConfig;
 import io.distric.config.ServerConfig;
 import io.distric.grpc.v1.Welcome;
@@ -133,7 +134,7 @@ public final class LinkVerticle extends VerticleBase implements Relay {
     this.clock = clock;
     this.local = local;
     this.guest = guest;
-    this.admission = new Admission(key, tls);
+    this.admission = new Admission(key, tls, !config.enabled());
     this.peerStreams = new PeerStreams(node, addresses());
     this.clusterWorkers = new ClusterWorkers(node, lease);
     this.coordinators = peerStreams.unconnected();
@@ -302,6 +303,11 @@ public final class LinkVerticle extends VerticleBase implements Relay {
     context.runOnContext(event -> workerStreams.reserveNames(ofAgents));
   }
 
+  /** Sets the test whether a worker is refused for a fault. Any thread. */
+  public void judgeWorkersBy(Predicate<UpgradeEntry> refuses) {
+    context.runOnContext(event -> admission.judgeBy(refuses));
+  }
+
   /** The other coordinators. Any thread. */
   public Coordinators coordinators() {
     return coordinators;
@@ -339,17 +345,8 @@ public final class LinkVerticle extends VerticleBase implements Relay {
       String address, ServiceMethod<A, Q> method, ClientStream.Listener<Q, A> listener) {
     ClientStream<Q, A> stream =
         new ClientStream<>(vertx, tls, LinkOptions.socket(address), method, key, listener);
-    stream.open(metadata());
+    stream.open(NamespaceStreams.metadata(config, local, guest == null ? "" : guest.id()));
     return stream;
-  }
-
-  private Map<String, String> metadata() {
-    if (guest != null) {
-      return Map.of(NamespaceStreams.ID, guest.id());
-    }
-    return local == null && !config.namespace().isEmpty()
-        ? Map.of(NamespaceStreams.NAME, config.namespace())
-        : Map.of();
   }
 
   /** Heartbeats of this process's worker go to all coordinators on other nodes. */

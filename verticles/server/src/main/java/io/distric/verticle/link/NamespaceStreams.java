@@ -3,6 +3,7 @@ package io.distric.verticle.link;
 import io.distric.access.NamespaceInfo;
 import io.distric.api.Problem;
 import io.distric.api.ProblemCode;
+import io.distric.config.ClusterConfig;
 import io.distric.grpc.v1.CoordinatorMessage;
 import io.distric.grpc.v1.PeerRequest;
 import io.distric.grpc.v1.PeerResponse;
@@ -21,6 +22,7 @@ import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Passes each stream of another node to the link of its namespace. Confined to the event loop of
@@ -33,6 +35,11 @@ final class NamespaceStreams {
 
   /** Metadata with which coordinators choose a namespace. Unlike a name, an id is never reused. */
   static final String ID = "namespace-id";
+
+  /** Metadata with the kind of node that opens a stream. Libraries do not send it. */
+  static final String NODE = "distric-node";
+
+  static final String COORDINATOR = "coordinator";
 
   /** Trailer with the addresses of the coordinators that hold a namespace. */
   static final String COORDINATORS = "namespace-coordinators";
@@ -92,6 +99,22 @@ final class NamespaceStreams {
 
   void remove(String id) {
     guests.remove(id);
+  }
+
+  /**
+   * Returns the metadata with which a node opens its streams.
+   *
+   * @param local null on a node with only a worker
+   * @param id id of a coordinator's namespace; empty for {@code default}
+   */
+  static Map<String, String> metadata(
+      ClusterConfig config, @Nullable LocalCoordinator local, String id) {
+    Map<String, String> fields = new HashMap<>();
+    fields.put(NODE, local == null ? "worker" : COORDINATOR);
+    fields.put(NAME, local == null ? config.namespace() : "");
+    fields.put(ID, id);
+    fields.values().removeIf(String::isEmpty);
+    return fields;
   }
 
   /** Sets the function that finds the namespace of a worker by its key and metadata. */

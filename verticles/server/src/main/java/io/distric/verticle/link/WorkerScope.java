@@ -5,13 +5,16 @@ import io.distric.access.KeyScope;
 import io.distric.access.Sha256;
 import io.distric.access.VisibleText;
 import io.distric.access.WorkerCertificate;
+import io.distric.catalog.change.UpgradeEntry;
 import io.distric.grpc.v1.Hello;
 import io.distric.grpc.v1.TaskType;
 import io.distric.protocol.WorkerHello;
 import io.distric.security.AgentIdentity;
 import io.distric.verticle.link.wire.WorkerMessages;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -30,14 +33,25 @@ final class WorkerScope {
   private final WorkerCertificate certificate;
   private final @Nullable AgentIdentity agent;
   private final String mark;
+  private final Rights rights;
   private boolean logged;
+
+  /**
+   * What a worker that is no agent has and may claim.
+   *
+   * @param hosts accepts the hosts that its certificate allows as a label
+   * @param refuses whether a fault shuts it out, which depends on the engine level
+   */
+  record Rights(boolean hasAdminKey, Predicate<String> hosts, Predicate<UpgradeEntry> refuses) {}
 
   /** Creates the scope of a connection without TLS. */
   WorkerScope(Client worker) {
-    this(worker, WorkerCertificate.NONE, null);
+    this(worker, WorkerCertificate.NONE, null, new Rights(false, _ -> true, _ -> true));
   }
 
-  WorkerScope(Client worker, WorkerCertificate certificate, @Nullable AgentIdentity agent) {
+  WorkerScope(
+      Client worker, WorkerCertificate certificate, @Nullable AgentIdentity agent, Rights rights) {
+    this.rights = rights;
     this.scope = worker.scope();
     this.certificate = certificate;
     this.agent = agent;
@@ -49,7 +63,8 @@ final class WorkerScope {
   }
 
   /**
-   * Returns why a heartbeat is refused: a false claim of an agent, or no type that a key allows.
+   * Returns why a heartbeat is refused: a false claim, the key of an admin, or no type that a key
+   * allows.
    */
   Optional<String> refusal(Hello hello) {
     if (agent != null) {
@@ -62,10 +77,40 @@ final class WorkerScope {
     if (WorkerHello.isAgent(WorkerHello.session(hello.getWorker(), hello.getBoot()))) {
       return Optional.of("the field boot ends like that of an agent; use a random id");
     }
+    for (UpgradeEntry fault : faults(hello)) {
+      if (rights.refuses.test(fault)) {
+        return Optional.of(fault.message() + "; " + fault.remedy());
+      }
+    }
     return scope.taskTypes().isLimited()
             && hello.getTaskTypesList().stream().noneMatch(this::allows)
         ? Optional.of(scope.refusal("each task type of the worker").detail())
         : Optional.empty();
+  }
+
+  private List<UpgradeEntry> faults(Hello hello) {
+    List<UpgradeEntry> faults = new ArrayList<>();
+    if (rights.hasAdminKey) {
+      faults.add(
+          fault(
+              hello,
+              "a worker must not have a key with the role admin",
+              "give it one from 'distric token create NAME --role worker'"));
+    }
+    String host = hello.getLabelsMap().get(AgentIdentity.HOST);
+    if (host != null && !rights.hosts.test(host)) {
+      faults.add(
+          fault(
+              hello,
+              "the label host=%s is not a name in the certificate '%s' of the worker"
+                  .formatted(VisibleText.of(host), VisibleText.of(certificate.name())),
+              "correct the label, or give the worker a certificate with this name"));
+    }
+    return faults;
+  }
+
+  private static UpgradeEntry fault(Hello hello, String message, String remedy) {
+    return new UpgradeEntry("worker", VisibleText.of(hello.getWorker()), "", message, remedy);
   }
 
   /**

@@ -30,7 +30,7 @@ record AccessToken(JsonObject header, Claims claims) {
               + " this node cannot check; ask the provider for a bearer token");
     }
     String required = claims.config().tokenScope();
-    if (!required.isEmpty() && !scopes().contains(required)) {
+    if (!required.isEmpty() && !required.equals("*") && !scopes().contains(required)) {
       throw new SsoException(
           "the token lacks the scope '%s' (oidc.tokenScope); it has %s"
               .formatted(required, scopes()));

@@ -70,6 +70,11 @@ final class AccessTokens {
   }
 
   private Client identify(String token) throws SsoException {
+    if (config.lacksTokenScope() && access.isUpgraded()) {
+      throw new SsoException(
+          "this node accepts no access tokens, because oidc.tokenScope is not set; set it to the"
+              + " scope of the API, or to * for each token with its audience");
+    }
     if (token.length() > CHARS_MAX) {
       throw new SsoException(
           "the token has more than %d characters; let the provider send fewer groups"

@@ -8,7 +8,6 @@ import io.distric.codec.JsonText;
 import io.distric.config.TracingConfig;
 import io.distric.telemetry.Health;
 import io.distric.verticle.diagnosis.Finding;
-import io.distric.verticle.http.ClientAddress;
 import io.distric.verticle.http.Clients;
 import io.distric.verticle.http.HttpResponses;
 import io.distric.verticle.refusal.RefusedException;
@@ -20,8 +19,8 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Sends the results of the health checks, and the metrics in the format of Prometheus.
@@ -40,9 +39,13 @@ public record MonitoringRoutes(
   private static final String PROMETHEUS = "text/plain; version=0.0.4; charset=utf-8";
   private static final String OPEN_METRICS =
       "application/openmetrics-text; version=1.0.0; charset=utf-8";
+  private static final Problem NO_KEY =
+      ProblemCode.UNAUTHORIZED.problem(
+          "metrics need a valid key; create one with 'distric token create prometheus --role"
+              + " metrics:read', and send it in the header Authorization: Bearer dk_…");
 
   /**
-   * Returns the routes for the port of clients, on which other machines need a key for the metrics.
+   * Returns the routes for the port of clients, on which the metrics need a key.
    *
    * @param clients returns the client that sent a request; null if its key is invalid
    */
@@ -54,25 +57,14 @@ public record MonitoringRoutes(
           "getMetrics",
           call -> {
             Client client = clients.identify(call.request());
-            boolean trusted = local(call) && (client == null || !client.isOutside());
-            RefusedException.ifPresent(trusted ? null : refusal(client));
+            if (client == null) {
+              throw new RefusedException(NO_KEY);
+            }
+            RefusedException.ifPresent(client.refusal(Role.MONITORS));
             // Labels name the rules and task types of each namespace.
-            metrics(call, client == null || client.isUnchecked() || client.administersCluster());
+            metrics(call, client.administersCluster() || client.has(Set.of(Role.METRICS)));
           });
     };
-  }
-
-  private static boolean local(Call call) {
-    String host = ClientAddress.of(call.request());
-    return host != null && (host.startsWith("127.") || host.equals("0:0:0:0:0:0:0:1"));
-  }
-
-  private static @Nullable Problem refusal(@Nullable Client client) {
-    return client == null
-        ? ProblemCode.UNAUTHORIZED.problem(
-            "requests for metrics from other hosts need a valid key; send it in the header"
-                + " Authorization: Bearer dk_…")
-        : client.refusal(Role.CLIENTS);
   }
 
   void live(Call call) {

@@ -46,8 +46,9 @@ public final class NamespaceUpgrade implements Upgrade {
   private final CatalogService catalog;
   private final ClusterUpgrade levels;
   private final UpgradedRetention retention;
+  private final LockedOut lockedOut;
 
-  /** The names of the entries in the catalog version that was searched last. */
+  /** The names of the entries that were found last. */
   private volatile List<String> listed = List.of();
 
   /** The entries of the catalog version that was searched last. Only the job uses them. */
@@ -64,7 +65,9 @@ public final class NamespaceUpgrade implements Upgrade {
     this.catalog = namespace.catalog;
     this.levels = namespace.upgrade;
     this.retention = new UpgradedRetention(namespace);
-    catalog.followUpgradeEntries(retention::entries);
+    this.lockedOut = new LockedOut(namespace);
+    catalog.followUpgradeEntries(this::nodeEntries);
+    namespace.cluster.judgeWorkersBy(lockedOut::refuses);
     levels.followCatalog(this::isUpgraded);
     namespace.resources.add("upgrade", levels.report(namespace.config.scope().id(), this::isReady));
     namespace.health.register(CatalogService.CHECK, this::health);
@@ -152,7 +155,7 @@ public final class NamespaceUpgrade implements Upgrade {
     if (!listed.isEmpty() && !hadEntries) {
       hadEntries = true;
       LOG.warn(
-          "Items of the catalog that have mistakes, or that the upgrade changes: {}. 'distric"
+          "Items that have mistakes, or that the upgrade changes: {}. 'distric"
               + " cluster finish-upgrade --dry-run' lists them",
           listed.size());
     }
@@ -161,14 +164,20 @@ public final class NamespaceUpgrade implements Upgrade {
   private List<UpgradeEntry> withNodeEntries(List<UpgradeEntry> entries) {
     return isUpgraded()
         ? entries
-        : Stream.concat(entries.stream(), retention.entries().stream()).toList();
+        : Stream.concat(entries.stream(), nodeEntries().stream()).toList();
+  }
+
+  private List<UpgradeEntry> nodeEntries() {
+    return Stream.concat(retention.entries().stream(), lockedOut.entries().stream()).toList();
   }
 
   private void follow(boolean isRaised) throws InterruptedException {
     Problem problem = null;
     if (isRaised) {
       problem = finishCatalog();
-    } else if (levels.isAlone() && levels.unready(namespaces()).isEmpty()) {
+    } else if (levels.isAlone()
+        && lockedOut.knowsWorkers()
+        && levels.unready(namespaces()).isEmpty()) {
       problem = levels.raise();
       problem = problem == null ? finishCatalog() : problem;
     }

@@ -126,7 +126,7 @@ final class AdminRoutesTest {
   void shouldRequireAKeyExceptForHealth() throws Exception {
     assertProblem(401, "DC-5003", server.send("GET", "/api/v1/tasks", "dk_other"));
     assertEquals(200, server.send("GET", "/health/live", "dk_other").statusCode());
-    assertEquals(200, server.send("GET", "/metrics", "dk_other").statusCode());
+    assertProblem(401, "DC-5003", server.send("GET", "/metrics", "dk_other"));
   }
 
   @Test

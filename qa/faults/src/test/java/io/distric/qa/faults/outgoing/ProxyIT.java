@@ -96,6 +96,7 @@ final class ProxyIT {
             "tracing.interval=100ms",
             "oidc.issuer=https://localhost:@tls",
             "oidc.audience=distric",
+            "oidc.tokenScope=*",
             "oidc.roles=viewer=staff")) {
       // when
       node.run(EXCEPTED);

@@ -71,7 +71,8 @@ public final class TokenCommand implements CliCommand {
           "What the client may do: client (send messages and signals), viewer (read), operator"
               + " (cancel, retry, drain), author (change rules and workflows), approver (approve"
               + " changes of others), data (change live tables), worker (run tasks), data:erase"
-              + " (erase personal data), admin (everything). Besides these, a name of your own,"
+              + " (erase personal data), metrics:read (read the metrics),"
+              + " admin (everything). Besides these, a name of your own,"
               + " such as finance, allows to answer waits with this role. Can be repeated.")
   private List<String> roles = List.of();
 
