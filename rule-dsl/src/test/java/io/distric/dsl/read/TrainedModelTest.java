@@ -101,6 +101,18 @@ final class TrainedModelTest {
   }
 
   @Test
+  void shouldLeaveAnInvalidFieldToTheRuleThatTestsTheSchema() throws Exception {
+    String rules =
+        """
+        schema S match true { n: decimal  country?: string }
+        rule high { priority 2  on S  when m.value > 99  emit "high" }
+        rule invalid { priority 1  on S  when not is_valid()  reply { v: "invalid" } }
+        """;
+
+    assertEquals("{\"v\":\"invalid\"}", reply(checked(MODEL + rules, TREES), "{\"n\":\"5\"}"));
+  }
+
+  @Test
   void shouldCountInputsByPositionIfTheFileHasNoNames() throws Exception {
     String trees = TREES.replace("a land", "Column_0 Column_1");
     Model model = checked("model m from \"m.txt\" { z: n, b: \"FR\" }\n" + REPLY, trees);
