@@ -53,12 +53,14 @@ final class Playback implements AutoCloseable {
   private final AnswerComparison comparison;
   private Duration patience = PATIENCE;
 
-  Playback(String recording, int level, Path folder) throws IOException, InterruptedException {
+  Playback(String recording, String corrections, int level, Path folder)
+      throws IOException, InterruptedException {
     mock = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     mock.createContext("/", Playback::echo);
     mock.start();
     String url = "http://127.0.0.1:" + mock.getAddress().getPort();
-    lines = atItsHour(recording).replace("{mock}", url).lines().map(JsonObject::new).toList();
+    Stream<String> recorded = atItsHour(recording).replace("{mock}", url).lines();
+    lines = Corrections.apply(corrections, recorded.map(JsonObject::new).toList());
     comparison = new AnswerComparison(LocalDate.parse(lines.getFirst().getString("recorded")));
     Path secrets = Files.createDirectories(folder.resolve("secrets"));
     for (Object name : lines.getFirst().getJsonArray("secrets")) {

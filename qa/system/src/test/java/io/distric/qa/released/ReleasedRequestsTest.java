@@ -24,9 +24,10 @@ final class ReleasedRequestsTest {
             Files.readString(Path.of("../released/differences.txt")),
             Files.readString(Path.of("../../CHANGELOG.md")),
             release.name());
+    String corrections = Files.readString(Path.of("../released/corrections.txt"));
 
     // when
-    List<String> differences = play(EngineFeature.LEVEL_MAX, deliberate, folder);
+    List<String> differences = play(EngineFeature.LEVEL_MAX, corrections, deliberate, folder);
 
     // then
     assertEquals(
@@ -48,18 +49,20 @@ final class ReleasedRequestsTest {
             "", Files.readString(Path.of("../../CHANGELOG.md")), release.name());
 
     // when
-    List<String> differences = play(release.level(), none, folder);
+    List<String> differences = play(release.level(), "", none, folder);
 
     // then: only the warnings are those of this release
     differences.removeIf(it -> it.contains(" | /answer/diagnostics"));
     assertEquals("", String.join("\n", differences));
   }
 
-  private static List<String> play(int level, DeliberateDifferences deliberate, Path folder)
+  private static List<String> play(
+      int level, String corrections, DeliberateDifferences deliberate, Path folder)
       throws Exception {
     Path recording = Release.last().file("requests.ndjson.gz");
     try (InputStream input = new GZIPInputStream(Files.newInputStream(recording));
-        Playback playback = new Playback(new String(input.readAllBytes(), UTF_8), level, folder)) {
+        Playback playback =
+            new Playback(new String(input.readAllBytes(), UTF_8), corrections, level, folder)) {
       return playback.play(deliberate);
     }
   }
