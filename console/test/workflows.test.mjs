@@ -19,7 +19,7 @@ const CATALOG = `
 workflow dunning {
   defaults { auto_undo: false }
   input { invoice: string, amount: decimal, days: list<int>, urgent: boolean = false, note?: string }
-  key input.invoice // intended: R490
+  key input.invoice // intended: R490, R532
   task open: core.noop
   task notify: core.noop after open
   wait end: signal("paid") after open with { timeout: 40d, optional: true } while {

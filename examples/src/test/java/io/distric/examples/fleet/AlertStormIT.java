@@ -19,6 +19,7 @@ final class AlertStormIT {
       """
       endpoint alertmanager {
         verify bearer(secret("alertmanager"))
+        roles ["alerts"]
         each alerts
         id [fingerprint, status, startsAt]
       }
@@ -35,6 +36,7 @@ final class AlertStormIT {
 
       workflow incident {
         key input.host // intended: R490
+        allow { signal: ["alerts"] }
         wait over: signal("over")
       }
       """;

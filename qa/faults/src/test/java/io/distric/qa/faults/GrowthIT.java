@@ -46,6 +46,7 @@ final class GrowthIT {
       "workflow main { task a: core.echo { t: \"" + "${input.s}".repeat(900) + "\" } }";
   private static final String LOOPS =
       """
+      // intended: R841
       workflow main {
         foreach a: x in input.l with { parallel: 1000 } {
           foreach b: y in input.l with { parallel: 1000 } {

@@ -25,15 +25,24 @@ final class EndpointRefusalsTest {
 
   private static final String CATALOG =
       """
+      // intended: R512
       endpoint elements { verify bearer(secret("s")) each body() }
+      // intended: R512
       endpoint lists { verify bearer(secret("s")) each body() }
+      // intended: R512
       endpoint single { verify bearer(secret("s")) }
       endpoint typed { verify bearer(secret("s")) }
+      // intended: R512
       endpoint stranger { verify bearer(secret("s")) each body() }
+      // intended: R512
       endpoint signed { verify github(secret("s")) each body() }
+      // intended: R512
       endpoint gitlab { verify bearer(secret("s"), header: "X-Gitlab-Token") }
+      // intended: R512
       endpoint apikey { verify bearer(secret("s"), header: "X-API-Key") }
+      // intended: R512
       endpoint bare { verify bearer(secret("s"), header: "Authorization") }
+      // intended: R512
       endpoint prefixed { verify bearer(secret("s"), prefix: "Token ") }
       schema Order match from_endpoint("typed") { amount: decimal }
       rule seen { when text is present  emit "seen" }

@@ -37,7 +37,9 @@ final class EndpointsTest {
         - {name: github, verify: 'github(secret("new"))'}
         - {name: standard, verify: 'standard_webhooks(secret("new"))', tolerance: 10m}
         - {name: form, verify: 'hmac_sha256(secret("new"), header: "X-Sig", encoding: "base64")', id: ref}
+        # intended: R512
         - {name: busy, verify: 'hmac_sha256(secret("new"), header: "X-Sig", encoding: "base64")'}
+        # intended: R512
         - {name: lost, verify: 'hmac_sha256(secret("lost"), header: "X-Sig", encoding: "base64")'}
       rules:
         - {id: stripe, conditions: [{expr: 'from_endpoint("stripe")'}], actions: [{emit: seen}]}

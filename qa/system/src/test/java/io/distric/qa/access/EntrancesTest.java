@@ -162,7 +162,7 @@ final class EntrancesTest {
               .formatted(client, role));
     }
     for (Guard guard : Guard.values()) {
-      catalog.append(guard.workflow(guard.word(), "key input.id"));
+      catalog.append(guard.workflow(guard.word(), "key input.id with { once: 1d }"));
       catalog.append(
           """
           rule start_%1$s { when start == "%1$s"  run %1$s { id: id } }

@@ -28,7 +28,7 @@ enum Guard {
   }
 
   String workflow(String id, String steps) {
-    return "workflow %s { %s %s wait answer: signal(\"ok\") %s }\n"
+    return "workflow %s { %s %s\n// intended: R526\nwait answer: signal(\"ok\") %s }\n"
         .formatted(id, clause, steps, options);
   }
 }

@@ -38,12 +38,13 @@ final class NamespaceEndpointTest {
     for (String name : List.of("sam", "maria", "otto")) {
       catalog.append(
           """
+          // intended: R512
           endpoint %1$s { verify hmac_sha256(secret("hook"), header: "X-Sig", encoding: "base64")  roles ["%2$s"] }
           """
               .formatted(name, name.equals("otto") ? "other" : "finance"));
     }
     for (Guard guard : Guard.values()) {
-      catalog.append(guard.workflow(guard.word(), "key input.id"));
+      catalog.append(guard.workflow(guard.word(), "key input.id with { once: 1d }"));
       catalog.append(
           """
           rule start_%1$s { when start == "%1$s"  run %1$s { id: id } }

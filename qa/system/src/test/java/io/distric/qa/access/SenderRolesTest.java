@@ -95,7 +95,9 @@ final class SenderRolesTest {
     Path rules =
         Files.writeString(
             Files.createDirectories(dir.resolve("draft")).resolve("rules.yaml"),
-            CATALOG.replace("roles: [billing]", "roles: [other]"));
+            CATALOG
+                .replace("roles: [billing]", "roles: [other]")
+                .replace("- {name: pay", "# intended: R512\n  - {name: pay"));
     Console console = new Console();
     int _ =
         console.run(

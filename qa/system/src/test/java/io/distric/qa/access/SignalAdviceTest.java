@@ -78,7 +78,10 @@ final class SignalAdviceTest {
         }
         state { paid: rounds.paid }
       }
-      workflow outer { workflow account: loan { id: input.id, lucky: input.lucky } }
+      workflow outer {
+        defaults { strict_values: true }
+        workflow account: loan { id: input.id, lucky: input.lucky }
+      }
       """;
 
   @TempDir private static Path dir;

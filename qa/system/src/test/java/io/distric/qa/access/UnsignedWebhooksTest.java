@@ -34,8 +34,11 @@ final class UnsignedWebhooksTest {
           id: [fingerprint, status]
           headers: [X-Team]
         - {name: lines, verify: 'basic("ann", secret("new"))', each: body()}
+        # intended: R512
         - {name: busy, verify: 'bearer(secret("new"))', each: body()}
+        # intended: R512
         - {name: wide, verify: 'bearer(secret("new"))', each: body(), headers: [X-Wide]}
+        # intended: R512
         - {name: single, verify: 'bearer(secret("new"))'}
       rules:
         - id: alert

@@ -156,7 +156,8 @@ final class EnforcedMessagesTest {
   @Test
   void shouldRefuseInEvaluationsAndReplaysWithoutANode() throws Exception {
     String files = " -f " + dir.resolve("shop.distric") + " -m " + write("past.jsonl", INVALID);
-    Path old = write("old.distric", CATALOG.replace("message Placed", "schema Placed"));
+    String tolerant = "rule invalid { on Placed  when not is_valid()  emit \"invalid\" }";
+    Path old = write("old.distric", CATALOG.replace("message Placed", "schema Placed") + tolerant);
 
     assertContains(FAULT, run(1, "eval" + files));
     assertContains("refused by the new catalog", run(1, "replay" + files + " --against " + old));

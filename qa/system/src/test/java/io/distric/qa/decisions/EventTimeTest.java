@@ -27,6 +27,7 @@ final class EventTimeTest {
   private static final String RULES =
       """
       schema Payment match type == "payment" { type: string, card: string, at?: timestamp }
+      // intended: R361
       window recent { on Payment  key card  over 1h  time at  late 1d  min first: at }
       rule answer {
         on Payment

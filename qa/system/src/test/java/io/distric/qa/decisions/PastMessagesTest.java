@@ -19,7 +19,11 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests explanations of messages that a node accepted earlier. */
 final class PastMessagesTest {
 
-  private static final String CATALOG = "rules: [{id: keep, actions: [{emit: seen}], on: Never}]";
+  private static final String CATALOG =
+      """
+      schemas: [{name: Never, match: {expr: type == "never"}, fields: {type: string}}]
+      rules: [{id: keep, actions: [{emit: seen}], on: Never}]
+      """;
 
   private static final String RULES =
       """

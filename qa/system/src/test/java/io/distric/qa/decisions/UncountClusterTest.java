@@ -36,6 +36,7 @@ final class UncountClusterTest {
   private static final int LIMIT = 1000;
   private static final String RULES =
       """
+      // intended: R361
       window w { key card  where amount > 0  over 1h  time at  late 5h  sum spent: amount }
       table blocked key card live
       rule show { priority 3  when amount == 0  reply { count: w.count, spent: w.spent }  stop }
