@@ -61,6 +61,8 @@ public final class StartOptions {
                   .map(OptionWord::word)
                   .toList()));
 
+  private static final Set<String> TIMES = Set.of(START_AT, DELAY, COOLDOWN);
+
   private StartOptions() {}
 
   /** Returns whether the rule evaluates an option of {@code run} for each message. */
@@ -75,7 +77,7 @@ public final class StartOptions {
     boolean limitsKey =
         Stream.of(ON_RUNNING, PARALLEL, COOLDOWN).anyMatch(it -> options.find(it).isPresent());
     return options.more().stream()
-        .filter(it -> it.key().equals(START_AT) || (limitsKey && it.key().equals(KEY)))
+        .filter(it -> TIMES.contains(it.key()) || (limitsKey && it.key().equals(KEY)))
         .filter(it -> !(it.value() instanceof Expr.Literal))
         .toList();
   }

@@ -149,8 +149,16 @@ final class RuleDoubts {
           inCondition(condition, Truth.TRUE)
               .or(() -> inValue(holds(condition, Truth.TRUE) ? then : otherwise));
       case Expr.Lambda _ -> Optional.empty();
-      default -> first(SubExpressions.of(expr), this::inValue).or(() -> inOperation(expr));
+      default ->
+          first(SubExpressions.of(expr), this::inValue)
+              .or(() -> inOperation(expr))
+              .or(() -> first(NumberFields.conversions(expr), this::inConversion));
     };
+  }
+
+  private Optional<Violation> inConversion(Expr.Call number) {
+    Value given = evaluator.value(number.arguments().getFirst());
+    return NumberField.Use.CONVERTED.suspects(given) ? asNumber(given) : Optional.empty();
   }
 
   private boolean isAbsent(Expr expr) {

@@ -1,6 +1,7 @@
 package io.distric.dsl.input;
 
 import io.distric.dsl.ast.Expr.Segment;
+import io.distric.dsl.value.Builtin;
 import io.distric.dsl.value.Comparison;
 import io.distric.dsl.value.Json;
 import io.distric.dsl.value.Paths;
@@ -23,7 +24,9 @@ public record NumberField(List<Segment> path, Use use) {
     /** As in {@code amount > limit}, where both can also be times. */
     ORDERED,
     /** As in {@code code == 17}, which is simply false for {@code "none"}. */
-    EQUAL;
+    EQUAL,
+    /** As in {@code number(amount) > 1000}, also for a declared text. An empty one is absent. */
+    CONVERTED;
 
     /** Whether a value can be a number in a wrong form. */
     public boolean suspects(Value value) {
@@ -34,6 +37,10 @@ public record NumberField(List<Segment> path, Use use) {
         case NUMBER -> true;
         case ORDERED -> !(value instanceof Value.Text(var text) && Times.resemblesTime(text));
         case EQUAL -> value instanceof Value.Text(var text) && isNumeral(text);
+        case CONVERTED ->
+            !(value instanceof Value.Text(var text) && text.isBlank())
+                && Comparison.isAbsent(
+                    Builtin.NUMBER.apply(Value.Missing.MISSING, new Value[] {value}));
       };
     }
 
@@ -49,6 +56,22 @@ public record NumberField(List<Segment> path, Use use) {
 
   public NumberField {
     path = List.copyOf(path);
+  }
+
+  /** Whether {@link #collect} finds something in the value behind some steps of the path. */
+  public boolean hasSuspect(Value value, int step) {
+    if (step == path.size()) {
+      return use.suspects(value);
+    }
+    return switch (path.get(step)) {
+      case Segment.Name(var name) -> hasSuspect(Paths.field(value, name), step + 1);
+      case Segment.Index(int at) -> hasSuspect(Paths.element(value, at), step + 1);
+      case Segment.Any _ when value instanceof Value.Fields(var fields) ->
+          fields.values().stream().anyMatch(it -> hasSuspect(it, step + 1));
+      case Segment.Any _ ->
+          value instanceof Value.Items(var all)
+              && all.stream().anyMatch(it -> hasSuspect(it, step + 1));
+    };
   }
 
   /** Adds the values of this field that are no numbers, each with its first JSON pointer. */
@@ -69,6 +92,11 @@ public record NumberField(List<Segment> path, Use use) {
       case Segment.Index(int at) ->
           collect(Paths.element(value, at), step + 1, pointer + "/" + at, suspects);
       case Segment.Any _ -> {
+        // A computed key can also choose a field of an object.
+        if (value instanceof Value.Fields(var fields)) {
+          fields.forEach(
+              (name, it) -> collect(it, step + 1, pointer + Json.pointerTo(name), suspects));
+        }
         List<Value> all = value instanceof Value.Items(var elements) ? elements : List.of();
         for (int at = 0; at < all.size(); at++) {
           collect(all.get(at), step + 1, pointer + "/" + at, suspects);

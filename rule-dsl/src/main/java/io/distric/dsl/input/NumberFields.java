@@ -28,6 +28,13 @@ public final class NumberFields {
   /** Only the first elements of a constant list are searched for a number. */
   private static final int SEARCHED_MAX = 100;
 
+  private static final Set<Expr.BinaryOperator> ORDERS =
+      Set.of(
+          Expr.BinaryOperator.LESS,
+          Expr.BinaryOperator.LESS_OR_EQUAL,
+          Expr.BinaryOperator.GREATER,
+          Expr.BinaryOperator.GREATER_OR_EQUAL);
+
   private final List<Schema.Field> declared;
   private final Function<String, @Nullable Value> names;
   private final Map<String, Origin> lets = new HashMap<>();
@@ -93,6 +100,30 @@ public final class NumberFields {
     };
   }
 
+  /** Returns the calls of {@code number} without whose results an order comparison has none. */
+  public static List<Expr.Call> conversions(Expr expr) {
+    boolean isOrder =
+        expr instanceof Expr.Between
+            || (expr instanceof Expr.Binary test && ORDERS.contains(test.operator()));
+    return isOrder
+        ? SubExpressions.of(expr).stream().flatMap(NumberFields::converted).toList()
+        : List.of();
+  }
+
+  private static Stream<Expr.Call> converted(Expr operand) {
+    return switch (operand) {
+      case Expr.Call call when call.function().equals("number") && call.arguments().size() == 1 ->
+          Stream.of(call);
+      case Expr.Call call
+          when Builtin.named(call.function()).filter(NumberFields::takesNumbers).isPresent() ->
+          call.arguments().stream().flatMap(NumberFields::converted);
+      case Expr.Binary(var operator, var left, var right, _)
+          when operator != Expr.BinaryOperator.COALESCE ->
+          Stream.concat(converted(left), converted(right));
+      default -> Stream.empty();
+    };
+  }
+
   private Origin visit(Expr expr, Map<String, Origin> elements) {
     if (DmnSource.isRead(expr)) {
       return Origin.of(Kind.UNKNOWN);
@@ -101,6 +132,9 @@ public final class NumberFields {
       return call(call, elements);
     }
     List<Origin> parts = SubExpressions.of(expr).stream().map(it -> visit(it, elements)).toList();
+    for (Expr.Call number : conversions(expr)) {
+      note(visit(number.arguments().getFirst(), elements), Use.CONVERTED);
+    }
     return switch (expr) {
       case Expr.Literal(var value, _) -> Origin.of(kind(value));
       case Expr.Path path -> path(path);
@@ -171,10 +205,11 @@ public final class NumberFields {
       case ADD, SUBTRACT -> {
         Origin both = left.or(right);
         if (operator == Expr.BinaryOperator.ADD && both.kind == Kind.UNKNOWN) {
+          // The use of the sum decides whether it adds numbers or joins texts.
           note(both, Use.EQUAL);
-        } else {
-          ordered(left, right);
+          return both;
         }
+        ordered(left, right);
         return Origin.of(both.kind);
       }
       case LESS, LESS_OR_EQUAL, GREATER, GREATER_OR_EQUAL -> ordered(left, right);
@@ -248,7 +283,7 @@ public final class NumberFields {
     for (List<Segment> path : origin.fields) {
       if (!path.isEmpty()
           && path.getFirst() instanceof Segment.Name
-          && kind(path) == Kind.UNKNOWN) {
+          && (kind(path) == Kind.UNKNOWN || (use == Use.CONVERTED && kind(path) == Kind.OTHER))) {
         found.add(new NumberField(path, use));
       }
     }

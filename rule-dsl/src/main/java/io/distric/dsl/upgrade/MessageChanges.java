@@ -21,6 +21,7 @@ import io.distric.dsl.expand.FieldPaths;
 import io.distric.dsl.expand.ReadPaths;
 import io.distric.dsl.expand.SubExpressions;
 import io.distric.dsl.expand.WorkflowConstants;
+import io.distric.dsl.input.NumberField;
 import io.distric.dsl.input.NumberFields;
 import io.distric.dsl.input.OptionalFields;
 import io.distric.dsl.input.SetField;
@@ -103,11 +104,16 @@ final class MessageChanges {
   private void reader(DeclarationKind kind, Rule rule) {
     for (var field : NumberFields.of(rule, fields(rule), names::get)) {
       String path = shown(field.path());
-      add(
-          kind,
-          rule.id(),
-          "it refuses a message if it needs " + path + " as a number and gets another type",
-          "senders must send a number; or write number(" + path + ")");
+      if (field.use() == NumberField.Use.CONVERTED) {
+        String change = "it refuses a message if it compares " + path + " and cannot convert it";
+        add(kind, rule.id(), change, "to let it pass, write (number(" + path + ") ?? 0)");
+      } else {
+        add(
+            kind,
+            rule.id(),
+            "it refuses a message if it needs " + path + " as a number and gets another type",
+            "senders must send a number; or write number(" + path + ")");
+      }
     }
     presence(kind, rule.id(), new OptionalFields(fields(rule)), SubExpressions.of(rule, _ -> true));
   }
@@ -178,6 +184,11 @@ final class MessageChanges {
       withoutValue(kind, workflow.id(), "key");
     }
     for (Step step : workflow.allSteps()) {
+      if (step instanceof Step.Wait wait
+          && hasTimestamp(new Schema.Type.ObjectType(wait.answer().payload()))) {
+        String change = "'" + wait.id() + "' refuses a timestamp without an offset";
+        add(kind, workflow.id(), change, OFFSET);
+      }
       if (step instanceof Step.Task task
           && task.type().equals(TaskDescriptions.DECISION_EVALUATE)) {
         String change = "task '" + task.id() + "' fails if an input does not fit its column";
@@ -189,8 +200,13 @@ final class MessageChanges {
   private boolean mayLackValue(Expr expr, OptionalFields declared) {
     return expr instanceof Expr.Binary binary && binary.operator() == Expr.BinaryOperator.COALESCE
         ? mayLackValue(binary.right(), declared)
-        : ReadPaths.of(expr).stream()
-            .anyMatch(it -> !names.containsKey(it.head()) && !declared.isRequired(it));
+        : SubExpressions.deep(expr).stream().anyMatch(MessageChanges::isRowOrNull)
+            || ReadPaths.of(expr).stream()
+                .anyMatch(it -> !names.containsKey(it.head()) && !declared.isRequired(it));
+  }
+
+  private static boolean isRowOrNull(Expr expr) {
+    return expr instanceof Expr.At || expr instanceof Expr.Literal(Value.Null _, _);
   }
 
   private void withoutValue(DeclarationKind kind, String id, String option) {

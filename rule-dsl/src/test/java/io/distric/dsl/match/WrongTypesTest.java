@@ -56,6 +56,15 @@ final class WrongTypesTest {
           a * 2 > 1000                            | {'a':'9000'}              | refused /a
           a + b > 1000                            | {'a':1,'b':'9000'}        | refused /b
           a + b > 1000                            | {'a':'1','b':'9000'}      | refused /a
+          a + b > 1000                            | {'a':1,'b':'9,000'}       | refused /b
+          a + b > 1000                            | {'a':1,'b':[9000]}        | refused /b
+          p[t] > 1000                             | {'p':{'x':'9'},'t':'x'}   | refused /p/x
+          p[t] > 1                                | {'p':{'x':'a','y':2},'t':'y'} | r
+          number(a) > 1000                        | {'a':'9,000'}             | refused /a
+          round(number(a) * 2) in 1..9            | {'a':'9 EUR'}             | refused /a
+          number(a) > 1000                        | {'a':''}                  |
+          (number(a) ?? 0) > 1000                 | {'a':'9,000'}             |
+          number(a) is missing or number(a) > 5   | {'a':'9,000'}             | r
           round(a) > 1000                         | {'a':'9000'}              | refused /a
           max(a, b) > 1000                        | {'a':1,'b':'9000'}        | refused /b
           a > limits[t].max                       | {'a':'9000','t':'gold'}   | refused /a
@@ -142,6 +151,16 @@ final class WrongTypesTest {
   }
 
   @Test
+  void shouldRefuseADeclaredTextThatALimitCannotConvert() throws MalformedMessage {
+    // given
+    String rules = "message M { a: string }  rule r { on M  when number(a) > 5  emit \"x\" }";
+
+    // then
+    assertEquals("refused /a", Judged.of(COMPILER, rules, "{'a':'9,5'}", "M").result());
+    assertEquals("r", Judged.of(COMPILER, rules, "{'a':'9.5'}", "M").result());
+  }
+
+  @Test
   void shouldLetNoShadowRuleRefuseAMessage() throws MalformedMessage {
     assertEquals(
         "", Judged.of("rule r { shadow true  when a > 5  emit \"x\" }", "{'a':'9'}").result());
@@ -214,6 +233,9 @@ final class WrongTypesTest {
           """
           start_at: v                  | {}         | refused /v
           start_at: v                  | {'v':null} | refused /v
+          delay: v                     | {}         | refused /v
+          delay: v ?? 0s               | {}         | r
+          key: "k", cooldown: v        | {}         | refused /v
           start_at: v ?? now()         | {}         | r
           key: v, on_running: "skip"   | {}         | refused /v
           key: v, cooldown: 1h         | {'v':[1]}  | refused /v

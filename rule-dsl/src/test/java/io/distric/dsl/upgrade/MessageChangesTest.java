@@ -17,7 +17,10 @@ final class MessageChangesTest {
       delimiter = '|',
       textBlock =
           """
-          rule r { when %s > 5  stop } | a | number(a) | number(a)
+          rule r { when %s > 5  stop } | a | (number(a) ?? 0) | number(a)
+          rule r { when %s > 5  stop } | number(a) | (number(a) ?? 0) | ?? 0
+          const T = { a: 1h }  message M { k: string }  rule r { on M  run w with { delay: T[k] %s } } | '' | ?? 0s | ??
+          workflow w { wait a: signal("s") with { payload: { at: "%s" } } } | timestamp | string | offset
           window w { over 1h  sum s: %s } | a | number(a) | number(a)
           schema S { a: int }  rule r { on S  when %s  stop } | a > 5 | not is_valid() | is_valid()
           %s S match t == "s" { t: any }  rule r { when not is_valid()  stop } | schema | message | match

@@ -134,7 +134,9 @@ public final class MissingOperands {
 
   private void checkStart(Effect.Run run, ItemDiagnostics diagnostics) {
     Optional<Workflow> workflow = declared.workflow(run.workflow());
-    run.options().find(StartOptions.START_AT).ifPresent(at -> require(at, "start_at", diagnostics));
+    StartOptions.required(run.options()).stream()
+        .filter(it -> !it.key().equals(StartOptions.KEY))
+        .forEach(it -> require(it.value(), it.key(), diagnostics));
     Optional<Expr> key = run.options().find(StartOptions.KEY);
     if (run.options().find(StartOptions.ON_RUNNING).isEmpty()
         && workflow.filter(MissingOperands::hasLimitingKey).isEmpty()) {
@@ -317,6 +319,8 @@ public final class MissingOperands {
       case Expr.Path path when lets.containsKey(path.head()) ->
           lets.getOrDefault(path.head(), Optional.empty())
               .map(value -> path.segments().size() > 1 ? path : value);
+      // As a list, such a path leaves out the missing values.
+      case Expr.Path path when path.segments().contains(Expr.Segment.Any.ANY) -> Optional.empty();
       case Expr.Path path -> canLack(path) ? Optional.of(path) : Optional.empty();
       case Expr.At row -> isRow(row) && !isKnown(row) ? Optional.of(row) : Optional.empty();
       // A decision can have a row for a missing input.
@@ -357,6 +361,16 @@ public final class MissingOperands {
       }
     }
     return Optional.empty();
+  }
+
+  /** Does the same as {@link #first} for a comparison, which tests each value of a {@code [*]}. */
+  Optional<Expr> firstCompared(List<Expr> operands) {
+    return first(operands)
+        .or(
+            () ->
+                operands.stream()
+                    .filter(it -> it instanceof Expr.Path path && canLack(path))
+                    .findFirst());
   }
 
   private boolean isRow(Expr.At element) {
@@ -420,10 +434,16 @@ public final class MissingOperands {
     if (declared.constant(path.head()).isPresent()) {
       return false;
     }
-    List<Schema.Field> fields = messageFields();
+    Schema.Type type = new Schema.Type.ObjectType(messageFields());
     int length = path.segments().size() - path.field().size();
     for (Expr.Segment segment : path.field()) {
       length++;
+      if (type instanceof Schema.Type.ListType(var element)) {
+        type = element;
+        continue;
+      }
+      List<Schema.Field> fields =
+          type instanceof Schema.Type.ObjectType(var inner) ? inner : List.of();
       Schema.Field field =
           fields.stream()
               .filter(each -> segment.equals(new Expr.Segment.Name(each.name())))
@@ -436,7 +456,7 @@ public final class MissingOperands {
       if (field.optional() && field.fallback().isEmpty() && !isKnown(part)) {
         return true;
       }
-      fields = field.type() instanceof Schema.Type.ObjectType(var inner) ? inner : List.of();
+      type = field.type();
     }
     return false;
   }

@@ -115,7 +115,9 @@ public record OpenLimits(Rule written, MissingOperands operands, ItemDiagnostics
     boolean not = expr instanceof Expr.Unary unary && unary.operator() == Expr.UnaryOperator.NOT;
     SubExpressions.of(expr).forEach(part -> check(part, negated != not));
     if (isLimit(expr, negated)) {
-      operands.first(SubExpressions.of(expr)).ifPresent(value -> report(expr, value, negated));
+      operands
+          .firstCompared(SubExpressions.of(expr))
+          .ifPresent(value -> report(expr, value, negated));
     }
   }
 

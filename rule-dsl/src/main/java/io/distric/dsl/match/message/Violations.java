@@ -24,9 +24,9 @@ public final class Violations {
     return of(object, new Schema.Type.ObjectType(declared));
   }
 
-  /** Does the same, and also returns the first fields that are not declared. */
+  /** Does the same, but needs offsets, and also returns the first undeclared fields. */
   public static List<Violation> ofClosed(List<Schema.Field> declared, Value object) {
-    TypeCheck check = new TypeCheck(false);
+    TypeCheck check = new TypeCheck(true);
     check.field(object, new Schema.Type.ObjectType(declared), declared.isEmpty(), () -> "");
     check.undeclared(object, declared, "");
     return check.violations();

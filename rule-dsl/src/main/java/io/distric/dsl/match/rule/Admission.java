@@ -10,7 +10,6 @@ import io.distric.dsl.input.SetField;
 import io.distric.dsl.match.message.FilledSlots;
 import io.distric.dsl.match.message.MessageSlots;
 import io.distric.dsl.match.message.SlotTable;
-import io.distric.dsl.value.Paths;
 import io.distric.dsl.value.Value;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -40,8 +39,8 @@ public final class Admission {
   /** For each slot, the places in its value that are used as numbers. */
   private final Place[][] numbers;
 
-  @SuppressWarnings("ArrayRecordComponent") // never compared
-  private record Place(Object[] steps, NumberField.Use use) {}
+  /** A field, and the number of steps of its path that lead to the slot. */
+  private record Place(NumberField field, int reach) {}
 
   /**
    * A field that rules set.
@@ -100,7 +99,7 @@ public final class Admission {
       int reach = SlotTable.reach(steps);
       bySlot
           .computeIfAbsent(slots.slot(steps.subList(0, reach)), _ -> new ArrayList<>())
-          .add(new Place(steps.subList(reach, steps.size()).toArray(), field.use()));
+          .add(new Place(field, reach));
     }
     Place[][] places = new Place[bySlot.keySet().stream().reduce(-1, Math::max) + 1][];
     Arrays.fill(places, new Place[0]);
@@ -146,22 +145,10 @@ public final class Admission {
       return;
     }
     for (Place place : numbers[slot]) {
-      if (isSuspect(view.slots(), slot, place)) {
+      if (place.field.hasSuspect(view.slots().value(slot), place.reach)) {
         view.suspect(slot);
       }
     }
-  }
-
-  private static boolean isSuspect(MessageSlots slots, int slot, Place place) {
-    if (place.steps.length == 0) {
-      return place.use.suspects(slots.value(slot));
-    }
-    for (Value value : Paths.all(slots.value(slot), place.steps)) {
-      if (place.use.suspects(value)) {
-        return true;
-      }
-    }
-    return false;
   }
 
   /** Removes the fields that the sender must not supply. */

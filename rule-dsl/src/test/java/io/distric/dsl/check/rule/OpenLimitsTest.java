@@ -46,6 +46,11 @@ class OpenLimitsTest {
           when any(items, i => i.price > 5)  stop                                | R253
           when any(items, i => i.price is present and i.price > 5)  stop         | -
           when count(items, i => (i.price ?? 0) > i.qty) > 1  stop               | -
+          when items[*].price > 5  stop                                          | R253
+          when items[0].price > 5  stop                                          | R253
+          when items[*].price is missing or items[*].price > 5  stop             | -
+          when items[*].qty > 5 or sum(items[*].price) > 5  stop                 | -
+          run plain with { delay: duration(country) }                            | R254
           when sum(items, i => i.price) > 5  stop                                | R863
           reply { value: coupon.value, large: (coupon.value > 5) ?? true }       | -
           when country != "DE"  emit "foreign"                                   | -

@@ -19,6 +19,7 @@ import java.util.List;
  * @param separateInRound whether the starter and the other senders of its round are refused
  * @param closed whether a payload with an undeclared field is refused
  * @param barsStarter whether the starter is refused, also without {@code separate}
+ * @param needsOffset whether a timestamp in the payload needs an offset
  */
 public record AnswerRule(
     List<String> roles,
@@ -27,7 +28,8 @@ public record AnswerRule(
     boolean exact,
     boolean separateInRound,
     boolean closed,
-    boolean barsStarter) {
+    boolean barsStarter,
+    boolean needsOffset) {
 
   static AnswerRule of(Step.Wait wait, int level) {
     Step.Answer answer = wait.answer();
@@ -41,7 +43,8 @@ public record AnswerRule(
         exact,
         inRound,
         safe,
-        safe && !answer.admitsStarter());
+        safe && !answer.admitsStarter(),
+        EngineFeature.SAFE_PLANS.isIn(level));
   }
 
   /** Returns whether the wait is an approval in either form. */
@@ -61,7 +64,7 @@ public record AnswerRule(
     }
     Value value = language.parse(json);
     List<Schema.Field> needed = fields.forAnswer(signal, name -> isFalse(value, name));
-    return closed ? Violations.ofClosed(needed, value) : Violations.of(needed, value);
+    return closed ? Violations.ofClosed(needed, value) : Violations.of(needed, value, needsOffset);
   }
 
   private static boolean isFalse(Value payload, String name) {

@@ -349,7 +349,9 @@ public final class DefinitionTable implements StatePart<DefinitionTable.Use> {
         idle--;
       }
       use.open += count;
-      use.hasRunMarked |= level >= UpgradeMark.LEVEL && UpgradeMark.isIn(instance.fields);
+      // A replica that restores an instance must not learn more than one that has started it.
+      use.hasRunMarked |=
+          index > 0 && level >= UpgradeMark.LEVEL && UpgradeMark.isIn(instance.fields);
       use.openUnrenewed += PlanAge.of(instance.fields) == PlanAge.RENEWED ? 0 : count;
     }
   }

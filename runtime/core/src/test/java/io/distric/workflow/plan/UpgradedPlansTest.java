@@ -1,5 +1,6 @@
 package io.distric.workflow.plan;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -9,6 +10,8 @@ import io.distric.command.Entry;
 import io.distric.command.MoveOptions;
 import io.distric.command.Requester;
 import io.distric.command.UpgradeMark;
+import io.distric.dsl.ast.Step;
+import io.distric.workflow.EngineRig;
 import io.distric.workflow.TestWorld;
 import io.distric.workflow.outcome.Outcome;
 import java.util.List;
@@ -44,6 +47,34 @@ final class UpgradedPlansTest {
     assertEquals(
         List.of("completed", "failed value_invalid", "completed"),
         List.of(before, marked, world.status()));
+  }
+
+  @Test
+  void shouldRestoreTheSameStateIfAMarkedStartPrecedesTheLevelOfItsPartition() {
+    TestWorld world = new TestWorld("workflow main { wait a: 1h }", 12);
+    world.rig.marksStarts = true;
+    world.start("{}");
+
+    world.run(new Command.RaiseLevel(13));
+
+    assertArrayEquals(
+        EngineRig.snapshot(world.rig.engine), EngineRig.snapshot(world.rig.restored()));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"signal, 12, 0", "signal, 13, 1", "approval, 12, 0", "approval, 13, 1"})
+  void shouldDemandTheOffsetOfATimeInAPayload(String form, int level, int violations) {
+    String text =
+        "workflow main { wait a: " + form + "(\"s\") with { payload: { at: \"timestamp\" } } }";
+    Step wait = TestWorld.read(text).getFirst().allSteps().getFirst();
+    AnswerRule rule = AnswerRule.of((Step.Wait) wait, level);
+    WorkflowLanguage language = new EngineRig().language();
+
+    byte[] local = TestWorld.json("{'at':'2027-03-05T23:30:00'}");
+    byte[] exact = TestWorld.json("{'at':'2027-03-05T23:30:00Z'}");
+
+    assertEquals(violations, rule.violations("s", local, language).size());
+    assertEquals(List.of(), rule.violations("s", exact, language));
   }
 
   @Test
