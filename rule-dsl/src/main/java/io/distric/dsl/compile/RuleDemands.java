@@ -18,6 +18,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -28,9 +29,36 @@ import java.util.stream.Collectors;
  * @param numbers the fields that rules use as numbers. Edits only add fields
  * @param special the rules that set a field, test validity, or have actions to check, by their ids
  */
-record RuleDemands(Set<NumberField> numbers, Map<String, Rule> special) {
+record RuleDemands(Set<NumberField> numbers, Map<String, Demand> special) {
 
   static final RuleDemands NONE = new RuleDemands(Set.of(), Map.of());
+
+  /**
+   * What one rule demands, so that an edit need not read the other rules again.
+   *
+   * @param on the schema of the rule
+   * @param checksActions whether an action can lack a value, or read a decision or model
+   */
+  record Demand(
+      Optional<String> on, List<SetField> sets, boolean testsValidity, boolean checksActions) {
+
+    static Demand of(Rule rule) {
+      var calls = Calls.names(rule);
+      boolean checksActions =
+          calls.stream().anyMatch(FactNames::isDecision)
+              || rule.effects().stream()
+                  .anyMatch(
+                      it ->
+                          it instanceof Effect.Run run
+                              && !StartOptions.required(run.options()).isEmpty());
+      return new Demand(
+          rule.on(), SetField.of(rule), calls.contains(ValidityTests.FUNCTION), checksActions);
+    }
+
+    boolean testsValidityOf(String schema) {
+      return testsValidity && on.orElse(schema).equals(schema);
+    }
+  }
 
   /**
    * Returns the demands in the next version of the catalog.
@@ -44,14 +72,15 @@ record RuleDemands(Set<NumberField> numbers, Map<String, Rule> special) {
       return NONE;
     }
     Set<NumberField> fields = new HashSet<>(numbers);
-    Map<String, Rule> kept = new HashMap<>(special);
+    Map<String, Demand> kept = new HashMap<>(special);
     replaced.forEach(kept::remove);
     Function<Rule, Set<NumberField>> search = search(environment, slots);
     for (Rule rule : rules) {
       if (!rule.shadow()) {
         fields.addAll(search.apply(rule));
-        if (!SetField.of(rule).isEmpty() || ValidityTests.isOne(rule) || checksActions(rule)) {
-          kept.put(rule.id(), rule);
+        Demand demand = Demand.of(rule);
+        if (!demand.sets.isEmpty() || demand.testsValidity || demand.checksActions) {
+          kept.put(rule.id(), demand);
         }
       }
     }
@@ -67,15 +96,6 @@ record RuleDemands(Set<NumberField> numbers, Map<String, Rule> special) {
             name -> scores.contains(name) ? Scores.START : environment.constant(name));
   }
 
-  private static boolean checksActions(Rule rule) {
-    return Calls.names(rule).stream().anyMatch(FactNames::isDecision)
-        || rule.effects().stream()
-            .anyMatch(
-                it ->
-                    it instanceof Effect.Run run
-                        && !StartOptions.required(run.options()).isEmpty());
-  }
-
   /** Returns the checks of a matcher, and assigns slots to their fields. */
   Admission admission(Environment environment, FactUses uses, SlotTable slots) {
     if (!environment.isUpgraded()) {
@@ -88,11 +108,12 @@ record RuleDemands(Set<NumberField> numbers, Map<String, Rule> special) {
     Function<Rule, Set<NumberField>> search = search(environment, slots);
     Set<NumberField> fields = new HashSet<>(numbers);
     windows.forEach(window -> fields.addAll(search.apply(window)));
+    Set<Demand> all = new HashSet<>(special.values());
     Set<String> enforced =
         environment.schemas().stream()
             .filter(_ -> environment.validation() == Validation.UNLESS_TESTED)
             .map(Schema::name)
-            .filter(name -> !ValidityTests.cover(special.values(), name))
+            .filter(name -> all.stream().noneMatch(it -> it.testsValidityOf(name)))
             .collect(Collectors.toSet());
     return new Admission(
         new RuleJudge(
@@ -105,8 +126,8 @@ record RuleDemands(Set<NumberField> numbers, Map<String, Rule> special) {
         environment.schemas(),
         enforced,
         fields,
-        special.values().stream().flatMap(rule -> SetField.of(rule).stream()).toList(),
-        special.values().stream().anyMatch(RuleDemands::checksActions),
+        all.stream().flatMap(it -> it.sets.stream()).toList(),
+        all.stream().anyMatch(Demand::checksActions),
         slots);
   }
 }

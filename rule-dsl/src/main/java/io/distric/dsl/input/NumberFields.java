@@ -12,6 +12,7 @@ import io.distric.dsl.expand.SubExpressions;
 import io.distric.dsl.input.NumberField.Use;
 import io.distric.dsl.value.Builtin;
 import io.distric.dsl.value.Value;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -35,6 +36,8 @@ public final class NumberFields {
           Expr.BinaryOperator.GREATER,
           Expr.BinaryOperator.GREATER_OR_EQUAL);
 
+  private static final Origin MESSAGE = new Origin(Kind.OTHER, List.of(List.of()), List.of());
+
   private final List<Schema.Field> declared;
   private final Function<String, @Nullable Value> names;
   private final Map<String, Origin> lets = new HashMap<>();
@@ -57,8 +60,14 @@ public final class NumberFields {
     Origin or(Origin other) {
       return new Origin(
           kind == Kind.UNKNOWN ? other.kind : kind,
-          Stream.concat(fields.stream(), other.fields.stream()).distinct().toList(),
-          Stream.concat(elements.stream(), other.elements.stream()).distinct().toList());
+          union(fields, other.fields),
+          union(elements, other.elements));
+    }
+
+    private static List<List<Segment>> union(List<List<Segment>> one, List<List<Segment>> other) {
+      return other.isEmpty()
+          ? one
+          : Stream.concat(one.stream(), other.stream()).distinct().toList();
     }
 
     Origin asList() {
@@ -165,9 +174,7 @@ public final class NumberFields {
     if (named != null) {
       return Origin.of(path.segments().size() == 1 ? kind(named) : Kind.UNKNOWN);
     }
-    return FactNames.isFact(path.head())
-        ? Origin.of(Kind.UNKNOWN)
-        : at(fields(List.of(List.of())), path.field());
+    return FactNames.isFact(path.head()) ? Origin.of(Kind.UNKNOWN) : at(MESSAGE, path.field());
   }
 
   private Origin at(Origin outer, List<Segment> steps) {
@@ -191,7 +198,13 @@ public final class NumberFields {
   }
 
   private static List<List<Segment>> extended(List<List<Segment>> paths, List<Segment> steps) {
-    return paths.stream().map(it -> Stream.concat(it.stream(), steps.stream()).toList()).toList();
+    List<List<Segment>> all = new ArrayList<>(paths.size());
+    for (List<Segment> path : paths) {
+      List<Segment> longer = new ArrayList<>(path);
+      longer.addAll(steps);
+      all.add(longer);
+    }
+    return all;
   }
 
   private Origin binary(Expr.BinaryOperator operator, Origin left, Origin right) {

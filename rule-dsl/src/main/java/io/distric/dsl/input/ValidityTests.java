@@ -7,11 +7,13 @@ import java.util.Collection;
 /** Finds the rules that handle invalid messages themselves. */
 public final class ValidityTests {
 
+  public static final String FUNCTION = "is_valid";
+
   private ValidityTests() {}
 
   /** Whether a rule with effects calls {@code is_valid()}. */
   public static boolean isOne(Rule rule) {
-    return rule.enabled() && !rule.shadow() && Calls.names(rule).contains("is_valid");
+    return rule.enabled() && !rule.shadow() && Calls.names(rule).contains(FUNCTION);
   }
 
   /** Whether such a rule sees the messages of a schema. */
