@@ -179,7 +179,8 @@ final class MessageStartsTest {
 
     // when
     InvalidStartException refusal =
-        assertThrows(InvalidStartException.class, () -> rig.runs(TestWorld.json("{'pause':'x'}")));
+        assertThrows(
+            InvalidStartException.class, () -> rig.runs(TestWorld.json("{'c':'a','pause':'x'}")));
 
     // then
     assertEquals("cooldown is 'x', but must be a duration such as 10m", refusal.getMessage());
