@@ -64,6 +64,7 @@ final class SecretsIT {
           with { retry: { attempts: 10000, backoff: fixed(200ms), on: ["http_5xx"] } }
       }
       workflow leak {
+        defaults { auto_retry: false }
         task fine: http.post { url: "SERVER/200/REQUEST }
         task broken: http.post { url: "SERVER/500/REQUEST } with { optional: true }
         task down: http.get { url: "http://127.0.0.1:CLOSED/${secret("marker")}" } with { optional: true }
