@@ -119,7 +119,9 @@ final class StoredMeaningTest {
   void shouldNameAWorkflowWhoseConstantWouldChange() {
     // given
     catalog.done(
-        dsl("const XS = [1, 2]  const PICKED = XS[0 - 1]  workflow w { output { v: PICKED } }"));
+        dsl(
+            "const XS = [1, 2]  const PICKED = XS[0 - 1]  workflow w { output { v: PICKED ?? 0 }"
+                + " }"));
     upgrade();
 
     // when
