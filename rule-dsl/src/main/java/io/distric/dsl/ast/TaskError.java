@@ -59,6 +59,9 @@ public enum TaskError {
   /** The task failed after it may have had its effect, for example with an unreadable result. */
   EFFECT_UNKNOWN("effect_unknown", false);
 
+  /** The code of a command that has failed is this text and its exit code. */
+  public static final String EXIT = "exit_";
+
   private static final Pattern HTTP_STATUS = Pattern.compile("http_[45][0-9][0-9]");
 
   /**

@@ -34,8 +34,6 @@ public final class CommandTask implements TaskPlugin {
           .result("exit_code", TaskSignature.Shape.NUMBER)
           .result("stderr", TaskSignature.Shape.TEXT);
 
-  private static final String EXIT = "exit_";
-
   /** With these codes, shells and common programs exit when they cannot open a file. */
   private static final Set<Integer> EXITS_OF_DENIAL = Set.of(1, 2, 126);
 
@@ -77,7 +75,7 @@ public final class CommandTask implements TaskPlugin {
    * Returns whether a command that has failed with this code has run, and so can have an effect.
    */
   public static boolean hasRun(String code) {
-    return code.startsWith(EXIT);
+    return code.startsWith(TaskError.EXIT);
   }
 
   @Override
@@ -122,7 +120,8 @@ public final class CommandTask implements TaskPlugin {
               && children.isIsolatedByDefault()
               && EXITS_OF_DENIAL.contains(exit);
       return TaskOutcome.failed(
-          EXIT + exit, type + " has exited with " + exit + quoted + (denied ? TRUST : ""));
+          TaskError.EXIT + exit,
+          type + " has exited with " + exit + quoted + (denied ? TRUST : ""));
     }
     if (streams.outputBytes() > context.resultBytesMax()) {
       return TaskOutcome.rejected(

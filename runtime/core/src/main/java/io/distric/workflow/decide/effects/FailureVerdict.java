@@ -89,6 +89,15 @@ public record FailureVerdict(Kind kind, boolean isReported) {
         : Kind.REFUSED;
   }
 
+  /** A command that has exited works no longer, so its undo need not wait for the time limit. */
+  public FailureVerdict withExit(InstanceDraft instance, String code) {
+    boolean hasExited =
+        instance.plan().has(EngineFeature.SAFE_PLANS) && code.startsWith(TaskError.EXIT);
+    return kind == Kind.IN_DOUBT && hasExited
+        ? new FailureVerdict(Kind.BAD_RESULT, isReported)
+        : this;
+  }
+
   /** Returns whether this attempt may have had the effect, so that a compensation undoes it. */
   public boolean leavesEffect() {
     return kind.end == Request.End.UNKNOWN;

@@ -86,7 +86,8 @@ public final class Attempts {
     CommandStops.forget(instance, ordinal);
     PlanNode node = instance.node(ordinal);
     FailureVerdict verdict =
-        FailureVerdict.of(instance, node, exactCode, retryable, fault.delivery());
+        FailureVerdict.of(instance, node, exactCode, retryable, fault.delivery())
+            .withExit(instance, cause.code());
     boolean handles = instance.plan().handlesRefusal(node.id());
     if (handles && !fault.retry().orElse(false)) {
       verdict = Refusals.judge(instance, node, verdict, exactCode);
