@@ -120,8 +120,12 @@ final class StoredMeaningTest {
     // given
     catalog.done(
         dsl(
-            "const XS = [1, 2]  const PICKED = XS[0 - 1]  workflow w { output { v: PICKED ?? 0 }"
-                + " }"));
+            """
+            const XS = [1, 2]
+            // intended: R250
+            const PICKED = XS[0 - 1]
+            workflow w { output { v: PICKED } }
+            """));
     upgrade();
 
     // when

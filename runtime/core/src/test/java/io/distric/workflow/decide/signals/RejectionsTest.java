@@ -23,7 +23,7 @@ final class RejectionsTest {
           approval("done", "rejected") | rejected | true  | ok reason
           approval("done", "rejected") | done     | false | ok limit reason
           approval("rejected")         | rejected | true  | ok limit reason
-          signal("done")               | done     | false | ok limit reason
+          signal("done")               | done     | false | ok reason
           """)
   void shouldNeedFewerFieldsOnlyToRejectAnApproval(
       String form, String signal, boolean ok, String needed) {
