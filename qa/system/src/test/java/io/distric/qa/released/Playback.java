@@ -69,6 +69,7 @@ final class Playback implements AutoCloseable {
     List<String> settings = new ArrayList<>(List.of("http.insecure", "false", "http.key", KEY));
     settings.addAll(List.of("node.id", "n1", "secrets.dir", secrets.toString()));
     settings.addAll(List.of("catalog.dir", "", "catalog.mvel", "true"));
+    settings.addAll(List.of("ingest.endpointRoles", "*"));
     node = LocalNode.start(level, folder, "", settings.toArray(String[]::new));
   }
 
