@@ -122,8 +122,7 @@ final class StoredMeaningTest {
         dsl(
             """
             const XS = [1, 2]
-            // intended: R250
-            const PICKED = XS[0 - 1]
+            const PICKED = XS[length(XS) - 3]
             workflow w { output { v: PICKED } }
             """));
     upgrade();

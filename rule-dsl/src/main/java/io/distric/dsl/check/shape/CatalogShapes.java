@@ -19,6 +19,7 @@ import io.distric.dsl.expand.Expansion;
 import io.distric.dsl.expand.ScheduledRule;
 import io.distric.dsl.expand.WindowDefinition;
 import io.distric.dsl.expand.WorkflowConstants;
+import io.distric.dsl.hint.FixHint;
 import io.distric.dsl.source.Diagnostic;
 import io.distric.dsl.source.DiagnosticCode;
 import io.distric.dsl.source.Mistakes;
@@ -113,7 +114,21 @@ public final class CatalogShapes {
     for (Expr.Entry constant : expanded.constants()) {
       ShapeNames names = name -> named(name).orElse(ValueShape.Unknown.ANY);
       ShapeWarnings warnings = warnings(DeclarationKind.CONSTANT, constant.key());
+      int first = diagnostics.size();
       constants.put(constant.key(), new ShapeInference(names, warnings).of(constant.value()));
+      // A catalog keeps no comments of constants.
+      diagnostics
+          .subList(first, diagnostics.size())
+          .replaceAll(
+              it ->
+                  new Diagnostic(
+                      it.code(),
+                      it.severity(),
+                      it.message(),
+                      it.file(),
+                      it.span(),
+                      it.pointer(),
+                      FixHint.replaceIntended(it.hint(), "write it where it is used")));
     }
     all.forEach(window -> check(window.asRule(), DeclarationKind.WINDOW, window.name()));
     for (Rule rule : expanded.rules()) {
