@@ -50,7 +50,13 @@ final class Fleet implements AutoCloseable {
     Path secrets = Files.createDirectories(folder.resolve("run/secrets"));
     Files.writeString(secrets.resolve("alertmanager"), "the-token-of-alertmanager-0123456789\n");
     String catalog = folder.resolve("catalog").toString();
-    node = DevNode.startWithKeys(folder, catalog, "http.key=" + ADMIN, "secrets.dir=" + secrets);
+    node =
+        DevNode.startWithKeys(
+            folder,
+            catalog,
+            "http.key=" + ADMIN,
+            "secrets.dir=" + secrets,
+            "ingest.endpointRoles=alerts");
   }
 
   String address() {
