@@ -193,6 +193,14 @@ export const descriptor: object = {
         "detached": {
          "type": "bool",
          "id": 15
+        },
+        "acceptsIsolation": {
+         "type": "bool",
+         "id": 16
+        },
+        "isolatedByDefault": {
+         "type": "bool",
+         "id": 17
         }
        }
       },
@@ -641,6 +649,14 @@ export const descriptor: object = {
         "isolation": {
          "type": "Isolation",
          "id": 19
+        },
+        "safeDefaults": {
+         "type": "bool",
+         "id": 20
+        },
+        "guard": {
+         "type": "Guard",
+         "id": 21
         }
        },
        "reserved": [
@@ -649,6 +665,43 @@ export const descriptor: object = {
          15
         ]
        ]
+      },
+      "Guard": {
+       "fields": {
+        "instance": {
+         "type": "bytes",
+         "id": 1
+        },
+        "chooser": {
+         "type": "string",
+         "id": 2
+        },
+        "written": {
+         "rule": "repeated",
+         "type": "string",
+         "id": 3
+        },
+        "reads": {
+         "rule": "repeated",
+         "type": "Read",
+         "id": 4
+        }
+       },
+       "nested": {
+        "Read": {
+         "fields": {
+          "path": {
+           "rule": "repeated",
+           "type": "string",
+           "id": 1
+          },
+          "byStep": {
+           "type": "bool",
+           "id": 2
+          }
+         }
+        }
+       }
       },
       "Isolation": {
        "fields": {

@@ -69,7 +69,7 @@ class Resources(_message.Message):
     def __init__(self, cores: _Optional[int] = ..., cpu_used_millicores: _Optional[int] = ..., memory_limit_bytes: _Optional[int] = ..., memory_used_bytes: _Optional[int] = ..., host_name: _Optional[str] = ..., certificate_end_millis: _Optional[int] = ...) -> None: ...
 
 class TaskType(_message.Message):
-    __slots__ = ("name", "slots", "running", "hideable", "secrets", "connections", "signature", "isolates", "isolated_slots", "stuck", "command", "detached")
+    __slots__ = ("name", "slots", "running", "hideable", "secrets", "connections", "signature", "isolates", "isolated_slots", "stuck", "command", "detached", "accepts_isolation", "isolated_by_default")
     NAME_FIELD_NUMBER: _ClassVar[int]
     SLOTS_FIELD_NUMBER: _ClassVar[int]
     RUNNING_FIELD_NUMBER: _ClassVar[int]
@@ -82,6 +82,8 @@ class TaskType(_message.Message):
     STUCK_FIELD_NUMBER: _ClassVar[int]
     COMMAND_FIELD_NUMBER: _ClassVar[int]
     DETACHED_FIELD_NUMBER: _ClassVar[int]
+    ACCEPTS_ISOLATION_FIELD_NUMBER: _ClassVar[int]
+    ISOLATED_BY_DEFAULT_FIELD_NUMBER: _ClassVar[int]
     name: str
     slots: int
     running: int
@@ -94,7 +96,9 @@ class TaskType(_message.Message):
     stuck: int
     command: bool
     detached: bool
-    def __init__(self, name: _Optional[str] = ..., slots: _Optional[int] = ..., running: _Optional[int] = ..., hideable: _Optional[bool] = ..., secrets: _Optional[bool] = ..., connections: _Optional[bool] = ..., signature: _Optional[_Union[Signature, _Mapping]] = ..., isolates: _Optional[bool] = ..., isolated_slots: _Optional[int] = ..., stuck: _Optional[int] = ..., command: _Optional[bool] = ..., detached: _Optional[bool] = ...) -> None: ...
+    accepts_isolation: bool
+    isolated_by_default: bool
+    def __init__(self, name: _Optional[str] = ..., slots: _Optional[int] = ..., running: _Optional[int] = ..., hideable: _Optional[bool] = ..., secrets: _Optional[bool] = ..., connections: _Optional[bool] = ..., signature: _Optional[_Union[Signature, _Mapping]] = ..., isolates: _Optional[bool] = ..., isolated_slots: _Optional[int] = ..., stuck: _Optional[int] = ..., command: _Optional[bool] = ..., detached: _Optional[bool] = ..., accepts_isolation: _Optional[bool] = ..., isolated_by_default: _Optional[bool] = ...) -> None: ...
 
 class Signature(_message.Message):
     __slots__ = ("summary", "parameters", "accepts_others", "results")
@@ -338,7 +342,7 @@ class AwaitedEnd(_message.Message):
     def __init__(self, task: _Optional[bytes] = ..., attempt: _Optional[int] = ...) -> None: ...
 
 class Assignment(_message.Message):
-    __slots__ = ("task", "instance", "step", "type", "attempt", "millis_left", "idempotency_key", "input", "traceparent", "secrets", "connection", "exclusive", "at_most_once", "tracestate", "isolation")
+    __slots__ = ("task", "instance", "step", "type", "attempt", "millis_left", "idempotency_key", "input", "traceparent", "secrets", "connection", "exclusive", "at_most_once", "tracestate", "isolation", "safe_defaults", "guard")
     TASK_FIELD_NUMBER: _ClassVar[int]
     INSTANCE_FIELD_NUMBER: _ClassVar[int]
     STEP_FIELD_NUMBER: _ClassVar[int]
@@ -354,6 +358,8 @@ class Assignment(_message.Message):
     AT_MOST_ONCE_FIELD_NUMBER: _ClassVar[int]
     TRACESTATE_FIELD_NUMBER: _ClassVar[int]
     ISOLATION_FIELD_NUMBER: _ClassVar[int]
+    SAFE_DEFAULTS_FIELD_NUMBER: _ClassVar[int]
+    GUARD_FIELD_NUMBER: _ClassVar[int]
     task: bytes
     instance: bytes
     step: str
@@ -369,7 +375,28 @@ class Assignment(_message.Message):
     at_most_once: bool
     tracestate: str
     isolation: Isolation
-    def __init__(self, task: _Optional[bytes] = ..., instance: _Optional[bytes] = ..., step: _Optional[str] = ..., type: _Optional[str] = ..., attempt: _Optional[int] = ..., millis_left: _Optional[int] = ..., idempotency_key: _Optional[str] = ..., input: _Optional[bytes] = ..., traceparent: _Optional[str] = ..., secrets: _Optional[_Iterable[_Union[SecretText, _Mapping]]] = ..., connection: _Optional[_Union[Connection, _Mapping]] = ..., exclusive: _Optional[bool] = ..., at_most_once: _Optional[bool] = ..., tracestate: _Optional[str] = ..., isolation: _Optional[_Union[Isolation, _Mapping]] = ...) -> None: ...
+    safe_defaults: bool
+    guard: Guard
+    def __init__(self, task: _Optional[bytes] = ..., instance: _Optional[bytes] = ..., step: _Optional[str] = ..., type: _Optional[str] = ..., attempt: _Optional[int] = ..., millis_left: _Optional[int] = ..., idempotency_key: _Optional[str] = ..., input: _Optional[bytes] = ..., traceparent: _Optional[str] = ..., secrets: _Optional[_Iterable[_Union[SecretText, _Mapping]]] = ..., connection: _Optional[_Union[Connection, _Mapping]] = ..., exclusive: _Optional[bool] = ..., at_most_once: _Optional[bool] = ..., tracestate: _Optional[str] = ..., isolation: _Optional[_Union[Isolation, _Mapping]] = ..., safe_defaults: _Optional[bool] = ..., guard: _Optional[_Union[Guard, _Mapping]] = ...) -> None: ...
+
+class Guard(_message.Message):
+    __slots__ = ("instance", "chooser", "written", "reads")
+    class Read(_message.Message):
+        __slots__ = ("path", "by_step")
+        PATH_FIELD_NUMBER: _ClassVar[int]
+        BY_STEP_FIELD_NUMBER: _ClassVar[int]
+        path: _containers.RepeatedScalarFieldContainer[str]
+        by_step: bool
+        def __init__(self, path: _Optional[_Iterable[str]] = ..., by_step: _Optional[bool] = ...) -> None: ...
+    INSTANCE_FIELD_NUMBER: _ClassVar[int]
+    CHOOSER_FIELD_NUMBER: _ClassVar[int]
+    WRITTEN_FIELD_NUMBER: _ClassVar[int]
+    READS_FIELD_NUMBER: _ClassVar[int]
+    instance: bytes
+    chooser: str
+    written: _containers.RepeatedScalarFieldContainer[str]
+    reads: _containers.RepeatedCompositeFieldContainer[Guard.Read]
+    def __init__(self, instance: _Optional[bytes] = ..., chooser: _Optional[str] = ..., written: _Optional[_Iterable[str]] = ..., reads: _Optional[_Iterable[_Union[Guard.Read, _Mapping]]] = ...) -> None: ...
 
 class Isolation(_message.Message):
     __slots__ = ("memory_bytes", "cpu_millis", "deny_network", "deny_processes")

@@ -33,7 +33,7 @@ final class ReferenceMessages {
     Assignment.Builder encoded = Assignment.newBuilder();
     references.secrets().forEach(text -> encoded.addSecrets(encode(text)));
     if (references.guard() != null) {
-      encoded.setUnknownFields(GuardMessages.encode(references.guard()));
+      encoded.setGuard(GuardMessages.encode(references.guard()));
     }
     TaskReferences.Connection connection = references.connection();
     if (connection != null) {
@@ -57,7 +57,7 @@ final class ReferenceMessages {
   }
 
   static TaskReferences decode(Assignment assignment) {
-    TaskGuard guard = GuardMessages.decode(assignment.getUnknownFields());
+    TaskGuard guard = assignment.hasGuard() ? GuardMessages.decode(assignment.getGuard()) : null;
     if (assignment.getSecretsCount() == 0 && !assignment.hasConnection() && guard == null) {
       return TaskReferences.NONE;
     }

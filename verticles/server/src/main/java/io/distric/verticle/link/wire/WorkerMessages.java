@@ -192,9 +192,11 @@ public final class WorkerMessages {
             .setComplete(batch.complete());
     for (Assignment assignment : batch.start()) {
       encoded.addStart(
-          IsolationMessages.add(assignment, ReferenceMessages.encode(assignment.references()))
+          IsolationMessages.add(
+                  assignment.isolation(), ReferenceMessages.encode(assignment.references()))
               .setTask(encode(assignment.task()))
               .setInstance(encode(assignment.instance()))
+              .setSafeDefaults(assignment.safeDefaults())
               .setStep(assignment.step())
               .setType(assignment.type())
               .setAttempt(assignment.attempt())
@@ -236,7 +238,7 @@ public final class WorkerMessages {
               TraceContext.of(assignment.getTraceparent(), assignment.getTracestate()),
               ReferenceMessages.decode(assignment),
               IsolationMessages.decode(assignment),
-              IsolationMessages.hasSafeDefaults(assignment)));
+              assignment.getSafeDefaults()));
     }
     return new AssignmentBatch(
         batch.getPartition(),
