@@ -98,9 +98,9 @@ final class CommandAdviceTest {
     // when
     apply(
         """
-        workflow ship { key input.id  wait look: signal("go") } // intended: R490
-        rule go { when kind == "a" signal ship.go with { key: id } }
-        rule end { when kind == "b" cancel ship with { key: id } }
+        workflow parcel { key input.id  wait look: signal("go") } // intended: R490
+        rule go { when kind == "a" signal parcel.go with { key: id } }
+        rule end { when kind == "b" cancel parcel with { key: id } }
         """);
 
     // then

@@ -24,6 +24,7 @@ final class AuditedParametersTest {
           "cursor",
           "dry_run",
           "force",
+          "keep_catalogs",
           "from",
           "instances",
           "limit",
