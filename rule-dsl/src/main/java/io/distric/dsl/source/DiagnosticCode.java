@@ -252,7 +252,6 @@ public enum DiagnosticCode {
   ID_OF_CHILD("R808", "an effect depends on the id of a child instance"),
   TIME_OF_STARTER("R809", "a workflow that starts late reads the time of the first message"),
   CARRY_SUGGESTED("R810", "a loop passes a value on without carry"),
-  OTHER_ANSWER_UNREAD("R811", "a task also runs after an answer that is no consent"),
   START_SUGGESTED("R812", "a rule runs and signals a workflow without start"),
   BAD_READING_TASK("R816", "a task does not fit the built-in smtp.send, table.get or workers.list"),
   EARLIER_MEANING("R820", "a stored item keeps the results of an earlier release"),

@@ -200,10 +200,10 @@ final class WarningCures {
                     + " x.act «¦after ask» with { retry: { attempts: 5 } }",
                 "mock ok => {}"),
             UNASKED),
-        cure(CHECK, "R527.*end this path", steps(ask + "«¦" + STOP + "»" + PAY, YES), UNASKED),
+        cure(CHECK, "R527.*test ask", steps(ask + "«¦" + STOP + "»" + PAY, YES), UNASKED),
         cure(
             CHECK,
-            "R811.*end this path",
+            "R528.*end the path of the no",
             steps(
                 "wait ask: approval('approved', 'resolved') with { timeout: 1d, roles: ['boss'] }"
                     + " «¦if ask.signal == 'resolved' { fail no: 'no' }»"

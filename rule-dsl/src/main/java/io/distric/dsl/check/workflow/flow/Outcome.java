@@ -17,12 +17,12 @@ import java.util.regex.Pattern;
  */
 record Outcome(Subject subject, Kind kind, String name, int number) {
 
-  /** The names of signals that mean "no". */
+  /** The names of signals that mean "no" in a wait that is no approval. */
   private static final Pattern REJECTION =
       Pattern.compile(
           "(.*[^a-z])?(reject|den[iy]|declin|refus|cancel|abort|withdraw|veto|revok|disapprov|not.?approv|fail).*|no");
 
-  /** The names of signals, and of the booleans in a payload, that mean "yes". */
+  /** The names of signals, and of the booleans in a payload, that mean "yes" in such a wait. */
   private static final Pattern CONSENT =
       Pattern.compile("ok|yes|(is.?)?(approv|accept|allow|confirm|grant)(e|ed|al)?");
 
@@ -75,7 +75,18 @@ record Outcome(Subject subject, Kind kind, String name, int number) {
     return kind == Kind.TIMED_OUT || kind == Kind.FAILED;
   }
 
+  /** Returns whether this is a signal of an approval, or a value of one of its booleans. */
+  boolean isAnswer() {
+    return (kind == Kind.SIGNAL || kind == Kind.TRUE || kind == Kind.FALSE)
+        && subject.step != null
+        && subject.step.isApproval();
+  }
+
+  /** For an approval, names mean nothing: this is false, or any signal but the first. */
   boolean isRejection() {
+    if (isAnswer()) {
+      return number > subject.firstNumber();
+    }
     return kind == Kind.FALSE
         ? matches(CONSENT, subject.path.getLast())
         : kind == Kind.SIGNAL && matches(REJECTION, name);

@@ -23,6 +23,7 @@ final class OutcomeSlips {
   private final Reads reads;
   private final Surroundings surroundings;
   private final Slips slips;
+  private final UnreadAnswers unread;
   private final List<FlowStep> effects;
 
   /** The waits whose answers have a finding. */
@@ -33,6 +34,7 @@ final class OutcomeSlips {
     this.reads = reads;
     this.surroundings = surroundings;
     this.slips = slips;
+    this.unread = new UnreadAnswers(flow, reads, surroundings, slips);
     this.effects = new ArrayList<>(flow.steps.stream().filter(FlowStep::hasEffect).toList());
   }
 
@@ -62,7 +64,6 @@ final class OutcomeSlips {
         case COMPLETED, CASE, ENDS_WORKFLOW, SKIPPED, TRUE, NULL, EXISTS, NO_RESULT -> {}
       }
     }
-    UnreadAnswers unread = new UnreadAnswers(flow, reads, surroundings, slips);
     flow.steps.stream()
         .filter(it -> it.isApproval() || it.source instanceof Step.Child)
         .filter(it -> reported.isEmpty() && !judged.contains(it))
@@ -70,31 +71,13 @@ final class OutcomeSlips {
   }
 
   private void checkAnswer(FlowStep wait, Outcome outcome) {
-    boolean isFurther = outcome.number() > outcome.subject().firstNumber();
-    if (!outcome.isRejection() && !(wait.isApproval() && isFurther)) {
-      return;
-    }
-    Reactions reactions = new Reactions(flow, reads, outcome);
-    String name = outcome.subject().name();
-    boolean isField = outcome.kind() == Kind.FALSE;
-    String test = isField ? name + " == false" : name + ".signal == " + outcome.quoted();
-    if (isField && wait.isApproval() && !reactions.isRead()) {
-      if (surroundings.isChild(flow.workflow)
-          || flow.steps.stream().anyMatch(it -> it.follows(wait))) {
-        judged.add(wait);
-        slips.add(
-            DiagnosticCode.ANSWER_UNREAD,
-            wait,
-            "nothing reads %s, so the workflow also goes on if it is false".formatted(name),
-            slips.byForm(
-                "add a step such as fail refused: \"refused\" after %s if %s, and let the tasks wait for it"
-                    .formatted(wait.id(), test),
-                stopIf(test)));
-      }
-    } else if (outcome.isRejection() || !reactions.isRead()) {
-      reportUnread(DiagnosticCode.OUTCOME_UNREAD, wait, outcome, reactions, test);
-    } else if (!outcome.isConsent() && outcome.subject().outcomes.getFirst().isConsent()) {
-      reportUnread(DiagnosticCode.OTHER_ANSWER_UNREAD, wait, outcome, reactions, test);
+    if (outcome.isRejection() && (!outcome.isAnswer() || unread.isDecisive(wait, outcome))) {
+      String name = outcome.subject().name();
+      String test =
+          outcome.kind() == Kind.FALSE
+              ? name + " == false"
+              : name + ".signal == " + outcome.quoted();
+      reportUnread(wait, outcome, new Reactions(flow, reads, outcome), test);
     }
   }
 
@@ -115,7 +98,7 @@ final class OutcomeSlips {
                   .flatMap(it -> it.outcomes.stream())
                   .anyMatch(it -> it.isRejection() || (it.isConsent() && reactions.hasNotice()));
       if (outcome.kind() == Kind.TIMED_OUT && (asks || !reactions.isRead())) {
-        reportUnread(DiagnosticCode.OUTCOME_UNREAD, step, outcome, reactions, test);
+        reportUnread(step, outcome, reactions, test);
       }
     } else {
       surroundings
@@ -269,13 +252,14 @@ final class OutcomeSlips {
    * suspect that follow a stopped task, because a skipped step does not skip its followers. A task
    * that also follows a notice joins both ways.
    */
-  private void reportUnread(
-      DiagnosticCode code, FlowStep wait, Outcome outcome, Reactions reactions, String test) {
+  private void reportUnread(FlowStep wait, Outcome outcome, Reactions reactions, String test) {
+    DiagnosticCode code = DiagnosticCode.OUTCOME_UNREAD;
     // Outside a loop or block, the tests inside it are enough.
     Predicate<FlowStep> suspect =
         it ->
             !(flow.isUndone(it) && reactions.failsWorkflow())
-                && (Subjects.isKnown(wait, it) || !reactions.isRead());
+                && (Subjects.isKnown(wait, it) || !reactions.isRead())
+                && (!outcome.isAnswer() || runsAfterEachAnswer(it, outcome.subject()));
     if (slips.isIntended(code, wait) || firstUninformed(outcome, reactions, suspect).isEmpty()) {
       return;
     }
@@ -294,25 +278,30 @@ final class OutcomeSlips {
                         stopped.isEmpty()
                             || (stopped.intersects(it.before) && !reactions.followsNotice(it)))
                 .and(it -> !slips.isIntended(code, it)))
-        .ifPresent(
-            task -> {
-              judged.add(wait);
-              slips.add(
-                  code,
-                  task,
-                  "step '%s' also runs if %s".formatted(task.id(), outcome.sentence()),
-                  slips.byForm(
-                      "let it wait for a step such as fail stop: \"refused\" after %s if %s, or give it a condition"
-                          .formatted(wait.id(), test),
-                      outcome.isFailure()
-                          ? "replace 'optional' of '%s' by on timeout { … }".formatted(wait.id())
-                          : stopIf(test)));
-            });
+        .ifPresent(task -> report(task, wait, outcome, test));
   }
 
-  private static String stopIf(String test) {
-    return "end this path behind the wait, as in if %s { fail refused: \"refused\" }"
-        .formatted(test);
+  private void report(FlowStep task, FlowStep wait, Outcome outcome, String test) {
+    boolean isFirst = judged.add(wait);
+    if (!outcome.isAnswer()) {
+      slips.add(
+          DiagnosticCode.OUTCOME_UNREAD,
+          task,
+          "step '%s' also runs if %s".formatted(task.id(), outcome.sentence()),
+          slips.byForm(
+              "let it wait for a step such as fail stop: \"refused\" after %s if %s, or give it a condition"
+                  .formatted(wait.id(), test),
+              outcome.isFailure()
+                  ? "replace 'optional' of '%s' by on timeout { … }".formatted(wait.id())
+                  : "end this path behind the wait, as in if %s { fail refused: \"refused\" }"
+                      .formatted(test)));
+    } else if (isFirst) {
+      unread.reportTask(task, wait, outcome);
+    }
+  }
+
+  private boolean runsAfterEachAnswer(FlowStep task, Subject answer) {
+    return answer.outcomes.stream().filter(Outcome::isAnswer).allMatch(flow.running(task)::allows);
   }
 
   private Optional<FlowStep> firstUninformed(

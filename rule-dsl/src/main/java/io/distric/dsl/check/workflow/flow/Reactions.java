@@ -77,7 +77,7 @@ final class Reactions {
   private void add(Reads.Read each, Reads reads) {
     FlowStep step = each.step();
     boolean isHandler = step != null && step.isUnnamed() && !Unnamed.IF.marks(step.source);
-    if (isHandler && !outcome.isFailure()) {
+    if ((isHandler && !outcome.isFailure()) || (outcome.isAnswer() && !each.seesValue())) {
       return;
     }
     if (step != null && each.decides()) {

@@ -2,11 +2,15 @@ package io.distric.dsl.check.workflow.flow;
 
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.expand.ReadPaths;
+import io.distric.dsl.expand.SubExpressions;
 import io.distric.dsl.expand.WorkflowConstants;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -21,8 +25,9 @@ final class Reads {
    *
    * @param step null for the output, and for other clauses of the workflow
    * @param decides whether the path is in a condition, or in the value of a switch
+   * @param seesValue false if the expression only tests whether the path is present or null
    */
-  record Read(Expr.Path path, @Nullable FlowStep step, boolean decides) {}
+  record Read(Expr.Path path, @Nullable FlowStep step, boolean decides, boolean seesValue) {}
 
   Reads(Flow flow) {
     for (FlowStep step : flow.steps) {
@@ -53,11 +58,17 @@ final class Reads {
   }
 
   private void add(Expr expr, @Nullable FlowStep step, boolean decides) {
+    Set<Expr> probed = Collections.newSetFromMap(new IdentityHashMap<>());
+    for (Expr part : SubExpressions.deep(expr)) {
+      if (part instanceof Expr.Is test) {
+        probed.add(test.operand());
+      }
+    }
     for (Expr.Path path : ReadPaths.of(expr)) {
       if (step == null || !step.hasElement(path.head())) {
         byName
             .computeIfAbsent(path.head(), _ -> new ArrayList<>())
-            .add(new Read(path, step, decides));
+            .add(new Read(path, step, decides, !probed.contains(path)));
         if (step != null && decides) {
           testers.computeIfAbsent(path.segments(), _ -> new ArrayList<>()).add(step);
         }

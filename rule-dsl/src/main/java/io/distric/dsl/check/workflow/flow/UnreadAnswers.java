@@ -8,10 +8,24 @@ import io.distric.dsl.expand.WorkflowConstants;
 import io.distric.dsl.source.DiagnosticCode;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Finds approvals with several answers that no step tells apart, whatever their names. */
 record UnreadAnswers(Flow flow, Reads reads, Surroundings surroundings, Slips slips) {
+
+  /**
+   * A value in which the answers of an approval can differ.
+   *
+   * @param isMain whether it is the signal, or a required boolean or enum
+   * @param isText whether it is a required text that {@code where} does not compare
+   */
+  private record Choice(List<String> path, boolean isMain, boolean isText) {
+
+    boolean isIn(Expr.Path read) {
+      return Subject.overlaps(read, path);
+    }
+  }
 
   /** Checks an approval, or a step that runs a child workflow. */
   void check(FlowStep step) {
@@ -22,10 +36,10 @@ record UnreadAnswers(Flow flow, Reads reads, Surroundings surroundings, Slips sl
     if (isIntended || step.owners().stream().anyMatch(this::passesResultsOn)) {
       return;
     }
-    if (step.source instanceof Step.Wait wait) {
-      checkApproval(step, choices(wait));
+    if (step.source instanceof Step.Wait) {
+      checkApproval(step, choices(step.source));
     } else if (isFollowedByEffect(step)
-        && !isReadByStep(step, List.of(List.of(step.id(), "result")))) {
+        && !isReadByStep(new Choice(List.of(step.id(), "result"), false, false))) {
       checkChild(step);
     }
   }
@@ -34,31 +48,69 @@ record UnreadAnswers(Flow flow, Reads reads, Surroundings surroundings, Slips sl
     return !(loop.source instanceof Step.Wait) && !reads.of(loop.id()).isEmpty();
   }
 
-  private void checkApproval(FlowStep wait, List<List<String>> choices) {
-    if (choices.isEmpty() || isReadByStep(wait, choices)) {
+  /** Returns whether steps read the signal or field of an outcome, and test no other choice. */
+  boolean isDecisive(FlowStep wait, Outcome outcome) {
+    List<String> own = pathOf(outcome);
+    List<Choice> choices = choices(wait.source);
+    return choices.stream().anyMatch(it -> it.path.equals(own) && isReadByStep(it))
+        && choices.stream().noneMatch(it -> !it.path.equals(own) && isTested(it));
+  }
+
+  /** Reports a task that runs after each answer, although other steps tell the answers apart. */
+  void reportTask(FlowStep task, FlowStep wait, Outcome outcome) {
+    String answer = String.join(".", pathOf(outcome));
+    slips.add(
+        DiagnosticCode.OUTCOME_UNREAD,
+        task,
+        "step '%s' runs after each answer of '%s', whatever %s is"
+            .formatted(task.id(), wait.id(), answer),
+        "if it needs a yes, %s. If it is for each answer, give it %s as a parameter"
+            .formatted(
+                slips.byForm(
+                    "give it a condition, or let it wait for a 'fail' that tests the answer",
+                    "end the path of the no with 'fail' or 'finish'"),
+                answer));
+  }
+
+  private static List<String> pathOf(Outcome outcome) {
+    Subject subject = outcome.subject();
+    return subject.isStep() ? List.of(subject.name(), "signal") : subject.path;
+  }
+
+  private void checkApproval(FlowStep wait, List<Choice> choices) {
+    boolean acts = isFollowedByEffect(wait);
+    Predicate<Choice> isRead = it -> acts ? isReadByStep(it) : reading(it).findAny().isPresent();
+    // One test is enough. Without any, a task could lack just the choice that says no.
+    if (choices.stream()
+        .anyMatch(it -> isTested(it) || (isRead.test(it) && !(acts && it.isMain)))) {
       return;
     }
-    if (isFollowedByEffect(wait) || reading(wait, choices).findAny().isEmpty()) {
-      String answer = String.join(".", choices.getFirst());
-      slips.add(
-          DiagnosticCode.ANSWER_UNREAD,
-          wait,
-          "no step reads %s, so the workflow goes on after each answer".formatted(answer),
-          remedy(wait, answer));
-    }
+    choices.stream()
+        .filter(it -> !isRead.test(it) && (acts || !it.isText))
+        .findFirst()
+        .ifPresent(
+            choice -> {
+              String answer = String.join(".", choice.path);
+              slips.add(
+                  DiagnosticCode.ANSWER_UNREAD,
+                  wait,
+                  "no step reads the value of %s, so the workflow goes on after each answer"
+                      .formatted(answer),
+                  remedy(wait, answer)
+                      + (choice.isText
+                          ? ". If the text is only a remark, declare it as \"%s?\""
+                              .formatted(choice.path.getLast())
+                          : ""));
+            });
   }
 
   private void checkChild(FlowStep child) {
     List<Step> inside = surroundings.allIn(child.source);
-    List<Expr.Path> read =
-        inside.stream()
-            .skip(1)
-            .flatMap(WorkflowConstants::expressions)
-            .flatMap(it -> ReadPaths.of(it).stream())
-            .toList();
+    List<Expr.Path> read = pathsIn(inside.stream().skip(1));
     for (Step step : inside) {
-      List<List<String>> choices = step instanceof Step.Wait wait ? choices(wait) : List.of();
-      if (!choices.isEmpty() && read.stream().noneMatch(it -> shows(it, choices))) {
+      List<Choice> choices = choices(step);
+      if (!choices.isEmpty()
+          && choices.stream().noneMatch(it -> read.stream().anyMatch(it::isIn))) {
         slips.add(
             DiagnosticCode.ANSWER_UNREAD,
             child,
@@ -79,16 +131,35 @@ record UnreadAnswers(Flow flow, Reads reads, Surroundings surroundings, Slips sl
         .formatted(answer, step.id());
   }
 
-  /** Returns the paths of the values in which the answers of an approval can differ. */
-  private static List<List<String>> choices(Step.Wait wait) {
-    List<List<String>> paths = new ArrayList<>();
-    if (wait.signals().stream().distinct().count() > 1) {
-      paths.add(List.of(wait.id(), "signal"));
+  /** Returns the main choices of an approval. Without any, returns the other possible ones. */
+  private static List<Choice> choices(Step step) {
+    if (!(step instanceof Step.Wait wait) || !wait.answer().isApproval()) {
+      return List.of();
     }
-    wait.answer().payload().stream()
-        .filter(it -> isChoice(it.type()))
-        .forEach(it -> paths.add(List.of(wait.id(), "result", it.name())));
-    return wait.answer().isApproval() ? paths : List.of();
+    List<Choice> all = new ArrayList<>();
+    if (wait.signals().stream().distinct().count() > 1) {
+      all.add(new Choice(List.of(wait.id(), "signal"), true, false));
+    }
+    List<Expr.Path> compared = pathsIn(Stream.of(wait));
+    for (Schema.Field field : wait.answer().payload()) {
+      List<String> path = List.of(wait.id(), "result", field.name());
+      if (isChoice(field.type())) {
+        all.add(new Choice(path, !field.optional(), false));
+      } else if (field.type() == Schema.Type.Scalar.STRING
+          && !field.optional()
+          && compared.stream().noneMatch(it -> Subject.overlaps(it, path))) {
+        all.add(new Choice(path, false, true));
+      }
+    }
+    List<Choice> main = all.stream().filter(Choice::isMain).toList();
+    return main.isEmpty() ? all : main;
+  }
+
+  private static List<Expr.Path> pathsIn(Stream<Step> steps) {
+    return steps
+        .flatMap(it -> Stream.concat(it.condition().stream(), WorkflowConstants.expressions(it)))
+        .flatMap(it -> ReadPaths.of(it).stream())
+        .toList();
   }
 
   private static boolean isChoice(Schema.Type type) {
@@ -102,15 +173,18 @@ record UnreadAnswers(Flow flow, Reads reads, Surroundings surroundings, Slips sl
     return flow.steps.stream().anyMatch(it -> it.hasEffect() && it.follows(step));
   }
 
-  private boolean isReadByStep(FlowStep step, List<List<String>> choices) {
-    return reading(step, choices).anyMatch(it -> it.step() != null);
+  private boolean isTested(Choice choice) {
+    return reading(choice).anyMatch(Reads.Read::decides);
   }
 
-  private Stream<Reads.Read> reading(FlowStep step, List<List<String>> choices) {
-    return reads.of(step.id()).stream().filter(it -> shows(it.path(), choices));
+  private boolean isReadByStep(Choice choice) {
+    return reading(choice).anyMatch(it -> it.step() != null);
   }
 
-  private static boolean shows(Expr.Path path, List<List<String>> choices) {
-    return choices.stream().anyMatch(it -> Subject.overlaps(path, it));
+  /** That a required value is present says nothing about the answer. */
+  private Stream<Reads.Read> reading(Choice choice) {
+    return reads.of(choice.path.getFirst()).stream()
+        .filter(it -> choice.isIn(it.path()))
+        .filter(it -> it.seesValue() || !(choice.isMain || choice.isText));
   }
 }

@@ -40,7 +40,7 @@ final class AnswerSlipsTest {
           R527 | wait a: approval("ja", "nein") ROLES task t: x.y after a %s output { s: a.signal } | '' | if a.signal == "ja"
           R527 | wait a: approval("x") WITH { frei: "boolean" } } task t: x.y after a %s | '' | if a.result.frei
           R527 | wait a: approval("x") WITH { way: 'enum("go", "stop")' } } task t: x.y %s after a | '' | { way: a.result.way }
-          R527 | wait a: approval("x") WITH { %s } } task t: x.y after a | veto: "boolean" | note: "string"
+          R527 | wait a: approval("x") WITH { %s } } task t: x.y after a | veto: "boolean" | "note?": "string"
           R527 | workflow c: either task t: x.y after c %s | '' | if c.result.s == "ja"
           R522 | wait a: approval("x") %s task t: x.y { n: a.result.note } after a | ROLES | WITH { note: "string" } }
           R522 | wait a: signal("x") %s task t: x.y { n: a.result.note } after a | WITH { id: "int" } } | ''
@@ -51,6 +51,67 @@ final class AnswerSlipsTest {
     assertEquals(List.of(), codes(steps.formatted(right)));
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          R528 | genehmigt: "boolean" | if not a.result.genehmigt { MAIL } PAY
+          ''   | genehmigt: "boolean" | if not a.result.genehmigt { MAIL STOP } PAY
+          ''   | genehmigt: "boolean" | if a.result.genehmigt { PAY } MAIL
+          ''   | genehmigt: "boolean" | if a.result.genehmigt { PAY } else { MAIL } task log: x.y
+          ''   | genehmigt: "boolean" | if not a.result.genehmigt { MAIL } task log: x.y { v: a.result.genehmigt }
+          R527 | decision: "string" | PAY
+          R527 | decision: "string" | if a.result.decision is present { PAY }
+          ''   | decision: "string" | if a.result.decision == "ja" { PAY }
+          ''   | iban: "string", note: "string" | task pay: x.y { to: a.result.iban }
+          ''   | note: "string" | ''
+          R527 | ok: "boolean" | if a.result.ok is present { PAY }
+          R528 | ok: "boolean" | task log: x.y { v: a.result.ok } if a.result.ok is present { PAY }
+          ''   | ok: "boolean" | if a.result.ok is present and a.result.ok { PAY }
+          ''   | ok: "boolean", "urgent?": "boolean" | if a.result.ok { PAY }
+          R527 | ok: "boolean", "urgent?": "boolean" | if a.result.urgent ?? false { PAY }
+          R527 | ok: "boolean", urgent: "boolean" | task pay: x.y { fast: a.result.urgent }
+          ''   | ok: "boolean", urgent: "boolean" | if not a.result.ok { STOP } if not a.result.urgent { MAIL } PAY
+          ''   | ok: "boolean", reason: "string" | if a.result.ok { PAY }
+          R527 | rejected: "boolean" | PAY
+          ''   | rejected: "boolean" | if a.result.rejected { STOP } PAY
+          ''   | rejected: "boolean" | if not a.result.rejected { PAY } task log: x.y { v: a.result.rejected }
+          """)
+  void shouldJudgeFieldsWhateverTheirNames(String code, String payload, String steps) {
+    String wait = "wait a: approval(\"x\") WITH { %s } }".formatted(payload);
+
+    assertEquals(code, String.join(" ", codes("steps { %s %s }".formatted(wait, steps))));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          R528 | "genehmigt", "abgelehnt" | if a.signal == "abgelehnt" { MAIL } PAY
+          R528 | "ja", "nein", "nie" | if a.signal != "ja" { MAIL } PAY
+          ''   | "ja", "gern", "nein" | if a.signal == "nein" { STOP } PAY
+          ''   | "ja", "nein" | if a.signal == "ja" { PAY } MAIL
+          ''   | "nein", "ja" | if a.signal == "nein" { STOP } PAY
+          R527 | "rejected", "approved" | PAY
+          R527 | "ja", "nein" | if a.signal is present { PAY }
+          """)
+  void shouldJudgeSignalsWhateverTheirNames(String code, String signals, String steps) {
+    String text = "steps { wait a: approval(%s) ROLES %s }".formatted(signals, steps);
+
+    assertEquals(code, String.join(" ", codes(text)));
+  }
+
+  @Test
+  void shouldTakeNoIdForAnAnswer() {
+    assertEquals(
+        List.of(),
+        codes(
+            "steps { wait a: approval(\"x\") WITH { id: \"string\" }, where: a.result.id =="
+                + " input.id } PAY }"));
+  }
+
   @Test
   void shouldRefuseAnApprovalThatNoInboxWouldShow() {
     assertEquals(List.of(DiagnosticCode.BAD_ROLE.code()), codes("wait a: approval(\"ok\")"));
@@ -58,7 +119,7 @@ final class AnswerSlipsTest {
 
   private static List<String> codes(String steps) {
     String rule =
-        steps.contains("sent") ? "rule r { when id > 0 signal w.sent with { key: id } }" : "";
+        steps.contains("\"sent\"") ? "rule r { when id > 0 signal w.sent with { key: id } }" : "";
     String text =
         """
         workflow w { %s }
@@ -66,6 +127,9 @@ final class AnswerSlipsTest {
         %s
         """
             .formatted(steps, rule)
+            .replace("MAIL", "task mail: x.y")
+            .replace("PAY", "task pay: x.y")
+            .replace("STOP", "fail no: \"no\"")
             .replace("WITH", "with { roles: [\"finance\"], payload:")
             .replace("ROLES", "with { roles: [\"finance\"] }");
     Model model = FlowWarningsTest.read("a.distric", text);

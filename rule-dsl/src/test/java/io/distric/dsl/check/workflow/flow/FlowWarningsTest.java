@@ -39,8 +39,8 @@ final class FlowWarningsTest {
           EITHER task log: x.y { s: a.signal } after a PAY after log                          | R528 pay
           EITHER workflow pay: other after a                                                  | R528 pay
           foreach each: n in [1] { EITHER } PAY after each                                    | R528 pay
-          wait a: signal("yes", "later") with { roles: ["r"] } PAY after a                    | R528 pay
-          wait a: signal("yes", "later") with { roles: ["r"] } PAY after a output { s: a.signal } | R811 pay
+          wait a: signal("yes", "later") with { roles: ["r"] } PAY after a                    | R527 a
+          wait a: signal("yes", "later") with { roles: ["r"] } PAY after a output { s: a.signal } | R527 a
           wait a: signal("yes", "later") with { roles: ["r"] } PAY after a if a.signal == "yes" | ''
           wait a: signal("yes", "ok") with { roles: ["r"] } PAY after a output { s: a.signal } | R527 a
           wait a: signal("abort") with { ends_with_steps: true } while { GET } PAY after a    | R528 pay

@@ -35,8 +35,8 @@ final class ConsentStoriesTest {
           """
           ''                              | ''                       | bob | true
           ''                              | { ok: false }            | bob | false
-          , payload: { note: "string" }   | { note: "x" }            | bob | true
-          , payload: { note: "string" }   | { note: "x", ok: false } | bob | false
+          , payload: { "note?": "string" } | { note: "x" }            | bob | true
+          , payload: { "note?": "string" } | { note: "x", ok: false } | bob | false
           , payload: { a: "{ n: int }" }  | { a: { n: 1, ok: false } } | bob | false
           ''                              | ''                       | Ann | false
           , separate: false               | ''                       | ann | true
