@@ -243,6 +243,7 @@ public enum DiagnosticCode {
   ROWS_OVERLAP("R713", "two rows of a decision table match the same messages"),
   ROW_UNREACHED("R714", "a row of a decision table is never used"),
   DECISION_LINT_LIMIT("R715", "not all gaps and overlaps of a decision table are shown"),
+  OVERRULED_START("R716", "a rule starts a workflow although its reply is overruled"),
 
   LOCALITY_IGNORED("R801", "a locality does not apply to a task"),
   LOOSE_FALLBACK("R802", "?? applies to a whole calculation"),
@@ -278,7 +279,9 @@ public enum DiagnosticCode {
   RAW_VALUE_IN_BODY("R885", "a value in the text of a structured body is not escaped"),
   BODY_FORMAT("R886", "a body does not fit its format"),
   UNESCAPABLE_VALUE("R887", "a value stands where it cannot be escaped"),
-  MIXED_TEXT("R888", "a task gets a text in which values are already mixed with written text");
+  MIXED_TEXT("R888", "a task gets a text in which values are already mixed with written text"),
+  UNFILLED_PLACEHOLDER(
+      "R889", "the placeholders of a URL or an SQL statement do not get their values");
 
   private final String code;
   private final String title;

@@ -108,6 +108,9 @@ final class FinishUpgradeTest {
         run(0, FINISH + " --dry-run"),
         "schedule/monthly: error R335",
         "workflow/remove: change",
+        "how to keep the old behaviour",
+        "Accepting a change is usually right",
+        "Open instances keep their old plan",
         "shop=schedule/monthly: error R335");
     String remaining = run(0, FINISH + " --dry-run -o name -f " + corrected);
     assertEquals(
@@ -153,6 +156,34 @@ final class FinishUpgradeTest {
     LocalCluster.await(
         "doctor names the mistake",
         () -> output("doctor --namespace shop").contains("have mistakes (1): schedule/monthly"));
+  }
+
+  @Test
+  void shouldListTheMistakesThatOnlyTheFilesShow() throws Exception {
+    // given
+    Path old = Files.createDirectories(dir.resolve("old"));
+    Files.writeString(old.resolve("stores.csv"), "store;zip;rate\nA;01067;0,92\nB;80331;1.500\n");
+    Files.writeString(old.resolve("a.distric"), "table stores from \"stores.csv\" key store");
+    Files.writeString(
+        old.resolve("b.yaml"),
+        """
+        rules:
+          - id: ticket
+            actions:
+              - reply:
+                  text: Ticket #4711 is open
+        """);
+    run(0, "apply -f " + old);
+    String finish =
+        FINISH
+            + " --accept remove --accept monthly --accept shop=remove --accept shop=monthly -f "
+            + old;
+
+    // when, then
+    assertHas(run(0, finish + " --dry-run"), "table/stores: error R324", "rule/ticket: error R114");
+    assertHas(run(1, finish + " --accept stores"), "neither corrected nor accepted (1)");
+    assertEquals(List.of(12, 2), levelAndVersion());
+    assertHas(run(0, finish + " --accept stores --accept rule/ticket"), "The upgrade is finished");
   }
 
   @Test

@@ -10,6 +10,7 @@ import io.distric.dsl.check.expression.DeclaredNames;
 import io.distric.dsl.expand.ReadPaths;
 import io.distric.dsl.print.ExpressionPrinter;
 import io.distric.dsl.source.Span;
+import io.distric.dsl.value.Value;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -17,8 +18,10 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Lists the things that rules share, such as a field of the reply, and what each rule does to them.
@@ -84,8 +87,30 @@ public final class Claims {
     return claims;
   }
 
-  private static boolean stops(Rule rule) {
+  static boolean stops(Rule rule) {
     return rule.effects().stream().anyMatch(Effect.Stop.class::isInstance);
+  }
+
+  /** Returns a workflow that a rule starts. */
+  static Optional<String> started(Rule rule) {
+    return Effect.parts(rule.effects()).stream()
+        .flatMap(it -> it instanceof Effect.Run run ? Stream.of(run.workflow()) : Stream.empty())
+        .findFirst();
+  }
+
+  /** Returns the claims to those fields of the reply that get a fixed text or boolean. */
+  Map<Target, List<Claim>> ofVerdicts(List<Rule> rules) {
+    Map<Target, List<Claim>> claims = new LinkedHashMap<>();
+    for (Rule rule : rules) {
+      replies(rule)
+          .forEach(
+              (field, value) -> {
+                if (value instanceof Value.Text || value instanceof Value.Bool) {
+                  add(claims, Kind.REPLY, field, rule, true, value);
+                }
+              });
+    }
+    return claims;
   }
 
   /** Whether a rule has an action whose effect doubles if two rules have it. */

@@ -28,14 +28,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Finds rules of one priority whose order decides a result, and rules that read a score too early.
- * Each changed rule in a file is compared with all rules that can match the same message. Both
- * rules of a pair get a finding, because a catalog refuses only the rule whose text has changed.
+ * Finds rules of one priority whose order decides a result, rules that read a score too early, and
+ * rules that start a workflow although their reply is overruled. Each changed rule in a file is
+ * compared with all rules that can match the same message. Both rules of a pair get a finding,
+ * because a catalog refuses only the rule whose text has changed.
  */
 public final class RuleOrder {
 
@@ -119,6 +122,8 @@ public final class RuleOrder {
     if (priorities.isEmpty() && !declared.hasScores()) {
       return;
     }
+    Set<String> repliers = repliersIfOneStarts(model, own);
+    others.addAll(repliers);
     List<Rule> read =
         model.rules().stream()
             .filter(
@@ -144,6 +149,64 @@ public final class RuleOrder {
         .filter(it -> !it.comments().intends(DiagnosticCode.OVERLAPPING.code()))
         .collect(Collectors.groupingBy(Rule::priority, TreeMap::new, Collectors.toList()))
         .forEach((_, tied) -> order.claims.ofTied(tied, chains).forEach(order::check));
+    order.checkOverruled(rules.stream().filter(it -> repliers.contains(it.id())).toList(), chains);
+  }
+
+  /** The ids of all rules that reply; none unless one is changed, and one starts a workflow. */
+  private static Set<String> repliersIfOneStarts(Model model, List<Rule> own) {
+    Predicate<Rule> replies =
+        it -> !it.shadow() && it.effects().stream().anyMatch(Effect.Reply.class::isInstance);
+    return own.stream().anyMatch(replies)
+            && model.rules().stream().filter(replies).anyMatch(it -> Claims.started(it).isPresent())
+        ? model.rules().stream().filter(replies).map(Rule::id).collect(Collectors.toSet())
+        : Set.of();
+  }
+
+  private void checkOverruled(List<Rule> repliers, Map<String, Chain> firstChains) {
+    // A rule that changes a field or a score can keep the later rule from matching.
+    Predicate<Case> goesOn =
+        it ->
+            !Claims.stops(it.rule())
+                && !firstChains.containsKey(it.rule().id())
+                && Claims.changed(it.rule()).isEmpty()
+                && it.rule().effects().stream().noneMatch(Effect.Add.class::isInstance);
+    claims
+        .ofVerdicts(repliers)
+        .forEach(
+            (target, all) ->
+                forEachGroup(
+                    target,
+                    all,
+                    group -> {
+                      List<Case> firsts = group.stream().filter(goesOn).toList();
+                      group.forEach(it -> reportOverruled(target, firsts, it));
+                    }));
+  }
+
+  private void reportOverruled(Target target, List<Case> firsts, Case second) {
+    Rule late = second.rule();
+    String workflow = Claims.started(late).orElse("");
+    DiagnosticCode code = DiagnosticCode.OVERRULED_START;
+    for (Case first : workflow.isEmpty() ? List.<Case>of() : firsts) {
+      Rule early = first.rule();
+      if (early.priority() > late.priority()
+          && !first.claim().use().equals(second.claim().use())
+          && Stream.of(early, late).noneMatch(it -> it.comments().intends(code.code()))
+          && first.meets(second)) {
+        for (Rule rule : List.of(early, late)) {
+          if (open.remove(rule.id())) {
+            diagnostics
+                .apply(rule)
+                .doubt(
+                    code,
+                    rule.span(),
+                    "rule '%s' overrules the field '%s' in the reply of rule '%s', which still starts '%s'"
+                        .formatted(early.id(), target.name(), late.id(), workflow),
+                    "add `stop` as the last action of '%s'".formatted(early.id()));
+          }
+        }
+      }
+    }
   }
 
   /** The priorities of changed rules at which some rule can influence another one. */
@@ -169,13 +232,16 @@ public final class RuleOrder {
   }
 
   private void check(Target target, List<Claim> all) {
+    forEachGroup(target, all, group -> compare(target, group));
+  }
+
+  private void forEachGroup(Target target, List<Claim> all, Consumer<List<Case>> action) {
     if (!matter(all, it -> it)) {
       return;
     }
     List<Case> found = new ArrayList<>();
     all.forEach(claim -> addCases(target, claim, found));
-    new Overlaps<Case>(Case::when, group -> matter(group, Case::claim))
-        .forEachGroup(found, group -> compare(target, group));
+    new Overlaps<Case>(Case::when, group -> matter(group, Case::claim)).forEachGroup(found, action);
   }
 
   private <T> boolean matter(List<T> items, Function<T, Claim> claim) {
@@ -300,6 +366,16 @@ public final class RuleOrder {
         moved.priority() == 0
             ? FixHint.CLAUSE.of("priority " + priority)
             : "give '%s' priority %d".formatted(moved.id(), priority);
+    boolean needsStop =
+        target.kind() == Kind.REPLY
+            && !Claims.stops(one)
+            && other.effects().stream()
+                .anyMatch(it -> !(it instanceof Effect.Reply || it instanceof Effect.Stop));
+    String stop =
+        needsStop
+            ? ", and add `stop` to '%s', or the other actions of '%s' still run"
+                .formatted(one.id(), other.id())
+            : "";
     Span span = raises ? first.span() : second.span();
     diagnostics
         .apply(moved)
@@ -307,7 +383,7 @@ public final class RuleOrder {
             code,
             span,
             message,
-            "%s, so that '%s' comes before '%s'".formatted(change, one.id(), other.id()));
+            "%s, so that '%s' comes before '%s'".formatted(change, one.id(), other.id()) + stop);
   }
 
   private static String decided(Target target, Claim first, Claim second) {

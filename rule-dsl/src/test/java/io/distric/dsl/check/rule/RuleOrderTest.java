@@ -160,6 +160,42 @@ class RuleOrderTest {
   }
 
   @Test
+  void shouldAlsoProposeAStopIfTheOverruledRuleDoesMore() {
+    String hint = check(paying("when x > 1  reply { d: \"deny\" }")).getFirst().hint();
+
+    assertTrue(hint.startsWith("add the clause `priority "), hint);
+    assertTrue(hint.contains("add `stop` to 'abroad'"), hint);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          priority 1  when x > 1  reply { d: "deny" }              | R716
+          priority 1  when x > 1  reply { d: "deny" }  stop        | -
+          priority 1  when x < 0  reply { d: "deny" }              | -
+          priority 1  when x > 1  reply { d: "allow", e: "far" }   | -
+          priority 1  when x > 1  reply { fee: 0 }                 | -
+          priority 1  when x > 1  reply { d: "deny" }  set x = 0   | -
+          priority 1  shadow true  reply { d: "deny" }             | -
+          priority -1  reply { d: "deny" }                         | -
+          """)
+  void shouldRefuseAStartByARuleWhoseReplyIsOverruled(String abroad, String codes) {
+    assertEquals(codes, codes(paying(abroad)));
+    assertEquals("-", codes("// intended: R716\n" + paying(abroad)));
+  }
+
+  private static String paying(String abroad) {
+    return """
+    rule abroad { %s }
+    rule allow { when x > 0  reply { d: "allow", fee: 1 }  run payout {} }
+    workflow payout { task t: core.noop }
+    """
+        .formatted(abroad);
+  }
+
+  @Test
   void shouldAcceptAnIntendedOverlap() {
     String yaml =
         """

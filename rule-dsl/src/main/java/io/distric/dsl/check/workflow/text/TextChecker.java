@@ -112,7 +112,7 @@ public final class TextChecker {
         case "http body", "kafka.send value", "mqtt.send payload" ->
             checkBody(site, value, contentType);
         case "http multipart" -> checkParts(site, value);
-        case "sql.query sql" -> checkStatement(site, value);
+        case "sql.query sql" -> checkStatement(site, value, params);
         case "sql.transaction statements" -> checkStatements(site, value);
         default -> {
           if (TaskText.isHttp(type)) {
@@ -126,6 +126,9 @@ public final class TextChecker {
   private void checkEscaped(TextSite site, TaskText text) {
     TextFormat format = text.format();
     TextPart whole = site.reader().text(text.expr());
+    if (format == TextFormat.URL) {
+      new Placeholders(diagnostics.apply(site.kind(), site.id())).checkUrl(whole);
+    }
     for (PlacedValue placed : PlacedValue.in(whole, format)) {
       TextPart.Inserted value = placed.value();
       if (!site.isHarmless(value.meant())) {
@@ -275,7 +278,8 @@ public final class TextChecker {
     }
   }
 
-  private void checkStatement(TextSite site, Expr sql) {
+  private void checkStatement(TextSite site, Expr sql, List<Expr.Entry> statement) {
+    new Placeholders(diagnostics.apply(site.kind(), site.id())).checkSql(statement);
     TextPart text = site.reader().text(sql);
     checkValues(site, text, TextFormat.SQL);
     text.whole()
@@ -286,7 +290,8 @@ public final class TextChecker {
   /** Checks an expression whose value is a statement, or a list of statements. */
   private void checkStatements(TextSite site, Expr expr) {
     if (expr instanceof Expr.MapOf map) {
-      TaskConnection.find(map.entries(), "sql").ifPresent(sql -> checkStatement(site, sql));
+      TaskConnection.find(map.entries(), "sql")
+          .ifPresent(sql -> checkStatement(site, sql, map.entries()));
     } else if (expr instanceof Expr.Call(var function, var arguments, _)
         && function.equals("map")
         && arguments.getLast() instanceof Expr.Lambda each) {

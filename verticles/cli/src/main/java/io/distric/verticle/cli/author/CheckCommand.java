@@ -38,6 +38,8 @@ public final class CheckCommand implements CliCommand {
     OfflineModel all = OfflineModel.checked(rules.paths(), terminal, rules.dialects(), tasks);
     if (all.errors() == 0) {
       all.checkLimits();
+    } else if (all.isBroken()) {
+      terminal.err().println("Further checks run once these errors are corrected.");
     }
     String counts =
         String.join(

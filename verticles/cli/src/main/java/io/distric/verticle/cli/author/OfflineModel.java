@@ -139,6 +139,10 @@ public final class OfflineModel {
     return new MatcherCompiler(DecoderLimits.STANDARD, dialects);
   }
 
+  boolean isBroken() {
+    return isBroken;
+  }
+
   int errors() {
     return errors;
   }

@@ -1,6 +1,7 @@
 package io.distric.verticle.cli.catalog;
 
 import io.distric.api.ProblemCode;
+import io.distric.catalog.change.UpgradeEntry;
 import io.distric.catalog.item.DeclaredItems;
 import io.distric.catalog.item.DslLanguage;
 import io.distric.client.ProblemException;
@@ -28,6 +29,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Several rule files, combined into one YAML text for a request. Each file is a YAML document.
@@ -108,11 +110,7 @@ record Bundle(String text, TreeMap<Integer, Piece> files) {
     JsonMap counts = preview.json().object("counts");
     // The answer lists only the first changes.
     boolean all = counts.number("created") + counts.number("updated") > changed.size();
-    List<SourceText> converted =
-        files.values().stream().filter(it -> !it.warnings().isEmpty()).map(Piece::source).toList();
-    DeclaredItems declared =
-        DeclaredItems.read(
-            converted, new DslLanguage(NodeConfig.defaults().ingest(), Dialects.NONE));
+    DeclaredItems declared = read(files.values().stream().filter(it -> !it.warnings().isEmpty()));
     List<JsonObject> errors =
         declared.diagnostics().stream()
             .filter(Mistakes::isMistake)
@@ -133,6 +131,27 @@ record Bundle(String text, TreeMap<Integer, Piece> files) {
           ExitCode.FAILED,
           errors);
     }
+  }
+
+  /** Returns the mistakes that the reader finds. A stored value may not show them. */
+  List<UpgradeEntry> mistakes() {
+    DeclaredItems declared = read(files.values().stream());
+    return declared.diagnostics().stream()
+        .filter(Mistakes::isMistake)
+        .flatMap(
+            it ->
+                declared.at(it).stream()
+                    .map(
+                        key ->
+                            new UpgradeEntry(
+                                key.kind().word(), key.id(), it.code(), it.message(), it.hint())))
+        .toList();
+  }
+
+  private static DeclaredItems read(Stream<Piece> pieces) {
+    return DeclaredItems.read(
+        pieces.map(Piece::source).toList(),
+        new DslLanguage(NodeConfig.defaults().ingest(), Dialects.NONE));
   }
 
   /** Also converts YAML if its tables have rows in other files, which the node cannot read. */

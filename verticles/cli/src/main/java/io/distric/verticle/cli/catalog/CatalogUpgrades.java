@@ -2,9 +2,12 @@ package io.distric.verticle.cli.catalog;
 
 import io.distric.access.NamespaceInfo;
 import io.distric.api.ProblemCode;
+import io.distric.catalog.change.CatalogChange.Upgrade;
+import io.distric.catalog.change.UpgradeEntry;
 import io.distric.client.ChangeOptions;
 import io.distric.client.Client;
 import io.distric.client.Definition;
+import io.distric.client.json.Json;
 import io.distric.client.json.JsonMap;
 import io.distric.client.model.CatalogChange;
 import io.distric.client.model.Namespace;
@@ -15,12 +18,14 @@ import io.distric.verticle.cli.session.CliException;
 import io.distric.verticle.cli.session.ExitCode;
 import io.distric.verticle.cli.session.OutputOption;
 import io.distric.verticle.cli.session.Terminal;
+import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import picocli.CommandLine.Option;
 
 /**
@@ -153,7 +158,7 @@ public final class CatalogUpgrades {
     try {
       CatalogChange preview = part.files().send(() -> upgrade(part, true));
       part.files().refuseMistakes(preview);
-      return Optional.of(preview);
+      return Optional.of(withMistakesOfFiles(part, preview));
     } catch (CliException failed) {
       if (part.prefix().isEmpty()) {
         throw failed;
@@ -164,6 +169,29 @@ public final class CatalogUpgrades {
       }
       return Optional.empty();
     }
+  }
+
+  /** Adds the entries that the node cannot find, because it stores only the values of files. */
+  private CatalogChange withMistakesOfFiles(Part part, CatalogChange preview) {
+    Set<String> listed =
+        Set.copyOf(preview.json().objects("entries", it -> it.text("name") + " " + it.get("code")));
+    Upgrade options = new Upgrade(List.of(), Set.copyOf(part.accepted()), acceptsAll);
+    JsonObject answer = AnswerJson.of(preview);
+    for (UpgradeEntry entry : part.files().mistakes()) {
+      if (!listed.contains(entry.name() + " " + entry.code())) {
+        answer
+            .getJsonArray("entries")
+            .add(
+                JsonObject.of("name", entry.name(), "code", entry.code())
+                    .put("message", entry.message())
+                    .put("remedy", entry.remedy())
+                    .put("accepted", options.accepts(entry)));
+        if (!options.accepts(entry) && !preview.json().flag("upgraded")) {
+          answer.put("open", answer.getLong("open") + 1);
+        }
+      }
+    }
+    return new CatalogChange(Json.parseObject(answer.encode()));
   }
 
   private CatalogChange upgrade(Part part, boolean dryRun) {
@@ -185,6 +213,14 @@ public final class CatalogUpgrades {
           .forEach(terminal::print);
     } else {
       entries.forEach(entry -> terminal.print(lines(part, entry)));
+      if (entries.stream().anyMatch(it -> !it.containsKey("code"))) {
+        terminal.print(
+            "The line below a change says how to keep the old behaviour, or what else must change."
+                + " Accepting a change is usually right.");
+      }
+      if (!entries.isEmpty() && !preview.json().flag("upgraded")) {
+        terminal.print("Open instances keep their old plan, also where it has a mistake.");
+      }
       terminal.print(
           "Namespace '%s': %s; changed by the files: %d."
               .formatted(

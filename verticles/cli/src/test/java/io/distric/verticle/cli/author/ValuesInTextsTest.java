@@ -1,6 +1,7 @@
 package io.distric.verticle.cli.author;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.verticle.cli.Console;
@@ -55,6 +56,10 @@ final class ValuesInTextsTest {
           R888 | http.get { url: replace("https://h.example/{id}", "{id}", input.s) }
           R888 | http.get { url: "${BASE}/${replace(input.s, " ", "%20")}" }
           R888 | http.get { url: "${BASE}/?${join(filter(["a=${input.s}"], e => e != ""), "&")}" }
+          R889 | http.get { url: "https://h.example/{{input.s}}" }
+          R889 | http.get { url: "${BASE}/users/{id}/a" }
+          R889 | http.get { connection: "c", path: "/a?id=$input.s" }
+               | http.get { url: "${BASE}/a?$top=1&fields=posts{id}" }
                | MAIL "<a href='${input.s}' title='${input.s}'>${input.s}</a>" }
                | MAIL "<td width=${input.n} style='color: ${input.e}'>" }
                | MAIL raw(input.s) }
@@ -94,6 +99,12 @@ final class ValuesInTextsTest {
                | sql.query { database: "d", sql: "select 1 from ${TABLE} limit ${input.n}" }
                | sql.query { database: "d", sql: "select ${join(map(input.l, e => "?"), ",")}" }
                | sql.query { database: "d", sql: "select 1 order by ${raw(input.s)}" }
+          R889 | sql.query { database: "d", sql: "select 1 where id = '?'", values: [input.s] }
+          R889 | sql.query { database: "d", sql: "select ?, ?", values: [1] }
+          R889 | sql.transaction { database: "d", statements: [{ sql: "select ?" }] }
+               | sql.query { database: "d", sql: "select 'a?', j ?? 'k', ? /* ? */ -- ?", values: [1] }
+               | sql.query { database: "d", sql: "select $$?$$, ?", values: [1] }
+               | sql.query { database: "d", sql: "select ?, ?", values: input.l }
           R417 | sql.query { database: "d", sql: "select 1-${input.n}" }
           R417 | sql.query { database: "d", sql: "select ${join(input.l, ",")}" }
           R417 | sql.query { database: "d", sql: "select '" + input.s + "'" }
@@ -194,6 +205,25 @@ final class ValuesInTextsTest {
 
     assertEquals(2, output.lines().filter(it -> it.contains("error R887")).count(), output);
     assertTrue(output.contains("write `raw(message.bank.url)` instead"), output);
+  }
+
+  @Test
+  void shouldRefusePlaceholdersInYamlAndSayWhenItHasNotLookedForThem() throws IOException {
+    String yaml =
+        """
+        workflows:
+          - id: w
+            tasks:
+              - {id: t, task: http.get, params: {url: "https://h.example/{{input.id}}"}}
+              - {id: u, task: sql.query, params: {database: d, sql: "select '?'", values: [1]}}
+        """;
+
+    String whole = check("a.yaml", yaml);
+    String broken = check("a.yaml", yaml + "rules: 1");
+
+    assertEquals(2, whole.lines().filter(it -> it.contains("error R889")).count(), whole);
+    assertFalse(whole.contains("Further checks"), whole);
+    assertTrue(broken.contains("Further checks run once these errors are corrected."), broken);
   }
 
   private String codes(String source) throws IOException {
