@@ -36,14 +36,8 @@ public final class CatalogQueries {
   private final CatalogView view;
   private final CatalogLanguage language;
   private final CatalogLoader loader;
-  private final List<UpgradeEntry> settings;
 
-  CatalogQueries(
-      CatalogView view,
-      CatalogLanguage language,
-      CatalogLoader loader,
-      List<UpgradeEntry> settings) {
-    this.settings = settings;
+  CatalogQueries(CatalogView view, CatalogLanguage language, CatalogLoader loader) {
     this.loader = loader;
     this.view = view;
     this.language = language;
@@ -198,8 +192,7 @@ public final class CatalogQueries {
   /** Returns the mistakes of all items, and what the upgrade will change. May take seconds. */
   public List<UpgradeEntry> upgradeEntries(TaskTypes types) {
     Model model = loader.model(view);
-    return new UpgradeList(
-            language, types, loader.inherited(), settings, view.manifest().upgraded())
+    return new UpgradeList(language, types, loader.inherited(), view.manifest().upgraded())
         .entries(model, model, CatalogItems.current(view)::each);
   }
 }

@@ -6,7 +6,6 @@ import io.distric.catalog.change.CatalogChange;
 import io.distric.catalog.change.CatalogOutcome;
 import io.distric.catalog.change.CatalogOutcome.Refused;
 import io.distric.catalog.change.UpgradeEntry;
-import io.distric.catalog.change.UpgradeSettings;
 import io.distric.catalog.item.CatalogLanguage;
 import io.distric.catalog.item.DslLanguage;
 import io.distric.catalog.item.InheritedMeaning;
@@ -58,7 +57,6 @@ public final class CatalogService implements AutoCloseable {
 
   private final CatalogMachine machine;
   private final TaskTypes types;
-  private final List<UpgradeEntry> settings;
   private final CatalogReference reference;
   private final CatalogLanguage language;
   private final CatalogLoader loader;
@@ -126,7 +124,6 @@ public final class CatalogService implements AutoCloseable {
       CatalogLanguage language) {
     this.machine = machine;
     this.types = types;
-    this.settings = UpgradeSettings.of(config);
     this.language = language;
     this.meaning = meaning;
     this.registry = registry;
@@ -368,7 +365,7 @@ public final class CatalogService implements AutoCloseable {
 
   /** Returns queries on the current state. They run on the caller's thread. */
   public CatalogQueries queries() {
-    return new CatalogQueries(machine.view(), language, loader, settings);
+    return new CatalogQueries(machine.view(), language, loader);
   }
 
   /** Creates an explainer for messages. Call this once for each service. */

@@ -13,7 +13,6 @@ import io.distric.catalog.change.ChangePlanner;
 import io.distric.catalog.change.FolderMemory;
 import io.distric.catalog.change.ItemMeanings;
 import io.distric.catalog.change.UpgradeEntry;
-import io.distric.catalog.change.UpgradeSettings;
 import io.distric.catalog.change.WarmUpChange;
 import io.distric.catalog.item.CatalogLanguage;
 import io.distric.catalog.item.RefusedException;
@@ -79,7 +78,6 @@ final class CatalogWriter {
   private final Supplier<List<UpgradeEntry>> nodeEntries;
   private final IntSupplier level;
   private final TaskTypes types;
-  private final List<UpgradeEntry> settings;
   private final InstantSource clock;
 
   /** Gives items their times, after which schedules begin. */
@@ -111,7 +109,6 @@ final class CatalogWriter {
     this.config = config.catalog();
     this.partitions = config.coordinate().partitions();
     this.types = types;
-    this.settings = UpgradeSettings.of(config);
     this.clock = clock;
     this.itemClock = () -> clock.instant().plusMillis(config.scope().clock().skippedMillis());
     this.proposals = new ProposalWriter(machine, proposer, config.catalog(), clock);
@@ -332,7 +329,6 @@ final class CatalogWriter {
         itemClock.millis(),
         memory,
         approvals,
-        settings,
         isUpgraded(view));
   }
 

@@ -388,7 +388,8 @@ final class SqlTaskTest {
     // given
     Files.writeString(dir.resolve("marker"), "Wm7'Kq2\"Zr9");
     var config = ConfigLoader.with(Map.of("secrets.dir", dir.toString()));
-    TaskRunner runner = new TaskRunner(TaskRegistry.load(config, List.of(task)), 1000, Tracing.OFF);
+    TaskRunner runner =
+        new TaskRunner(TaskRegistry.load(config, List.of(task), false), 1000, Tracing.OFF);
 
     // when
     Command rows = runner.run(withSecret("select v, length(v) as n from (select ?::text as v) t"));

@@ -124,6 +124,71 @@ final class OwnCodeDefaultsTest {
     }
   }
 
+  @Test
+  void shouldWaitForTheWorkersOfUpgradedDataAndListTheirScripts() throws Exception {
+    // given
+    String catalog = "workflows: [{id: script, tasks: [{id: run, task: host.run}]}]";
+    LocalNode.start(12, dir, catalog, "ports.grpc", "0").close();
+    try (LocalNode node = LocalNode.start(dir, catalog, "ports.grpc", "0")) {
+      String address = "127.0.0.1:" + ScriptedWorker.port(node);
+      assertTrue(dryRun(node).contains("no connected worker offers it"));
+      assertTrue(waitsForScript(node));
+
+      // when
+      try (var _ = LocalWorker.start("w", address, "execute.commandsDir", commands("true"))) {
+        // then
+        LocalCluster.await("the entry", () -> dryRun(node).contains("isolatedCommands: requested"));
+        assertEquals(12, level(node));
+      }
+
+      // when
+      String folder = dir.resolve("commands").toString();
+      try (var _ =
+          LocalWorker.start(
+              "w",
+              address,
+              "execute.commandsDir",
+              folder,
+              "execute.isolatedCommands",
+              "requested")) {
+        // then
+        LocalCluster.await("the node looks again", () -> !waitsForScript(node));
+      }
+    }
+  }
+
+  @Test
+  void shouldLoadAJarThatNeedsFilesUntilTheUpgradeIsFinished() throws Exception {
+    // given
+    Path key = Files.writeString(dir.resolve("key"), "planted");
+    String constructor =
+        "public Read() throws Exception { Files.readString(Path.of(\"%s\")); }".formatted(key);
+    String source = PLUGIN.replace("public String", constructor + " public String");
+    String plugins = PluginJar.write(dir, "Read", source).toString();
+    LocalNode.start(12, dir, CATALOG).close();
+
+    // when
+    try (LocalNode node = LocalNode.start(dir, CATALOG, "execute.pluginsDir", plugins)) {
+      // then
+      assertTrue(dryRun(node).contains("execute.isolatedJars: false"));
+      assertEquals("completed", node.result("{\"file\":\"" + key + "\"}").getString("status"));
+    }
+  }
+
+  private static String dryRun(LocalNode node) {
+    Console console = new Console();
+    var _ = console.run("cluster finish-upgrade --dry-run --url " + node.node().url());
+    return console.out() + console.err();
+  }
+
+  private static boolean waitsForScript(LocalNode node) throws Exception {
+    return node.get("/health/ready").body().contains("task/host.run");
+  }
+
+  private static int level(LocalNode node) {
+    return node.json("/api/v1/cluster/status").getJsonObject("engine_level").getInteger("used");
+  }
+
   private String commands(String script) throws IOException {
     Path folder = Files.createDirectory(dir.resolve("commands"));
     Path file = Files.writeString(folder.resolve("host.run"), "#!/bin/sh\n" + script + "\n");

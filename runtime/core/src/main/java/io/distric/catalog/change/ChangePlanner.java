@@ -48,7 +48,6 @@ public final class ChangePlanner {
   private final TaskTypes types;
   private final FolderMemory memory;
   private final Approvals approvals;
-  private final List<UpgradeEntry> settings;
 
   private final List<Diagnostic> diagnostics = new ArrayList<>();
 
@@ -67,7 +66,6 @@ public final class ChangePlanner {
       long now,
       FolderMemory memory,
       Approvals approvals,
-      List<UpgradeEntry> settings,
       boolean upgraded) {
     this.level = upgraded ? Level.REACHED : Level.BELOW;
     this.view = view;
@@ -80,7 +78,6 @@ public final class ChangePlanner {
     this.types = types;
     this.memory = memory;
     this.approvals = approvals;
-    this.settings = settings;
   }
 
   public ChangePlan plan(CatalogChange change) throws RefusedException {
@@ -101,7 +98,7 @@ public final class ChangePlanner {
     }
     List<UpgradeEntry> entries =
         change instanceof CatalogChange.Upgrade
-            ? mistakes.entries(settings, level == Level.REACHED)
+            ? mistakes.entries(level == Level.REACHED)
             : List.of();
     if (change instanceof CatalogChange.Adopt) {
       // The other warnings are as old as the items.

@@ -78,8 +78,8 @@ record MistakeCheck(
   }
 
   /** Returns what the change leaves to correct or accept. */
-  List<UpgradeEntry> entries(List<UpgradeEntry> settings, boolean wasUpgraded) {
-    return new UpgradeList(language, types, meanings.inherited(), settings, wasUpgraded)
+  List<UpgradeEntry> entries(boolean wasUpgraded) {
+    return new UpgradeList(language, types, meanings.inherited(), wasUpgraded)
         .entries(
             before,
             after,

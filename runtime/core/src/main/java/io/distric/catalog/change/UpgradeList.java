@@ -10,6 +10,7 @@ import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.Rule;
 import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.source.Diagnostic;
+import io.distric.dsl.task.TaskDescriptions;
 import io.distric.dsl.upgrade.BehaviourChange;
 import io.distric.dsl.upgrade.BehaviourChanges;
 import java.util.ArrayList;
@@ -23,19 +24,18 @@ import java.util.function.Consumer;
  * Finds all that an operator has to correct or accept for engine level 13. The dry run, the refusal
  * of an upgrade, the decision of a single node and {@code doctor} use this list.
  *
- * @param settings the entries of {@link UpgradeSettings}
  * @param upgraded whether the catalog has this level already, so that only its mistakes are left
  */
 public record UpgradeList(
-    CatalogLanguage language,
-    TaskTypes types,
-    InheritedMeaning inherited,
-    List<UpgradeEntry> settings,
-    boolean upgraded) {
+    CatalogLanguage language, TaskTypes types, InheritedMeaning inherited, boolean upgraded) {
 
   private static final String ISOLATED =
       "it will run in a sandbox, where it can write no file, and read only its folder and the"
           + " system's programs";
+
+  private static final String UNSEEN =
+      "no connected worker offers it, so nothing has checked whether the upgrade refuses its"
+          + " workers or isolates its code";
 
   /**
    * Returns the entries that a correction leaves, sorted by name. May take seconds.
@@ -52,16 +52,13 @@ public record UpgradeList(
             entries.add(
                 new UpgradeEntry(key.kind().word(), key.id(), it.code(), it.message(), it.hint())));
     if (!upgraded) {
-      entries.addAll(settings);
       entries.addAll(changes(stored, corrected));
       addIsolation(corrected, entries);
     }
     return entries.stream().distinct().sorted(Comparator.comparing(UpgradeEntry::name)).toList();
   }
 
-  /**
-   * Adds the scripts and jars that will be isolated, and the tasks that will wait for isolation.
-   */
+  /** Adds the task types that will or may be isolated, and the tasks that will wait for this. */
   private void addIsolation(Model model, List<UpgradeEntry> entries) {
     IsolationSupport support = new IsolationSupport(types, "");
     Set<String> used = new HashSet<>();
@@ -73,6 +70,12 @@ public record UpgradeList(
       support.check(rule, model).forEach(it -> entries.add(entry("rule", rule.id(), it)));
     }
     for (String type : used) {
+      if (types.find(type) == null
+          && !types.isOffered(type)
+          && TaskDescriptions.of(type).isEmpty()) {
+        entries.add(
+            new UpgradeEntry("task", type, "", UNSEEN, "start its workers, and look again"));
+      }
       types
           .trustingSetting(type)
           .map("if it needs more, write '%s' on its workers"::formatted)

@@ -4,6 +4,7 @@ import io.distric.dsl.task.TaskDescription;
 import io.distric.task.api.TaskPlugin;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The task types that are known to the catalog. Thread-safe. */
@@ -26,6 +27,11 @@ public interface TaskTypes {
   /** Returns the line that trusts a type which the upgrade will isolate; else nothing. */
   default Optional<String> trustingSetting(String type) {
     return Optional.empty();
+  }
+
+  /** Returns the sessions of the connected workers, on which the other answers depend. */
+  default Set<String> sessions() {
+    return Set.of();
   }
 
   /** Returns the types that workers offer or have offered recently, sorted by name. */

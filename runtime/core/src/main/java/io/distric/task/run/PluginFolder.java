@@ -40,10 +40,12 @@ final class PluginFolder {
 
   private final ExecuteConfig config;
   private final HiddenFiles hidden;
+  private final boolean awaitsUpgrade;
   private final OptionalPackage sql;
   private final Map<Path, List<TaskPlugin>> loaded = new HashMap<>();
 
-  PluginFolder(ExecuteConfig config, HiddenFiles hidden) {
+  PluginFolder(ExecuteConfig config, HiddenFiles hidden, boolean awaitsUpgrade) {
+    this.awaitsUpgrade = awaitsUpgrade;
     this.hidden = hidden;
     this.config = config;
     this.sql = new OptionalPackage("sql", config.pluginsDir(), "execute.pluginsDir");
@@ -73,6 +75,7 @@ final class PluginFolder {
     return PluginFiles.hasTasks(jar)
         && (config.isolatedJars().protects(false)
             || (isIsolatedByDefault(jar)
+                && !awaitsUpgrade
                 && registry.canIsolate()
                 && !PluginFiles.extendsNode(jar)));
   }

@@ -105,12 +105,13 @@ public final class TaskRegistry {
 
   /** Loads the task types of a node, with its secrets and the secret stores of plugins. */
   public static TaskRegistry load(NodeConfig config) {
-    return load(config, List.of());
+    return load(config, List.of(), false);
   }
 
-  /** Loads like {@link #load(NodeConfig)}, and adds plugins of the application. */
-  public static TaskRegistry load(NodeConfig config, List<TaskPlugin> more) {
-    TaskRegistry registry = load(config.execute(), config.proxy(), HiddenFiles.of(config), more);
+  /** Also adds plugins of the application. Before an upgrade, jars load without the sandbox. */
+  public static TaskRegistry load(NodeConfig config, List<TaskPlugin> more, boolean awaitsUpgrade) {
+    TaskRegistry registry =
+        load(config.execute(), config.proxy(), HiddenFiles.of(config), more, awaitsUpgrade);
     if (!config.scope().isDefault()) {
       registry.secrets = Secrets.ofNamespace(config.secrets(), config.scope().name());
       return registry;
@@ -138,11 +139,15 @@ public final class TaskRegistry {
    * @param more plugins of the application that contains the worker
    */
   public static TaskRegistry load(ExecuteConfig config, List<TaskPlugin> more) {
-    return load(config, ProxyConfig.NONE, HiddenFiles.NONE, more);
+    return load(config, ProxyConfig.NONE, HiddenFiles.NONE, more, false);
   }
 
   private static TaskRegistry load(
-      ExecuteConfig config, ProxyConfig proxy, HiddenFiles hidden, List<TaskPlugin> more) {
+      ExecuteConfig config,
+      ProxyConfig proxy,
+      HiddenFiles hidden,
+      List<TaskPlugin> more,
+      boolean awaitsUpgrade) {
     TaskRegistry registry = new TaskRegistry(config, hidden);
     List<TaskPlugin> builtIn = new ArrayList<>(BuiltInTasks.ALL);
     registry.http =
@@ -158,7 +163,7 @@ public final class TaskRegistry {
     builtIn.forEach(registry::addBuiltIn);
     more.forEach(plugin -> registry.add(plugin, "the application"));
     if (!config.pluginsDir().isEmpty()) {
-      new PluginFolder(config, hidden).load(registry);
+      new PluginFolder(config, hidden, awaitsUpgrade).load(registry);
     }
     if (!config.commandsDir().isEmpty()) {
       Map<String, String> taken = new HashMap<>(registry.origins);

@@ -333,7 +333,8 @@ final class CommandAttemptsTest {
     var command = registry().find("host.run");
     Files.delete(file);
     TaskRegistry stale =
-        TaskRegistry.load(ConfigLoader.with(Map.of()), List.of(Objects.requireNonNull(command)));
+        TaskRegistry.load(
+            ConfigLoader.with(Map.of()), List.of(Objects.requireNonNull(command)), false);
 
     // when
     Command.FailTask failed =

@@ -100,7 +100,7 @@ public final class StoredData {
    *
    * @param config the configuration of any of its namespaces
    */
-  static boolean awaitsUpgrade(NodeConfig config) throws IOException {
+  public static boolean awaitsUpgrade(NodeConfig config) throws IOException {
     Path data = Path.of(config.node().data());
     Path raft = data.resolve(config.scope().isDefault() ? "raft" : "../../raft").normalize();
     return Replicas.exist(raft) && !EngineFeature.SAFE_PLANS.isIn(StoredLogs.level(raft));

@@ -94,7 +94,7 @@ public final class WorkerNode implements RunningMember {
     List<String> types = more.stream().map(TaskPlugin::name).toList();
     return open(
         loaded,
-        TaskRegistry.load(loaded.config(), more),
+        TaskRegistry.load(loaded.config(), more, false),
         type -> closing.getAsBoolean() && types.contains(type));
   }
 

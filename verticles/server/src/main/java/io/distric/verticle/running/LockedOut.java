@@ -1,6 +1,7 @@
 package io.distric.verticle.running;
 
 import io.distric.catalog.change.UpgradeEntry;
+import io.distric.config.HostPort;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -33,10 +34,7 @@ final class LockedOut {
 
   /** Whether the workers of other machines have had the time to connect since the start. */
   boolean knowsWorkers() {
-    String host = namespace.config.cluster().host();
-    return host.equals("localhost")
-        || host.equals("::1")
-        || host.startsWith("127.")
+    return HostPort.isLoopback(namespace.config.cluster().host())
         || System.nanoTime() - startedAt > leaseNanos;
   }
 

@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
@@ -53,6 +54,9 @@ public final class NamespaceUpgrade implements Upgrade {
 
   /** The entries of the catalog version that was searched last. Only the job uses them. */
   private List<UpgradeEntry> ofCatalog = List.of();
+
+  /** The workers with which it was searched. Only the job uses them. */
+  private Set<String> searchedWorkers = Set.of();
 
   private volatile long searchedVersion = -1;
   private volatile boolean hasDecided;
@@ -147,8 +151,10 @@ public final class NamespaceUpgrade implements Upgrade {
   }
 
   private void search(CatalogQueries stored) {
-    if (stored.catalogVersion() != searchedVersion) {
+    Set<String> workers = isUpgraded() ? Set.of() : catalog.taskTypes().sessions();
+    if (stored.catalogVersion() != searchedVersion || !workers.equals(searchedWorkers)) {
       ofCatalog = stored.upgradeEntries(catalog.taskTypes());
+      searchedWorkers = workers;
     }
     listed = withNodeEntries(ofCatalog).stream().map(UpgradeEntry::name).distinct().toList();
     searchedVersion = stored.catalogVersion();
@@ -168,7 +174,9 @@ public final class NamespaceUpgrade implements Upgrade {
   }
 
   private List<UpgradeEntry> nodeEntries() {
-    return Stream.concat(retention.entries().stream(), lockedOut.entries().stream()).toList();
+    return Stream.of(UpgradeSettings.of(namespace.config), retention.entries(), lockedOut.entries())
+        .flatMap(List::stream)
+        .toList();
   }
 
   private void follow(boolean isRaised) throws InterruptedException {

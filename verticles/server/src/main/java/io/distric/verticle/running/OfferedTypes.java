@@ -11,7 +11,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -78,13 +80,27 @@ final class OfferedTypes implements TaskTypes {
     return Stream.concat(
             Stream.of(plugins.features(type)),
             workers.values().stream().map(heartbeat -> heartbeat.hello.features(type)))
-        .filter(features -> features.contains(WorkerFeature.ISOLATED_BY_DEFAULT))
+        .filter(OfferedTypes::willBeIsolated)
         .map(
             features ->
                 features.contains(WorkerFeature.COMMAND)
                     ? "execute.isolatedCommands: requested"
                     : "execute.isolatedJars: false")
         .findFirst();
+  }
+
+  /** A worker of 2.2.0 reports no isolation, and isolates its commands when it is upgraded. */
+  private static boolean willBeIsolated(List<WorkerFeature> features) {
+    return features.contains(WorkerFeature.ISOLATED_BY_DEFAULT)
+        || (features.contains(WorkerFeature.COMMAND)
+            && !features.contains(WorkerFeature.DETACHED)
+            && !features.contains(WorkerFeature.ISOLATION));
+  }
+
+  @Override
+  public Set<String> sessions() {
+    removeSilent();
+    return workers.values().stream().map(it -> it.hello.session()).collect(Collectors.toSet());
   }
 
   @Override

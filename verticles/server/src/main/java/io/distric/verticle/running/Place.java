@@ -5,9 +5,11 @@ import io.distric.source.SourcePackage;
 import io.distric.task.run.TaskRegistry;
 import io.distric.telemetry.Health;
 import io.distric.verticle.data.DataFolder;
+import io.distric.verticle.data.StoredData;
 import io.distric.verticle.process.OpenResources;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.io.IOException;
+import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,7 +39,7 @@ public record Place(
       PrometheusMeterRegistry registry,
       OpenResources resources)
       throws IOException {
-    TaskRegistry tasks = TaskRegistry.load(config);
+    TaskRegistry tasks = TaskRegistry.load(config, List.of(), StoredData.awaitsUpgrade(config));
     tasks.problems().forEach(LOG::warn);
     tasks.addSenders(SourcePackage.senders(config));
     resources.add("connections of tasks", tasks::closeSenders);
