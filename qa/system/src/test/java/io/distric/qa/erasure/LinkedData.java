@@ -24,9 +24,9 @@ final class LinkedData {
       rule sent { when type == "sent"  run plain { mark: mark } }
       rule loan { when type == "loan"  run loan { customer: customer, mark: mark } with { key: mark, cooldown: 1h } }
       rule note { when type == "note"  signal loan.note { mark: mark } with { key: mark } }
-      rule early { when type == "early"  signal order.address { mark: mark } with { key: order, keep: 1d } }
+      rule early { when type == "early"  signal order.address { mark: mark } with { key: order, keep: 1d } } // intended: R492
       rule lost { when type == "lost"  signal order.address { mark: mark } with { key: order } }
-      rule order { when type == "order"  run order { customer: customer } with { key: order } }
+      rule order { when type == "order"  run order { customer: customer } with { key: order } } // intended: R490
       rule family { when type == "family"  run family { customer: customer, mark: mark } }
       rule flaky { when type == "flaky"  run flaky { customer: customer, mark: mark } }
       rule claim { when type == "claim"  run claim { customer: customer, mark: mark } }

@@ -123,7 +123,7 @@ final class LoopRepairsTest {
   void shouldNameTheValueThatARepairLoses(String repair) throws Exception {
     // given
     String name = repair.substring(2, repair.indexOf(' '));
-    apply(WITH_FALLBACK.replace("core.echo", "core.fail"), name, "balance");
+    apply("// intended: R503\n" + WITH_FALLBACK.replace("core.echo", "core.fail"), name, "balance");
     InstanceHandle loan = client.run(name, Map.of());
     loan.signal("paid", Map.of("amount", 1));
     assertEquals(Status.FAILED, loan.await(LONG).status());

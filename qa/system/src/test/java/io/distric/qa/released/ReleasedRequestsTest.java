@@ -51,8 +51,9 @@ final class ReleasedRequestsTest {
     // when
     List<String> differences = play(release.level(), "", none, folder);
 
-    // then: only the warnings are those of this release
+    // then: only the warnings and the checklist are those of this release
     differences.removeIf(it -> it.contains(" | /answer/diagnostics"));
+    differences.removeIf(it -> it.contains("/cluster/checklist | /answer/findings/"));
     assertEquals("", String.join("\n", differences));
   }
 

@@ -14,7 +14,6 @@ import io.distric.workflow.plan.WorkflowPlan;
 import io.distric.workflow.state.instance.InstanceHeader;
 import io.distric.workflow.state.snapshot.SnapshotReader;
 import io.distric.workflow.state.snapshot.SnapshotSection;
-import io.distric.workflow.state.snapshot.SnapshotWriter;
 import io.distric.workflow.state.snapshot.StatePart;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -37,7 +36,7 @@ import org.jspecify.annotations.Nullable;
 public final class DefinitionTable implements StatePart<DefinitionTable.Use> {
 
   /** The last level at which a definition gets {@link Use#hasOldPlan an old plan}. */
-  private static final int OLD_PLAN_LEVEL = EngineFeature.COMPUTED_SCHEDULING.level() - 1;
+  static final int OLD_PLAN_LEVEL = EngineFeature.COMPUTED_SCHEDULING.level() - 1;
 
   private final WorkflowLanguage language;
 
@@ -121,6 +120,11 @@ public final class DefinitionTable implements StatePart<DefinitionTable.Use> {
     /** Returns whether an instance with the {@link UpgradeMark} has used this version. */
     public boolean hasRunMarked() {
       return hasRunMarked;
+    }
+
+    private StoredDefinition stored() {
+      byte[] source = renewed == null ? null : renewed.definition.source();
+      return new StoredDefinition(definition, lastUsed, hasOldPlan, source, hasRunMarked);
     }
 
     /** Returns the same plans without open instances. */
@@ -422,27 +426,8 @@ public final class DefinitionTable implements StatePart<DefinitionTable.Use> {
 
   @Override
   public Copy copy() {
-    List<Kept> all = uses.values().stream().map(Kept::new).toList();
-    return new Copy(all.size(), snapshot -> write(all, snapshot));
-  }
-
-  private static void write(List<Kept> definitions, SnapshotWriter snapshot) throws IOException {
-    for (Kept kept : definitions) {
-      snapshot.block.text(kept.definition.workflow());
-      snapshot.block.varint(kept.definition.version());
-      snapshot.block.bytes(kept.definition.source());
-      snapshot.block.varint(kept.lastUsed);
-      if (snapshot.level > OLD_PLAN_LEVEL) {
-        snapshot.block.flag(kept.hasOldPlan);
-      }
-      if (kept.hasOldPlan && EngineFeature.RENEWED_PLANS.isIn(snapshot.level)) {
-        snapshot.block.bytesOrNull(kept.renewed == null ? null : kept.renewed.definition.source());
-      }
-      if (snapshot.level >= UpgradeMark.LEVEL) {
-        snapshot.block.flag(kept.hasRunMarked);
-      }
-      snapshot.flushIfFull();
-    }
+    List<StoredDefinition> all = uses.values().stream().map(Use::stored).toList();
+    return new Copy(all.size(), snapshot -> StoredDefinition.write(all, snapshot));
   }
 
   @Override
@@ -460,22 +445,6 @@ public final class DefinitionTable implements StatePart<DefinitionTable.Use> {
     }
     Key key = new Key(definition.workflow(), definition.version());
     use(key).hasRunMarked = level >= UpgradeMark.LEVEL && in.flag();
-  }
-
-  /**
-   * A definition in a snapshot.
-   *
-   * @param lastUsed log index of the entry that last started an instance
-   */
-  private record Kept(
-      Entry.Definition definition,
-      long lastUsed,
-      boolean hasOldPlan,
-      @Nullable Use renewed,
-      boolean hasRunMarked) {
-    Kept(Use use) {
-      this(use.definition, use.lastUsed, use.hasOldPlan, use.renewed, use.hasRunMarked);
-    }
   }
 
   /** Creates the plan of a definition for instances without the {@link UpgradeMark}. */
