@@ -75,6 +75,18 @@ final class WrongTypesTest {
           a + b == "12"                           | {'a':'1','b':'2'}         | r
           a < now()                               | {'a':'1960-01-01'}        | r
           number(a) > 1000                        | {'a':'9000'}              | r
+          """)
+  void shouldRefuseAWrongTypeInAnOrderComparison(String when, String json, String result)
+      throws MalformedMessage {
+    assertResult(when, json, result);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
           a == 17                                 | {'a':'17.0'}              | refused /a
           a != 17                                 | {'a':'17'}                | refused /a
           a in CODES                              | {'a':'18'}                | refused /a
@@ -98,6 +110,11 @@ final class WrongTypesTest {
           any(x, e => e.k == "size" and e.p > 5)  | {'x':[{'k':'c','p':'9'}]} |
           """)
   void shouldRefuseOnlyIfTheConditionDependsOnTheNumber(String when, String json, String result)
+      throws MalformedMessage {
+    assertResult(when, json, result);
+  }
+
+  private static void assertResult(String when, String json, String result)
       throws MalformedMessage {
     // given
     String rules = NAMES + "rule r { when " + when + "  emit \"x\" }";
