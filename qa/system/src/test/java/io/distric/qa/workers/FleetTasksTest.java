@@ -133,7 +133,8 @@ final class FleetTasksTest {
 
   @Test
   void shouldNotListAllWorkersIfTheLabelHasNoValue() throws Exception {
-    try (LocalNode node = LocalNode.start(dir, LIST)) {
+    String lenient = LIST.replace("    tasks:", "    defaults: {strict_values: false}\n    tasks:");
+    try (LocalNode node = LocalNode.start(dir, lenient)) {
       JsonObject result = node.result("{\"list\": 1}");
 
       assertEquals("bad_input", result.getJsonObject("error").getString("code"), result::encode);
