@@ -58,7 +58,9 @@ final class PlacementIT {
             Definition.language(
                 "workflow slow { task t: app.slow {} with { timeout: 5m } }\n"
                     + "workflow fast { task t: app.fast {} }"));
-    try (Worker _ = worker(listen.text("grpc"), key).start()) {
+    String ofWorker =
+        distric("token create tasks --role worker --namespace fraud --data cluster/n1").strip();
+    try (Worker _ = worker(listen.text("grpc"), ofWorker).start()) {
       InstanceHandle slow = client.run("slow", Map.of());
       assertTrue(started.await(PATIENCE.toSeconds(), TimeUnit.SECONDS), "the task has not begun");
 
