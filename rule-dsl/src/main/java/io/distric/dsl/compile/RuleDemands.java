@@ -24,7 +24,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * What the rules of a catalog demand of messages. Immutable.
+ * The requirements of a catalog's rules for messages. Immutable.
  *
  * @param numbers the fields that rules use as numbers. Edits only add fields
  * @param special the rules that set a field, test validity, or have actions to check, by their ids

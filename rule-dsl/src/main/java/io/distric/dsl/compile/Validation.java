@@ -1,6 +1,6 @@
 package io.distric.dsl.compile;
 
-/** What a matcher does with a message that violates a declaration {@code schema}. */
+/** How a matcher treats a message that violates a declaration {@code schema}. */
 enum Validation {
   /** It does not check the message. */
   OFF,

@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 /** An expression that gives a text, divided by where its characters come from. */
 public sealed interface TextPart {
 
-  /** What the author says about a value. */
+  /** The author's statement about a value. */
   enum Mark {
     NONE,
     /** It is a result of {@code escape_xml}. */

@@ -42,7 +42,7 @@ public final class Claims {
   record Target(Kind kind, String name) {}
 
   /**
-   * What a rule does to a target.
+   * The change that a rule makes to a shared field or score.
    *
    * @param changes false if the rule only depends on the target
    * @param use equal for two rules whose order has no effect on the target

@@ -18,7 +18,7 @@ import java.util.function.BinaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the rest of a catalog does about the missing values of a rule. Each part is computed at its
+ * Finds the other rules that handle the missing values of a rule. Each part is computed at its
  * first use. Used for one check.
  */
 public final class Safeguards {

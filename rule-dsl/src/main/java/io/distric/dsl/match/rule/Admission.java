@@ -21,7 +21,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the rules and windows of a catalog demand of a message. It removes the fields that only
+ * Checks a message against the requirements of rules and windows. It removes the fields that only
  * rules may set, and notices values of a wrong type. Only for such a value it asks the {@link
  * Judge}, which is slow. Immutable.
  */

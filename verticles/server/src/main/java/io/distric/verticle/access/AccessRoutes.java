@@ -129,7 +129,7 @@ final class AccessRoutes implements Routes {
       Role.find(role).ifPresentOrElse(builtIn::add, () -> named.add(role));
     }
     if (builtIn.contains(Role.METRICS) && !access.cluster().isUpgraded()) {
-      // Release 2.2.0 could not read its log any more.
+      // A node of level 12 cannot read a log with this role.
       throw RefusedException.badParameter(
           "the role metrics:read needs 'distric cluster finish-upgrade'; until then, use viewer",
           "roles");

@@ -10,7 +10,7 @@ public record KeyFault(DiagnosticCode code, Span span, String message, String hi
   public enum Weight {
     ERROR,
     MISTAKE,
-    /** An author can mean it, and say so in a comment. */
+    /** An author can confirm the finding with a comment. */
     DOUBT
   }
 
