@@ -175,7 +175,11 @@ public final class ConnectedWorkers {
     if (demand == null) {
       return Optional.empty();
     }
-    List<WorkerHello> able = offers.stream().filter(hello -> supports(hello, demand)).toList();
+    // If workers have the labels, the reason is what these workers lack.
+    List<WorkerHello> labelled = offers.stream().filter(it -> demand.allows(it.labels())).toList();
+    List<WorkerHello> able =
+        (labelled.isEmpty() ? offers : labelled)
+            .stream().filter(it -> supports(it, demand)).toList();
     if (able.isEmpty()) {
       String advice = demand.needs().contains(WorkerFeature.ISOLATION) ? FOR_ISOLATION : "";
       return Optional.of(
