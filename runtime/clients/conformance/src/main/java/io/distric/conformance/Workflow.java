@@ -12,8 +12,8 @@ enum Workflow {
   WAIT_EXCLUSIVE(Tasks.WAIT, "exclusive: true"),
   WAIT_AT_MOST_ONCE(Tasks.WAIT, "at_most_once: true"),
   WAIT_LIMITED(Tasks.WAIT, "timeout: 3s"),
-  /** Its undo runs the same task, without the wait. */
-  WAIT_UNDONE(Tasks.WAIT),
+  /** Its undo runs the same task without the wait, and does not wait for the time limit. */
+  WAIT_UNDONE(Tasks.WAIT, "strict_effects: false"),
   STUBBORN(Tasks.STUBBORN),
   STUBBORN_EXCLUSIVE(
       Tasks.STUBBORN, "exclusive: true, timeout: 1s, retry: { attempts: 3, backoff: fixed(10ms) }"),
