@@ -10,8 +10,10 @@ import io.distric.access.Sha256;
 import io.distric.qa.fixtures.LocalNode;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.HexFormat;
@@ -170,6 +172,8 @@ final class ProviderRequestsTest {
         }
       }
       return false;
+    } catch (NoSuchFileException | UncheckedIOException renamedMeanwhile) {
+      return isOnDisk(text);
     }
   }
 

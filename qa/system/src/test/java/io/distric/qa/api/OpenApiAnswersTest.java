@@ -210,7 +210,7 @@ final class OpenApiAnswersTest {
   /**
    * {@code HangingAttemptsTest} compares the response of the first one, {@code HostRunTest} that of
    * the second, {@code TestClockTest} that of the last one, and {@code AccessTest} those of the
-   * others, which need keys.
+   * others, which need keys. A skip needs a broker: {@code KafkaPartitionsTest} checks its status.
    */
   private static final List<String> CHECKED_ELSEWHERE =
       List.of(
@@ -220,6 +220,7 @@ final class OpenApiAnswersTest {
           "post /api/v1/proposals/{id}/reject",
           "post /api/v1/proposals/{id}/withdraw",
           "post /api/v1/catalog/approval",
+          "post /api/v1/sources/partitions/{id}/skip",
           "post /api/v1/cluster/revocations",
           "post /api/v1/clock/advance");
 

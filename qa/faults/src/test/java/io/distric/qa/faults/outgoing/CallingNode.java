@@ -40,7 +40,10 @@ final class CallingNode implements AutoCloseable {
       rule r@n { when n == @n  run w@n {} }
       // intended: R378
       workflow w@n {
-        defaults { retry: { attempts: 2, backoff: fixed(1ms), on: ["connection_lost"] } }
+        defaults {
+          retry: { attempts: 2, backoff: fixed(1ms), on: ["connection_lost"] },
+          strict_effects: false
+        }
         task send: @task undo { task back: core.noop {} }
         on failure { compensate }
       }
