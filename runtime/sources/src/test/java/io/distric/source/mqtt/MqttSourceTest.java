@@ -72,6 +72,7 @@ final class MqttSourceTest {
         """
         rule send { when to != "" run send { to: to, n: m } }
         workflow send {
+          defaults { auto_retry: false }
           task write: mqtt.send { topic: input.to, payload: { n: input.n, message_id: "m${input.n}" } }
           output { sent: true }
         }
