@@ -150,6 +150,7 @@ final class ConfigEnvironment {
   }
 
   private void file(ConfigKey key, String path, Origin origin) {
+    settings.addPrivate(path);
     try {
       String value = TextFiles.decode(Files.readAllBytes(Path.of(path)), path).strip();
       if (value.isEmpty() && KEYS.contains(key.dotted())) {

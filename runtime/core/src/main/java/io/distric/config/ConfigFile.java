@@ -32,6 +32,7 @@ final class ConfigFile {
   }
 
   void read() {
+    settings.addPrivate(file.toString());
     try {
       // An unfilled template such as {{ port }} has such a key, and its fault needs the line.
       LoadSettings load = LoadSettings.builder().setAllowNonScalarKeys(true).setLabel(name).build();

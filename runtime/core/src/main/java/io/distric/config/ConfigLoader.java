@@ -23,6 +23,17 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ConfigLoader {
 
+  /** The settings that name a file or folder with keys or passwords. */
+  private static final List<String> PRIVATE_PATHS =
+      List.of(
+          "node.data",
+          "secrets.dir",
+          "tls.keyFile",
+          "gossip.keyringFile",
+          "backup.keyFile",
+          "kafka.propertiesFile",
+          "namespaces.configDir");
+
   private final ConfigSettings settings = new ConfigSettings();
 
   /** The values that could be read, by {@code section.key}. */
@@ -106,6 +117,7 @@ public final class ConfigLoader {
     ConfigLoader loader = new ConfigLoader();
     loader.scope = scope;
     loader.retentionsSet.addAll(node.retentionsSet());
+    node.privateFiles().forEach(loader.settings::addPrivate);
     loader.given.putAll(given);
     given.forEach((key, value) -> loader.settings.set(key, value.toString(), Origin.DEFAULT));
     if (file != null) {
@@ -129,7 +141,7 @@ public final class ConfigLoader {
 
   private LoadedConfig finish() throws ConfigException {
     List<RecordComponent> sections = ConfigKeys.sections();
-    @Nullable Object[] records = new Object[sections.size() + 2];
+    @Nullable Object[] records = new Object[sections.size() + 3];
     for (int i = 0; i < sections.size(); i++) {
       records[i] = section(sections.get(i));
     }
@@ -138,6 +150,10 @@ public final class ConfigLoader {
         .forEach(retentionsSet::add);
     records[sections.size()] = scope;
     records[sections.size() + 1] = retentionsSet;
+    for (String key : PRIVATE_PATHS) {
+      settings.addPrivate(settings.get(key).value());
+    }
+    records[sections.size() + 2] = settings.privateFiles();
     CrossSectionLimits.check(settings, values);
     if (!settings.faults().isEmpty()) {
       throw new ConfigException(settings.faults());

@@ -4,10 +4,12 @@ import io.distric.config.ConfigException.Fault;
 import io.distric.config.LoadedConfig.Setting;
 import io.distric.dsl.source.Suggestion;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The current value of each key while the sources are read, and the errors. Later values replace
@@ -17,6 +19,7 @@ final class ConfigSettings {
 
   private final Map<String, Setting> settings = new LinkedHashMap<>();
   private final List<Fault> faults = new ArrayList<>();
+  private final Set<String> privateFiles = new HashSet<>();
 
   ConfigSettings() {
     for (ConfigKey key : ConfigKeys.all()) {
@@ -62,5 +65,16 @@ final class ConfigSettings {
 
   Map<String, Setting> all() {
     return settings;
+  }
+
+  /** Notes a file or folder that can contain keys. An empty name is ignored. */
+  void addPrivate(String path) {
+    if (!path.isEmpty()) {
+      privateFiles.add(path);
+    }
+  }
+
+  Set<String> privateFiles() {
+    return privateFiles;
   }
 }

@@ -36,6 +36,8 @@ import java.util.Set;
  * @param namespaces section {@code namespaces}
  * @param scope the namespace to which the configuration applies
  * @param retentionsSet the retention settings that the operator has set
+ * @param privateFiles the files that the configuration was read from, and the files and folders
+ *     with keys or data that it names. Those of a namespace include those of its node
  */
 public record NodeConfig(
     Identity node,
@@ -67,10 +69,12 @@ public record NodeConfig(
     TracingConfig tracing,
     NamespacesConfig namespaces,
     Scope scope,
-    Set<RetentionSetting> retentionsSet) {
+    Set<RetentionSetting> retentionsSet,
+    Set<String> privateFiles) {
 
   public NodeConfig {
     retentionsSet = Set.copyOf(retentionsSet);
+    privateFiles = Set.copyOf(privateFiles);
   }
 
   /** Returns the default configuration. */
@@ -110,7 +114,8 @@ public record NodeConfig(
         tracing,
         namespaces,
         scope,
-        retentionsSet);
+        retentionsSet,
+        privateFiles);
   }
 
   /**

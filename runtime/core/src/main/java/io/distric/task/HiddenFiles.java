@@ -16,18 +16,9 @@ public record HiddenFiles(List<Path> paths) {
 
   public static final HiddenFiles NONE = new HiddenFiles(List.of());
 
-  /** Returns the data and the keys of a node. */
+  /** Returns the configuration, the data and the keys of a node. */
   public static HiddenFiles of(NodeConfig config) {
-    return new HiddenFiles(
-        Stream.of(
-                config.node().data(),
-                config.secrets().dir(),
-                config.tls().keyFile(),
-                config.gossip().keyringFile(),
-                config.backup().keyFile())
-            .filter(name -> !name.isEmpty())
-            .map(Path::of)
-            .toList());
+    return new HiddenFiles(config.privateFiles().stream().map(Path::of).toList());
   }
 
   /** Returns these files and further ones. */
@@ -39,7 +30,8 @@ public record HiddenFiles(List<Path> paths) {
   public List<String> readableIn(Path folder) throws IOException {
     Set<Path> hidden = new HashSet<>();
     for (Path path : paths) {
-      if (Files.exists(path)) {
+      // A setting can also be read from a pipe, which has no real path.
+      if (Files.isRegularFile(path) || Files.isDirectory(path)) {
         hidden.add(path.toRealPath());
       }
     }

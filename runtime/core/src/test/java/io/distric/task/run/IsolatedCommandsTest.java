@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.distric.command.Command;
 import io.distric.config.ConfigLoader;
 import io.distric.dsl.ast.Isolation;
+import io.distric.task.HiddenFiles;
 import io.distric.task.PlainJson;
 import io.distric.task.TestAssignments;
 import io.distric.task.command.Scripts;
@@ -97,6 +98,49 @@ final class IsolatedCommandsTest {
 
     // then
     assertEquals(seen, output(report));
+  }
+
+  @Test
+  void shouldHideOnlyTheConfigurationAndTheKeysInTheFolder() throws Exception {
+    // given
+    Path file =
+        Files.writeString(
+            commands.resolve("node.yaml"), "execute: {commandsDir: " + commands + "}");
+    Path lib = Files.createDirectory(commands.resolve("lib"));
+    Path key = Files.writeString(lib.resolve("key"), "k".repeat(32));
+    Files.writeString(lib.resolve("text"), "text");
+    Files.writeString(commands.resolve(".shared"), "greeting=hello");
+    Files.createSymbolicLink(commands.resolve("link"), Path.of("lib/text"));
+    Scripts.write(lib, "tool", "#!/bin/sh\necho tool\n");
+    write(
+        """
+        . ./.shared
+        echo $greeting $(lib/tool) $(cat link) $(ls lib)
+        cat node.yaml || cat lib/key || echo hidden\
+        """);
+    Map<String, String> variables = Map.of("DISTRIC_HTTP_KEY_FILE", key.toString());
+    TaskRegistry registry =
+        TaskRegistry.load(ConfigLoader.load(file, variables, Map.of()).config());
+    registry.followCommands((_, resource) -> resources.add(resource));
+
+    // when
+    Command report =
+        new TaskRunner(registry, 1 << 20, Tracing.OFF)
+            .run(TestAssignments.of(TYPE, "{}", 1, Duration.ofMinutes(1), null, null, true));
+
+    // then
+    assertEquals("hello tool text key text tool\nhidden\n", output(report));
+  }
+
+  @Test
+  void shouldIgnoreAPipeFromWhichASettingWasRead() throws IOException {
+    // given
+    Process reader = new ProcessBuilder("cat").start();
+    resources.add(reader::destroy);
+    HiddenFiles hidden = new HiddenFiles(List.of(Path.of("/proc/" + reader.pid() + "/fd/0")));
+
+    // when, then
+    assertEquals(List.of(commands.toRealPath().toString()), hidden.readableIn(commands));
   }
 
   @Test

@@ -264,7 +264,8 @@ public final class AdminServer implements AutoCloseable {
         plain.tracing(),
         new NamespacesConfig("", ""),
         Scope.NODE,
-        plain.retentionsSet());
+        plain.retentionsSet(),
+        plain.privateFiles());
   }
 
   private ApiRouter api(NodeConfig config, List<Routes> others) {
