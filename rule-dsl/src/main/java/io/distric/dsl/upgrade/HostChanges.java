@@ -14,9 +14,8 @@ final class HostChanges {
 
   static List<BehaviourChange> in(Model model) {
     List<BehaviourChange> changes = new ArrayList<>();
-    ChosenServer.in(model).stream()
-        .filter(it -> it.written().isEmpty())
-        .forEach(it -> changes.add(of(it)));
+    // A client can start a workflow with any input, also if rules pass on only written hosts.
+    ChosenServer.in(model).forEach(it -> changes.add(of(it)));
     for (Configured endpoint : model.endpoints()) {
       List<String> roles = EndpointSettings.roles(endpoint);
       if (!roles.isEmpty()) {
@@ -33,11 +32,14 @@ final class HostChanges {
 
   private static BehaviourChange of(ChosenServer server) {
     boolean hasSecrets = !server.secrets().isEmpty();
+    String except =
+        server.written().isEmpty() ? "" : " if it is not " + String.join(" or ", server.written());
     return new BehaviourChange(
         DeclarationKind.WORKFLOW,
         server.workflow(),
-        "task '%s' takes its host from data, and %s unless the workers list the host"
-            .formatted(server.task(), hasSecrets ? "sends no secret" : "calls no private address"),
+        "task '%s' takes its host from data%s, and %s unless the workers list the host"
+            .formatted(
+                server.task(), except, hasSecrets ? "sends no secret" : "calls no private address"),
         hasSecrets
             ? "secrets.hosts: " + String.join("=HOST,", server.secrets()) + "=HOST"
             : "execute.privateHosts: HOST");

@@ -69,9 +69,27 @@ final class HostChangesTest {
     assertEquals(
         List.of(
             "execute.privateHosts: HOST",
+            "execute.privateHosts: HOST",
             "secrets.hosts: key=HOST",
             "ingest.endpointRoles: billing"),
         HostChanges.in(model).stream().map(BehaviourChange::remedy).toList());
+  }
+
+  @Test
+  void shouldListATaskThatGetsWrittenHostsAndHostsFromData() {
+    Model model =
+        model(
+            """
+            rule a { when n > 0  run w { v: "http://a" } }
+            rule b { when n > 1  run w { v: url } }
+            workflow w { task t: http.get { url: input.v, query: { a: secret("key") } } }
+            """);
+
+    assertEquals(
+        List.of(
+            "task 't' takes its host from data if it is not http://a, and sends no secret unless"
+                + " the workers list the host"),
+        HostChanges.in(model).stream().map(BehaviourChange::change).toList());
   }
 
   private static Model model(String source) {
