@@ -201,6 +201,10 @@ export const descriptor: object = {
         "isolatedByDefault": {
          "type": "bool",
          "id": 17
+        },
+        "guards": {
+         "type": "bool",
+         "id": 18
         }
        }
       },

@@ -69,7 +69,7 @@ class Resources(_message.Message):
     def __init__(self, cores: _Optional[int] = ..., cpu_used_millicores: _Optional[int] = ..., memory_limit_bytes: _Optional[int] = ..., memory_used_bytes: _Optional[int] = ..., host_name: _Optional[str] = ..., certificate_end_millis: _Optional[int] = ...) -> None: ...
 
 class TaskType(_message.Message):
-    __slots__ = ("name", "slots", "running", "hideable", "secrets", "connections", "signature", "isolates", "isolated_slots", "stuck", "command", "detached", "accepts_isolation", "isolated_by_default")
+    __slots__ = ("name", "slots", "running", "hideable", "secrets", "connections", "signature", "isolates", "isolated_slots", "stuck", "command", "detached", "accepts_isolation", "isolated_by_default", "guards")
     NAME_FIELD_NUMBER: _ClassVar[int]
     SLOTS_FIELD_NUMBER: _ClassVar[int]
     RUNNING_FIELD_NUMBER: _ClassVar[int]
@@ -84,6 +84,7 @@ class TaskType(_message.Message):
     DETACHED_FIELD_NUMBER: _ClassVar[int]
     ACCEPTS_ISOLATION_FIELD_NUMBER: _ClassVar[int]
     ISOLATED_BY_DEFAULT_FIELD_NUMBER: _ClassVar[int]
+    GUARDS_FIELD_NUMBER: _ClassVar[int]
     name: str
     slots: int
     running: int
@@ -98,7 +99,8 @@ class TaskType(_message.Message):
     detached: bool
     accepts_isolation: bool
     isolated_by_default: bool
-    def __init__(self, name: _Optional[str] = ..., slots: _Optional[int] = ..., running: _Optional[int] = ..., hideable: _Optional[bool] = ..., secrets: _Optional[bool] = ..., connections: _Optional[bool] = ..., signature: _Optional[_Union[Signature, _Mapping]] = ..., isolates: _Optional[bool] = ..., isolated_slots: _Optional[int] = ..., stuck: _Optional[int] = ..., command: _Optional[bool] = ..., detached: _Optional[bool] = ..., accepts_isolation: _Optional[bool] = ..., isolated_by_default: _Optional[bool] = ...) -> None: ...
+    guards: bool
+    def __init__(self, name: _Optional[str] = ..., slots: _Optional[int] = ..., running: _Optional[int] = ..., hideable: _Optional[bool] = ..., secrets: _Optional[bool] = ..., connections: _Optional[bool] = ..., signature: _Optional[_Union[Signature, _Mapping]] = ..., isolates: _Optional[bool] = ..., isolated_slots: _Optional[int] = ..., stuck: _Optional[int] = ..., command: _Optional[bool] = ..., detached: _Optional[bool] = ..., accepts_isolation: _Optional[bool] = ..., isolated_by_default: _Optional[bool] = ..., guards: _Optional[bool] = ...) -> None: ...
 
 class Signature(_message.Message):
     __slots__ = ("summary", "parameters", "accepts_others", "results")

@@ -24,7 +24,9 @@ public enum WorkerFeature {
   /** The worker takes tasks of the type that ask for isolation. */
   ISOLATION,
   /** The worker isolates the type only in instances that have started at engine level 13. */
-  ISOLATED_BY_DEFAULT;
+  ISOLATED_BY_DEFAULT,
+  /** The worker protects a request to a host from data, or the type is the user's own. */
+  GUARDS;
 
   /** Returns the name for users. Log entries contain it, so it must not change. */
   public String word() {

@@ -65,7 +65,8 @@ public record ReferencePlan(
     // Workers of older releases would send the settings as a part of the body.
     boolean settings = TaskConnection.find(params, TaskSettings.KEY).isPresent();
     String partner = UrlTemplate.partner(type, params);
-    if (names.isEmpty() && connection.isEmpty() && !settings && otherNeeds.isEmpty()) {
+    boolean isChosen = guard != null && !guard.chooser().isEmpty();
+    if (names.isEmpty() && connection.isEmpty() && !settings && otherNeeds.isEmpty() && !isChosen) {
       return () ->
           new ReferencePlan(List.of(), null, List.of(), null, List.of(), List.of(), partner, guard);
     }
@@ -80,6 +81,9 @@ public record ReferencePlan(
       needs.add(WorkerFeature.CONNECTIONS);
     }
     needs.addAll(otherNeeds);
+    if (isChosen) {
+      needs.add(WorkerFeature.GUARDS);
+    }
     List<Expr.Entry> markers = SecretCalls.replace(params, name -> SecretText.marker(names, name));
     @Nullable Supplier<Binding> marked = names.isEmpty() ? null : expressions.addParams(markers);
     Supplier<List<TextPlan>> markedTexts = names.isEmpty() ? List::of : texts.add(markers);

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.api.TaskDemand;
+import io.distric.api.WorkerFeature;
 import io.distric.command.Command;
 import io.distric.command.Entry;
 import io.distric.command.MoveOptions;
@@ -189,6 +190,22 @@ final class UpgradedPlansTest {
         world.rig.engine.gauges().specialDemands().keySet().stream()
             .map(TaskDemand::key)
             .collect(Collectors.joining()));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false, input.url, false", "true, input.url, true", "true, '\"http://a\"', false"})
+  void shouldDemandGuardsOnlyForAChosenHostInAMarkedInstance(
+      boolean isMarked, String url, boolean demands) {
+    TestWorld world = new TestWorld("workflow main { task a: http.get { url: " + url + " } }");
+    world.rig.marksStarts = isMarked;
+    world.rig.reservations = List.of();
+
+    world.start("{'url':'http://a'}");
+
+    assertEquals(
+        demands,
+        world.rig.engine.gauges().specialDemands().keySet().stream()
+            .anyMatch(it -> it.needs().contains(WorkerFeature.GUARDS)));
   }
 
   private static void move(

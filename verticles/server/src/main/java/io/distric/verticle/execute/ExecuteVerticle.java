@@ -260,7 +260,9 @@ public final class ExecuteVerticle extends VerticleBase {
   }
 
   private List<WorkerFeature> features(String type) {
-    return Stream.concat(registry.features(type).stream(), Stream.of(WorkerFeature.CONFIRMED_ENDS))
+    return Stream.concat(
+            registry.features(type).stream(),
+            Stream.of(WorkerFeature.CONFIRMED_ENDS, WorkerFeature.GUARDS))
         .toList();
   }
 

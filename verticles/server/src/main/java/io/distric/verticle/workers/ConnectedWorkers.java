@@ -22,12 +22,17 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.ToIntFunction;
+import java.util.stream.Collectors;
 
 /** The workers that send heartbeats to this node. Thread-safe. */
 public final class ConnectedWorkers {
 
-  private static final String FOR_ISOLATION =
-      "; use a script or plugin on Linux, or write isolation: \"jvm\" at the task";
+  private static final Map<WorkerFeature, String> ADVICE =
+      Map.of(
+          WorkerFeature.ISOLATION,
+          "; use a script or plugin on Linux, or write isolation: \"jvm\" at the task",
+          WorkerFeature.GUARDS,
+          "; a value chooses the host of the task, so upgrade a worker to 3.0.0 or later");
 
   private final ConcurrentSkipListMap<String, Heartbeat> byName = new ConcurrentSkipListMap<>();
   private final long leaseNanos;
@@ -177,13 +182,10 @@ public final class ConnectedWorkers {
     }
     // If workers have the labels, the reason is what these workers lack.
     List<WorkerHello> labelled = offers.stream().filter(it -> demand.allows(it.labels())).toList();
-    List<WorkerHello> able =
-        (labelled.isEmpty() ? offers : labelled)
-            .stream().filter(it -> supports(it, demand)).toList();
+    List<WorkerHello> candidates = labelled.isEmpty() ? offers : labelled;
+    List<WorkerHello> able = candidates.stream().filter(it -> supports(it, demand)).toList();
     if (able.isEmpty()) {
-      String advice = demand.needs().contains(WorkerFeature.ISOLATION) ? FOR_ISOLATION : "";
-      return Optional.of(
-          "a worker for '%s' that supports %s%s".formatted(type, demand.needsText(), advice));
+      return Optional.of("a worker for '%s' that %s".formatted(type, lacking(candidates, demand)));
     }
     List<WorkerHello> fit = able.stream().filter(hello -> demand.allows(hello.labels())).toList();
     if (fit.isEmpty()) {
@@ -274,6 +276,14 @@ public final class ConnectedWorkers {
                     .stream()
                     .noneMatch(it -> demand.allows(it.labels()) && it.offers(demand.type())))
         .toList();
+  }
+
+  /** Says what workers lack for a demand, and what helps. */
+  private static String lacking(List<WorkerHello> workers, TaskDemand demand) {
+    return demand.needs().stream()
+        .filter(need -> workers.stream().anyMatch(it -> !it.features(demand.type()).contains(need)))
+        .map(need -> ADVICE.getOrDefault(need, ""))
+        .collect(Collectors.joining("", "supports " + demand.needsText(), ""));
   }
 
   private static boolean supports(WorkerHello hello, TaskDemand demand) {

@@ -7,6 +7,7 @@ import io.distric.api.ClusterStatus;
 import io.distric.api.InstanceRecord.TaskRecord;
 import io.distric.api.Status;
 import io.distric.api.TaskDemand;
+import io.distric.api.WorkerFeature;
 import io.distric.dsl.ast.Locality;
 import io.distric.placement.SilentWorkers;
 import io.distric.protocol.WorkerHello;
@@ -20,6 +21,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class ConnectedWorkersTest {
 
@@ -96,6 +99,22 @@ final class ConnectedWorkersTest {
     // then
     assertEquals(
         Optional.of("a worker for 'http.get' with the labels of require(gpu: \"yes\")"), reason);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "SECRETS, '; a value chooses the host of the task, so upgrade a worker to 3.0.0 or later'",
+    "GUARDS, ''"
+  })
+  void shouldAdviseAnUpgradeOnlyIfAWorkerLacksGuards(WorkerFeature offered, String advice) {
+    // given
+    offer(new WorkerHello.Slots("a", 4, 0, false, List.of(offered), 0, null, 0));
+
+    // when
+    Optional<String> reason = reasonFor(WorkerFeature.SECRETS, WorkerFeature.GUARDS);
+
+    // then
+    assertEquals(Optional.of("a worker for 'a' that supports secrets and guards" + advice), reason);
   }
 
   @Test
@@ -178,6 +197,20 @@ final class ConnectedWorkersTest {
     // then
     assertEquals(4, registry.get(Metrics.WORKERS_STUCK).gauge().value());
     assertEquals(2, live.all(System.nanoTime()).size());
+  }
+
+  private void offer(WorkerHello.Slots slots) {
+    workers.hello(
+        new WorkerHello("w1", "w1/1", "address", List.of(slots), 4, 1, Map.of(), null), 0);
+  }
+
+  private Optional<String> reasonFor(WorkerFeature... needs) {
+    TaskDemand demand = new TaskDemand("a", null, "", false, List.of(needs), false);
+    return workers.waitingFor(
+        new TaskRecord(
+            new UUID(0, 1), "a", "a", Status.PENDING, null, 0, 0, 0, null, null, demand, null),
+        Map.of(),
+        0);
   }
 
   private static ClusterStatus.Node member(String id, String status) {

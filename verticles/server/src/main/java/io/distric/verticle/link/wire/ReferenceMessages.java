@@ -25,6 +25,10 @@ final class ReferenceMessages {
     if (type.getConnections()) {
       features.add(WorkerFeature.CONNECTIONS);
     }
+    // A type without these two flags is the user's own, and decides itself where it connects.
+    if (type.getGuards() || !(type.getConnections() || type.getHideable())) {
+      features.add(WorkerFeature.GUARDS);
+    }
     return features;
   }
 

@@ -76,6 +76,7 @@ public final class WorkerMessages {
               .setHideable(slots.hideable())
               .setSecrets(slots.features().contains(WorkerFeature.SECRETS))
               .setConnections(slots.features().contains(WorkerFeature.CONNECTIONS))
+              .setGuards(slots.features().contains(WorkerFeature.GUARDS))
               .setCommand(slots.features().contains(WorkerFeature.COMMAND))
               .setDetached(slots.features().contains(WorkerFeature.DETACHED)));
     }

@@ -2,6 +2,7 @@ package io.distric.verticle.link.wire;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.distric.api.WorkerFeature;
 import io.distric.grpc.v1.Hello;
 import io.distric.grpc.v1.TaskType;
 import io.distric.protocol.WorkerHello;
@@ -43,6 +44,33 @@ final class WorkerMessagesTest {
 
     // then
     assertEquals(type, decoded.tasks().getFirst().type());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "http.get, false, true, false, false",
+    "smtp.send, true, false, false, false",
+    "http.get, false, true, true, true",
+    "smtp.send, true, false, true, true",
+    "smtp.send, false, false, false, true"
+  })
+  void shouldDemandGuardsOnlyOfABuiltInType(
+      String name, boolean hideable, boolean connections, boolean guards, boolean getsTasks) {
+    // given
+    TaskType.Builder type =
+        TaskType.newBuilder()
+            .setName(name)
+            .setHideable(hideable)
+            .setConnections(connections)
+            .setGuards(guards);
+    Hello hello = Hello.newBuilder().setWorker("w").setBoot("b").addTaskTypes(type).build();
+
+    // when
+    WorkerHello decoded = WorkerMessages.decode(hello, "address", "", 0, new StreamSignatures());
+
+    // then
+    assertEquals(getsTasks, decoded.features(name).contains(WorkerFeature.GUARDS));
+    assertEquals(getsTasks, WorkerMessages.encode(decoded).getTaskTypes(0).getGuards());
   }
 
   private static String decodedVersion(String version) {
