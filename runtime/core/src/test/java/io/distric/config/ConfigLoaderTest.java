@@ -1,5 +1,6 @@
 package io.distric.config;
 
+import static io.distric.config.SameSettings.assertSameSettings;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -240,7 +241,7 @@ class ConfigLoaderTest {
     LoadedConfig loaded = ConfigLoader.load(file(yaml), Map.of(), Map.of());
 
     // then
-    assertEquals(NodeConfig.defaults(), loaded.config());
+    assertSameSettings(NodeConfig.defaults(), loaded.config());
   }
 
   @Test

@@ -1,5 +1,6 @@
 package io.distric.config;
 
+import static io.distric.config.SameSettings.assertSameSettings;
 import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -73,7 +74,7 @@ class ReferenceFilesTest {
     LoadedConfig loaded = load("config/reference.yaml");
 
     // then
-    assertEquals(ConfigLoader.with(limits), loaded.config());
+    assertSameSettings(ConfigLoader.with(limits), loaded.config());
     assertAll(
         loaded.effective().stream()
             .map(
@@ -87,7 +88,7 @@ class ReferenceFilesTest {
     LoadedConfig loaded = load("config/default.yaml");
 
     // then
-    assertEquals(NodeConfig.defaults(), loaded.config());
+    assertSameSettings(NodeConfig.defaults(), loaded.config());
   }
 
   @ParameterizedTest
