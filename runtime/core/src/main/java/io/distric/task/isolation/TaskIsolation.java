@@ -2,6 +2,7 @@ package io.distric.task.isolation;
 
 import io.distric.config.ExecuteConfig.Safeguard;
 import io.distric.dsl.ast.Isolation;
+import io.distric.protocol.Assignment;
 import io.distric.task.api.TaskContext;
 import io.distric.task.api.TaskOutcome;
 import io.distric.task.api.TaskPlugin;
@@ -12,6 +13,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -61,6 +64,8 @@ public final class TaskIsolation {
   /** The types of which the log has warned. */
   private final Set<String> warned = ConcurrentHashMap.newKeySet();
 
+  private final Set<String> declined = ConcurrentHashMap.newKeySet();
+
   /**
    * Creates an instance without task types.
    *
@@ -101,6 +106,28 @@ public final class TaskIsolation {
   /** Returns whether the worker takes attempts that ask for isolation, given its slots for them. */
   public boolean takes(int isolatedMax) {
     return !required.isOn() || (isolatedMax > 0 && support.hidesFiles());
+  }
+
+  /**
+   * Returns whether this system lacks the sandbox that an attempt gets without asking for it. Only
+   * an attempt shows a worker that the upgrade is finished.
+   *
+   * @param plugin finds what would run the attempt
+   */
+  public boolean declines(Assignment attempt, Supplier<@Nullable TaskPlugin> plugin) {
+    if (support.hidesFiles()
+        || !attempt.safeDefaults()
+        || attempt.isolation() != null
+        || !(plugin.get() instanceof Refusal)) {
+      return false;
+    }
+    declined.add(attempt.type());
+    return true;
+  }
+
+  /** Returns whether the worker has declined an attempt of a type, and so has no slots for it. */
+  public boolean hasDeclined(String type) {
+    return declined.contains(type);
   }
 
   /** Returns whether this system can isolate tasks at all. */
@@ -147,7 +174,7 @@ public final class TaskIsolation {
       LOG.warn(
           "The task {}. Such tasks {}, because execute.isolationRequired is {}",
           problem,
-          refuses ? "fail" : "run without this protection",
+          refuses ? "do not run here" : "run without this protection",
           refuses);
     }
     return refuses

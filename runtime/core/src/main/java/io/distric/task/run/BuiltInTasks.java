@@ -1,12 +1,16 @@
 package io.distric.task.run;
 
+import io.distric.task.HideableTask;
 import io.distric.task.api.TaskContext;
 import io.distric.task.api.TaskOutcome;
 import io.distric.task.api.TaskPlugin;
+import io.distric.task.http.HttpTask;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The built-in tasks {@code core.*}. */
@@ -20,6 +24,16 @@ final class BuiltInTasks {
           new Sleep());
 
   private BuiltInTasks() {}
+
+  /** Returns the origins of the built-in types that no command can replace, by type. */
+  static Map<String, String> reservedTypes() {
+    return Stream.concat(
+            ALL.stream().filter(it -> !(it instanceof HideableTask)).map(TaskPlugin::name),
+            Stream.of(HttpTask.Kind.values())
+                .filter(HttpTask.Kind::isReserved)
+                .map(HttpTask.Kind::type))
+        .collect(Collectors.toMap(type -> type, _ -> "DistriC"));
+  }
 
   /** {@code core.sleep { duration: 2s }}: completes after the duration. */
   static final class Sleep implements TaskPlugin {

@@ -47,7 +47,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -178,7 +177,7 @@ public final class TaskRegistry {
     TaskRegistry registry = new TaskRegistry(config.execute(), HiddenFiles.of(config));
     registry.root = root;
     registry.secrets = new Secrets(config.secrets(), SecretsConfig.variables(), List.of());
-    Map<String, String> reserved = reservedTypes();
+    Map<String, String> reserved = BuiltInTasks.reservedTypes();
     CommandFolder asRoot = new CommandFolder(root, reserved);
     registry.commandFolders.add(asRoot);
     Supplier<Map<String, String>> taken =
@@ -191,18 +190,6 @@ public final class TaskRegistry {
       registry.commandFolders.add(new CommandFolder(config.execute(), taken));
     }
     return registry;
-  }
-
-  /** Returns the origins of the built-in types that no command can replace, by type. */
-  private static Map<String, String> reservedTypes() {
-    return Stream.concat(
-            BuiltInTasks.ALL.stream()
-                .filter(it -> !(it instanceof HideableTask))
-                .map(TaskPlugin::name),
-            Stream.of(HttpTask.Kind.values())
-                .filter(HttpTask.Kind::isReserved)
-                .map(HttpTask.Kind::type))
-        .collect(Collectors.toMap(type -> type, _ -> "DistriC"));
   }
 
   /** Returns the root commands of an agent; empty for other workers. */
@@ -320,6 +307,11 @@ public final class TaskRegistry {
     return isolation.apply(plugin, wanted, safe);
   }
 
+  /** Returns whether an attempt must be left to a worker with a sandbox. */
+  public boolean declines(Assignment assignment) {
+    return isolation.declines(assignment, () -> find(assignment));
+  }
+
   /** Returns how many isolated tasks of a type can run at once; 0 if it cannot be isolated. */
   public int isolatedMax(String type) {
     return isolatedMax(type, hasNewAttempts);
@@ -350,6 +342,7 @@ public final class TaskRegistry {
     return switch (find(type)) {
       case null ->
           commandFolders.isEmpty() ? Integer.MAX_VALUE : 0; // its file can have been removed
+      case TaskPlugin _ when isolation.hasDeclined(type) -> 0;
       case TaskPlugin _ when unprotected.containsKey(type) && canIsolate() ->
           safe ? isolation.runningMax(type) : Integer.MAX_VALUE;
       case IsolatedTask isolated -> isolated.runningMax();
@@ -383,9 +376,11 @@ public final class TaskRegistry {
     if (isolation.takes(isolatedMax(type, true))) {
       features.add(WorkerFeature.ISOLATION);
     }
-    if (find(type) instanceof CommandTask command
-        ? commands.isAlwaysIsolated(command, true) && !commands.isAlwaysIsolated(command, false)
-        : unprotected.containsKey(type)) {
+    boolean byDefault =
+        find(type) instanceof CommandTask command
+            ? commands.isAlwaysIsolated(command, true) && !commands.isAlwaysIsolated(command, false)
+            : unprotected.containsKey(type);
+    if (byDefault || isolation.hasDeclined(type)) {
       features.add(WorkerFeature.ISOLATED_BY_DEFAULT);
     }
     return features;

@@ -363,6 +363,11 @@ public final class ExecuteVerticle extends VerticleBase {
       return;
     }
     boolean begun = registry.hasBegun(assignment);
+    if (!begun && registry.declines(assignment)) {
+      sendHeartbeat();
+      release(assignment, "the worker has no sandbox for '" + assignment.type() + "'");
+      return;
+    }
     if (!begun && !hasSlot(assignment)) {
       release(
           assignment,

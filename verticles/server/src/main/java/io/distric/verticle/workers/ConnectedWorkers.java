@@ -280,6 +280,10 @@ public final class ConnectedWorkers {
 
   /** Says what workers lack for a demand, and what helps. */
   private static String lacking(List<WorkerHello> workers, TaskDemand demand) {
+    if (workers.stream().allMatch(it -> lacksSandbox(it, demand.type()))) {
+      return "has a sandbox; use Linux 5.13 or later with Landlock, or set"
+          + " execute.isolationRequired to false";
+    }
     return demand.needs().stream()
         .filter(need -> workers.stream().anyMatch(it -> !it.features(demand.type()).contains(need)))
         .map(need -> ADVICE.getOrDefault(need, ""))
@@ -287,7 +291,17 @@ public final class ConnectedWorkers {
   }
 
   private static boolean supports(WorkerHello hello, TaskDemand demand) {
-    return hello.features(demand.type()).containsAll(demand.needs());
+    return hello.features(demand.type()).containsAll(demand.needs())
+        && !lacksSandbox(hello, demand.type());
+  }
+
+  /** A worker that has to isolate a type, but cannot, offers no slots for it. */
+  private static boolean lacksSandbox(WorkerHello hello, String type) {
+    List<WorkerFeature> features = hello.features(type);
+    return hello.capacity() > 0
+        && features.contains(WorkerFeature.ISOLATED_BY_DEFAULT)
+        && !features.contains(WorkerFeature.ISOLATION)
+        && hello.tasks().stream().anyMatch(it -> it.type().equals(type) && it.capacity() == 0);
   }
 
   private static String names(List<WorkerHello> workers) {
