@@ -81,8 +81,12 @@ public final class TaskTraits {
    * and its commit can outlast the time limit of the task.
    */
   public static boolean commits(String type, Options options) {
-    return (type.equals("sql.query") || type.equals("sql.transaction"))
-        && !options.isSet(Options.READ_ONLY);
+    return isSql(type) && !options.isSet(Options.READ_ONLY);
+  }
+
+  /** Returns whether a type belongs to the SQL package. */
+  public static boolean isSql(String type) {
+    return type.equals("sql.query") || type.equals("sql.transaction");
   }
 
   /** Returns the first engine level with the built-in task of a type; 0 if there is none. */

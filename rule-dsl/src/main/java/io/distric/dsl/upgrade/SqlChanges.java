@@ -10,7 +10,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;
 
-/** Lists the SQL tasks that engine level 13 neither repeats nor undoes while they are in doubt. */
+/**
+ * Lists the SQL tasks that engine level 13 neither repeats nor undoes while they are in doubt, and
+ * the workflows whose time zone can change.
+ */
 final class SqlChanges {
 
   private SqlChanges() {}
@@ -26,6 +29,11 @@ final class SqlChanges {
         if (step instanceof Step.Task task) {
           addOf(task, workflow.taskDefaults(), add);
         }
+      }
+      if (workflow.allSteps().stream().anyMatch(SqlChanges::usesSql)) {
+        add.accept(
+            "its SQL runs in UTC on each upgraded worker, also before the upgrade is finished",
+            "NAME.timeZone in databases.properties, if the workers have another zone");
       }
     }
     return changes;
@@ -44,6 +52,12 @@ final class SqlChanges {
           "task '" + task.id() + "' is not undone while its commit may be under way",
           "retry such a dead letter when the commit has ended");
     }
+  }
+
+  private static boolean usesSql(Step step) {
+    return step instanceof Step.Task task
+        && (TaskTraits.isSql(task.type())
+            || task.undo().filter(undo -> TaskTraits.isSql(undo.type())).isPresent());
   }
 
   private static boolean startsOnce(String type, Options options, Options defaults) {

@@ -115,6 +115,7 @@ final class SqlDoubtTest {
     assertEquals(1, earlier.run(LOSS).assignments().size());
     var model = new SourceReader().read(new SourceText("test.distric", source)).model();
     assertEquals(!repeats, BehaviourChanges.in(model).toString().contains("'P' fails if"));
+    assertTrue(BehaviourChanges.in(model).toString().contains("its SQL runs in UTC"));
   }
 
   @Test
