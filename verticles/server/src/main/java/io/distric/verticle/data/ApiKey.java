@@ -10,24 +10,36 @@ public final class ApiKey {
 
   private ApiKey() {}
 
-  /** Returns the key that clients have to send; empty if they need none. */
-  public static Optional<String> of(NodeConfig config, DataFolder folder) throws IOException {
-    if (config.http().insecure()) {
-      if (!InetAddress.getByName(config.http().host()).isLoopbackAddress()) {
-        throw new IOException(
-            "http.insecure allows access without a key, but http.host = "
-                + config.http().host()
-                + " is not a loopback address; remove one of the settings");
-      }
-      return Optional.empty();
+  /** Returns why a coordinator must not listen at {@code http.host}; empty if it may. */
+  public static Optional<String> hostRefusal(NodeConfig config) throws IOException {
+    String host = config.http().host();
+    if (config.http().insecure() && !InetAddress.getByName(host).isLoopbackAddress()) {
+      return Optional.of(
+          ("http.insecure allows access without a key, but http.host = %s is not a loopback"
+                  + " address; remove one of the settings")
+              .formatted(host));
     }
-    if (config.http().exposesKeys() && !StoredData.awaitsUpgrade(config)) {
-      throw new IOException(
+    if (!config.http().insecure()
+        && config.http().exposesKeys()
+        && !StoredData.awaitsUpgrade(config)) {
+      return Optional.of(
           ("http.host = %s is not a loopback address, and clients would send their keys without"
                   + " TLS; set http.tls: true, or http.behindProxy: true"
                   + " (DISTRIC_HTTP_BEHIND_PROXY=true) if only a proxy that ends TLS, or only this"
                   + " machine, can reach the ports")
-              .formatted(config.http().host()));
+              .formatted(host));
+    }
+    return Optional.empty();
+  }
+
+  /** Returns the key that clients have to send; empty if they need none. */
+  public static Optional<String> of(NodeConfig config, DataFolder folder) throws IOException {
+    Optional<String> refusal = hostRefusal(config);
+    if (refusal.isPresent()) {
+      throw new IOException(refusal.get());
+    }
+    if (config.http().insecure()) {
+      return Optional.empty();
     }
     if (config.cluster().enabled() && config.http().key().isEmpty() && !folder.hasKey()) {
       throw new IOException(

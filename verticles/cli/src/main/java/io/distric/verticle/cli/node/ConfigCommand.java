@@ -1,8 +1,10 @@
 package io.distric.verticle.cli.node;
 
 import io.distric.config.LoadedConfig;
+import io.distric.config.NodeConfig;
 import io.distric.config.Origin;
 import io.distric.verticle.cli.session.CliCommand;
+import io.distric.verticle.cli.session.CliException;
 import io.distric.verticle.cli.session.ExitCode;
 import io.distric.verticle.cli.session.OutputOption;
 import io.distric.verticle.cli.session.Session;
@@ -10,7 +12,9 @@ import io.distric.verticle.cli.session.Table;
 import io.distric.verticle.cli.session.Terminal;
 import io.distric.verticle.cli.verbs.VerbSpec;
 import io.distric.verticle.cli.verbs.Verbs;
+import io.distric.verticle.data.ApiKey;
 import io.vertx.core.json.JsonObject;
+import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Mixin;
@@ -61,10 +65,21 @@ public final class ConfigCommand implements CliCommand {
     Terminal terminal = session.terminal();
     LoadedConfig loaded = flags.load(Map.of());
     switch (verb) {
-      case validate -> terminal.print("the configuration is valid");
+      case validate -> validate(terminal, loaded.config());
       case show -> show(terminal, loaded);
     }
     return ExitCode.OK;
+  }
+
+  private static void validate(Terminal terminal, NodeConfig config)
+      throws CliException, IOException {
+    // Only a node of a cluster can be a worker, which takes no keys on its HTTP port.
+    if (!config.cluster().enabled()) {
+      Nodes.requireSafeHost(config);
+    }
+    terminal.print(
+        "the configuration is valid"
+            + ApiKey.hostRefusal(config).map(" only for a worker: "::concat).orElse(""));
   }
 
   private void show(Terminal terminal, LoadedConfig loaded) {
