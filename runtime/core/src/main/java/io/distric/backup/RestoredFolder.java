@@ -61,6 +61,7 @@ public final class RestoredFolder {
       Path model = Files.exists(data) ? data : parent;
       String id = node.isEmpty() ? UUID.randomUUID().toString() : node;
       BackupInfo info = fill(backup, part, id);
+      Files.writeString(part.resolve(".gitignore"), "*\n");
       Files.setPosixFilePermissions(part, PosixFilePermissions.fromString("rwx------"));
       copyOwner(model, part);
       Optional<Path> replaced = Optional.empty();

@@ -70,6 +70,7 @@ class NamespaceBackupTest {
     // then
     List<RestoredNamespace> waiting = RestoredNamespace.in(data);
     assertEquals(List.of("a", "b"), waiting.stream().map(RestoredNamespace::replaces).toList());
+    assertEquals("*\n", Files.readString(data.resolve(".gitignore")));
     assertNotEquals("a", waiting.getFirst().id());
     assertTrue(hasState(waiting.getFirst().folder(), "state of a"));
     assertFalse(hasState(waiting.getFirst().folder(), "state of b"));
