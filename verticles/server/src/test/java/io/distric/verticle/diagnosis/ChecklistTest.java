@@ -27,7 +27,7 @@ final class ChecklistTest {
     // then
     assertEquals(2, found.size());
     assertTrue(found.getFirst().toString().contains("task type: shared"), found::toString);
-    assertTrue(found.getLast().toString().contains("and label: scoped"), found::toString);
+    assertTrue(found.getLast().toString().contains("any name: scoped"), found::toString);
   }
 
   private static WorkerHello worker(String name, String run, WorkerCertificate.Kind kind) {

@@ -29,6 +29,7 @@ final class AuditedParametersTest {
           "instances",
           "limit",
           "now",
+          "offset",
           "parts",
           "planned_at",
           "rate",
