@@ -38,7 +38,8 @@ public final class CommandTask implements TaskPlugin {
   private static final Set<Integer> EXITS_OF_DENIAL = Set.of(1, 2, 126);
 
   private static final String TRUST =
-      "; the command is isolated. If it needs files, set execute.isolatedCommands to requested";
+      "; the command is isolated. If it needs files, set execute.isolatedCommands to requested,"
+          + " with which all commands can read the keys and data of this node";
 
   /** A longer line is left out of an error, because a cut could keep a secret from being masked. */
   private static final int QUOTED_CHARS_MAX = 500;

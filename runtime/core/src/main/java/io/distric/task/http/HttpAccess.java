@@ -67,7 +67,9 @@ public record HttpAccess(
     if (refused.isPresent()) {
       throw new HttpTransport.Failure(
           HttpTransport.Reason.FORBIDDEN,
-          SecretDestinations.refusal(refused.get(), address.origin()));
+          ("secrets.hosts does not allow the secret '%s' for %s, so the task did not go on to this"
+                  + " host; to allow it, add %1$s=HOST")
+              .formatted(refused.get(), address.origin()));
     }
     return tls != null && first.trusts(address) ? tls : null;
   }

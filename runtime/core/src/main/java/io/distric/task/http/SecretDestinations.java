@@ -60,7 +60,8 @@ public final class SecretDestinations {
         && guard.isFromData(hidden(assignment.input()).get(parameter))) {
       throw forbidden(
           ("nothing was sent, because the host in '%s' comes from data, and so does not get the"
-                  + " secret '%2$s'; to allow it, add %2$s=HOST to secrets.hosts")
+                  + " secret '%2$s'; to allow it, add %2$s=HOST to secrets.hosts, and so for each"
+                  + " other host that gets this secret")
               .formatted(parameter, unlisted.get()));
     }
   }
@@ -201,7 +202,7 @@ public final class SecretDestinations {
         port == null ? address.port() : Integer.parseInt(port.substring(1)));
   }
 
-  static String refusal(String secret, String destination) {
+  private static String refusal(String secret, String destination) {
     return "secrets.hosts does not allow the secret '%s' for %s; the request was not sent"
         .formatted(secret, destination);
   }

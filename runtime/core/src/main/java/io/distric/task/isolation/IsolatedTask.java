@@ -28,7 +28,8 @@ public final class IsolatedTask implements TaskPlugin {
   private static final Duration VALIDATE_MAX = Duration.ofSeconds(30);
 
   private static final String TRUST =
-      "; the task is isolated. If it needs files, set execute.isolatedJars to false";
+      "; the task is isolated. If it needs files, set execute.isolatedJars to false, with which all"
+          + " jars can read the keys and data of this node";
 
   private final String type;
   private final TaskProcesses processes;

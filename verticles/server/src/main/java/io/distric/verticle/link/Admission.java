@@ -23,6 +23,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
@@ -194,7 +195,7 @@ final class Admission {
             "the worker has no valid key; create one with 'distric token create NAME --role"
                 + " worker', and set it as DISTRIC_KEY for a library or as http.key for 'distric"
                 + " worker', or send it in the header authorization: Bearer KEY")
-        : client.refusal(Role.WORKERS);
+        : client.refusal(client.has(Role.WORKERS) ? Role.WORKERS : Set.of(Role.WORKER));
   }
 
   /** Gives no refusal: the agent may have renewed files, which only a new connection uses. */

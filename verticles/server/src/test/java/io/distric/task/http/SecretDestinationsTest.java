@@ -190,6 +190,21 @@ final class SecretDestinationsTest {
     assertEquals(0, other.last().body().length);
   }
 
+  @Test
+  void shouldNotDenyTheFirstRequestIfItRefusesARedirect() {
+    // given
+    api.answer(Answer.redirect(303, other.url()));
+
+    // when
+    String message = failure(post("key=API", api.url(), Map.of())).message();
+
+    // then
+    assertTrue(message.contains("accepted the request"), message);
+    assertTrue(message.endsWith("to allow it, add key=HOST"), message);
+    assertFalse(message.contains("not sent"), message);
+    assertEquals(List.of(), other.requests());
+  }
+
   private Command post(String hosts, String url, Map<String, String> headers) {
     return run(hosts, "http.post", Map.of("url", url, "headers", headers), IN_BODY);
   }
