@@ -66,7 +66,7 @@ test('does not give a late answer to the next wait', async (t) => {
   const page = await inbox(t, 'building');
   // A colleague answers while the request of the page is on its way.
   await page.route('**/signals', async (route) => {
-    await node.call('POST', `instances/${id}/signals`, { name: 'approved' });
+    await node.call('POST', `instances/${id}/signals`, { name: 'approved', step: 'deposit' });
     await route.continue();
   });
 

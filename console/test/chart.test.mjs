@@ -28,6 +28,7 @@ workflow order {
 workflow booking {
   defaults { auto_undo: true }
   steps {
+    // intended: R532
     wait open: signal("withdrawn") with { ends_with_steps: true } while {
       task book: core.noop undo { task release: core.noop }
       wait paid: signal("paid") with { timeout: 1ms }
