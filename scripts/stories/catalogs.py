@@ -12,6 +12,8 @@ FIRST = 'task first: http.post { url: "$URL", body: { fee: 1 } } undo { task unf
 DEPTH_MAX = 2
 SAGA_SHARE = 0.6
 TRIES_MAX = 40
+# These errors come from the small frame around a part, such as a workflow without the signal.
+INTENDED = "// intended: R341, R376, R526, R529, R532\n"
 
 
 class Catalog:
@@ -47,8 +49,13 @@ class Catalog:
             "ordered": (parts.ORDERED_STEPS, f"workflow p {{ steps {{ {first} %s }} }}"),
             "actions": (parts.ACTIONS, "rule p { when to == 0  %s }"),
         }
+
+        def is_known(text: str) -> bool:
+            with_undo = text.replace("workflow p {", "workflow p { defaults { auto_undo: true }")
+            return accepts(text) or accepts(INTENDED + with_undo)
+
         found = {
-            kind: [it for it in all_parts if accepts(self.example(frame % it))]
+            kind: [it for it in all_parts if is_known(self.example(frame % it))]
             for kind, (all_parts, frame) in frames.items()
         }
         self.known = found
