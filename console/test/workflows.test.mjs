@@ -19,9 +19,10 @@ const CATALOG = `
 workflow dunning {
   defaults { auto_undo: false }
   input { invoice: string, amount: decimal, days: list<int>, urgent: boolean = false, note?: string }
-  key input.invoice // intended: R490, R532
+  key input.invoice // intended: R490
   task open: core.noop
   task notify: core.noop after open
+  // intended: R532
   wait end: signal("paid") after open with { timeout: 40d, optional: true } while {
     foreach reminders: day in input.days { task mail: core.echo { day: day } }
     task suspend: core.echo { invoice: input.invoice } after reminders undo { task restore: core.noop }
@@ -41,7 +42,7 @@ workflow leave {
   output { answer: check.signal }
 }
 workflow dispatch {
-  wait review: signal("approved", "rejected") with { roles: ["finance"] }
+  wait review: signal("approved", "rejected") with { roles: ["finance"], separate: false }
   fail refused: "refused" after review if review.signal == "rejected"
   task charge: core.noop after refused
   switch which: input.host after charge {
