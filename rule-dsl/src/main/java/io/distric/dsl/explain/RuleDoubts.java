@@ -47,6 +47,10 @@ final class RuleDoubts {
   private final Map<Value, String> suspects = new LinkedHashMap<>();
 
   private final Map<String, Optional<Violation>> lets = new HashMap<>();
+
+  /** The conversions that have failed in lets. They count only where a let is compared. */
+  private final Map<String, Optional<Violation>> unconverted = new HashMap<>();
+
   private Evaluator evaluator;
   private int elements;
 
@@ -66,7 +70,9 @@ final class RuleDoubts {
     RuleVariables before = evaluator.names();
     see(before);
     for (int i = 0; i < rule.lets().size(); i++) {
-      lets.put(rule.lets().get(i).key(), inValue(rule.lets().get(i).value()));
+      Expr.Entry let = rule.lets().get(i);
+      lets.put(let.key(), inValue(let.value()));
+      unconverted.put(let.key(), first(NumberFields.converted(let.value()), this::inConversion));
       evaluator = new Evaluator(before.with(rule.lets().subList(0, i + 1), before.fields()));
     }
     Optional<Violation> doubt = rule.when().flatMap(it -> inCondition(it, Truth.TRUE));
@@ -156,8 +162,11 @@ final class RuleDoubts {
     };
   }
 
-  private Optional<Violation> inConversion(Expr.Call number) {
-    Value given = evaluator.value(number.arguments().getFirst());
+  private Optional<Violation> inConversion(Expr conversion) {
+    if (conversion instanceof Expr.Path name) {
+      return unconverted.getOrDefault(name.head(), Optional.empty());
+    }
+    Value given = evaluator.value(((Expr.Call) conversion).arguments().getFirst());
     return NumberField.Use.CONVERTED.suspects(given) ? asNumber(given) : Optional.empty();
   }
 

@@ -41,6 +41,7 @@ public final class NumberFields {
   private final List<Schema.Field> declared;
   private final Function<String, @Nullable Value> names;
   private final Map<String, Origin> lets = new HashMap<>();
+  private final Map<String, Origin> convertedByLets = new HashMap<>();
   private final Set<NumberField> found = new LinkedHashSet<>();
 
   /** The type of a value, or of the elements of a list. */
@@ -89,7 +90,10 @@ public final class NumberFields {
   public static Set<NumberField> of(
       Rule rule, List<Schema.Field> declared, Function<String, @Nullable Value> names) {
     NumberFields search = new NumberFields(declared, names);
-    rule.lets().forEach(let -> search.lets.put(let.key(), search.visit(let.value(), Map.of())));
+    for (Expr.Entry let : rule.lets()) {
+      search.convertedByLets.put(let.key(), search.texts(converted(let.value()), Map.of()));
+      search.lets.put(let.key(), search.visit(let.value(), Map.of()));
+    }
     SubExpressions.of(rule, _ -> true).stream()
         .skip(rule.lets().size())
         .forEach(expr -> search.visit(expr, Map.of()));
@@ -109,26 +113,35 @@ public final class NumberFields {
     };
   }
 
-  /** Returns the calls of {@code number} without whose results an order comparison has none. */
-  public static List<Expr.Call> conversions(Expr expr) {
+  /** Returns what is {@link #converted} in the operands of an order comparison. */
+  public static List<Expr> conversions(Expr expr) {
     boolean isOrder =
         expr instanceof Expr.Between
             || (expr instanceof Expr.Binary test && ORDERS.contains(test.operator()));
     return isOrder
-        ? SubExpressions.of(expr).stream().flatMap(NumberFields::converted).toList()
+        ? SubExpressions.of(expr).stream().flatMap(NumberFields::convertedIn).toList()
         : List.of();
   }
 
-  private static Stream<Expr.Call> converted(Expr operand) {
+  /**
+   * Returns the calls of {@code number} without whose results a value is missing, and the names
+   * that can stand for such a call.
+   */
+  public static List<Expr> converted(Expr value) {
+    return convertedIn(value).toList();
+  }
+
+  private static Stream<Expr> convertedIn(Expr operand) {
     return switch (operand) {
+      case Expr.Path name -> Stream.of(name);
       case Expr.Call call when call.function().equals("number") && call.arguments().size() == 1 ->
           Stream.of(call);
       case Expr.Call call
           when Builtin.named(call.function()).filter(NumberFields::takesNumbers).isPresent() ->
-          call.arguments().stream().flatMap(NumberFields::converted);
+          call.arguments().stream().flatMap(NumberFields::convertedIn);
       case Expr.Binary(var operator, var left, var right, _)
           when operator != Expr.BinaryOperator.COALESCE ->
-          Stream.concat(converted(left), converted(right));
+          Stream.concat(convertedIn(left), convertedIn(right));
       default -> Stream.empty();
     };
   }
@@ -141,9 +154,7 @@ public final class NumberFields {
       return call(call, elements);
     }
     List<Origin> parts = SubExpressions.of(expr).stream().map(it -> visit(it, elements)).toList();
-    for (Expr.Call number : conversions(expr)) {
-      note(visit(number.arguments().getFirst(), elements), Use.CONVERTED);
-    }
+    note(texts(conversions(expr), elements), Use.CONVERTED);
     return switch (expr) {
       case Expr.Literal(var value, _) -> Origin.of(kind(value));
       case Expr.Path path -> path(path);
@@ -163,6 +174,19 @@ public final class NumberFields {
       case Expr.Unary _, Expr.Is _, Expr.Template _ -> Origin.of(Kind.OTHER);
       case Expr.MapOf _, Expr.Lambda _, Expr.Call _ -> Origin.of(Kind.UNKNOWN);
     };
+  }
+
+  /** Returns the origin of the texts that some conversions read. */
+  private Origin texts(List<Expr> conversions, Map<String, Origin> elements) {
+    Origin all = Origin.of(Kind.UNKNOWN);
+    for (Expr each : conversions) {
+      if (each instanceof Expr.Call number) {
+        all = all.or(visit(number.arguments().getFirst(), elements));
+      } else if (each instanceof Expr.Path name) {
+        all = all.or(convertedByLets.getOrDefault(name.head(), all));
+      }
+    }
+    return all;
   }
 
   private Origin path(Expr.Path path) {

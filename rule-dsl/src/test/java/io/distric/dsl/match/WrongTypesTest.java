@@ -114,6 +114,31 @@ final class WrongTypesTest {
     assertResult(when, json, result);
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          let n = number(a)  when n > 1000                       | refused /a
+          let a = number(a)  when a > 1000                       | refused /a
+          let n = number(a) * 2  let m = round(n)  when m in 1..9 | refused /a
+          let n = number(a)  reply { large: n > 1000 }           | refused /a
+          let n = number(a)  when n > 1000 and t == "pay"        | ''
+          let n = number(a) ?? 0  when n > 1000                  | ''
+          let n = number(a)  when (n ?? 0) > 1000                | ''
+          let n = number(a)  when n is missing or n > 1000       | r
+          let n = number(a)  reply { n: n }                      | r
+          """)
+  void shouldFollowAConversionThroughLets(String clauses, String result) throws MalformedMessage {
+    // given
+    String rules = "rule r { " + clauses + "  emit \"x\" }";
+
+    // then
+    assertEquals(result, Judged.of(rules, "{'a':'9,000'}").result());
+    assertEquals("", Judged.of(rules, "{'a':'9000'}").reason());
+    assertEquals("", Judged.of(COMPILER.beforeUpgrade(), rules, "{'a':'9,000'}", null).reason());
+  }
+
   private static void assertResult(String when, String json, String result)
       throws MalformedMessage {
     // given
