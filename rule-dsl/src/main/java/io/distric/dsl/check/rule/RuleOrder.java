@@ -124,6 +124,13 @@ public final class RuleOrder {
     }
     Set<String> repliers = repliersIfOneStarts(model, own);
     others.addAll(repliers);
+    Set<String> stoppers =
+        (repliers.isEmpty() ? Stream.<Rule>empty() : model.rules().stream())
+            .filter(it -> Claims.stops(it) && !it.shadow() && it.excepts().isEmpty())
+            .map(Rule::id)
+            .filter(id -> !chains.containsKey(id))
+            .collect(Collectors.toSet());
+    others.addAll(stoppers);
     List<Rule> read =
         model.rules().stream()
             .filter(
@@ -149,7 +156,10 @@ public final class RuleOrder {
         .filter(it -> !it.comments().intends(DiagnosticCode.OVERLAPPING.code()))
         .collect(Collectors.groupingBy(Rule::priority, TreeMap::new, Collectors.toList()))
         .forEach((_, tied) -> order.claims.ofTied(tied, chains).forEach(order::check));
-    order.checkOverruled(rules.stream().filter(it -> repliers.contains(it.id())).toList(), chains);
+    order.checkOverruled(
+        rules.stream().filter(it -> repliers.contains(it.id())).toList(),
+        rules.stream().filter(it -> stoppers.contains(it.id())).toList(),
+        chains);
   }
 
   /** The ids of all rules that reply; none unless one is changed, and one starts a workflow. */
@@ -162,7 +172,8 @@ public final class RuleOrder {
         : Set.of();
   }
 
-  private void checkOverruled(List<Rule> repliers, Map<String, Chain> firstChains) {
+  private void checkOverruled(
+      List<Rule> repliers, List<Rule> stoppers, Map<String, Chain> firstChains) {
     // A rule that changes a field or a score can keep the later rule from matching.
     Predicate<Case> goesOn =
         it ->
@@ -179,11 +190,11 @@ public final class RuleOrder {
                     all,
                     group -> {
                       List<Case> firsts = group.stream().filter(goesOn).toList();
-                      group.forEach(it -> reportOverruled(target, firsts, it));
+                      group.forEach(it -> reportOverruled(target, firsts, it, stoppers));
                     }));
   }
 
-  private void reportOverruled(Target target, List<Case> firsts, Case second) {
+  private void reportOverruled(Target target, List<Case> firsts, Case second, List<Rule> stoppers) {
     Rule late = second.rule();
     String workflow = Claims.started(late).orElse("");
     DiagnosticCode code = DiagnosticCode.OVERRULED_START;
@@ -192,7 +203,8 @@ public final class RuleOrder {
       if (early.priority() > late.priority()
           && !first.claim().use().equals(second.claim().use())
           && Stream.of(early, late).noneMatch(it -> it.comments().intends(code.code()))
-          && first.meets(second)) {
+          && first.meets(second)
+          && !isStopped(first, second, stoppers)) {
         for (Rule rule : List.of(early, late)) {
           if (open.remove(rule.id())) {
             diagnostics
@@ -207,6 +219,17 @@ public final class RuleOrder {
         }
       }
     }
+  }
+
+  /** Whether a rule before the second one stops each message that both cases match. */
+  private boolean isStopped(Case first, Case second, List<Rule> stoppers) {
+    Conjunction both =
+        new Conjunction(
+            Stream.concat(first.when().atoms().stream(), second.when().atoms().stream()).toList());
+    return stoppers.stream()
+        .filter(it -> it.priority() > second.rule().priority())
+        .flatMap(it -> cases.when(it).stream())
+        .anyMatch(both::implies);
   }
 
   /** The priorities of changed rules at which some rule can influence another one. */

@@ -186,6 +186,25 @@ class RuleOrderTest {
     assertEquals("-", codes("// intended: R716\n" + paying(abroad)));
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          priority 3  when y > 1 and x > 0  stop                 | -
+          priority 1  when y > 0  reply { d: "deny" }  stop      | -
+          priority 1  when y > 1 or z > 1  stop                  | -
+          priority 1  when y > 2  stop                           | R716
+          priority 1  when y > 1  except z > 1  stop             | R716
+          priority 1  when y > 1  enabled false  stop            | R716
+          priority -1  when y > 1  stop                          | R716
+          """)
+  void shouldAcceptAnOverruledStartThatAThirdRuleStops(String third, String codes) {
+    String rules = paying("priority 2  when y > 1  reply { d: \"deny\" }");
+
+    assertEquals(codes, codes(rules + "rule third { " + third + " }"));
+  }
+
   private static String paying(String abroad) {
     return """
     rule abroad { %s }
