@@ -83,10 +83,13 @@ public final class BodySyntax {
         .anyMatch(text -> XML.matcher(outline(text).strip()).matches());
   }
 
-  /** Returns the format of a text in a field, if it is a JSON object or a GraphQL operation. */
+  /**
+   * Returns the format of a text in a field, if it is a JSON object or list, or a GraphQL
+   * operation.
+   */
   static Optional<TextFormat> ofField(TextPart text) {
     String outline = outline(text).strip();
-    if (outline.matches("(?s)(?:\\[\\s*)?\\{\\s*\".*")) {
+    if (outline.matches("(?s)(?:\\[\\s*)?\\{\\s*\".*|\\[\\s*\".*\"\\s*]")) {
       return Optional.of(TextFormat.JSON);
     }
     return GRAPHQL.matcher(outline).matches() ? Optional.of(TextFormat.GRAPHQL) : Optional.empty();

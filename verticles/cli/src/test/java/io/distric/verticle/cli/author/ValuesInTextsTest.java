@@ -83,6 +83,8 @@ final class ValuesInTextsTest {
           R885 | http.post { url: BASE, body: "amount=5&note=${input.s}" }
           R885 | http.post { connection: "csv", path: "/", body: "a," + input.s }
           R885 | http.post { url: BASE, form: { payload: "{\\"text\\": \\"${input.s}\\"}" } }
+          R885 | http.post { url: BASE, form: { ids: "[\\"${input.s}\\"]" } }
+               | http.post { url: BASE, form: { title: "[${input.s}] is down [\\"a\\"]" } }
           R885 | http.post { url: BASE, multipart: { f: { body: "<a>${input.s}</a>" } } }
           R885 | http.post { url: BASE, body: { query: "{ user(id: ${input.s}) { name } }" } }
                | http.post { url: BASE, body: { query: "query { a(n: ${input.n}) }", b: "{${input.s}}" } }
