@@ -1,9 +1,11 @@
 package io.distric.dsl.ast;
 
+import io.distric.dsl.value.Paths;
 import io.distric.dsl.value.Value;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -61,7 +63,7 @@ public final class StartOptions {
                   .map(OptionWord::word)
                   .toList()));
 
-  private static final Set<String> TIMES = Set.of(START_AT, DELAY, COOLDOWN);
+  private static final Set<String> TIMES = Set.of(START_AT, DELAY, COOLDOWN, QUIET, WITHIN);
 
   private StartOptions() {}
 
@@ -77,9 +79,31 @@ public final class StartOptions {
     boolean limitsKey =
         Stream.of(ON_RUNNING, PARALLEL, COOLDOWN).anyMatch(it -> options.find(it).isPresent());
     return options.more().stream()
+        .flatMap(it -> it.key().equals(BATCH) ? timeOfBatch(it.value()).stream() : Stream.of(it))
         .filter(it -> TIMES.contains(it.key()) || (limitsKey && it.key().equals(KEY)))
         .filter(it -> !(it.value() instanceof Expr.Literal))
         .toList();
+  }
+
+  /** A batch needs only one of its two times. */
+  private static Optional<Expr.Entry> timeOfBatch(Expr batch) {
+    List<Expr.Entry> all = batch instanceof Expr.MapOf map ? map.entries() : List.of();
+    return all.stream().filter(it -> TIMES.contains(it.key())).reduce(StartOptions::either);
+  }
+
+  private static Expr.Entry either(Expr.Entry one, Expr.Entry other) {
+    Expr value =
+        new Expr.Binary(
+            Expr.BinaryOperator.COALESCE, one.value(), other.value(), one.value().span());
+    return Stream.of(one, other)
+        .filter(it -> it.value() instanceof Expr.Literal)
+        .findFirst()
+        .orElse(new Expr.Entry(other.key(), value));
+  }
+
+  /** Whether a computed batch has a time to wait. */
+  public static boolean hasTime(Value batch) {
+    return isValue(Paths.field(batch, QUIET)) || isValue(Paths.field(batch, WITHIN));
   }
 
   /** Whether an option can have a value. */

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 /** Finds the undeclared fields that a rule compares with numbers, or calculates with. Used once. */
 public final class NumberFields {
 
-  /** Only the first elements of a constant list are searched for a number. */
+  /** Only the first elements of a constant list or table are searched for a number. */
   private static final int SEARCHED_MAX = 100;
 
   private static final Set<Expr.BinaryOperator> ORDERS =
@@ -51,8 +51,21 @@ public final class NumberFields {
     UNKNOWN
   }
 
-  /** The fields from which a value can come, and those from which its elements can come. */
-  private record Origin(Kind kind, List<List<Segment>> fields, List<List<Segment>> elements) {
+  /**
+   * The fields from which a value can come, and those from which its elements can come.
+   *
+   * @param samples some values that it can have, if it is a part of a constant or table
+   */
+  private record Origin(
+      Kind kind, List<List<Segment>> fields, List<List<Segment>> elements, List<Value> samples) {
+
+    Origin(Kind kind, List<List<Segment>> fields, List<List<Segment>> elements) {
+      this(kind, fields, elements, List.of());
+    }
+
+    static Origin of(Kind kind, Stream<Value> samples) {
+      return new Origin(kind, List.of(), List.of(), samples.limit(SEARCHED_MAX).toList());
+    }
 
     static Origin of(Kind kind) {
       return new Origin(kind, List.of(), List.of());
@@ -69,6 +82,10 @@ public final class NumberFields {
       return other.isEmpty()
           ? one
           : Stream.concat(one.stream(), other.stream()).distinct().toList();
+    }
+
+    boolean isNumber() {
+      return kind == Kind.NUMBER || samples.stream().anyMatch(Value.Num.class::isInstance);
     }
 
     Origin asList() {
@@ -196,7 +213,8 @@ public final class NumberFields {
     }
     Value named = names.apply(path.head());
     if (named != null) {
-      return Origin.of(path.segments().size() == 1 ? kind(named) : Kind.UNKNOWN);
+      Origin whole = Origin.of(kind(named), Stream.of(named));
+      return at(whole, path.segments().subList(1, path.segments().size()));
     }
     return FactNames.isFact(path.head()) ? Origin.of(Kind.UNKNOWN) : at(MESSAGE, path.field());
   }
@@ -205,6 +223,10 @@ public final class NumberFields {
     if (steps.isEmpty()) {
       return outer;
     }
+    if (!outer.samples.isEmpty()) {
+      Stream<Value> parts = outer.samples.stream().flatMap(it -> parts(it, steps.getFirst()));
+      return at(Origin.of(Kind.UNKNOWN, parts), steps.subList(1, steps.size()));
+    }
     Origin inner = fields(extended(outer.fields, steps));
     // A path with [*] is a list, but a comparison tests each of its values.
     return steps.contains(Segment.Any.ANY)
@@ -212,7 +234,20 @@ public final class NumberFields {
         : inner;
   }
 
+  private static Stream<Value> parts(Value whole, Segment step) {
+    return switch (whole) {
+      case Value.Fields(var all) when step instanceof Segment.Name(var name) ->
+          Stream.ofNullable(all.get(name));
+      case Value.Fields(var all) -> all.values().stream();
+      case Value.Items(var all) -> all.stream();
+      default -> Stream.empty();
+    };
+  }
+
   private Origin element(Origin list) {
+    if (!list.samples.isEmpty()) {
+      return at(list, List.of(Segment.Any.ANY));
+    }
     return list.elements.isEmpty() ? Origin.of(Kind.UNKNOWN) : fields(list.elements);
   }
 
@@ -265,7 +300,7 @@ public final class NumberFields {
   }
 
   private void ordered(Origin left, Origin right) {
-    if (left.kind == Kind.NUMBER || right.kind == Kind.NUMBER) {
+    if (left.isNumber() || right.isNumber()) {
       note(left.or(right), Use.NUMBER);
     } else if (left.kind == Kind.UNKNOWN && right.kind == Kind.UNKNOWN) {
       note(left.or(right), Use.ORDERED);

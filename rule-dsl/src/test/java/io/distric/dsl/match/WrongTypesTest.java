@@ -23,7 +23,7 @@ final class WrongTypesTest {
       const MAX = 1000
       list CODES = [17, 18]
       macro large(x) = x > MAX
-      table limits key tier rows [{ tier: "gold", max: 1000, zip: "10000" }]
+      table limits key tier rows [{ tier: "gold", max: 1000, zip: "10000", wait: 1h }]
       """;
 
   private static final String FEE =
@@ -68,6 +68,10 @@ final class WrongTypesTest {
           round(a) > 1000                         | {'a':'9000'}              | refused /a
           max(a, b) > 1000                        | {'a':1,'b':'9000'}        | refused /b
           a > limits[t].max                       | {'a':'9000','t':'gold'}   | refused /a
+          a > limits[t].max                       | {'a':'9000s','t':'gold'}  | refused /a
+          a > limits.gold.max                     | {'a':'90:00'}             | refused /a
+          a > CODES[0]                            | {'a':'9000s'}             | refused /a
+          a > limits[t].wait                      | {'a':'9000s','t':'gold'}  | r
           a > b                                   | {'a':'10000','b':'900'}   | refused /a
           a > b                                   | {'a':'b','b':'a'}         | r
           a > limits[t].zip                       | {'a':'20000','t':'gold'}  | r
@@ -283,6 +287,10 @@ final class WrongTypesTest {
           key: v, cooldown: 1h         | {'v':[1]}  | refused /v
           key: v, on_running: "skip"   | {'v':7}    | r
           key: v                       | {}         | r
+          key: "k", batch: { quiet: v }             | {}         | refused /v
+          key: "k", batch: { quiet: v, within: u }  | {}         | refused
+          key: "k", batch: { quiet: v, within: u }  | {'u':'1h'} | r
+          key: "k", batch: { quiet: v, within: 1h } | {}         | r
           """)
   void shouldRefuseAStartWhoseTimeOrKeyHasNoValue(String options, String json, String result)
       throws MalformedMessage {

@@ -215,6 +215,9 @@ final class MatchBuffer implements Matches {
       Value value = rule.kept(option.expression(), slots);
       if (option.name().equals(StartOptions.BATCH)) {
         more.add(new Expr.Entry(option.name(), new Expr.Literal(value, Span.NONE)));
+        if (!StartOptions.hasTime(value)) {
+          slots.doubt();
+        }
       } else if (option.name().equals(Locality.OPTION)
           || option.name().equals(Options.CONCURRENCY)) {
         Expr written = options.find(option.name()).orElseThrow();
