@@ -109,6 +109,7 @@ final class FinishUpgradeTest {
         "schedule/monthly: error R335",
         "workflow/remove: change",
         "how to keep the old behaviour",
+        "Add -f DIR to find ambiguous cells",
         "Accepting a change is usually right",
         "Open instances keep their old plan",
         "shop=schedule/monthly: error R335");

@@ -68,6 +68,11 @@ public final class CatalogUpgrades {
         print(terminal, output, part, preview.get());
       }
     }
+    if (paths.isEmpty() && !output.json() && !output.names()) {
+      terminal.print(
+          "The catalog stores only values. Add -f DIR to find ambiguous cells of tables and text"
+              + " that YAML drops.");
+    }
   }
 
   /** Upgrades partitions and catalogs. Returns false if a catalog is not upgraded after that. */
