@@ -124,12 +124,7 @@ public final class RuleOrder {
     }
     Set<String> repliers = repliersIfOneStarts(model, own);
     others.addAll(repliers);
-    Set<String> stoppers =
-        (repliers.isEmpty() ? Stream.<Rule>empty() : model.rules().stream())
-            .filter(it -> Claims.stops(it) && !it.shadow() && it.excepts().isEmpty())
-            .map(Rule::id)
-            .filter(id -> !chains.containsKey(id))
-            .collect(Collectors.toSet());
+    Set<String> stoppers = repliers.isEmpty() ? Set.of() : stoppers(model, chains);
     others.addAll(stoppers);
     List<Rule> read =
         model.rules().stream()
@@ -156,10 +151,7 @@ public final class RuleOrder {
         .filter(it -> !it.comments().intends(DiagnosticCode.OVERLAPPING.code()))
         .collect(Collectors.groupingBy(Rule::priority, TreeMap::new, Collectors.toList()))
         .forEach((_, tied) -> order.claims.ofTied(tied, chains).forEach(order::check));
-    order.checkOverruled(
-        rules.stream().filter(it -> repliers.contains(it.id())).toList(),
-        rules.stream().filter(it -> stoppers.contains(it.id())).toList(),
-        chains);
+    order.checkOverruled(withIds(rules, repliers), withIds(rules, stoppers), chains);
   }
 
   /** The ids of all rules that reply; none unless one is changed, and one starts a workflow. */
@@ -170,6 +162,19 @@ public final class RuleOrder {
             && model.rules().stream().filter(replies).anyMatch(it -> Claims.started(it).isPresent())
         ? model.rules().stream().filter(replies).map(Rule::id).collect(Collectors.toSet())
         : Set.of();
+  }
+
+  /** The ids of the rules whose condition alone decides that they stop. */
+  private static Set<String> stoppers(Model model, Map<String, Chain> chains) {
+    return model.rules().stream()
+        .filter(it -> Claims.stops(it) && !it.shadow() && it.excepts().isEmpty())
+        .map(Rule::id)
+        .filter(id -> !chains.containsKey(id))
+        .collect(Collectors.toSet());
+  }
+
+  private static List<Rule> withIds(List<Rule> rules, Set<String> ids) {
+    return rules.stream().filter(it -> ids.contains(it.id())).toList();
   }
 
   private void checkOverruled(
