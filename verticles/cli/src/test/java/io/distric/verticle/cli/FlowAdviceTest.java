@@ -80,6 +80,7 @@ final class FlowAdviceTest {
           "R886",
           "R887",
           "R888",
+          "R889",
           "FOUND invalid",
           "FOUND race");
 
