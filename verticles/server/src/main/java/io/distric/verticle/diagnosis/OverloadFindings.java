@@ -51,6 +51,8 @@ final class OverloadFindings {
   static List<Finding> of(List<Report> reports) {
     List<Metrics.Sample> waits =
         reports.stream()
+            // TaskDelivery reports the hold after a restore, during which all tasks wait.
+            .filter(report -> !report.cluster().getBoolean("held", false))
             .flatMap(report -> report.metrics().positive(WAITING))
             .sorted(LONGEST_FIRST)
             .toList();

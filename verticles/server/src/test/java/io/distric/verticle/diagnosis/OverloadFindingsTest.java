@@ -119,6 +119,23 @@ final class OverloadFindingsTest {
   }
 
   @Test
+  void shouldBlameOnlyTheHoldForTheWaitsOfARestoredCluster() {
+    // given
+    Diagnosis.Report report =
+        new Diagnosis.Report(
+            "coordinator n0",
+            new JsonObject(),
+            JsonObject.of("held", true),
+            new JsonArray(),
+            new JsonArray(),
+            Metrics.parse(WAIT.formatted(false, "a.b", 90) + WAIT.formatted(true, "c.d", 90)));
+
+    // then
+    assertEquals(List.of(), OverloadFindings.of(List.of(report)));
+    assertEquals(1, TaskDelivery.findings(report).size());
+  }
+
+  @Test
   void shouldShowAnyNameOfAClientOnOneHarmlessLine() {
     // given
     PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
