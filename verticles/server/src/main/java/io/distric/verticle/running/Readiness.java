@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -33,6 +34,7 @@ public final class Readiness {
   private final Health health;
   private final DiskWatch disk;
   private final List<ReplicaGroup> groups;
+  private final BooleanSupplier awaitsReopening;
   private final DataFolder folder;
   private final Refusal refusal;
   private final LongSupplier nanoTime;
@@ -47,12 +49,14 @@ public final class Readiness {
       Health health,
       DiskWatch disk,
       List<? extends ReplicaGroup> groups,
+      BooleanSupplier awaitsReopening,
       DataFolder folder,
       Refusal refusal,
       LongSupplier nanoTime) {
     this.health = health;
     this.disk = disk;
     this.groups = List.copyOf(groups);
+    this.awaitsReopening = awaitsReopening;
     this.folder = folder;
     this.refusal = refusal;
     this.nanoTime = nanoTime;
@@ -72,7 +76,8 @@ public final class Readiness {
   /**
    * Waits until all health checks are up.
    *
-   * @param faultTimeout how long the disk may be full, or a log stopped, before the start fails
+   * @param faultTimeout how long the disk may be full, or a log stopped for good, before the start
+   *     fails
    * @throws IOException if the start fails; its message is for the operator
    */
   public void await(Duration faultTimeout) throws IOException, InterruptedException {
@@ -173,7 +178,7 @@ public final class Readiness {
 
   private Optional<String> stoppedLog() {
     return groups.stream()
-        .filter(group -> !group.status().running())
+        .filter(group -> !group.status().running() && !awaitsReopening.getAsBoolean())
         .map(
             group ->
                 "replicated log '%s' does not run: %s"

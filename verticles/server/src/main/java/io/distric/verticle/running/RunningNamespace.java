@@ -271,7 +271,16 @@ public final class RunningNamespace {
 
   /** Returns an object that waits until the namespace is ready on this node. */
   public Readiness readiness() {
+    // The failed start of another namespace does not end the node, so it need not wait.
+    BooleanSupplier awaitsReopening =
+        () -> config.scope().isDefault() && !replicas.removed() && replicas.gaveUp().isEmpty();
     return new Readiness(
-        health, shared.disk(), replicas.groups(), folder, upgrade::refusal, System::nanoTime);
+        health,
+        shared.disk(),
+        replicas.groups(),
+        awaitsReopening,
+        folder,
+        upgrade::refusal,
+        System::nanoTime);
   }
 }

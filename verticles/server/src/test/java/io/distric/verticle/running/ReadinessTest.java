@@ -2,6 +2,7 @@ package io.distric.verticle.running;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
@@ -9,10 +10,13 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.distric.catalog.folder.CatalogFolder;
 import io.distric.config.NodeConfig;
+import io.distric.replica.ReplicaGroup;
 import io.distric.telemetry.Health;
 import io.distric.verticle.cluster.LeaderChange;
 import io.distric.verticle.data.DataFolder;
 import io.distric.verticle.data.DiskWatch;
+import java.io.IOException;
+import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Iterator;
@@ -41,11 +45,52 @@ final class ReadinessTest {
 
       // when
       new Readiness(
-              health, new DiskWatch(dir, 0), List.of(), folder, Optional::empty, System::nanoTime)
+              health,
+              new DiskWatch(dir, 0),
+              List.of(),
+              () -> false,
+              folder,
+              Optional::empty,
+              System::nanoTime)
           .await(Duration.ofMinutes(1));
 
       // then
       assertFalse(results.hasNext());
+    }
+  }
+
+  @Test
+  void shouldWaitForAStoppedLogUntilTheNodeGivesItUp() throws Exception {
+    try (DataFolder folder = DataFolder.open(dir.toString())) {
+      // given: each round of checks takes 20 s
+      folder.identity(NodeConfig.defaults().node());
+      AtomicLong seconds = new AtomicLong();
+      Health health = new Health();
+      health.register("log", () -> Health.Result.down("for " + seconds.addAndGet(20) + " s"));
+      var status = ReplicaGroup.Status.stopped(List.of(), "a write failed", false);
+      ReplicaGroup stopped =
+          (ReplicaGroup)
+              Proxy.newProxyInstance(
+                  getClass().getClassLoader(),
+                  new Class<?>[] {ReplicaGroup.class},
+                  (_, method, _) -> method.getName().equals("status") ? status : "tasks-0");
+      Readiness readiness =
+          new Readiness(
+              health,
+              new DiskWatch(dir, 0),
+              List.of(stopped),
+              () -> seconds.get() < 300,
+              folder,
+              Optional::empty,
+              () -> TimeUnit.SECONDS.toNanos(seconds.get()));
+
+      // when
+      IOException failed =
+          assertThrows(IOException.class, () -> readiness.await(Duration.ofSeconds(5)));
+
+      // then
+      assertEquals("replicated log 'tasks-0' does not run: a write failed", failed.getMessage());
+      assertEquals(300, seconds.get());
     }
   }
 
@@ -72,6 +117,7 @@ final class ReadinessTest {
               health,
               new DiskWatch(dir, 0),
               List.of(),
+              () -> false,
               folder,
               Optional::empty,
               () -> TimeUnit.SECONDS.toNanos(seconds.get()));
