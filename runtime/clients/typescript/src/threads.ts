@@ -1,6 +1,6 @@
 // What the two threads of a worker tell each other. The application's thread runs the tasks (folder "worker"). A
 // second thread speaks to the coordinators (folder "connection"), so that no task can delay a heartbeat.
-import type { Failure, LogLine, SecretText, Signature } from "./connection/protocol.js";
+import type { Failure, LogLine, Read, SecretText, Signature } from "./connection/protocol.js";
 import type { SecretSources } from "./secrets.js";
 
 export const SIGNALS = ["SIGTERM", "SIGINT"] as const;
@@ -51,6 +51,7 @@ export interface Start {
   tracestate: string;
   input: string;
   secrets: SecretText[] | undefined;
+  reads: Read[] | undefined;
   /** By `now`. */
   deadline: number;
   resultBytesMax: number;

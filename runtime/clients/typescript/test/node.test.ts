@@ -16,7 +16,7 @@ workflow echo { task echo: check.echo { value: input.value }  output { value: ec
 workflow waiting { wait go: signal("go")  output { by: go.result.by } }
 workflow failing { task fail: check.decline {}  on failure { task note: check.note { error: fail.error } } }
 workflow throwing { task crash: check.throw {} with { retry: { attempts: 1 } } }
-workflow secret { task use: check.secret { header: "Token \${secret("api_key")}" }  output { value: use.result } }
+workflow secret { task use: check.secret { header: "Token \${secret("api_key")}" }  output { length: use.result.length } }
 workflow block { task block: check.block {} }
 workflow stuck { task stuck: check.stuck {} }
 workflow empty { output { done: true } }`;
@@ -189,7 +189,9 @@ test("a task gets a secret from the folder, and its result does not show it", as
   worker.task("check.secret", { header: "string" }, ({ header }) => ({ header, length: header.length }));
   const running = worker.run();
 
-  assert.deepEqual(await (await client.run("secret")).result(WAIT), { value: { header: "Token ***", length: 17 } });
+  const run = await client.run("secret");
+  assert.deepEqual(await run.result(WAIT), { length: 17 });
+  assert.deepEqual((await run.wait(WAIT)).tasks[0]?.result, { header: "Token ***", length: 17 });
   await worker.stop();
   await running;
 });

@@ -119,6 +119,7 @@ class Start(NamedTuple):
     """Starts an attempt. `deadline` is by time.monotonic, which processes share.
 
     Each of the `secrets` is a JSON Pointer with parts: whether the part is a name, and its text.
+    Each of the `reads` is a path in the result, and whether a step reads it or only an output.
     """
 
     number: int
@@ -133,6 +134,7 @@ class Start(NamedTuple):
     traceparent: str
     tracestate: str
     secrets: list[tuple[str, list[tuple[bool, str]]]]
+    reads: list[tuple[list[str], bool]]
     result_bytes_max: int
 
 

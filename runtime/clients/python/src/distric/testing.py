@@ -54,6 +54,7 @@ def context(
             traceparent=traceparent,
             tracestate=tracestate,
             secrets=[],
+            reads=[],
             result_bytes_max=0,
         )
     )

@@ -237,6 +237,7 @@ export class Attempts {
       tracestate: assignment.tracestate,
       input: assignment.input.toString() || "{}",
       secrets: assignment.secrets.length > 0 ? assignment.secrets : undefined,
+      reads: assignment.guard?.reads,
       deadline,
       resultBytesMax: this.resultBytesMax || 1 << 20,
     };

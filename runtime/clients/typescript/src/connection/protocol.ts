@@ -141,6 +141,13 @@ export interface Assignment {
   exclusive: boolean;
   atMostOnce: boolean;
   isolation: object | null;
+  guard: { reads: Read[] } | null;
+}
+
+/** A part of the result that a step or an output reads. Its path has no positions in lists. */
+export interface Read {
+  path: string[];
+  byStep: boolean;
 }
 
 export interface SecretText {

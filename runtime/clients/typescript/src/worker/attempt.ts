@@ -95,6 +95,14 @@ export class Attempt {
     } catch (error) {
       return this.#failure("effect_unknown", `${type} has completed, but its ${messageOf(error)}`, false);
     }
+    const plain = this.#mask && text.includes("***") ? parse(stringify(result)) : null;
+    const read = this.#start.reads?.find(({ path, byStep }) => this.#mask?.changes(plain, path, byStep));
+    if (read) {
+      const message =
+        `the task has run, but ${["result", ...read.path].join(".")} contains one of its secrets, and the workflow ` +
+        "would go on with *** in its place. Read only fields without the secret";
+      return this.#failure("effect_unknown", message, false);
+    }
     // A character takes at most three bytes.
     if (text.length * 3 <= resultBytesMax || Buffer.byteLength(text) <= resultBytesMax) return text;
     const message = `the result has ${Buffer.byteLength(text)} bytes, but execute.resultBytesMax allows ${resultBytesMax}`;

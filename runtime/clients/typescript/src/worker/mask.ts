@@ -48,6 +48,20 @@ export class Mask {
     return Object.fromEntries(Object.entries(value).map(([name, field]) => [this.inData(name), this.inJson(field)]));
   }
 
+  /** Whether the part of a value at a path is masked. Without `wholesCount`, a text may become *** as a whole. */
+  changes(value: Json, path: string[], wholesCount: boolean): boolean {
+    if (Array.isArray(value)) return value.some((item) => this.changes(item, path, wholesCount));
+    if (value !== null && typeof value === "object" && !(value instanceof Decimal)) {
+      return Object.entries(value)
+        .filter(([name]) => path.length === 0 || name === path[0])
+        .some(
+          ([name, field]) => this.changes(name, [], wholesCount) || this.changes(field, path.slice(1), wholesCount),
+        );
+    }
+    const hidden = path.length === 0 ? this.inJson(value) : value;
+    return hidden !== value && (wholesCount || hidden !== HIDDEN);
+  }
+
   #hide(text: string, withParts: boolean): string {
     const found = new Uint8Array(text.length);
     this.#find(text, withParts, (from, to) => found.fill(1, from, to));

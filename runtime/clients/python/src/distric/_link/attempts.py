@@ -284,5 +284,6 @@ def _start_message(
             (text.pointer, [(it.HasField("secret"), it.secret or it.text) for it in text.parts])
             for text in assignment.secrets
         ],
+        reads=[(list(it.path), it.by_step) for it in assignment.guard.reads],
         result_bytes_max=result_bytes_max,
     )

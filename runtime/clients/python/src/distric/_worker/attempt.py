@@ -3,6 +3,7 @@
 import asyncio
 import contextvars
 import inspect
+import json
 import logging
 import traceback
 from collections.abc import Awaitable, Callable
@@ -101,6 +102,10 @@ class Attempt:
     def _complete(self, result: object) -> None:
         try:
             data = _json.write(result, self._mask.whole if self._mask else None)
+            if self._mask and b"***" in data:
+                self._require_unread(result, self._mask)
+        except TaskError as error:
+            self.fail(error)
         except _json.NotJsonError as error:
             self.fail(
                 TaskError("effect_unknown", f"{self._start.type}: {error.describe('result')}")
@@ -116,6 +121,18 @@ class Attempt:
                 return
             message = f"the result has {len(data)} bytes, but execute.resultBytesMax allows {limit}"
             self.fail(TaskError("result_too_large", message))
+
+    def _require_unread(self, result: object, mask: secrets.Mask) -> None:
+        # The mask takes numbers as they are written.
+        plain = json.loads(_json.write(result), parse_int=str, parse_float=str)
+        for path, by_step in self._start.reads:
+            if mask.changes(plain, path, by_step):
+                raise TaskError(
+                    "effect_unknown",
+                    f"the task has run, but {'.'.join(['result', *path])} contains one of its"
+                    " secrets, and the workflow would go on with *** in its place. Read only"
+                    " fields without the secret",
+                )
 
     def _failure(self, error: TaskError) -> _pipe.Failure:
         if _causes(error):

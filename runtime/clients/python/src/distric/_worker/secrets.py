@@ -92,6 +92,21 @@ class Mask:
             text = text.replace(form, "***")
         return text
 
+    def changes(self, value: object, path: list[str], wholes_count: bool) -> bool:
+        """Whether the part of a JSON value at `path` is masked. Paths have no list positions."""
+        if isinstance(value, list):
+            return any(self.changes(it, path, wholes_count) for it in value)
+        if isinstance(value, dict):
+            return any(
+                self.changes(name, [], wholes_count) or self.changes(it, path[1:], wholes_count)
+                for name, it in value.items()
+                if not path or name == path[0]
+            )
+        if path or not isinstance(value, str):
+            return False
+        hidden = self.whole(value)
+        return hidden != value and (wholes_count or hidden != "***")
+
     def parts(self, text: str) -> str:
         """Masks an error or a log line, which can contain a part of a secret."""
         text = self.whole(text)[:_SEARCHED_CHARACTERS_MAX]

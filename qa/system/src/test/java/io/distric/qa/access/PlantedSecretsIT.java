@@ -62,7 +62,7 @@ final class PlantedSecretsIT {
         task chosen: http.get { url: input.url, headers: { Token: secret("token") } }
           with { optional: true }
         task script: spy { token: secret("token") }
-        output { echo: echo.result, script: script.result }
+        output { status: echo.result.status }
       }
       """;
 

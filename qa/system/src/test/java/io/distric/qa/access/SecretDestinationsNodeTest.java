@@ -65,6 +65,8 @@ final class SecretDestinationsNodeTest {
         task b: http.post { url: "@bank/book", body: all.result[0].a.body.ref } } }
       workflow shown { steps { task a: http.get { connection: "bank", path: "/charge" } }
         output { ref: a.result.body.ref } }
+      workflow child { steps { task a: http.get { connection: "bank", path: "/charge" } }
+        output { body: a.result.body } }
       workflow part { steps {
         task a: http.get { connection: "bank", path: "/charge" }
         task b: http.post { url: "@bank/book", body: { card: a.result.body.card } } } }
@@ -142,6 +144,7 @@ final class SecretDestinationsNodeTest {
           whole  | ''        | result.body contains one of its   | bank /charge Basic
           looped | ''        | result.body.ref contains one of   | bank /charge Basic
           shown  | ''        | result.body.ref contains one of   | bank /charge Basic
+          child  | ''        | result.body contains one of its   | bank /charge Basic
           part   | ''        | completed | bank /charge Basic, bank /book {"card":"***1"}
           """)
   void shouldSendOnlyWhatIsWrittenOrListed(String workflow, String url, String end, String sent)

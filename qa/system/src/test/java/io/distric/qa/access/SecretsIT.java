@@ -70,7 +70,7 @@ final class SecretsIT {
         task down: http.get { url: "http://127.0.0.1:CLOSED/${secret("marker")}" } with { optional: true }
         task echo: core.echo { text: input.text, value: "<${secret("marker")}>" }
         task plugin: acme.leak { value: secret("marker") } with { optional: true }
-        output { fine: fine.result, broken: broken.error, echo: echo.result }
+        output { broken: broken.error, text: echo.result.text }
       }
       """;
 
@@ -201,8 +201,8 @@ final class SecretsIT {
     String text = "secret(\"token\")***\uE000**";
     String id = run(node, "leak", new JsonObject().put("text", text).encode());
     JsonObject instance = awaitStatus(node, id, "completed");
-    JsonObject echo = instance.getJsonObject("output").getJsonObject("echo");
-    assertEquals(new JsonObject().put("text", text).put("value", "<***>"), echo);
+    assertEquals(text, instance.getJsonObject("output").getString("text"));
+    assertTrue(instance.encode().contains("\"value\":\"<***>\""), instance::encode);
     assertTrue(instance.encode().contains("answered 500: /500/***"), instance::encode);
     String sent = requests.stream().filter(it -> it.startsWith("/200")).toList().getLast();
     String query = URLEncoder.encode(MARKER, UTF_8).replace("+", "%20");

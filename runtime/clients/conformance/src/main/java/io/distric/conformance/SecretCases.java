@@ -19,6 +19,7 @@ final class SecretCases {
       List.of(
           new Case("secrets", "a task gets secrets from files and variables", SecretCases::values),
           new Case("secret-masking", "reports and logs have no secret", SecretCases::masking),
+          new Case("secret-read", "no workflow goes on with a masked value", SecretCases::read),
           new Case("secret-missing", "a missing secret fails the attempt", SecretCases::missing),
           new Case("secret-check", "the worker says which secrets it lacks", SecretCases::check));
 
@@ -55,6 +56,27 @@ final class SecretCases {
         !trial.worker().output().contains(Lane.SECRET_IN_FILE),
         "no secret in the output of the worker",
         Lane.SECRET_IN_FILE);
+  }
+
+  private static void read(Trial trial) {
+    String secret = Lane.SECRET_IN_VARIABLE;
+    List<Map<String, ?>> changed =
+        List.of(
+            Map.of("used", secret),
+            Map.of("used", List.of(Map.of("ref", "ch-" + secret))),
+            Map.of("used", Map.of(secret, 1)),
+            Map.of("shown", Map.of("ref", "ch-" + secret)));
+    for (Map<String, ?> value : changed) {
+      String message =
+          trial.start(Workflow.SECRET_READ, Map.of("value", value)).failure("effect_unknown", 1);
+      Expect.contains("the message", "value.data." + value.keySet().iterator().next(), message);
+    }
+
+    // Data can have asterisks, and an output can hide a whole secret.
+    Map<String, ?> harmless = Map.of("used", "***1", "shown", secret, "other", "ch-" + secret);
+    Run run = trial.start(Workflow.SECRET_READ, Map.of("value", harmless));
+    Map<String, ?> masked = Map.of("used", "***1", "shown", MASK, "other", "ch-" + MASK);
+    Expect.equal("the result", Map.of("data", masked, "key", MASK), run.result().get("value"));
   }
 
   private static void missing(Trial trial) {

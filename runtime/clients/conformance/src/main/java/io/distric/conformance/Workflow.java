@@ -40,6 +40,8 @@ enum Workflow {
   ISOLATED("echo { value: input.value }", "isolation: \"process\""),
   SECRET_LOG("log { text: \"${input.text}${secret(\"in_file\")}\", count: 1 }"),
   SECRET_ECHO("echo { value: { \"a/b~\": [input.value, secret(\"in-variable\")] } }"),
+  /** A step reads the field {@code used} of the result, and the output has {@code shown}. */
+  SECRET_READ("echo { value: { data: input.value, key: secret(\"in-variable\") } }"),
   SECRET_FAIL("fail { code: \"refused\", message: secret(\"in_file\"), retryable: false }"),
   SECRET_THROW("throw { message: secret(\"in_file\") }"),
   SECRET_MISSING("echo { value: secret(\"nowhere\") }");
@@ -81,6 +83,10 @@ enum Workflow {
     }
     if (this == REFUSED || this == NOT_REFUSED) {
       tasks = "steps { %s on refusal { finish no: { why: work.error.code } } }\n".formatted(tasks);
+    }
+    if (this == SECRET_READ) {
+      tasks += step("next", "echo { value: work.result.value.data.used }", locality);
+      tasks += "output { shown: work.result.value.data.shown }\n";
     }
     if (this == CRASH) {
       tasks += step("healthy", Tasks.WAIT, locality);

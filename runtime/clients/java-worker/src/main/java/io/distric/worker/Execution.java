@@ -5,6 +5,7 @@ import io.distric.client.json.Json;
 import io.distric.client.json.JsonMap;
 import io.distric.grpc.v1.Assignment;
 import io.distric.grpc.v1.Failure;
+import io.distric.grpc.v1.Guard;
 import io.distric.grpc.v1.Report;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -116,7 +117,12 @@ final class Execution {
   private Report completed(@Nullable Object result) {
     ByteString json;
     try {
-      json = ByteString.copyFromUtf8(result == null ? "{}" : mask.inJson(Json.write(result)));
+      String plain = result == null ? "{}" : Json.write(result);
+      String masked = mask.inJson(plain);
+      if (!masked.equals(plain)) {
+        requireUnread(Json.parse(plain));
+      }
+      json = ByteString.copyFromUtf8(masked);
       if (json.size() <= resultBytesMax) {
         // The writer does not check Json.raw and unknown subclasses of Number.
         var unused = Json.parse(json.toStringUtf8());
@@ -133,6 +139,19 @@ final class Execution {
               .formatted(json.size(), resultBytesMax));
     }
     return attempt.completed(json);
+  }
+
+  /** Fails the attempt if the mask changes a part of the result that the workflow reads. */
+  private void requireUnread(@Nullable Object result) {
+    for (Guard.Read read : assignment.getGuard().getReadsList()) {
+      if (mask.changes(result, read.getPathList(), read.getByStep())) {
+        throw new TaskException(
+            "effect_unknown",
+            ("the task has run, but %s contains one of its secrets, and the workflow would go on"
+                    + " with *** in its place. Read only fields without the secret")
+                .formatted(read.getPathList().stream().reduce("result", (a, b) -> a + "." + b)));
+      }
+    }
   }
 
   private Report failed(TaskException failure) {

@@ -15,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -134,6 +135,28 @@ final class Mask {
     }
     BitSet found = wholes(value.toString());
     return found.isEmpty() ? value : replace(value.toString(), found);
+  }
+
+  /**
+   * Whether the mask changes the part of a JSON value at a path, which has no positions in lists.
+   *
+   * @param wholesCount false if a text may become {@code ***} as a whole
+   */
+  boolean changes(@Nullable Object value, List<String> path, boolean wholesCount) {
+    if (value instanceof List<?> items) {
+      return items.stream().anyMatch(item -> changes(item, path, wholesCount));
+    }
+    if (value instanceof Map<?, ?> fields) {
+      List<String> rest = path.isEmpty() ? path : path.subList(1, path.size());
+      return fields.entrySet().stream()
+          .filter(it -> path.isEmpty() || path.get(0).equals(it.getKey()))
+          .anyMatch(
+              it ->
+                  changes(it.getKey(), List.of(), wholesCount)
+                      || changes(it.getValue(), rest, wholesCount));
+    }
+    Object hidden = path.isEmpty() ? inValue(value) : value;
+    return !Objects.equals(hidden, value) && (wholesCount || !"***".equals(hidden));
   }
 
   /** Also hides long parts of values, because messages often quote only a part of a text. */

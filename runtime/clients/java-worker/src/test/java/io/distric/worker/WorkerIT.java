@@ -58,8 +58,7 @@ final class WorkerIT {
             .task(
                 "app.leaks",
                 JsonMap.class,
-                (input, context) ->
-                    List.of(input, input.toString().contains("Token s3cr3t/v4lue+x")))
+                (input, context) -> List.of(input, input.toString().contains("s3cr3t/v4lue+x")))
             .task("app.refuses", JsonMap.class, (input, context) -> refuse(input, context))
             .start();
   }
@@ -136,10 +135,14 @@ final class WorkerIT {
   @Test
   void shouldFillInSecretsAndHideThem() {
     // when
-    Object result = run("app.leaks { \"a/b\": [\"Token ${secret(\"token\")}\"] }").result(PATIENCE);
+    Object result = run("app.leaks { \"a/b\": [secret(\"token\")] }").result(PATIENCE);
 
     // then
-    assertEquals("{\"r\":[{\"a/b\":[\"Token ***\"]},true]}", Json.write(result));
+    assertEquals("{\"r\":[{\"a/b\":[\"***\"]},true]}", Json.write(result));
+    assertFails(
+        "app.leaks { a: \"Token ${secret(\"token\")}\" }",
+        "effect_unknown",
+        "result contains one of its secrets");
   }
 
   @Test

@@ -125,7 +125,7 @@ final class MaskedReports {
     for (Read read : reads) {
       if (read.byStep()
           ? begins(path, read.path()) || begins(read.path(), path)
-          : path.equals(read.path()) && !hidden.equals(SecretCalls.HIDDEN)) {
+          : begins(path, read.path()) && !hidden.equals(SecretCalls.HIDDEN)) {
         throw new ReadValueHidden(read);
       }
     }
