@@ -42,7 +42,7 @@ final class LinkedData {
       workflow idle { wait end: signal("end") }
       workflow loan { %1$s  wait end: signal("end")  wait note: signal("note") after end }
       workflow order { labels { customer: input.customer }  wait address: signal("address") }
-      workflow remind { labels { customer: input.customer }  wait end: signal("end") }
+      workflow remind { defaults { strict_input: false }  labels { customer: input.customer }  wait end: signal("end") }
       workflow digest { %3$s  wait end: signal("end") }
       workflow flaky { %1$s  wait end: signal("end") with { timeout: 1ms } }
       workflow claim { %1$s  wait end: signal("end")  task check: core.fail { message: input.mark } after end }

@@ -157,9 +157,8 @@ final class RandomRestoreTest {
       Map<String, Set<String>> before, Map<String, Set<String>> after) {
     assertEquals(
         List.of(),
-        after.values().stream()
-            .flatMap(Set::stream)
-            .filter(it -> it.startsWith("MARK-gone"))
+        after.entrySet().stream()
+            .filter(it -> it.getValue().stream().anyMatch(mark -> mark.startsWith("MARK-gone")))
             .toList());
     before.forEach(
         (place, markers) -> {
