@@ -1,5 +1,6 @@
 package io.distric.verticle.cli.demo;
 
+import io.distric.client.Client;
 import io.distric.config.ConfigException;
 import io.distric.config.ConfigLoader;
 import io.distric.config.LoadedConfig;
@@ -40,6 +41,7 @@ final class TrainingCluster {
 
   private final Session session;
   private final Path folder;
+  private final LocalCluster files;
   private final List<LocalNode> nodes;
   private final List<RunningNode> coordinators = new CopyOnWriteArrayList<>();
   private final List<RunningMember> workers = new ArrayList<>();
@@ -53,7 +55,7 @@ final class TrainingCluster {
   TrainingCluster(Session session, Path folder, Path catalog) throws Exception {
     this.session = session;
     this.folder = folder;
-    LocalCluster files = new LocalCluster(folder);
+    this.files = new LocalCluster(folder);
     files.create(new LocalCluster.Plan(COORDINATORS, 1, catalog.toString(), false));
     this.nodes = files.nodes();
   }
@@ -76,6 +78,8 @@ final class TrainingCluster {
         start.get();
       }
     }
+    RunningNode first = coordinators.getFirst();
+    files.createWorkerKeys(Client.builder().url(first.url()).key(first.key().orElse(null)).build());
     workers.add(session.workers().launch(load(nodes.getLast(), more), false));
     return List.copyOf(coordinators);
   }

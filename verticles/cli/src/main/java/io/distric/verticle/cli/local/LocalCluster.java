@@ -1,15 +1,18 @@
 package io.distric.verticle.cli.local;
 
 import io.distric.api.ProblemCode;
+import io.distric.client.Client;
 import io.distric.client.ClientBuilder;
 import io.distric.client.ProblemException;
 import io.distric.client.UnreachableException;
+import io.distric.client.model.AccessKey;
 import io.distric.client.model.ReplicatedLog;
 import io.distric.verticle.cli.session.CliException;
 import io.distric.verticle.cli.session.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +32,7 @@ public final class LocalCluster {
   private static final long READY_NANOS_MAX = TimeUnit.MINUTES.toNanos(3);
   private static final long LEADER_NANOS_MAX = TimeUnit.MINUTES.toNanos(1);
   private static final long STOP_NANOS_MAX = TimeUnit.SECONDS.toNanos(30);
+  private static final Duration KEY_TIME_MAX = Duration.ofMinutes(1);
 
   private final Path folder;
 
@@ -101,14 +105,46 @@ public final class LocalCluster {
   public void start(Plan plan, Map<String, String> settings)
       throws IOException, InterruptedException, CliException {
     create(plan);
-    for (LocalNode node : nodes()) {
+    if (!workersWithAdminKey().isEmpty()) {
+      start(LocalNode::isCoordinator, settings);
+      createWorkerKeys(client().orElseThrow().retryFor(KEY_TIME_MAX).build());
+    }
+    start(_ -> true, settings);
+  }
+
+  private void start(Predicate<LocalNode> which, Map<String, String> settings)
+      throws IOException, InterruptedException, CliException {
+    List<LocalNode> nodes = nodes().stream().filter(which).toList();
+    for (LocalNode node : nodes) {
       if (node.process().isEmpty()) {
         node.start(settings);
       }
     }
-    for (LocalNode node : nodes()) {
+    for (LocalNode node : nodes) {
       awaitReady(node);
     }
+  }
+
+  /** Gives each worker a key of its own. Only running coordinators can create one. */
+  public void createWorkerKeys(Client admin) throws IOException {
+    for (LocalNode worker : workersWithAdminKey()) {
+      AccessKey key = admin.access().createKey(worker.name(), List.of("worker"), null);
+      String text = Files.readString(worker.config());
+      Files.writeString(
+          worker.config(), text.replace(worker.configuredKey(), key.secret().orElseThrow()));
+    }
+  }
+
+  private List<LocalNode> workersWithAdminKey() throws IOException {
+    List<LocalNode> nodes = nodes();
+    String admin = nodes.getFirst().configuredKey();
+    List<LocalNode> found = new ArrayList<>();
+    for (LocalNode node : nodes) {
+      if (!node.isCoordinator() && !admin.isEmpty() && node.configuredKey().equals(admin)) {
+        found.add(node);
+      }
+    }
+    return found;
   }
 
   private static void awaitReady(LocalNode node)

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * A node of a {@link LocalCluster}. Next to its data folder are its configuration, its log and a
@@ -38,6 +39,7 @@ public final class LocalNode {
           "-XX:-G1UseAdaptiveIHOP",
           "-XX:InitiatingHeapOccupancyPercent=70");
 
+  private static final Pattern KEY = Pattern.compile("(?m)^  key: (\\S+)$");
   private static final Duration ANSWER_MAX = Duration.ofSeconds(5);
 
   /** Maximum difference between two readings of the start time of the same process. */
@@ -67,6 +69,15 @@ public final class LocalNode {
   /** Its configuration file. */
   public Path config() {
     return data.resolveSibling(name + ".yaml");
+  }
+
+  /** The API key in its configuration file; empty with {@code --insecure}. */
+  String configuredKey() throws IOException {
+    return KEY.matcher(Files.readString(config()))
+        .results()
+        .map(it -> it.group(1))
+        .findFirst()
+        .orElse("");
   }
 
   private Path pidFile() {
