@@ -23,7 +23,8 @@ final class TrainingRules {
     for (int i = 0; i < rules; i++) {
       yaml.append("  - id: trained-").append(i).append("\n    priority: ").append(i % 1000);
       yaml.append("\n    when: {all: [").append(condition(i, fields)).append(", ");
-      yaml.append(condition(i / 7 + 3, fields)).append("]}\n");
+      // Conditions on the same field could contradict each other.
+      yaml.append(condition(i / 7 + 3, fields).replace("field: f", "field: e")).append("]}\n");
       yaml.append("    actions: [{workflow: training, params: {n: {ref: size}, of: text}}]\n");
     }
     return yaml.toString();
@@ -71,9 +72,9 @@ final class TrainingRules {
       int low = i * 31 % 2000;
       text.append("rule \"written-%d\" {\n  priority %d\n".formatted(i, i % 1000));
       text.append(
-          "  when f%d == \"v%d\" and f%d in %d..%d\n"
+          "  when f%d == \"v%d\" and n%d in %d..%d\n"
               .formatted(i % 90, i % 80, i % 70, low, low + 9));
-      text.append("   and (not (g.h >= %d.5) or f3 starts_with 'p%d')\n".formatted(low, i % 40));
+      text.append("   and (not (g.h >= %d.5) or name starts_with 'p%d')\n".formatted(low, i % 40));
       text.append("  run training { n: size, of: \"text\" }\n}\n");
     }
     return text.toString();
