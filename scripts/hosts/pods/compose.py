@@ -37,7 +37,8 @@ def check(machine: Machine, cleanup: ExitStack) -> None:
     with clients.sending():
         old = coordinators()[0]
         say(f"  creating {old.name} again, with its volume")
-        old.stop(int(project["services"][old.name]["stop_grace_period"].removesuffix("s")))
+        minutes, _, seconds = project["services"][old.name]["stop_grace_period"].rpartition("m")
+        old.stop(60 * int(minutes or 0) + int(seconds.removesuffix("s")))
         old.remove()
         running[old.name] = Container(plans[old.name], machine.network)
         _await_health(running[old.name], project)

@@ -55,6 +55,9 @@ class Container:
             words = [*self._enter(), *command]
             return subprocess.Popen(words, stdin=subprocess.DEVNULL, stdout=log, stderr=log)
 
+    def restart(self) -> None:
+        self.process = self.start("distric", *self._plan.arguments)
+
     def run(self, *command: str, text: str = "") -> str:
         title = f"{self.name}: {shlex.join(command)}"
         return output(*self._enter(), *command, text=text, title=title)

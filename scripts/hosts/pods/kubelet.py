@@ -50,7 +50,8 @@ def memory_limit(spec: Any) -> int:
 
 
 class Kubelet:
-    """It restarts no container: an exit or a failed liveness probe fails the test."""
+    """An exit or a failed liveness probe fails the test. Only a worker may start again, while
+    coordinators of the previous release refuse its certificate."""
 
     def __init__(self, server: ApiServer, machine: Machine, full_heaps: bool) -> None:
         self.failed_hooks: list[str] = []
@@ -110,12 +111,11 @@ class Kubelet:
         binding = {"metadata": {"name": name}, "target": {"name": "test"}}
         if not self._server.call("POST", f"{CORE}/pods/{name}/binding", binding):
             return
-        is_previous = container["image"].endswith(f":{PREVIOUS.name}")
         # The JVM would read the limit from its cgroup.
         full = f"-XX:MaxRAM={memory_limit(spec)} -XX:InitialRAMPercentage=100 -XX:+AlwaysPreTouch"
         plan = Plan(
             name=name,
-            image=self._machine.previous_image if is_previous else self._machine.image,
+            image=self._machine.previous_image if _is_previous(spec) else self._machine.image,
             arguments=container["args"],
             variables={
                 "JDK_JAVA_OPTIONS": full if self._full_heaps else QUICK_JVM,
@@ -180,6 +180,9 @@ class Kubelet:
         while not pod.deleted.wait(max(0, min(due.values()) - time.monotonic())):
             if pod.crashed:
                 return
+            if pod.container.process.poll() == 1 and self._is_too_early(pod):
+                pod.container.restart()
+                failures.clear()
             pod.container.check()
             kind = min(due, key=due.__getitem__)
             probe, get = container[kind], container[kind]["httpGet"]
@@ -198,6 +201,10 @@ class Kubelet:
                 raise HostsError(f"the {kind} of {pod.container.name} has failed: {text}")
             elif passed:
                 due = afterwards
+
+    def _is_too_early(self, pod: Pod) -> bool:
+        is_new_worker = pod in self.pods("worker") and not _is_previous(pod.spec)
+        return is_new_worker and any(_is_previous(it.spec) for it in self.pods("coordinator"))
 
     def _terminate(self, pod: Pod) -> None:
         seconds = pod.spec["terminationGracePeriodSeconds"]
@@ -219,6 +226,10 @@ class Kubelet:
         condition = {"type": "Ready", "status": str(ready), "lastTransitionTime": now}
         status = {"status": {"phase": "Running", "conditions": [condition]}}
         self._server.call("PATCH", f"{CORE}/pods/{pod.container.name}/status", status)
+
+
+def _is_previous(spec: Any) -> bool:
+    return bool(spec["containers"][0]["image"].endswith(f":{PREVIOUS.name}"))
 
 
 def _variables(pod: str, entries: Any) -> dict[str, str]:
