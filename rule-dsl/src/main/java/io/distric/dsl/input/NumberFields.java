@@ -130,7 +130,7 @@ public final class NumberFields {
     };
   }
 
-  /** Returns what is {@link #converted} in the operands of an order comparison. */
+  /** Returns the conversions that the operands of an order comparison need. */
   public static List<Expr> conversions(Expr expr) {
     boolean isOrder =
         expr instanceof Expr.Between
@@ -141,8 +141,8 @@ public final class NumberFields {
   }
 
   /**
-   * Returns the calls of {@code number} without whose results a value is missing, and the names
-   * that can stand for such a call.
+   * Returns the calls of {@code number} that a value needs. Also returns its names, because a let
+   * can stand for such a call.
    */
   public static List<Expr> converted(Expr value) {
     return convertedIn(value).toList();
