@@ -15,9 +15,11 @@ final class IsolationMessages {
   private IsolationMessages() {}
 
   static TaskType.Builder add(WorkerHello.Slots slots, TaskType.Builder type) {
-    return type.setIsolates(slots.isolatedCapacity() > 0)
+    // A worker without Landlock has processes for isolated attempts, but may not accept them.
+    boolean accepts = slots.features().contains(WorkerFeature.ISOLATION);
+    return type.setIsolates(accepts && slots.isolatedCapacity() > 0)
         .setIsolatedSlots(slots.isolatedCapacity())
-        .setAcceptsIsolation(slots.features().contains(WorkerFeature.ISOLATION))
+        .setAcceptsIsolation(accepts)
         .setIsolatedByDefault(slots.features().contains(WorkerFeature.ISOLATED_BY_DEFAULT));
   }
 

@@ -6,6 +6,7 @@ import io.distric.api.WorkerFeature;
 import io.distric.grpc.v1.Hello;
 import io.distric.grpc.v1.TaskType;
 import io.distric.protocol.WorkerHello;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -71,6 +72,18 @@ final class WorkerMessagesTest {
     // then
     assertEquals(getsTasks, decoded.features(name).contains(WorkerFeature.GUARDS));
     assertEquals(getsTasks, WorkerMessages.encode(decoded).getTaskTypes(0).getGuards());
+  }
+
+  @Test
+  void shouldNotOfferIsolationForAWorkerThatHasProcessesButNoSandbox() {
+    // given
+    WorkerHello.Slots slots = new WorkerHello.Slots("host.run", 8, 0, false, List.of(), 4, null, 0);
+
+    // when
+    TaskType sent = IsolationMessages.add(slots, TaskType.newBuilder()).build();
+
+    // then
+    assertEquals(List.of(), IsolationMessages.features(sent));
   }
 
   private static String decodedVersion(String version) {
