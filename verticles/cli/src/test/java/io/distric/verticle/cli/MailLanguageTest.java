@@ -83,7 +83,7 @@ final class MailLanguageTest {
           """
           secret("mail") | "open" | every viewer of the catalog can read the password
           smtps:// | https:// | server must be an address
-          mail.example.com | ${raw(input.to)} | input.to chooses the server
+          mail.example.com | ${raw(input.to)} | data chooses the server
           user: | tls: false, user: | a login needs TLS
           subject: | subjekt: | has no parameter 'subjekt'
           @2027-03-26 | "26.3." | is no date
