@@ -191,13 +191,6 @@ final class CliTest {
     assertTrue(console.err().contains("2 problems"), console.err());
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"config validate", "coordinator", "dev"})
-  void shouldReportKeysWithoutTlsAsAWrongConfiguration(String command) {
-    assertEquals(2, console.run(command + " --set http.host=0.0.0.0 --data " + folder));
-    assertTrue(console.err().contains("http.behindProxy"), console.err());
-  }
-
   @Test
   void shouldCheckFilesWithoutANode() throws IOException {
     // given

@@ -4,6 +4,7 @@ import io.distric.command.EngineFeature;
 import io.distric.config.ConfigException;
 import io.distric.config.LoadedConfig;
 import io.distric.config.NodeConfig;
+import io.distric.verticle.data.ApiKey;
 import io.distric.verticle.node.MemberPlan;
 import io.distric.verticle.node.NodeLauncher;
 import io.distric.verticle.node.RunningMember;
@@ -12,6 +13,7 @@ import io.distric.verticle.process.ProcessSettings;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -30,6 +32,11 @@ public record ProcessLauncher(Consumer<RunningNode> onWaiting) implements NodeLa
   public RunningNode launch(NodeConfig config) throws IOException, InterruptedException {
     ProcessSettings.apply(config.telemetry());
     return Node.start(config, EngineFeature.LEVEL_MAX, onWaiting);
+  }
+
+  @Override
+  public Optional<String> hostRefusal(NodeConfig config) throws IOException {
+    return ApiKey.hostRefusal(config);
   }
 
   @Override

@@ -2,6 +2,7 @@ package io.distric.verticle.node;
 
 import io.distric.config.NodeConfig;
 import java.io.IOException;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /** Starts nodes in this JVM, for commands that need one. */
@@ -23,5 +24,10 @@ public interface NodeLauncher {
    */
   default NodeLauncher reporting(Consumer<RunningNode> onWaiting) {
     return this;
+  }
+
+  /** Returns why a coordinator must not listen at {@code http.host}; empty if it may. */
+  default Optional<String> hostRefusal(NodeConfig config) throws IOException {
+    return Optional.empty();
   }
 }

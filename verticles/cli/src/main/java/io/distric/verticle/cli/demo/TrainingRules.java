@@ -22,17 +22,17 @@ final class TrainingRules {
             "workflows: [{id: training, tasks: [{id: a, task: core.noop}]}]\nrules:\n");
     for (int i = 0; i < rules; i++) {
       yaml.append("  - id: trained-").append(i).append("\n    priority: ").append(i % 1000);
-      yaml.append("\n    when: {all: [").append(condition(i, fields)).append(", ");
+      yaml.append("\n    when: {all: [").append(condition(i, 0, fields)).append(", ");
       // Conditions on the same field could contradict each other.
-      yaml.append(condition(i / 7 + 3, fields).replace("field: f", "field: e")).append("]}\n");
+      yaml.append(condition(i / 7 + 3, fields, fields)).append("]}\n");
       yaml.append("    actions: [{workflow: training, params: {n: {ref: size}, of: text}}]\n");
     }
     return yaml.toString();
   }
 
   /** Returns a condition. The number selects its field, operator and values. */
-  private static String condition(int number, int fields) {
-    int field = number % fields;
+  private static String condition(int number, int firstField, int fields) {
+    int field = firstField + number % fields;
     int low = number * 31 % 2000;
     return switch (number % 13) {
       case 0 -> test(field, "equals", "'v" + number % 80 + "'");
@@ -40,7 +40,7 @@ final class TrainingRules {
       case 2 -> test(field, "in", "[a" + number % 60 + ", b, c]");
       case 3 -> "{not: " + test(field, "greater_or_equal", Integer.toString(low)) + "}";
       case 4 -> test(field, "starts_with", "'p" + number % 40 + "'");
-      case 5 -> any(number, fields);
+      case 5 -> any(number, firstField, fields);
       case 6 -> test(field, "matches", "'^v[0-" + number % 9 + "]+x?$'");
       case 7 -> "{expr: 'f" + field + " > " + low + " and g.h != \"v" + number % 50 + "\"'}";
       case 8 -> test(field, "contains", "'q" + number % 70 + "'");
@@ -51,12 +51,12 @@ final class TrainingRules {
     };
   }
 
-  private static String any(int number, int fields) {
+  private static String any(int number, int firstField, int fields) {
     return "{any: [%s, {all: [%s, %s]}]}"
         .formatted(
-            condition(number + 1, fields),
-            condition(number + 3, fields),
-            condition(number + 5, fields));
+            condition(number + 1, firstField, fields),
+            condition(number + 3, firstField, fields),
+            condition(number + 5, firstField, fields));
   }
 
   private static String test(int field, String operator, String value) {

@@ -12,7 +12,6 @@ import io.distric.verticle.cli.session.Table;
 import io.distric.verticle.cli.session.Terminal;
 import io.distric.verticle.cli.verbs.VerbSpec;
 import io.distric.verticle.cli.verbs.Verbs;
-import io.distric.verticle.data.ApiKey;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.util.List;
@@ -65,21 +64,21 @@ public final class ConfigCommand implements CliCommand {
     Terminal terminal = session.terminal();
     LoadedConfig loaded = flags.load(Map.of());
     switch (verb) {
-      case validate -> validate(terminal, loaded.config());
+      case validate -> validate(session, loaded.config());
       case show -> show(terminal, loaded);
     }
     return ExitCode.OK;
   }
 
-  private static void validate(Terminal terminal, NodeConfig config)
+  private static void validate(Session session, NodeConfig config)
       throws CliException, IOException {
     // Only a node of a cluster can be a worker, which takes no keys on its HTTP port.
     if (!config.cluster().enabled()) {
-      Nodes.requireSafeHost(config);
+      Nodes.requireSafeHost(session, config);
     }
-    terminal.print(
-        "the configuration is valid"
-            + ApiKey.hostRefusal(config).map(" only for a worker: "::concat).orElse(""));
+    String limit =
+        session.launcher().hostRefusal(config).map(" only for a worker: "::concat).orElse("");
+    session.terminal().print("the configuration is valid" + limit);
   }
 
   private void show(Terminal terminal, LoadedConfig loaded) {

@@ -8,7 +8,6 @@ import io.distric.replica.LostStateException;
 import io.distric.verticle.cli.session.CliException;
 import io.distric.verticle.cli.session.ExitCode;
 import io.distric.verticle.cli.session.Session;
-import io.distric.verticle.data.ApiKey;
 import io.distric.verticle.node.RunningMember;
 import io.distric.verticle.node.RunningNode;
 import java.io.IOException;
@@ -40,8 +39,8 @@ public final class Nodes {
   }
 
   /** Reports an unsafe address as a wrong configuration, after which systemd does not restart. */
-  static void requireSafeHost(NodeConfig config) throws CliException, IOException {
-    Optional<String> refusal = ApiKey.hostRefusal(config);
+  static void requireSafeHost(Session session, NodeConfig config) throws CliException, IOException {
+    Optional<String> refusal = session.launcher().hostRefusal(config);
     if (refusal.isPresent()) {
       throw CliException.of(ProblemCode.BAD_CONFIGURATION, refusal.get(), ExitCode.USAGE);
     }
@@ -98,7 +97,7 @@ public final class Nodes {
    */
   static int run(Session session, NodeConfig config, Consumer<RunningNode> onReady)
       throws Exception {
-    requireSafeHost(config);
+    requireSafeHost(session, config);
     StopSignal signal = new StopSignal();
     RunningNode node = signal.start(() -> launch(session, config), RunningNode::stop);
     onReady.accept(node);
