@@ -209,7 +209,8 @@ class ThreeMembersTest {
 
   @Test
   void shouldTellFollowersOfACommitWithoutAFurtherEntry() throws IOException {
-    // given
+    // given: an election on a busy machine would add an entry
+    electionTimeoutMax = Duration.ofDays(20);
     startAll();
     int leader = leader();
     long before = replicas[leader].group("ledger").lastEntry();
