@@ -156,6 +156,10 @@ public final class TaggedFields {
     STRANDED_EFFECTS(640),
     /** When an instance has last failed, if none of its own steps has ended at that time. */
     FAILED_AT(641),
+    /** Why an instance has ended, see {@code EndReason}. */
+    END_REASON(720),
+    /** What its end has left wrong, see {@code Trouble}. */
+    TROUBLES(721),
     /** Present if an instance, or one that it repeats, can have taken signals without a trace. */
     UNTRACED_SIGNALS(642),
     /** The effects of the signals of ended instances, see {@code SignalEffects}. */

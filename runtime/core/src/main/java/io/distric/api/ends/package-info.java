@@ -1,4 +1,4 @@
-/** Describes and selects the ends of instances. It uses no other package. */
+/** Describes and selects the ends of instances. */
 @NullMarked
 package io.distric.api.ends;
 

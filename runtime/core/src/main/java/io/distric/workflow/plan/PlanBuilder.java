@@ -351,7 +351,7 @@ public final class PlanBuilder {
     List<Expr> values =
         Stream.concat(Stream.of(failure.code()), failure.message().stream()).toList();
     Probe probe = probes.of(failure.id(), new Expr.ListOf(values, Span.NONE), Use.VALUE);
-    draft.work = () -> new PlanNode.Fail(code.get(), message == null ? null : message.get(), probe);
+    draft.work = () -> new PlanNode.Fail(code.get(), message == null ? null : message.get(), probe, false);
   }
 
   private void addFinish(Step.Finish end, Part part, @Nullable Branch within) {

@@ -10,6 +10,7 @@ import io.distric.dsl.ast.TaskError;
 import io.distric.dsl.compile.CompiledExpression;
 import io.distric.dsl.order.Unnamed;
 import io.distric.dsl.order.UnnamedSteps;
+import io.distric.dsl.task.TaskDescriptions;
 import io.distric.dsl.value.Scope;
 import io.distric.workflow.plan.text.TextPlan;
 import java.util.ArrayList;
@@ -84,6 +85,12 @@ public record PlanNode(
   /** Returns the ordinal of the step that undoes this one, or -1. */
   public int undo() {
     return work instanceof RunTask task ? task.undo() : -1;
+  }
+
+  /** Returns whether an effect of this step that has no undo may outlast the end of its work. */
+  public boolean mayStay() {
+    return optional
+        || (work instanceof RunTask task && task.type().equals(TaskDescriptions.SMTP_SEND));
   }
 
   /** Returns the plan of the instances that this step runs, or null. */
@@ -298,8 +305,10 @@ public record PlanNode(
    *
    * @param message null: the message names the step
    * @param probe finds the faults of the code and the message
+   * @param escalates whether it undoes nothing, and leaves the instance to an operator
    */
-  public record Fail(CompiledExpression code, @Nullable CompiledExpression message, Probe probe)
+  public record Fail(
+      CompiledExpression code, @Nullable CompiledExpression message, Probe probe, boolean escalates)
       implements Work {}
 
   /** Completes the workflow. The engine does this without a worker. */
