@@ -117,6 +117,7 @@ PARALLEL: 'parallel';
 CONTINUE: 'continue';
 COMMIT: 'commit';
 FINISH: 'finish';
+ESCALATE: 'escalate';
 FAIL: 'fail';
 
 EQUAL: '==';

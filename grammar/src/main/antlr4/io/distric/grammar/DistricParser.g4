@@ -125,12 +125,12 @@ step
   | FOREACH id COLON id IN expr stepPart* block
   | REPEAT id COLON UNTIL expr stepPart* block
   | WAIT id COLON expr stepPart* (WHILE block)?
-  | FAIL id COLON expr stepPart*
+  | (FAIL | ESCALATE) id COLON expr stepPart*
   | FINISH id COLON map stepPart*
   ;
 
 stepPart: AFTER id (COMMA id)* | IF expr | with | undo;
-undo: UNDO LEFT_BRACE TASK id COLON qualified map? with? RIGHT_BRACE;
+undo: UNDO LEFT_BRACE (TASK id COLON qualified map? with?)? RIGHT_BRACE;
 
 switchCase: CASE expr (COMMA expr)* block;
 block: LEFT_BRACE (step | carry | roundReply)* RIGHT_BRACE;
@@ -152,7 +152,7 @@ orderedStep
   | FOREACH id COLON id IN expr orderedPart* orderedBlock
   | REPEAT id COLON UNTIL expr orderedPart* orderedBlock
   | WAIT id COLON expr orderedPart* (WHILE orderedBlock)? onTimeout?
-  | FAIL id COLON expr orderedPart*
+  | (FAIL | ESCALATE) id COLON expr orderedPart*
   | FINISH id COLON map orderedPart*
   | IF expr orderedBlock elsePart*
   | (PARALLEL | STEPS) orderedBlock
@@ -308,7 +308,7 @@ name: reference | AND | OR | NOT | IN | IS | NULL | TRUE | FALSE;
 word
   : NAME | ENDPOINT | CONNECTION | DECISION | WINDOW | LIVE | SIGNAL | REPLY | ADD | REQUEST | ALLOW | LABELS
   | ALWAYS | ACCEPT | RETRY
-  | STATE | MODEL | UNCOUNT | INPUTS | CANCEL | WHILE | CARRY | FINISH | FAIL
+  | STATE | MODEL | UNCOUNT | INPUTS | CANCEL | WHILE | CARRY | FINISH | ESCALATE | FAIL
   | MESSAGE | STEPS | PARALLEL | CONTINUE | COMMIT
   ;
 

@@ -135,6 +135,12 @@ public enum Clause {
   REPEAT(Parent.STEPS, "repeat", "repeat", "Repeats steps until a condition holds."),
   WAIT(Parent.STEPS, "wait", "wait", "Waits for a signal or for a time."),
   FAIL(Parent.STEPS, "fail", "fail", "Fails the workflow with an error code: `fail id: \"code\"`."),
+  ESCALATE(
+      Parent.STEPS,
+      "escalate",
+      "escalate",
+      "Hands the instance to an operator as a dead letter, and undoes nothing: `escalate id:"
+          + " \"code\"`."),
   FINISH(
       Parent.STEPS,
       "finish",
@@ -205,8 +211,8 @@ public enum Clause {
       Parent.STEP,
       "undo",
       "undo",
-      "Task that reverses this task if the workflow, or one that started it, fails and has `on"
-          + " failure { compensate }`; also after a signal in `undo_on`."),
+      "Task that reverses this task after a failure or cancellation. `undo {}`: the effect may"
+          + " stay."),
 
   WHILE(
       Parent.STEP,
@@ -306,6 +312,7 @@ public enum Clause {
                   "while",
                   "carry",
                   "finish",
+                  "escalate",
                   "fail",
                   "message",
                   "steps",

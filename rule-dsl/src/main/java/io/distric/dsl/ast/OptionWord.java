@@ -223,7 +223,7 @@ public enum OptionWord {
       Form.BOOLEAN,
       "`true`: a `wait` also completes when the steps of its `while` have ended.",
       Place.WAIT),
-  MESSAGE(Form.VALUE, "Message of the error of a `fail`.", Place.FAIL),
+  MESSAGE(Form.VALUE, "Message of the error of a `fail` or `escalate`.", Place.FAIL),
   DETACHED(
       Form.BOOLEAN,
       "`true`: a step `workflow` only starts the other workflow, which lives on its own.",

@@ -64,6 +64,7 @@ public sealed interface Step
    * @param type task type, such as {@code http.get}
    * @param condition the task is skipped unless this is true; empty: always run
    * @param undo task that reverses this one during compensation
+   * @param hasEmptyUndo whether it has {@code undo {}}: its effect may stay
    */
   record Task(
       String id,
@@ -73,6 +74,7 @@ public sealed interface Step
       Optional<Expr> condition,
       Options options,
       Optional<Undo> undo,
+      boolean hasEmptyUndo,
       Span span)
       implements Step {
     public Task {
@@ -375,11 +377,14 @@ public sealed interface Step
    *
    * @param code code of the error
    * @param message message of the error; empty: one that names the step
+   * @param escalates whether it is written {@code escalate}: it undoes nothing, and leaves the
+   *     instance to an operator
    */
   record Fail(
       String id,
       Expr code,
       Optional<Expr> message,
+      boolean escalates,
       List<String> after,
       Optional<Expr> condition,
       Span span)
@@ -389,6 +394,11 @@ public sealed interface Step
 
     public Fail {
       after = List.copyOf(after);
+    }
+
+    /** Returns the keyword of the step. */
+    public String word() {
+      return escalates ? "escalate" : "fail";
     }
 
     /** Returns whether a text can be the code. The engine reserves that of a failed undo. */

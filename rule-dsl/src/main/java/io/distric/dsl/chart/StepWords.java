@@ -37,7 +37,8 @@ final class StepWords {
       case Step.Repeat loop -> "repeats until " + print(loop.until());
       case Step.Wait pause ->
           pause.block().map(it -> block(pause, it)).orElseGet(() -> waits(pause));
-      case Step.Fail failure -> "fails with " + print(failure.code());
+      case Step.Fail failure ->
+          (failure.escalates() ? "escalates with " : "fails with ") + print(failure.code());
       case Step.Finish end -> "ends the workflow" + outcome(end);
       case Step.Detached start -> "starts the workflow " + start.workflow();
       case Step.Child child -> "runs the workflow " + child.workflow();

@@ -67,11 +67,11 @@ record StepWords(DocumentScanner scan, Consumer<Lexeme> operand) {
         : !scan.ahead(-2).is(".") && (BEFORE_NAME.contains(text) || Vocabulary.isOperator(text));
   }
 
-  /** A step, a constant or a task type can be called {@code fail} or {@code finish}. */
+  /** A step, a constant or a task type can be called {@code fail}, for example. */
   private boolean beginsStep(Lexeme lexeme) {
     return Vocabulary.has(Vocabulary.STEPS, lexeme.text())
         && !scan.ahead(1).is(".")
-        && (!(lexeme.is("fail") || lexeme.is("finish"))
+        && (!Clause.ALSO_NAMES.contains(lexeme.text())
             || scan.ahead(2).is(":")
             || scan.isFirstOfLine(lexeme));
   }

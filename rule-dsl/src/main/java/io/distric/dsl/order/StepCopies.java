@@ -21,13 +21,15 @@ final class StepCopies {
               it.condition(),
               it.options(),
               it.undo(),
+              it.hasEmptyUndo(),
               it.span());
       case Step.Switch it -> ofSwitch(it, after, inner);
       case Step.Foreach it -> it.withSteps(inner.apply(it.steps()), after);
       case Step.Repeat it -> it.withSteps(inner.apply(it.steps()), after);
       case Step.Wait it -> ofWait(it, after, inner, it.optional());
       case Step.Fail it ->
-          new Step.Fail(it.id(), it.code(), it.message(), after, it.condition(), it.span());
+          new Step.Fail(
+              it.id(), it.code(), it.message(), it.escalates(), after, it.condition(), it.span());
       case Step.Finish it ->
           new Step.Finish(it.id(), it.output(), after, it.condition(), it.span());
       case Step.Child it ->

@@ -100,7 +100,7 @@ record WorkflowPrinter(OptionsPrinter options, Workflow workflow) {
       case Step.Wait pause -> pause(pause, builder);
       case Step.Fail failure ->
           builder
-              .put("fail", Parameters.value(failure.code()))
+              .put(failure.word(), Parameters.value(failure.code()))
               .putIfPresent("message", failure.message().map(Parameters::value));
       case Step.Finish end -> builder.put("finish", Parameters.entries(end.output()));
       case Step.Detached start ->
@@ -184,6 +184,9 @@ record WorkflowPrinter(OptionsPrinter options, Workflow workflow) {
         .putIfPresent("if", task.condition().map(Parameters::expression))
         .putAll(options.print(task.options()))
         .putIfPresent("undo", task.undo().map(undo -> undo(undo, task.id())));
+    if (task.hasEmptyUndo()) {
+      builder.put("undo", new MapBuilder().done());
+    }
   }
 
   private Value.Fields undo(Step.Undo undo, String task) {

@@ -105,7 +105,9 @@ record WorkflowText(LanguageLines lines, Workflow workflow) {
               after(task),
               condition(task.condition()),
               MapText.with(task.options()),
-              task.undo().map(WorkflowText::undo));
+              task.hasEmptyUndo()
+                  ? Optional.of(Part.of("undo {}"))
+                  : task.undo().map(WorkflowText::undo));
       case Step.Child child -> start(head, child, child.workflow(), child.params());
       case Step.Detached start -> start(head, start, start.workflow(), start.params());
       case Step.Finish end ->
@@ -130,7 +132,7 @@ record WorkflowText(LanguageLines lines, Workflow workflow) {
       case Step.Wait pause -> pause("wait" + head, pause, place);
       case Step.Fail failure ->
           lines.clause(
-              "fail" + head + ExpressionPrinter.print(failure.code()),
+              failure.word() + head + ExpressionPrinter.print(failure.code()),
               after(failure),
               condition(failure.condition()),
               MapText.with(

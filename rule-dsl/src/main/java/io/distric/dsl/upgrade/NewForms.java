@@ -35,10 +35,8 @@ public final class NewForms {
         .distinct()
         .forEach(name -> forms.add(name + "(…)"));
 
-    if (declaration instanceof Workflow workflow
-        && workflow.allSteps().stream()
-            .anyMatch(it -> it instanceof Step.Wait wait && wait.answer().admitsStarter())) {
-      forms.add("separate: false");
+    if (declaration instanceof Workflow workflow) {
+      workflow.allSteps().forEach(step -> addOf(step, forms));
     }
 
     if (declaration instanceof Schedule it && it.options().find(Schedule.DAYS).isPresent()) {
@@ -54,5 +52,17 @@ public final class NewForms {
     }
 
     return forms;
+  }
+
+  private static void addOf(Step step, List<String> forms) {
+    if (step instanceof Step.Wait wait && wait.answer().admitsStarter()) {
+      forms.add("separate: false");
+    }
+    if (step instanceof Step.Fail failure && failure.escalates()) {
+      forms.add("escalate");
+    }
+    if (step instanceof Step.Task task && task.hasEmptyUndo()) {
+      forms.add("undo {}");
+    }
   }
 }

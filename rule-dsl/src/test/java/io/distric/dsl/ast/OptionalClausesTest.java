@@ -44,7 +44,8 @@ final class OptionalClausesTest {
           wait ok: approval("ok") with { roles: ["finance"], show: { box: 1 } }
           reply { box: 1 }
         }
-        foreach each: box in [1] with { keep_going: 2 } { task pack: core.noop }
+        foreach each: box in [1] with { keep_going: 2 } { task pack: core.noop undo {} }
+        escalate escalate: "stuck" after each with { message: "look" }
       }
 
       test "ships" {
@@ -74,7 +75,10 @@ final class OptionalClausesTest {
     assertEquals(Optional.of("fail"), ask.otherInput());
     assertEquals(List.of("box"), keys(asks.reply().orElseThrow().entries()));
     assertEquals(List.of("box"), keys(((Step.Wait) asks.steps().getFirst()).answer().show()));
-    assertEquals(Optional.of(2), ((Step.Foreach) ask.steps().getLast()).keepGoing());
+    Step.Foreach each = (Step.Foreach) ask.steps().get(1);
+    assertEquals(Optional.of(2), each.keepGoing());
+    assertTrue(((Step.Task) each.steps().getFirst()).hasEmptyUndo());
+    assertTrue(((Step.Fail) ask.steps().getLast()).escalates());
   }
 
   @Test

@@ -162,7 +162,13 @@ record RandomWorkflows(
 
   private Step failure(String id, List<String> after) {
     return new Step.Fail(
-        id, exprs.expr(1), models.maybe(() -> exprs.expr(1)), after, condition(), Span.NONE);
+        id,
+        exprs.expr(1),
+        models.maybe(() -> exprs.expr(1)),
+        random.nextBoolean(),
+        after,
+        condition(),
+        Span.NONE);
   }
 
   private Step.Wait pause(String id, List<String> after) {
@@ -215,6 +221,14 @@ record RandomWorkflows(
   }
 
   private Step.Task task(String id, List<String> after) {
+    Optional<Step.Undo> undo =
+        models.maybe(
+            () ->
+                new Step.Undo(
+                    random.nextBoolean() ? id + ".undo" : "u",
+                    "core.noop",
+                    exprs.entries(1),
+                    models.options()));
     return new Step.Task(
         id,
         "core.noop",
@@ -222,13 +236,8 @@ record RandomWorkflows(
         after,
         condition(),
         models.options(),
-        models.maybe(
-            () ->
-                new Step.Undo(
-                    random.nextBoolean() ? id + ".undo" : "u",
-                    "core.noop",
-                    exprs.entries(1),
-                    models.options())),
+        undo,
+        undo.isEmpty() && random.nextBoolean(),
         Span.NONE);
   }
 }

@@ -147,6 +147,6 @@ public final class TaskSketch {
   }
 
   public Step build() {
-    return new Step.Task(id, type, params, after, condition, options(), undo, Span.NONE);
+    return new Step.Task(id, type, params, after, condition, options(), undo, false, Span.NONE);
   }
 }

@@ -9,10 +9,18 @@ import io.distric.dsl.print.ExpressionPrinter;
 import io.distric.dsl.source.DiagnosticCode;
 import io.distric.dsl.value.Value;
 
-/** Checks the workflow step {@code fail}. */
+/** Checks the workflow steps {@code fail} and {@code escalate}. */
 record FailChecker(ExpressionChecker expressions, ItemDiagnostics diagnostics) {
 
-  void check(Step.Fail failure) {
+  void check(Step.Fail failure, boolean runsOnFailure) {
+    if (failure.escalates() && runsOnFailure) {
+      diagnostics.error(
+          DiagnosticCode.NOT_IN_WORKFLOW,
+          failure.span(),
+          "'%s' cannot escalate in 'on failure', because the undos have already run"
+              .formatted(failure.id()),
+          "write 'fail' here, which also leaves a dead letter");
+    }
     checkText(failure, "code", failure.code());
     failure.message().ifPresent(message -> checkText(failure, "message", message));
     if (failure.code() instanceof Expr.Literal(Value.Text(String code), _)

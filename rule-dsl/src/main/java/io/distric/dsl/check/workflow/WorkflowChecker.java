@@ -218,7 +218,9 @@ public final class WorkflowChecker {
       case Step.Foreach loop -> loops.foreach(loop, () -> loop.steps().forEach(this::step));
       case Step.Repeat loop -> loops.repeat(loop, () -> loop.steps().forEach(this::step));
       case Step.Wait pause -> pause(pause);
-      case Step.Fail failure -> new FailChecker(expressions, diagnostics).check(failure);
+      case Step.Fail failure ->
+          new FailChecker(expressions, diagnostics)
+              .check(failure, graph.runsOnFailure(failure.id()));
       case Control _ -> {}
       case Step.Finish end -> finish(end);
       case Step.Child child -> start(child, child.workflow(), child.params());

@@ -123,7 +123,9 @@ record StepValues(Declarations declarations) {
   /** The error with which one of these steps fails. */
   static Shape error(List<StepOutline> steps) {
     List<String> codes = new ArrayList<>();
-    steps.stream().filter(it -> it.is("fail")).forEach(it -> codes.addAll(it.head().texts()));
+    steps.stream()
+        .filter(it -> it.is("fail") || it.is("escalate"))
+        .forEach(it -> codes.addAll(it.head().texts()));
     TaskError.codes().forEach(code -> codes.add(TaskError.general(code)));
     List<Field> fields = new ArrayList<>();
     fields.add(new Field("code", Shape.ofTexts(codes), "The error code."));

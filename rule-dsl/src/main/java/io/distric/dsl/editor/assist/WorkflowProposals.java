@@ -108,7 +108,7 @@ final class WorkflowProposals {
   private void nextSteps(StepOutline last) {
     boolean onFailure = last.around().anyMatch(StepOutline::isOnFailure);
     Clause.of(Clause.Parent.STEPS).stream()
-        .filter(it -> !(onFailure && it == Clause.FINISH))
+        .filter(it -> !(onFailure && (it == Clause.FINISH || it == Clause.ESCALATE)))
         .forEach(it -> proposals.clause(it, 1));
     if (!last.isOrdered()) {
       return;
@@ -293,7 +293,7 @@ final class WorkflowProposals {
       case "workflow" -> OptionProposals.at(Place.CHILD);
       case "foreach" -> OptionProposals.at(Place.FOREACH, Place.LOOP);
       case "repeat" -> OptionProposals.at(Place.REPEAT, Place.LOOP);
-      case "fail" -> OptionProposals.at(Place.FAIL);
+      case "fail", "escalate" -> OptionProposals.at(Place.FAIL);
       // All other options of a wait are about its signal.
       case "wait" ->
           step.signals().isEmpty()

@@ -79,7 +79,7 @@ record StepBuilder(ClauseParts parts, ClauseComments comments, boolean isOrdered
       case DistricLexer.FOREACH -> foreach(tree, place);
       case DistricLexer.REPEAT -> repeat(tree, place);
       case DistricLexer.WAIT -> withTimeout(pause(tree, place), tree, place + "/on_timeout");
-      case DistricLexer.FAIL -> failure(tree);
+      case DistricLexer.FAIL, DistricLexer.ESCALATE -> failure(tree);
       case DistricLexer.FINISH -> finish(tree);
       case DistricLexer.IF -> branches(tree, place);
       case DistricLexer.PARALLEL ->
@@ -171,7 +171,8 @@ record StepBuilder(ClauseParts parts, ClauseComments comments, boolean isOrdered
         more.after(),
         more.condition(),
         parts.options(more.with(), "a task", Keys.TASK_OPTIONS),
-        more.undo().map(this::undo),
+        more.undo().filter(it -> it.TASK() != null).map(this::undo),
+        more.undo().filter(it -> it.TASK() == null).isPresent(),
         span(tree));
   }
 
@@ -311,12 +312,14 @@ record StepBuilder(ClauseParts parts, ClauseComments comments, boolean isOrdered
   }
 
   private Step failure(StepTree tree) {
-    StepParts more = StepParts.of(tree, "fail", "with", parts);
-    CheckedMap with = parts.with(more.with(), "fail", FAIL);
+    Token word = tree.start();
+    StepParts more = StepParts.of(tree, word.getText(), "with", parts);
+    CheckedMap with = parts.with(more.with(), word.getText(), FAIL);
     return new Step.Fail(
         id(tree.id(0)),
         parts.expr(tree.expr()),
         with.get("message").map(new ParameterReader(parts.context())::value),
+        word.getType() == DistricLexer.ESCALATE,
         more.after(),
         more.condition(),
         span(tree));

@@ -43,15 +43,18 @@ record StepReader(
       Keys.joined(COMMON, Keys.of("wait", "while"), OptionWord.words(Place.WAIT));
   private static final Set<String> FAIL =
       Keys.joined(COMMON, Keys.of("fail"), OptionWord.words(Place.FAIL));
+  private static final Set<String> ESCALATE =
+      Keys.joined(COMMON, Keys.of("escalate"), OptionWord.words(Place.FAIL));
   private static final Set<String> FINISH = Keys.joined(COMMON, Keys.of("finish"));
   private static final Set<String> CHILD =
       Keys.joined(COMMON, Keys.of("workflow", "params"), OptionWord.words(Place.CHILD));
   private static final Set<String> UNDO =
       Keys.joined(Keys.of("id", "task", "params"), Keys.UNDO_OPTIONS);
   private static final Set<String> ALL =
-      Keys.joined(TASK, SWITCH, FOREACH, REPEAT, WAIT, FAIL, FINISH, CHILD);
+      Keys.joined(TASK, SWITCH, FOREACH, REPEAT, WAIT, FAIL, ESCALATE, FINISH, CHILD);
   private static final List<String> KINDS =
-      List.of("task", "switch", "foreach", "repeat", "wait", "fail", "finish", "workflow");
+      List.of(
+          "task", "switch", "foreach", "repeat", "wait", "fail", "escalate", "finish", "workflow");
 
   /** The keys that mark a {@link Control}, in an entry without any of the {@link #KINDS}. */
   private static final List<String> CONTROLS =
@@ -125,7 +128,9 @@ record StepReader(
       case "repeat" -> of(node, "a task with repeat", REPEAT).map(this::repeat);
       case "wait" ->
           of(node, "a task with wait", isOrdered ? ORDERED_WAIT : WAIT).map(this::withTimeout);
-      case "fail" -> of(node, "a task with fail", FAIL).map(this::failure);
+      case "fail" -> of(node, "a task with fail", FAIL).map(it -> failure(it, "fail"));
+      case "escalate" ->
+          of(node, "a task with escalate", ESCALATE).map(it -> failure(it, "escalate"));
       case "finish" -> of(node, "a task with finish", FINISH).map(this::finish);
       default -> of(node, "a task with workflow", CHILD).map(this::child);
     };
@@ -211,6 +216,8 @@ record StepReader(
 
   private Step.Task task(CheckedMap section) {
     String id = id(section);
+    boolean hasEmptyUndo =
+        section.get("undo").orElse(null) instanceof Node.Fields undo && undo.members().isEmpty();
     return new Step.Task(
         id,
         section.name("task"),
@@ -218,7 +225,8 @@ record StepReader(
         section.names("after"),
         condition(section),
         options.options(section),
-        section.map("undo", UNDO).map(undo -> undo(undo, id)),
+        hasEmptyUndo ? Optional.empty() : section.map("undo", UNDO).map(it -> undo(it, id)),
+        hasEmptyUndo,
         section.node().span());
   }
 
@@ -415,11 +423,12 @@ record StepReader(
         section.node().span());
   }
 
-  private Step failure(CheckedMap section) {
+  private Step failure(CheckedMap section, String word) {
     return new Step.Fail(
         id(section),
-        section.get("fail").map(parameters::value).orElseThrow(),
+        section.get(word).map(parameters::value).orElseThrow(),
         section.get("message").map(parameters::value),
+        word.equals("escalate"),
         section.names("after"),
         condition(section),
         section.node().span());

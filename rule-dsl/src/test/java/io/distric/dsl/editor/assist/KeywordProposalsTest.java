@@ -20,7 +20,7 @@ final class KeywordProposalsTest {
       configuration { z: 1 }; on failure { compensate }; output { z: 1 }; state { z: 1 }
       task z: x.y; switch z: 1 { case 1 { task y: x.y } }; foreach z: e in [1] { task y: x.y }
       repeat z: until true with { max: 1 } { wait y: 1h }; wait z: 1h; fail z: "z"; finish z: {}
-      workflow z: survey; carry z: 0 then 1; compensate; after a; if true
+      workflow z: survey; escalate z: "z"; carry z: 0 then 1; compensate; after a; if true
       undo { task z: x.y }; while { task z: x.y }; case 2 { task z: x.y }; else { task z: x.y }
       at @2030-01-01T00:00:00Z; rows blocked []; repeat 2 given {}; after 1h given {}; given {}
       mock order.pay => {}; expect match scored; always order.started > 0; accept race order "why"

@@ -351,7 +351,10 @@ public final class PlanBuilder {
     List<Expr> values =
         Stream.concat(Stream.of(failure.code()), failure.message().stream()).toList();
     Probe probe = probes.of(failure.id(), new Expr.ListOf(values, Span.NONE), Use.VALUE);
-    draft.work = () -> new PlanNode.Fail(code.get(), message == null ? null : message.get(), probe, false);
+    boolean escalates = failure.escalates();
+    draft.work =
+        () ->
+            new PlanNode.Fail(code.get(), message == null ? null : message.get(), probe, escalates);
   }
 
   private void addFinish(Step.Finish end, Part part, @Nullable Branch within) {
@@ -382,6 +385,7 @@ public final class PlanBuilder {
 
   private void addTask(Step.Task task, Part part, @Nullable Branch within) {
     PlanDraft draft = draft(task, part, within);
+    draft.hasEmptyUndo = task.hasEmptyUndo();
     draft.work = compiler.task(draft, task.type(), task.params(), task.options(), List.of());
     if (part == Part.MAIN) {
       task.undo().ifPresent(undo -> undos.put(draft, undo));

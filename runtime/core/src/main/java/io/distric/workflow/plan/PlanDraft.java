@@ -71,6 +71,8 @@ final class PlanDraft {
   /** Ordinal of the node that undoes the task, or -1. */
   int undo = -1;
 
+  boolean hasEmptyUndo;
+
   PlanDraft(int ordinal, String id, Part part, List<String> after, @Nullable Branch within) {
     this.ordinal = ordinal;
     this.id = id;

@@ -90,7 +90,8 @@ public record PlanNode(
   /** Returns whether an effect of this step that has no undo may outlast the end of its work. */
   public boolean mayStay() {
     return optional
-        || (work instanceof RunTask task && task.type().equals(TaskDescriptions.SMTP_SEND));
+        || (work instanceof RunTask task
+            && (task.hasEmptyUndo() || task.type().equals(TaskDescriptions.SMTP_SEND)));
   }
 
   /** Returns the plan of the instances that this step runs, or null. */
@@ -211,6 +212,7 @@ public record PlanNode(
    * @param affinity affinity of the task or of the workflow, or null; always null up to engine
    *     level 4
    * @param undo ordinal of the node that undoes the task, or -1
+   * @param hasEmptyUndo whether it has {@code undo {}}
    * @param needed only for undo tasks: the parts of the original result that the input reads
    * @param reads the paths that its expressions read, each up to its first element of a list
    * @param isRead whether an expression of the workflow reads the task
@@ -229,6 +231,7 @@ public record PlanNode(
       @Nullable CompiledExpression idempotencyKey,
       @Nullable CompiledExpression affinity,
       int undo,
+      boolean hasEmptyUndo,
       List<CompiledExpression> needed,
       List<List<String>> reads,
       BooleanSupplier isRead)

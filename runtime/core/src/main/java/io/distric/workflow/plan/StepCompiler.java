@@ -89,6 +89,7 @@ record StepCompiler(
             key == null ? null : key.get(),
             affinity == null ? null : affinity.get(),
             draft.undo,
+            draft.hasEmptyUndo,
             needed.stream().map(Supplier::get).toList(),
             draft.names.fields(),
             () -> reading.isRead(id));
