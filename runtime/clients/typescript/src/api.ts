@@ -3254,6 +3254,9 @@ export interface components {
             /** @description any JSON value */
             output: unknown;
             error: components["schemas"]["Failure"] | null;
+            end_reason?: components["schemas"]["EndReason"];
+            /** @description what the end of a failed instance has left wrong; absent if there is nothing */
+            troubles?: components["schemas"]["Trouble"][];
             /** Format: date-time */
             created_at: string;
             /** Format: date-time */
@@ -3266,6 +3269,23 @@ export interface components {
             /** @description Failed attempts that were followed by another one, at most the last 50 */
             past_attempts?: components["schemas"]["PastAttempt"][];
             warnings?: components["schemas"]["Warnings"];
+        };
+        /** @description Why an instance has ended. Absent if it has run all its steps, or has started before the upgrade to 3.0.0 */
+        EndReason: {
+            /** @description finish, fail, escalate, rule, client or replaced; for accidents: step, timeout, deadline or error. Expect further kinds */
+            kind: string;
+            /** @description the step, rule or client; can be empty. A step in a child follows the step of the child, as in money.charge */
+            name: string;
+            /** @description whether nobody has asked for this end */
+            accident: boolean;
+        };
+        Trouble: {
+            /** @description doubt, failed_undo, failed_handler, prevented_undo, effect_remains or escalated. Expect further kinds */
+            kind: string;
+            /** @description place of the step, such as each[3].charge */
+            step: string;
+            /** @description one sentence for the operator */
+            text: string;
         };
         /** @description The steps that wait in the loops, blocks and children of an instance, at any depth. Only if the instance is read by its id */
         NestedWaits: {
@@ -3467,6 +3487,7 @@ export interface components {
             step?: string;
             error_text?: string;
             error_kind?: string;
+            end_reason?: string;
             failed_step?: string;
             /** Format: date-time */
             ended_from?: string;
@@ -3977,6 +3998,7 @@ export interface components {
             /** @description the step inside its loops, blocks and children that failed, or else the same */
             innermost_step?: string;
             error: components["schemas"]["Failure"];
+            end_reason?: components["schemas"]["EndReason"];
             /** Format: date-time */
             created_at: string;
             /** Format: date-time */
@@ -5248,6 +5270,8 @@ export interface components {
         FailedKey: string;
         /** @description only those whose error message has this kind, such as 402 card declined */
         FailedKind: string;
+        /** @description only those that have ended for this reason: a kind such as rule, a kind and a name such as finish:declined, or accident */
+        EndReason: string;
         /** @description only those whose error message contains this text, in any case */
         FailedText: string;
         /** @description only those that failed at this time or later */
@@ -5873,6 +5897,8 @@ export interface operations {
                 error_code?: string;
                 /** @description only those whose error message has this kind, such as 402 card declined */
                 error_kind?: components["parameters"]["FailedKind"];
+                /** @description only those that have ended for this reason: a kind such as rule, a kind and a name such as finish:declined, or accident */
+                end_reason?: components["parameters"]["EndReason"];
                 /** @description only instances that have ended with the error of this step of their own; with status=completed: the instances, elements and rounds in which this optional step has failed */
                 failed_step?: string;
                 /** @description only instances that have ended at this time or later */
@@ -6521,6 +6547,8 @@ export interface operations {
                 failed_before?: components["parameters"]["FailedBefore"];
                 /** @description only those whose error message has this kind, such as 402 card declined */
                 error_kind?: components["parameters"]["FailedKind"];
+                /** @description only those that have ended for this reason: a kind such as rule, a kind and a name such as finish:declined, or accident */
+                end_reason?: components["parameters"]["EndReason"];
                 /** @description true: each kind of message has its own group */
                 by_kind?: boolean;
                 /** @description position of a receipt or of the answer to a command: the answer includes this change, at any coordinator */
@@ -6565,6 +6593,8 @@ export interface operations {
                 failed_before?: components["parameters"]["FailedBefore"];
                 /** @description only those whose error message has this kind, such as 402 card declined */
                 error_kind?: components["parameters"]["FailedKind"];
+                /** @description only those that have ended for this reason: a kind such as rule, a kind and a name such as finish:declined, or accident */
+                end_reason?: components["parameters"]["EndReason"];
                 /** @description true: in the order of creation, which is the order to retry them in */
                 oldest_first?: boolean;
                 /** @description maximum number of rows in a page */

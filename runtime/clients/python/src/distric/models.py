@@ -131,6 +131,7 @@ class DeadLetter(TypedDict):
     task_definition_id: str
     innermost_step: NotRequired[str]
     error: Failure
+    end_reason: NotRequired[EndReason]
     created_at: str
     failed_at: str
 
@@ -160,6 +161,12 @@ class Diagnostic(TypedDict):
     column: int
     pointer: str
     hint: str
+
+
+class EndReason(TypedDict):
+    kind: str
+    name: str
+    accident: bool
 
 
 class Erasure(TypedDict):
@@ -245,6 +252,8 @@ class Instance(TypedDict):
     input: Any
     output: Any
     error: Failure | None
+    end_reason: NotRequired[EndReason]
+    troubles: NotRequired[list[Trouble]]
     created_at: str
     completed_at: str | None
     tasks: list[Task]
@@ -571,6 +580,12 @@ class Task(TypedDict):
     log: NotRequired[list[LogLine]]
     log_dropped: NotRequired[int]
     past_attempts: NotRequired[list[PastAttempt]]
+
+
+class Trouble(TypedDict):
+    kind: str
+    step: str
+    text: str
 
 
 class UpgradeEntry(TypedDict):

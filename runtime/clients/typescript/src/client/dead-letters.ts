@@ -16,6 +16,7 @@ const FILTERS: Record<keyof DeadLetterFilter, true> = {
   search: true,
   error_text: true,
   error_kind: true,
+  end_reason: true,
   by_kind: true,
   failed_from: true,
   failed_before: true,

@@ -95,6 +95,7 @@ const FILTERS: Record<keyof InstanceFilter, true> = {
   ended_before: true,
   failed_step: true,
   error_kind: true,
+  end_reason: true,
   parent: true,
   with_state: true,
   position: true,

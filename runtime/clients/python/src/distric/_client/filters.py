@@ -14,6 +14,8 @@ class DeadLetterFilter(TypedDict, total=False):
     workflow: str | None
     step: str | None
     error_code: str | None
+    #: A kind such as `fail`, a kind and a name such as `step:charge`, or `accident`.
+    end_reason: str | None
     business_key: str | None
     search: str | None
     #: A part of the error message, in any case.
@@ -39,6 +41,7 @@ class BulkFilter(TypedDict, total=False):
     approvals: bool
     waiting_for: str
     error_code: str
+    end_reason: str
     created_from: datetime
     created_before: datetime
     parent: str

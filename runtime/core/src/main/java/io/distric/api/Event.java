@@ -89,7 +89,8 @@ public sealed interface Event {
    * @param status the new status
    * @param output output of a completed instance as JSON, else null
    * @param error failure of the instance, or null
-   * @param fields fields of the instance, such as its client. The journal does not store them
+   * @param fields fields of the instance, such as its client. The journal stores only the reason of
+   *     an end
    */
   record InstanceChanged(
       long time,

@@ -142,6 +142,7 @@ public final class EventJson {
     InstanceJson.labels(out, Labels.of(event.fields()));
     out.name("output").raw(event.output());
     InstanceJson.failure(out, event.error());
+    InstanceJson.endReason(out, event.fields());
     out.endObject();
   }
 

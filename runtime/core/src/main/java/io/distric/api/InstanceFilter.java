@@ -209,16 +209,21 @@ public record InstanceFilter(
     if (end.isEmpty()) {
       return hasCode(instance.error());
     }
-    long time = instance.completedAt();
     return selectsOptionalFailures()
         ? instance.optionalFailures().stream()
-            .anyMatch(it -> matchesFailure(time, it.step(), it.error()))
+            .anyMatch(it -> matchesFailure(instance, it.step(), it.error()))
         : instance.status().terminal()
-            && matchesFailure(time, instance.failedStep(), instance.error());
+            && matchesFailure(instance, instance.failedStep(), instance.error());
   }
 
-  private boolean matchesFailure(long time, String step, Event.@Nullable Failure error) {
-    return hasCode(error) && end.matches(time, step, error == null ? null : error.message());
+  private boolean matchesFailure(
+      InstanceRecord instance, String step, Event.@Nullable Failure error) {
+    return hasCode(error)
+        && end.matches(
+            instance.completedAt(),
+            instance.fields(),
+            step,
+            error == null ? null : error.message());
   }
 
   private boolean hasCode(Event.@Nullable Failure error) {

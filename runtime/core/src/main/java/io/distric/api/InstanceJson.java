@@ -1,7 +1,9 @@
 package io.distric.api;
 
 import io.distric.api.InstanceRecord.TaskRecord;
+import io.distric.api.ends.EndReason;
 import io.distric.api.ends.ErrorParts;
+import io.distric.api.ends.Trouble;
 import io.distric.codec.JsonText;
 import io.distric.command.Labels;
 import io.distric.command.Pause;
@@ -104,6 +106,8 @@ public final class InstanceJson {
     faults(out, ConditionFault.of(instance));
     out.name("output").raw(instance.output());
     failure(out, instance.error());
+    endReason(out, instance.fields());
+    troubles(out, Trouble.of(instance.fields()));
     out.name("created_at").timeOrNothing(instance.createdAt());
     out.name("completed_at").timeOrNothing(instance.completedAt());
     out.name("tasks").list();
@@ -115,6 +119,18 @@ public final class InstanceJson {
     out.endList();
     AttemptJson.past(out, instance, logs);
     out.endObject();
+  }
+
+  private static void troubles(JsonText out, List<Trouble> troubles) {
+    if (troubles.isEmpty()) {
+      return;
+    }
+    out.name("troubles").list();
+    for (Trouble trouble : troubles) {
+      out.object().name("kind").text(trouble.kind().word());
+      out.name("step").text(trouble.step()).name("text").text(trouble.text()).endObject();
+    }
+    out.endList();
   }
 
   private static void faults(JsonText out, List<ConditionFault> faults) {
@@ -240,6 +256,16 @@ public final class InstanceJson {
       out.name("labels").object();
       labels.values().forEach((name, value) -> out.name(name).text(value));
       out.endObject();
+    }
+  }
+
+  /** Writes the field {@code end_reason}, if the fields of an instance have a reason. */
+  public static void endReason(JsonText out, TaggedFields fields) {
+    EndReason reason = EndReason.of(fields);
+    if (reason != null) {
+      out.name("end_reason").object();
+      out.name("kind").text(reason.kind().word()).name("name").text(reason.name());
+      out.name("accident").bool(reason.kind().isAccident()).endObject();
     }
   }
 

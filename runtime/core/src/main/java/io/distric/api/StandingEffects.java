@@ -4,6 +4,7 @@ import io.distric.codec.WireReader;
 import io.distric.codec.WireWriter;
 import io.distric.command.TaggedFields;
 import java.util.List;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -73,8 +74,15 @@ public record StandingEffects(List<Listed> listed, long more, boolean undoable) 
 
   /** Returns a copy that only counts the effects in child workflows and in the blocks of waits. */
   public StandingEffects withoutChildren() {
-    List<Listed> own = listed.stream().filter(it -> !IN_CHILD.matcher(it.step).find()).toList();
+    List<Listed> own =
+        listed.stream().filter(it -> outsideChildren(it.step).equals(it.step)).toList();
     return new StandingEffects(own, more + listed.size() - own.size(), undoable);
+  }
+
+  /** Returns a place up to the step that runs a child workflow or the block of a wait. */
+  public static String outsideChildren(String place) {
+    Matcher child = IN_CHILD.matcher(place);
+    return child.find() ? place.substring(0, child.start() + 1) : place;
   }
 
   /** Adds the effects to the record of an instance. */

@@ -53,6 +53,11 @@ public final class DeadLetters {
       return where("error_text", text);
     }
 
+    /** Selects as {@link InstanceFilter#endReason} does. */
+    public Filter endReason(@Nullable String reason) {
+      return where("end_reason", reason);
+    }
+
     /** Selects those that failed at a time or later. */
     public Filter failedFrom(Instant time) {
       return where("failed_from", time.toString());

@@ -70,6 +70,14 @@ public final class InstanceFilter {
     return where("error_code", code);
   }
 
+  /**
+   * Selects the instances that have ended for a reason: a kind such as {@code rule}, a kind and a
+   * name such as {@code finish:declined}, or {@code accident}.
+   */
+  public InstanceFilter endReason(@Nullable String reason) {
+    return where("end_reason", reason);
+  }
+
   /** Selects the instances that were created at a time or later. */
   public InstanceFilter createdFrom(@Nullable Instant time) {
     return new InstanceFilter(conditions.with("created_from", time));

@@ -1,5 +1,6 @@
 package io.distric.api.ends;
 
+import io.distric.command.TaggedFields;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,10 +11,15 @@ import org.jspecify.annotations.Nullable;
  * @param step the step whose error the instance has
  * @param errorKind see {@link ErrorKind}
  */
-public record EndFilter(long from, long before, @Nullable String step, @Nullable String errorKind) {
+public record EndFilter(
+    long from,
+    long before,
+    @Nullable String step,
+    @Nullable String errorKind,
+    @Nullable ReasonFilter reason) {
 
   /** Selects all instances, also open ones. */
-  public static final EndFilter ALL = new EndFilter(0, Long.MAX_VALUE, null, null);
+  public static final EndFilter ALL = new EndFilter(0, Long.MAX_VALUE, null, null, null);
 
   /** Returns whether it has no condition. */
   public boolean isEmpty() {
@@ -21,9 +27,11 @@ public record EndFilter(long from, long before, @Nullable String step, @Nullable
   }
 
   /** Returns whether an ended instance meets all conditions. The message is that of its error. */
-  public boolean matches(long endedAt, String failedStep, @Nullable String message) {
+  public boolean matches(
+      long endedAt, TaggedFields fields, String failedStep, @Nullable String message) {
     return endedAt >= from
         && endedAt < before
+        && (reason == null || reason.matches(fields))
         && (step == null || step.equals(failedStep))
         && (errorKind == null || (message != null && errorKind.equals(ErrorKind.of(message))));
   }

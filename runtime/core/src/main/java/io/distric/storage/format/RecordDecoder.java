@@ -105,10 +105,13 @@ public final class RecordDecoder {
               time, in.readText(), in.readText(), in.readText(), present(in.readBytes()));
       case RecordEncoder.SIGNAL_CHANGED -> signalChanged(in, time, false);
       case RecordEncoder.BROADCAST_CHANGED -> signalChanged(in, time, true);
-      case RecordEncoder.INSTANCE_CHANGED -> instanceChanged(in, time);
-      case RecordEncoder.DEAD_LETTER_REMOVED ->
+      case RecordEncoder.INSTANCE_CHANGED -> instanceChanged(in, time, false);
+      case RecordEncoder.INSTANCE_WITH_REASON -> instanceChanged(in, time, true);
+      case RecordEncoder.DEAD_LETTER_REMOVED, RecordEncoder.DEAD_LETTER_WITH_REASON ->
           new Event.DeadLetterRemoved(
-              instanceChanged(in, time), in.readTextOrNull(), in.readText());
+              instanceChanged(in, time, kind == RecordEncoder.DEAD_LETTER_WITH_REASON),
+              in.readTextOrNull(),
+              in.readText());
       case RecordEncoder.TASK_CHANGED -> taskChanged(in, time);
       case RecordEncoder.WAIT_TIMED_OUT -> new Event.WaitTimedOut(taskChanged(in, time));
       case RecordEncoder.CLUSTER_CHANGED ->
@@ -149,7 +152,8 @@ public final class RecordDecoder {
         broadcast ? Labels.of(TaggedFields.of(present(in.readBytes()))) : Labels.NONE);
   }
 
-  private static Event.InstanceChanged instanceChanged(RecordReader in, long time) {
+  private static Event.InstanceChanged instanceChanged(
+      RecordReader in, long time, boolean hasReason) {
     return new Event.InstanceChanged(
         time,
         in.readUuid(),
@@ -160,7 +164,7 @@ public final class RecordDecoder {
         status(in),
         in.readBytes(),
         failure(in),
-        TaggedFields.NONE);
+        TaggedFields.NONE.with(TaggedFields.Field.END_REASON, hasReason ? in.readText() : null));
   }
 
   private static Event.TaskChanged taskChanged(RecordReader in, long time) {

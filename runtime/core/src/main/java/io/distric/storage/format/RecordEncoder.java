@@ -47,6 +47,12 @@ public final class RecordEncoder {
   static final int DEAD_LETTER_REMOVED = 31;
   static final int MESSAGE_KEPT = 5;
 
+  /** Like {@link #INSTANCE_CHANGED}, with the reason of an end after the error. */
+  static final int INSTANCE_WITH_REASON = 32;
+
+  /** Like {@link #DEAD_LETTER_REMOVED}, with the reason of the end after the error. */
+  static final int DEAD_LETTER_WITH_REASON = 33;
+
   /** Like {@link #MESSAGE_KEPT}, followed by the roles of the sender. */
   static final int MESSAGE_WITH_ROLES = 109;
 
@@ -228,9 +234,10 @@ public final class RecordEncoder {
         value(emitted.data());
       }
       case Event.SignalChanged signal -> signal(signal);
-      case Event.InstanceChanged changed -> instanceChanged(INSTANCE_CHANGED, changed);
+      case Event.InstanceChanged changed ->
+          instanceChanged(INSTANCE_CHANGED, INSTANCE_WITH_REASON, changed);
       case Event.DeadLetterRemoved removed -> {
-        instanceChanged(DEAD_LETTER_REMOVED, removed.failed());
+        instanceChanged(DEAD_LETTER_REMOVED, DEAD_LETTER_WITH_REASON, removed.failed());
         text(removed.key());
         text(removed.kind());
       }
@@ -247,8 +254,9 @@ public final class RecordEncoder {
     }
   }
 
-  private void instanceChanged(int kind, Event.InstanceChanged changed) {
-    begin(kind, changed.time());
+  private void instanceChanged(int kind, int kindWithReason, Event.InstanceChanged changed) {
+    String reason = changed.fields().text(TaggedFields.Field.END_REASON);
+    begin(reason == null ? kind : kindWithReason, changed.time());
     out.uuid(changed.instance());
     text(changed.workflow());
     out.varint(changed.version());
@@ -257,6 +265,9 @@ public final class RecordEncoder {
     status(changed.status());
     value(changed.output());
     failure(changed.error());
+    if (reason != null) {
+      text(reason);
+    }
   }
 
   private void task(int kind, Event.TaskChanged changed) {

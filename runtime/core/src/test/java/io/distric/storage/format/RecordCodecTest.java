@@ -119,7 +119,7 @@ class RecordCodecTest {
         status(),
         maybe(this::bytes),
         maybe(this::failure),
-        TaggedFields.NONE);
+        TaggedFields.NONE.with(TaggedFields.Field.END_REASON, maybe(this::word)));
   }
 
   private Event.KeptMessage kept() {

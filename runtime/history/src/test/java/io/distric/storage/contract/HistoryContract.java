@@ -14,6 +14,8 @@ import io.distric.api.InstanceSearch;
 import io.distric.api.StandingEffects;
 import io.distric.api.Status;
 import io.distric.api.ends.EndFilter;
+import io.distric.api.ends.EndReason;
+import io.distric.api.ends.ReasonFilter;
 import io.distric.command.Labels;
 import io.distric.command.LogLines;
 import io.distric.storage.InstanceCodec;
@@ -156,7 +158,8 @@ public interface HistoryContract {
           "key", new InstanceFilter(all, null, null, null, null, 0, none, all, null, "order-'7'"));
       filters.put(
           "before 1970", new InstanceFilter(all, null, null, null, null, 0, -1, all, null, null));
-      EndFilter end = new EndFilter(ended.get(ended.size() / 2).completedAt(), none, null, null);
+      EndFilter end =
+          new EndFilter(ended.get(ended.size() / 2).completedAt(), none, null, null, null);
       filters.put("end", filter(Labels.NONE, end));
       filters.putAll(
           Map.of(
@@ -218,7 +221,7 @@ public interface HistoryContract {
               Labels.NONE,
               null,
               false,
-              new EndFilter(0, Long.MAX_VALUE, step, null));
+              new EndFilter(0, Long.MAX_VALUE, step, null, null));
 
       // when, then
       assertEquals(List.of(wanted.id()), ids(history.list(filter, 3)));
@@ -256,6 +259,30 @@ public interface HistoryContract {
       // when, then
       assertEquals(List.of(outer.id()), ids(history.list(filter, 3)));
     }
+  }
+
+  @Test
+  default void shouldSelectByTheReasonOfTheEnd() throws Exception {
+    try (TestHistory history = open()) {
+      // given
+      List<InstanceRecord> ended = new ArrayList<>(List.of(TestInstances.completed(1, 1)));
+      for (String reason : List.of("finish:declined", "finish:expired", "step:ship")) {
+        InstanceRecord plain = TestInstances.completed(ended.size() + 1, ended.size() + 1);
+        ended.add(plain.with(EndReason.parse(reason).addTo(plain.fields())));
+      }
+      history.end(ended);
+      history.awaitStored();
+
+      // when, then
+      assertEquals(ids(ended.subList(1, 2)), ids(history.list(reason("finish:declined"), 3)));
+      assertEquals(2, history.list(reason("finish"), 3).size());
+      assertEquals(ids(ended.subList(3, 4)), ids(history.list(reason("accident"), 3)));
+    }
+  }
+
+  private static InstanceFilter reason(String text) {
+    return filter(
+        Labels.NONE, new EndFilter(0, Long.MAX_VALUE, null, null, ReasonFilter.parse(text)));
   }
 
   @Test

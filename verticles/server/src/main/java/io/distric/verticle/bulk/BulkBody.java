@@ -71,6 +71,7 @@ final class BulkBody {
           "ended_before",
           "failed_step",
           "error_kind",
+          "end_reason",
           "parent");
   private static final List<String> CONDITIONS =
       Stream.of(TEXTS, FLAGS, OF_DEAD_LETTERS).flatMap(List::stream).toList();

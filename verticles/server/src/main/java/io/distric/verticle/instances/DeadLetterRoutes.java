@@ -160,6 +160,7 @@ record DeadLetterRoutes(DeadLetters deadLetters, BlockingReads threads, FilterNa
     out.name("task_definition_id").text(letter.step());
     out.name("innermost_step").text(letter.innermostStep());
     InstanceJson.failure(out, letter.error());
+    InstanceJson.endReason(out, letter.fields());
     out.name("created_at").time(letter.createdAt());
     out.name("failed_at").time(letter.failedAt());
     out.endObject();

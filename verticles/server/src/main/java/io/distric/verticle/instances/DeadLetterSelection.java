@@ -1,6 +1,7 @@
 package io.distric.verticle.instances;
 
 import io.distric.api.InstanceSearch;
+import io.distric.api.ends.ReasonFilter;
 import io.distric.workflow.state.views.DeadLetter;
 import io.distric.workflow.state.views.DeadLetterFilter;
 import java.util.Locale;
@@ -18,17 +19,18 @@ public record DeadLetterSelection(
     @Nullable String businessKey,
     @Nullable InstanceSearch search,
     @Nullable String errorText,
+    @Nullable ReasonFilter reason,
     long failedFrom,
     long failedBefore) {
 
   /** Returns whether the index of causes is enough to find the dead letters. */
   boolean hasOnlyCause() {
-    return equals(new DeadLetterSelection(cause, null, null, null, 0, Long.MAX_VALUE));
+    return equals(new DeadLetterSelection(cause, null, null, null, null, 0, Long.MAX_VALUE));
   }
 
   /** Returns the selection with another business key. */
   DeadLetterSelection withKey(String key) {
-    return new DeadLetterSelection(cause, key, search, errorText, failedFrom, failedBefore);
+    return new DeadLetterSelection(cause, key, search, errorText, reason, failedFrom, failedBefore);
   }
 
   /** Returns whether a dead letter meets all conditions. */
@@ -38,6 +40,7 @@ public record DeadLetterSelection(
         && (search == null
             || search.matches(letter.instance(), letter.messageId(), letter.fields()))
         && (errorText == null || lower(letter.error().message()).contains(lower(errorText)))
+        && (reason == null || reason.matches(letter.fields()))
         && letter.failedAt() >= failedFrom
         && letter.failedAt() < failedBefore;
   }
@@ -62,6 +65,7 @@ public record DeadLetterSelection(
         given.get("business_key"),
         PageRequest.search(given),
         given.get("error_text"),
+        PageRequest.endReason(given),
         PageRequest.time(given, "failed_from", 0),
         PageRequest.time(given, "failed_before", Long.MAX_VALUE));
   }

@@ -11,6 +11,7 @@ import io.distric.api.InstanceSearch;
 import io.distric.api.SentInputs;
 import io.distric.api.ShownState;
 import io.distric.api.StandingEffects;
+import io.distric.api.ends.Trouble;
 import io.distric.codec.JsonText;
 import io.distric.verticle.gateway.Changed;
 import io.distric.verticle.refusal.RefusedException;
@@ -180,7 +181,21 @@ public final class InstanceRoutes implements Routes {
     StandingEffects stranded = StandingEffects.stranded(instance);
     visible = stranded == null ? visible : stranded.withoutChildren().addAsStranded(visible);
     StandingEffects uncounted = StandingEffects.uncounted(instance);
-    return uncounted == null ? visible : uncounted.withoutChildren().addAsUncounted(visible);
+    visible = uncounted == null ? visible : uncounted.withoutChildren().addAsUncounted(visible);
+    List<Trouble> troubles =
+        Trouble.of(instance.fields()).stream().map(InstanceRoutes::outsideChildren).toList();
+    return visible.with(Trouble.addTo(visible.fields(), troubles));
+  }
+
+  private static Trouble outsideChildren(Trouble trouble) {
+    String step = StandingEffects.outsideChildren(trouble.step());
+    return step.equals(trouble.step())
+        ? trouble
+        : new Trouble(
+            trouble.kind(),
+            step,
+            "a key that is limited to some workflows may not read the steps inside '%s'"
+                .formatted(step));
   }
 
   private WorkerSupply supply() {
@@ -233,11 +248,10 @@ public final class InstanceRoutes implements Routes {
     JsonText out = new JsonText(4096);
     out.object().name("instances").list();
     for (InstanceRecord instance : page.instances()) {
+      InstanceRecord visible = visibleTo(call.client(), instance);
       Consumer<JsonText> more =
-          notes
-              .of(instance, reasons, withState)
-              .andThen(_ -> InstanceJson.stranded(out, visibleTo(call.client(), instance)));
-      writer.writeListed(out, instance, withState ? more.andThen(state(instance)) : more);
+          notes.of(instance, reasons, withState).andThen(_ -> InstanceJson.stranded(out, visible));
+      writer.writeListed(out, visible, withState ? more.andThen(state(instance)) : more);
     }
     return end(out, page.next());
   }

@@ -6,6 +6,7 @@ import io.distric.api.ProblemCode;
 import io.distric.api.Status;
 import io.distric.api.ends.EndFilter;
 import io.distric.api.ends.ErrorKind;
+import io.distric.api.ends.ReasonFilter;
 import io.distric.command.Labels;
 import io.distric.verticle.refusal.RefusedException;
 import io.distric.verticle.route.Parameters;
@@ -76,7 +77,8 @@ public record PageRequest(
                 time(given, "ended_from", 0),
                 time(given, "ended_before", Long.MAX_VALUE),
                 given.get("failed_step"),
-                errorKind(given));
+                errorKind(given),
+                endReason(given));
     return new InstanceFilter(
         statuses,
         given.get("workflow"),
@@ -106,6 +108,18 @@ public record PageRequest(
           "error_kind");
     }
     return kind;
+  }
+
+  static @Nullable ReasonFilter endReason(Conditions given) {
+    String text = given.get("end_reason");
+    ReasonFilter filter = text == null ? null : ReasonFilter.parse(text);
+    if (text != null && filter == null) {
+      throw RefusedException.badParameter(
+          "there is no end reason '%s'; use one of %s. All but the first can have a name, as in finish:declined"
+              .formatted(text, String.join(", ", ReasonFilter.WORDS)),
+          "end_reason");
+    }
+    return filter;
   }
 
   static Labels labels(Conditions given) {

@@ -41,6 +41,11 @@ public record DeadLetter(JsonMap json) implements View {
     return new Failure(json.object("error"));
   }
 
+  /** Why the instance has ended; empty if it is older than 3.0.0. */
+  public Optional<EndReason> endReason() {
+    return json.findObject("end_reason").map(EndReason::new);
+  }
+
   public Instant failedAt() {
     return json.time("failed_at");
   }

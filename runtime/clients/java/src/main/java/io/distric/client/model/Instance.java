@@ -121,6 +121,18 @@ public record Instance(JsonMap json) implements View {
     return json.findObject("error").map(Failure::new);
   }
 
+  /**
+   * Why the instance has ended; empty if it is open, has run all its steps, or is older than 3.0.0.
+   */
+  public Optional<EndReason> endReason() {
+    return json.findObject("end_reason").map(EndReason::new);
+  }
+
+  /** What the end of a failed instance has left wrong. */
+  public List<Trouble> troubles() {
+    return json.objects("troubles", Trouble::new);
+  }
+
   public Instant createdAt() {
     return json.time("created_at");
   }

@@ -27,7 +27,7 @@ public final class DeadLetterCommand implements CliCommand {
 
   /** The options that all verbs have. */
   private static final String FILTERS =
-      "node output failure --workflow --error-code --business-key --search";
+      "node output failure --workflow --error-code --end-reason --business-key --search";
 
   enum Verb {
     @VerbSpec(
@@ -76,6 +76,12 @@ public final class DeadLetterCommand implements CliCommand {
       names = "--error-code",
       description = "Only instances that failed with this error code, such as timeout.")
   private @Nullable String errorCode;
+
+  @Option(
+      names = "--end-reason",
+      paramLabel = "KIND[:NAME]",
+      description = FilterOptions.END_REASON)
+  private @Nullable String endReason;
 
   @Option(names = "--business-key", description = "Only instances with this business key.")
   private @Nullable String businessKey;
@@ -141,7 +147,10 @@ public final class DeadLetterCommand implements CliCommand {
 
   private DeadLetters.Filter filter() throws CliException {
     return failure.addTo(
-        new DeadLetters.Filter(workflow, null, errorCode).businessKey(businessKey).search(search),
+        new DeadLetters.Filter(workflow, null, errorCode)
+            .endReason(endReason)
+            .businessKey(businessKey)
+            .search(search),
         DeadLetters.Filter::where);
   }
 

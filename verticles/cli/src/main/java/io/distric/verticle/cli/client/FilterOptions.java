@@ -11,6 +11,10 @@ import picocli.CommandLine.Option;
 /** Options that select workflow instances in a list, or the tasks of these instances. */
 final class FilterOptions {
 
+  static final String END_REASON =
+      "Only instances that have ended for this reason, such as finish:declined, step:charge, rule"
+          + " or accident.";
+
   @Option(names = "--status", description = "Only these statuses, such as running,failed.")
   private @Nullable String status;
 
@@ -38,6 +42,9 @@ final class FilterOptions {
       names = "--error-code",
       description = "Only instances that failed with this error code, such as timeout.")
   private @Nullable String errorCode;
+
+  @Option(names = "--end-reason", paramLabel = "KIND[:NAME]", description = END_REASON)
+  private @Nullable String endReason;
 
   @Option(
       names = "--created-from",
@@ -98,6 +105,7 @@ final class FilterOptions {
         .message(message)
         .businessKey(businessKey)
         .errorCode(errorCode)
+        .endReason(endReason)
         .where("created_from", PastMessages.fixed("--created-from", createdFrom))
         .where("created_before", PastMessages.fixed("--created-before", createdBefore))
         .parent(parent)
@@ -146,6 +154,7 @@ final class FilterOptions {
             message,
             businessKey,
             errorCode,
+            endReason,
             createdFrom,
             createdBefore,
             parent,

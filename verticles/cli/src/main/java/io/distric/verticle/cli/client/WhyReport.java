@@ -95,10 +95,15 @@ record WhyReport(Terminal terminal, OutputOption output, Client client) {
     if (error != null && error.containsKey("note")) {
       terminal.print(error.getString("note"));
     }
+    if (instance.getValue("end_reason") instanceof JsonObject reason) {
+      terminal.print("the reason of its end is " + endReason(reason));
+    }
+    printTroubles(terminal, instance);
     if (instance.containsKey("paused")) {
       terminal.print("it waits for " + instance.getString("waiting_for"));
     }
-    printWaiting(terminal, new JsonArray(tasks));
+    JsonArray all = new JsonArray(tasks);
+    printWaiting(terminal, item.containsKey(STEP) ? all : withoutLaterSteps(all));
     printNestedWaits(terminal, item);
     late.ifPresent(terminal::print);
     tasks.forEach(task -> printUnclear(instance, task, past));
@@ -178,6 +183,35 @@ record WhyReport(Terminal terminal, OutputOption output, Client client) {
     } catch (DistricException unknown) {
       return Optional.empty();
     }
+  }
+
+  static String endReason(JsonObject reason) {
+    return ItemList.endReason(reason) + (reason.getBoolean("accident") ? ", an accident" : "");
+  }
+
+  static void printTroubles(Terminal terminal, JsonObject instance) {
+    for (JsonObject trouble : objects(instance, "troubles")) {
+      String step = trouble.getString("step");
+      terminal.print(
+          VisibleText.of(
+              "trouble (%s)%s: %s"
+                  .formatted(
+                      trouble.getString("kind"),
+                      step.isEmpty() ? "" : " at '" + step + "'",
+                      trouble.getString("text"))));
+    }
+  }
+
+  /** Leaves out the steps that only wait for the steps before them. */
+  static JsonArray withoutLaterSteps(JsonArray tasks) {
+    return new JsonArray(
+        tasks.stream()
+            .map(JsonObject.class::cast)
+            .filter(
+                it ->
+                    it.getValue("started_at") != null
+                        || !it.getString("waiting_for", "").startsWith("the end of '"))
+            .toList());
   }
 
   static void printWaiting(Terminal terminal, JsonArray tasks) {

@@ -67,6 +67,7 @@ public final class WorkCommand implements CliCommand {
           "workflow_instance_id",
           "workflow_id",
           "status",
+          "end_reason",
           "message_id",
           "created_at",
           "business_key",
@@ -405,13 +406,16 @@ public final class WorkCommand implements CliCommand {
     JsonArray tasks = item.getJsonArray("tasks");
     boolean hasNested = NestedInstances.areIn(item);
     item.remove("tasks");
-    List.of("standing_effects", "uncounted_effects", "stranded_effects", "nested_waits")
+    List.of("standing_effects", "uncounted_effects", "stranded_effects", "nested_waits", "troubles")
         .forEach(item::remove);
     if (answer instanceof Task) {
       List.of("log", "log_dropped", "past_attempts").forEach(item::remove);
     }
     for (Object past : item.getJsonArray("past_attempts", new JsonArray())) {
       List.of("log", "log_dropped").forEach(((JsonObject) past)::remove);
+    }
+    if (item.getValue("end_reason") instanceof JsonObject reason) {
+      item.put("end_reason", WhyReport.endReason(reason));
     }
     Table table = new Table("FIELD", "VALUE");
     item.forEach(field -> table.row(field.getKey(), String.valueOf(field.getValue())));
@@ -423,10 +427,11 @@ public final class WorkCommand implements CliCommand {
       terminal.print("");
       new ItemList("task_definition_id", "status", "attempt", "started_at", "completed_at", "error")
           .print(terminal, output, tasks);
-      WhyReport.printWaiting(terminal, tasks);
+      WhyReport.printWaiting(terminal, WhyReport.withoutLaterSteps(tasks));
       WhyReport.printNestedWaits(terminal, AnswerJson.of(answer));
     }
     if (answer instanceof Instance instance) {
+      WhyReport.printTroubles(terminal, AnswerJson.of(instance));
       StandingEffectText.print(terminal, instance);
       StandingEffectText.printStranded(terminal, instance);
       StandingEffectText.printUncounted(terminal, instance);

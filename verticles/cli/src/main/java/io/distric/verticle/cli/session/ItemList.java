@@ -44,6 +44,12 @@ public final class ItemList {
         Stream.concat(fields.stream(), Stream.of("awaited_signals")).toArray(String[]::new));
   }
 
+  /** Returns the reason of an end as {@code --end-reason} takes it. */
+  public static String endReason(JsonObject reason) {
+    String name = reason.getString("name");
+    return reason.getString("kind") + (name.isEmpty() ? "" : ":" + name);
+  }
+
   private static String waitText(JsonObject wait) {
     return Stream.of("task_definition_id", "wait_id", "show")
         .filter(wait::containsKey)
@@ -61,6 +67,9 @@ public final class ItemList {
     }
     if (field.equals("reason") && value instanceof JsonObject reason) {
       return reason.getString("message");
+    }
+    if (field.equals("end_reason") && value instanceof JsonObject reason) {
+      return endReason(reason);
     }
     if (field.equals("awaited_signals") && value instanceof JsonArray waits) {
       return waits.stream()
