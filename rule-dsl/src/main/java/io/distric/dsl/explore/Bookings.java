@@ -8,9 +8,6 @@ import io.distric.dsl.ast.Test.Check;
 import io.distric.dsl.explore.Experiment.Change;
 import io.distric.dsl.match.Matches;
 import io.distric.dsl.testing.Playback;
-import io.distric.dsl.testing.TaskFacts;
-import io.distric.dsl.testing.WorkflowTrials.Call;
-import io.distric.dsl.value.Value;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -20,11 +17,6 @@ record Bookings(Application application, Experiment experiment) {
 
   List<Harm> harms() {
     List<Harm> harms = new ArrayList<>();
-    experiment.played().runs().stream()
-        .filter(it -> it.ending() == Test.Ending.COMPLETED)
-        .flatMap(it -> it.steps().stream())
-        .filter(it -> !it.calls().isEmpty())
-        .forEach(it -> ignored(it.calls().getLast()).ifPresent(harms::add));
     if (experiment.depth() == 1 && experiment.change() instanceof Change.Repeated change) {
       experiment
           .played()
@@ -33,31 +25,6 @@ record Bookings(Application application, Experiment experiment) {
           .ifPresent(copy -> copy.signals().forEach(it -> carried(it).ifPresent(harms::add)));
     }
     return harms;
-  }
-
-  /** Finds a call that its receiver ignores, because it has the key of an undone effect. */
-  private Optional<Harm> ignored(Call call) {
-    Played played = experiment.played();
-    TaskFacts task = application.task(call.task());
-    Step.Undo undo = task.owner().undo().orElse(null);
-    if (undo == null
-        || task.owner().optional()
-        || call.result() == Value.Missing.MISSING
-        || played.effects().all().stream()
-            .filter(it -> it.task().equals(call.task()) && it.key().equals(call.key()))
-            .allMatch(played.effects()::stands)
-        || played.calls(task.workflow().id() + "." + undo.id()).getLast().order() > call.order()) {
-      return Optional.empty();
-    }
-    return Optional.of(
-        new Harm(
-            new Harm.Cause(Check.REPEATED, task.name()),
-            Harm.Subject.of(task),
-            "Task '%s' sends the key of an undone effect, so the workflow completes without it."
-                .formatted(task.name()),
-            "remove idempotency_key from the task and its undo; the default key is new for each"
-                + " effect",
-            List.of(Harm.effects(task, List.of(), played.standing(task.name()) + 1))));
   }
 
   /** A later copy can be a new event, and so can one of several equal messages in a minute. */

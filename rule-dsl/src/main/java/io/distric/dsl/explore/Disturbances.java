@@ -168,7 +168,7 @@ final class Disturbances {
     if (run.ending() == Test.Ending.FAILED || run.ending() == Test.Ending.COMPENSATED) {
       add(
           story.plus(operation(true, run), wholeSeconds(stage.offset(run.until())) + MINUTE),
-          new Change.Other("give the tasks that a retry repeats an undo, and no idempotency_key"),
+          new Change.Other("give the tasks that a retry repeats an undo"),
           "An operator retries '%s'.".formatted(run.workflow()));
     }
   }

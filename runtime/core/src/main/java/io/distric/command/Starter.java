@@ -120,6 +120,7 @@ public final class Starter {
             Field.ENCODED_KEYS,
             Field.HOME_PARTITION,
             Field.SIGNAL_EFFECTS,
+            Field.UNDONE_KEYS,
             Field.UNTRACED_SIGNALS)) {
       byte[] value = ended.bytes(field);
       fields = value == null ? fields : fields.withBytes(field, value);

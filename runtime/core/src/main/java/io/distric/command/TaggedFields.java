@@ -172,6 +172,8 @@ public final class TaggedFields {
     WITHHELD_SIGNAL(333),
     /** The detached starts of an ended instance and of those before it, which a restart omits. */
     DETACHED_STARTS(190),
+    /** The keys of the undone effects of ended instances, see {@code UndoneKeys}. */
+    UNDONE_KEYS(760),
     /**
      * Present if a detached start with {@code on_running} has opened an instance, or one it
      * repeats.

@@ -12,6 +12,7 @@ import io.distric.command.EntryCodec;
 import io.distric.command.MoveOptions;
 import io.distric.command.Requester;
 import io.distric.command.Retry;
+import io.distric.command.Starter;
 import io.distric.command.TaggedFields;
 import io.distric.dsl.ast.Options;
 import io.distric.dsl.ast.Workflow;
@@ -103,11 +104,20 @@ public final class TestWorld {
 
   /** Starts an instance, and runs its tasks. The input has single instead of double quotes. */
   public void start(String input) {
+    start(input, TaggedFields.NONE);
+  }
+
+  /** Starts the instance again, which must have ended. A dead letter is not undone. */
+  public void restart(String input) {
+    InstanceRecord source = rig.engine.forNewStart(instance()).orElseGet(this::end);
+    start(input, Starter.ofRetry(source.fields(), "otto"));
+  }
+
+  private void start(String input, TaggedFields more) {
     Map<String, Long> children = new TreeMap<>();
     rig.workflows.keySet().forEach(id -> children.put(id, 1L));
     TaggedFields fields =
-        TaggedFields.NONE.with(
-            TaggedFields.Field.CHILD_WORKFLOWS, ChildWorkflows.of(children).toText());
+        more.with(TaggedFields.Field.CHILD_WORKFLOWS, ChildWorkflows.of(children).toText());
     Command.Run run = new Command.Run("rule", "main", 1, json(input), Options.NONE, fields);
     String id = "m" + rig.log.size();
     instance = EngineRig.instance(run(EngineRig.message("client", id, List.of(run), List.of())));

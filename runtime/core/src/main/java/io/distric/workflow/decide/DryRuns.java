@@ -9,6 +9,7 @@ import io.distric.protocol.Assignment;
 import io.distric.workflow.decide.draft.Decision;
 import io.distric.workflow.decide.draft.EntryContext;
 import io.distric.workflow.decide.draft.InstanceDraft;
+import io.distric.workflow.decide.effects.OwnKeys;
 import io.distric.workflow.decide.effects.WithheldSignals;
 import io.distric.workflow.decide.guards.Guards;
 import io.distric.workflow.decide.values.SentValues;
@@ -104,6 +105,7 @@ public final class DryRuns {
     draft.end(failed.effects == null ? ended : StartedWorkflows.addTo(ended, failed.effects));
     new Guards(context).noteEnd(draft);
     WithheldSignals.noteEnd(draft);
+    OwnKeys.noteEnd(draft);
     return Objects.requireNonNull(draft.finished());
   }
 

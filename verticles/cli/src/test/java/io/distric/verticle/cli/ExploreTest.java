@@ -340,29 +340,6 @@ final class ExploreTest {
     }
   }
 
-  @Test
-  void shouldFindACallWithTheKeyOfAnUndoneEffect() throws IOException {
-    // given
-    String safe =
-        CLAIM
-            .replace("once: 30d", "on_running: \"skip\"")
-            .replace("always", "accept repeated claimed \"a claim can come again\"  always");
-    String unsafe = safe.replace("after review", "after review with { idempotency_key: input.id }");
-
-    // when
-    var _ = run(unsafe, "--explore -o json");
-
-    // then
-    JsonObject finding =
-        new JsonObject(console.out())
-            .getJsonObject("exploration")
-            .getJsonArray("findings")
-            .getJsonObject(0);
-    assertTrue(finding.getString("cure").startsWith("remove idempotency_key"), this::printed);
-    assertEquals(1, run(unsafe + finding.getString("test"), ""), this::printed);
-    assertEquals(0, run(safe + finding.getString("test"), ""), this::printed);
-  }
-
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',

@@ -193,7 +193,8 @@ public final class HandOvers {
         && outer.record().ended().runs() > outer.decision().growth.recordLimits().runsMax()
         && run.record().undoing() == Undoing.FINISHED
         && !run.counts().hasUndos()
-        && !StartedWorkflows.areIn(run.record());
+        && !StartedWorkflows.areIn(run.record())
+        && !OwnKeys.needs(outer, run.record());
   }
 
   /**

@@ -20,7 +20,6 @@ import io.distric.workflow.plan.WorkflowPlan;
 import io.distric.workflow.state.effects.CountedEffects;
 import io.distric.workflow.state.effects.CountedKey;
 import io.distric.workflow.state.effects.Effect;
-import io.distric.workflow.state.effects.EffectRecord;
 import io.distric.workflow.state.effects.Request;
 import io.distric.workflow.state.effects.Undo;
 import io.distric.workflow.state.instance.InstanceHeader;
@@ -45,7 +44,8 @@ import org.jspecify.annotations.Nullable;
  * superseded, see {@link Successors}. Other parameters are another effect.
  *
  * <p>The first key of a task names only its place, so that it is the same after a restore. Later
- * ones end with the number of superseded effects, with a hash of the parameters, or with both.
+ * ones end with the number of superseded effects, with a hash of the parameters, or with both. For
+ * the keys of authors, see {@link OwnKeys}.
  */
 public final class IdempotencyKeys {
 
@@ -80,15 +80,15 @@ public final class IdempotencyKeys {
 
   /** Returns the effect that a request repeats, or null if it is a new one. */
   static @Nullable Effect same(
-      EffectRecord record, PlanNode node, @Nullable String ownKey, long body) {
-    List<Effect> candidates = record.own().candidatesOfStep(node.id());
+      InstanceDraft instance, PlanNode node, @Nullable String ownKey, long body) {
+    List<Effect> candidates = instance.record().own().candidatesOfStep(node.id());
     for (int i = 0; i < candidates.size(); i++) {
       Effect effect = candidates.get(i);
       Request sent = effect.request();
       if (effect.step().equals(node.id())
           && (ownKey == null
               ? sent.body() == body && !effect.is(Effect.SUPERSEDED)
-              : sent.key().equals(ownKey) && !effect.isUndone())) {
+              : OwnKeys.isSentFor(instance, sent.key(), ownKey) && !effect.isUndone())) {
         return effect;
       }
     }
@@ -96,7 +96,8 @@ public final class IdempotencyKeys {
   }
 
   /** Returns the request of an effect that the record of its instance does not have. */
-  static Request of(InstanceDraft instance, PlanNode node, @Nullable String ownKey, long body) {
+  static Request of(InstanceDraft instance, PlanNode node, @Nullable String own, long body) {
+    String ownKey = own == null ? null : OwnKeys.unused(instance, own, "");
     if (isFirstRequest(instance, node)) {
       return new Request(ownKey == null ? key(instance, node, "") : ownKey, "", body);
     }
@@ -176,11 +177,16 @@ public final class IdempotencyKeys {
   static Request ofUndo(InstanceDraft instance, PlanNode node, Effect effect, long body) {
     String own = own(instance, node);
     Request last = effect.requireUndo().request();
-    if (last != null && (own == null ? last.body() == body : last.key().equals(own))) {
+    if (last != null
+        && (own == null ? last.body() == body : OwnKeys.isSentFor(instance, last.key(), own))) {
       return last;
     }
     String suffix = effect.request().suffix() + (last == null ? "" : ":" + Long.toHexString(body));
-    return new Request(own == null ? key(instance, node, suffix) : own, suffix, body);
+    String key =
+        own == null
+            ? key(instance, node, suffix)
+            : OwnKeys.unused(instance, own, effect.request().key());
+    return new Request(key, suffix, body);
   }
 
   private static String key(InstanceDraft instance, PlanNode node, String suffix) {

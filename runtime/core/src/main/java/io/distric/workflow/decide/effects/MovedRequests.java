@@ -35,7 +35,8 @@ final class MovedRequests {
       boolean key =
           own == null
               ? body
-              : !own.equals(sent.key()) && !own.equals(IdempotencyKeys.own(old, before));
+              : !OwnKeys.isSentFor(pair.moved(), sent.key(), own)
+                  && !own.equals(IdempotencyKeys.own(old, before));
       return new Change(body, node.task().idempotencyKey() != null, key);
     }
   }

@@ -45,7 +45,7 @@ public final class Requests {
       return;
     }
     String own = IdempotencyKeys.own(instance, node);
-    Effect same = IdempotencyKeys.same(record, node, own, body);
+    Effect same = IdempotencyKeys.same(instance, node, own, body);
     Effect effect =
         same == null
             ? newEffect(instance, node, IdempotencyKeys.of(instance, node, own, body).started(body))

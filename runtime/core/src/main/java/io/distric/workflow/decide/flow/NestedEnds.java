@@ -12,6 +12,7 @@ import io.distric.workflow.decide.draft.InstanceDraft;
 import io.distric.workflow.decide.draft.LastRound;
 import io.distric.workflow.decide.draft.Turn;
 import io.distric.workflow.decide.effects.HandOvers;
+import io.distric.workflow.decide.effects.OwnKeys;
 import io.distric.workflow.decide.effects.PointsOfNoReturn;
 import io.distric.workflow.decide.effects.StrandedRuns;
 import io.distric.workflow.decide.effects.Successors;
@@ -70,6 +71,9 @@ public final class NestedEnds {
       if (status != Status.FAILED) {
         WithheldSignals.noteEnd(instance);
       }
+    }
+    if (nesting == null && status != Status.FAILED) {
+      OwnKeys.noteEnd(instance);
     }
   }
 

@@ -5,6 +5,7 @@ import io.distric.command.KeyLimit;
 import io.distric.command.Starter;
 import io.distric.command.TaggedFields.Field;
 import io.distric.workflow.state.EngineState;
+import io.distric.workflow.state.effects.UndoneKeys;
 import io.distric.workflow.state.instance.InstanceHeader;
 import io.distric.workflow.state.messages.HomePartition;
 import java.util.UUID;
@@ -22,6 +23,12 @@ final class OwnerRestarts {
   /** Returns why a run must not start, or null. */
   static @Nullable String refusal(
       EngineState state, Command.AcceptMessage message, Command.Run run, InstanceHeader started) {
+    if (UndoneKeys.areLost(run.fields())) {
+      return "the instance cannot start again, because more than "
+          + UndoneKeys.KEYS_MAX
+          + " undone tasks and undos have set idempotency_key, and their receivers would ignore"
+          + " these keys; start the workflow by a new message that gives other keys";
+    }
     if (leavesItsPartition(run, started)) {
       return "the instance cannot start again with this business key, because a restart stays in"
           + " its partition, and the messages with the new key go to another one; start the"

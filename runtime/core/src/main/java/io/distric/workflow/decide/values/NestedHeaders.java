@@ -143,6 +143,7 @@ public final class NestedHeaders {
         .without(Field.PAUSE)
         .without(Field.DETACHED_STARTS)
         .without(Field.SIGNAL_EFFECTS)
+        .without(Field.UNDONE_KEYS)
         .without(Field.CHILD_KEY);
   }
 

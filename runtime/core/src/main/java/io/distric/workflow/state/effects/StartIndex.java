@@ -8,6 +8,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * The detached starts in some records, by their identities. A change takes logarithmic time for
  * each start. It is computed from the records, and not stored. Immutable.
+ *
+ * <p>It also has the {@link UndoneKeys}, each with its hash as the identity, and the key of its
+ * effect as the instance.
  */
 final class StartIndex {
 
@@ -36,6 +39,9 @@ final class StartIndex {
       if (effect.is(Effect.START)) {
         int uses = effect.is(Effect.EARLIER_RUN) ? 0 : 1;
         index = index.plus(1, new Start(effect.request().body(), effect.request().key(), 1, uses));
+      }
+      for (UndoneKeys.Use use : UndoneKeys.of(effect, record.place())) {
+        index = index.plus(1, new Start(use.key(), use.effect(), 1, 0));
       }
     }
     return index;
