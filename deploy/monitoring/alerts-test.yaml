@@ -319,3 +319,21 @@ tests:
         exp_alerts:
           - exp_labels: {instance: a, severity: critical}
             exp_annotations: {summary: "the state of a differs from that of another coordinator"}
+  - interval: 10m
+    input_series:
+      # A deployment after three hours: all orders are compensated, the first ones between two scrapes.
+      - {series: 'distric_workflow_ends_total{workflow="order",status="completed",reason="",accident="false"}', values: '0+10x18 180x6'}
+      - {series: 'distric_workflow_ends_total{workflow="order",status="compensated",reason="step:ship",accident="true"}', values: '_x19 20x5'}
+      # A fifth of the invoices is never paid, as usual.
+      - {series: 'distric_workflow_ends_total{workflow="invoice",status="completed",reason="",accident="false"}', values: '0+8x24'}
+      - {series: 'distric_workflow_ends_total{workflow="invoice",status="compensated",reason="timeout:paid",accident="true"}', values: '0+2x24'}
+      # Intended ends, and too few accidents.
+      - {series: 'distric_workflow_ends_total{workflow="loan",status="completed",reason="finish:declined",accident="false"}', values: '_x19 50x5'}
+      - {series: 'distric_workflow_ends_total{workflow="report",status="failed",reason="deadline",accident="true"}', values: '_x19 2x5'}
+    alert_rule_test:
+      - {eval_time: 3h, alertname: DistricAccidents, exp_alerts: []}
+      - eval_time: 3h10m
+        alertname: DistricAccidents
+        exp_alerts:
+          - exp_labels: {workflow: order, reason: "step:ship", accident: "true", severity: warning}
+            exp_annotations: {summary: "20 instances of workflow order ended by the accident step:ship within an hour"}

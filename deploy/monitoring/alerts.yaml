@@ -101,6 +101,19 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $value }} workflow instances failed within 15 minutes"
+      # A counter appears with its first ends, which increase() would miss.
+      - record: distric:workflow_ends:1h
+        expr: sum by (namespace, workflow, reason, accident) ((distric_workflow_ends_total unless distric_workflow_ends_total offset 1h) or increase(distric_workflow_ends_total[1h]))
+      - record: distric:workflow_accidents:share1h
+        expr: distric:workflow_ends:1h{accident="true"} / on (namespace, workflow) group_left sum by (namespace, workflow) (distric:workflow_ends:1h)
+      - record: distric:workflow_accidents:share1d
+        expr: sum_over_time(distric:workflow_ends:1h{accident="true"}[1d] offset 1h) / on (namespace, workflow) group_left sum by (namespace, workflow) (sum_over_time(distric:workflow_ends:1h[1d] offset 1h)) > 0
+      - alert: DistricAccidents
+        expr: distric:workflow_ends:1h >= 3 and distric:workflow_accidents:share1h > clamp_max(0.05 + 2 * (distric:workflow_accidents:share1d or 0 * distric:workflow_accidents:share1h), 0.5)
+        for: 0m
+        labels: {severity: warning}
+        annotations:
+          summary: '{{ printf "%.0f" $value }} instances of workflow {{ $labels.workflow }} ended by the accident {{ $labels.reason }} within an hour'
       - alert: DistricLoopsWaitForRoom
         expr: max by (namespace) (distric_instances_room_full) > 0
         for: 10m

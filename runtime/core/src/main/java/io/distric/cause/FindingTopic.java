@@ -17,6 +17,8 @@ public enum FindingTopic {
   LATE_TIMERS,
   /** Instances of several partitions share a key of {@code once}. */
   USED_KEYS,
+  /** The instances of a workflow end by accident more often than usual. */
+  ACCIDENTS,
   /** Damaged or missing data on a coordinator. */
   DAMAGE;
 

@@ -2,6 +2,7 @@ package io.distric.counts;
 
 import io.distric.api.Event;
 import io.distric.api.InstanceRecord;
+import io.distric.api.ends.EndReason;
 import io.distric.api.ends.ErrorKind;
 import io.distric.codec.WireReader;
 import io.distric.codec.WireWriter;
@@ -15,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param name id of the rule or workflow; empty for the sum of the series beyond a limit
  * @param status {@code matched}, or the status of the instances
+ * @param step for failures the failed step; for ends the reason of an accident, as a text
  */
 public record CountKey(
     String name, String status, String step, String errorCode, String errorKind) {
@@ -24,8 +26,16 @@ public record CountKey(
 
   private static final int COMPONENTS = 5;
 
-  static CountKey of(String name, String status) {
+  /** Returns the key for all causes. */
+  public static CountKey of(String name, String status) {
     return new CountKey(name, status, "", "", "");
+  }
+
+  /** The accident of a child has no reason here, because its parent decides what follows. */
+  static CountKey ofEnd(InstanceRecord instance) {
+    EndReason reason = instance.parent() == null ? EndReason.of(instance.fields()) : null;
+    String accident = reason != null && reason.kind().isAccident() ? reason.toText() : "";
+    return new CountKey(instance.workflow(), instance.status().word(), accident, "", "");
   }
 
   static CountKey ofFailure(InstanceRecord instance, String step, Event.@Nullable Failure cause) {

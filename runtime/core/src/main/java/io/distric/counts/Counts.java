@@ -74,7 +74,7 @@ public final class Counts {
       if (parent != null && parent.part()) {
         continue;
       }
-      ends.add(CountKey.of(instance.workflow(), instance.status().word()));
+      ends.add(CountKey.ofEnd(instance));
       if (instance.status() == Status.FAILED || instance.status() == Status.COMPENSATED) {
         failures.add(CountKey.ofFailure(instance, instance.failedStep(), instance.error()));
       }

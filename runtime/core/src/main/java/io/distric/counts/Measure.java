@@ -6,7 +6,7 @@ import java.util.Locale;
 public enum Measure {
   /** Matches of each rule. */
   MATCHES,
-  /** Ended instances of each workflow, by their status. */
+  /** Ended instances of each workflow, by their status and the reason of an accident. */
   ENDS,
   /** Failed and compensated instances, and failed steps of completed ones, by their cause. */
   FAILURES;

@@ -225,8 +225,20 @@ public final class Metrics {
   /** Counter: missing values and wrong types in the conditions of steps, by workflow and kind. */
   public static final String CONDITION_FAULTS = "distric.condition.faults";
 
-  /** Counter: instances whose optional child or loop has left effects behind, by workflow. */
-  public static final String INSTANCES_STRANDED = "distric.instances.stranded";
+  /** Counter: ended instances, by {@code workflow}, status, {@code reason} and {@code accident}. */
+  public static final String WORKFLOW_ENDS = "distric.workflow.ends";
+
+  /** Timer: duration of instances, by tag {@link #WORKFLOW}. */
+  public static final String WORKFLOW_DURATION = "distric.workflow.duration";
+
+  /** Gauge: open instances of all partitions without the parts of loops, by {@link #WORKFLOW}. */
+  public static final String WORKFLOW_OPEN = "distric.workflow.open";
+
+  /** Gauge: dead letters of all partitions, by tag {@link #WORKFLOW}. */
+  public static final String WORKFLOW_DEAD_LETTERS = "distric.workflow.dead.letters";
+
+  /** Timer: duration of task attempts, by tags {@link #CONNECTION} and {@link #STATUS}. */
+  public static final String CONNECTION_DURATION = "distric.connection.duration";
 
   /** Timer: duration of workflow instances. */
   public static final String INSTANCE_DURATION = "distric.instance.duration";
@@ -509,6 +521,12 @@ public final class Metrics {
 
   /** Tag: reason. */
   public static final String REASON = "reason";
+
+  /** Tag: id of a workflow. */
+  public static final String WORKFLOW = "workflow";
+
+  /** Tag: name of a connection. */
+  public static final String CONNECTION = "connection";
 
   /** Tag: id of a rule. */
   public static final String RULE = "rule";

@@ -29,7 +29,7 @@ final class AlertRulesTest {
   /**
    * Only nodes with scheduled backups, a history database, TLS or a source have these metrics. The
    * gauges of overloads, refusals, waits and missing labels have rows only while these last, and
-   * their rules need no increase.
+   * their rules need no increase. The rule for the ends of workflows also counts a new counter.
    */
   private static final Set<String> OPTIONAL =
       Set.of(
@@ -45,6 +45,7 @@ final class AlertRulesTest {
           "distric_endpoint_refusing",
           "distric_ingest_overload_seconds",
           "distric_tasks_waiting_seconds",
+          "distric_workflow_ends_total",
           "distric_tasks_labels_missing");
 
   @TempDir private Path dir;

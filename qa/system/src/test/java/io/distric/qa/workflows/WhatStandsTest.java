@@ -73,7 +73,7 @@ final class WhatStandsTest {
   }
 
   @Test
-  void shouldListFilterAndCountTheEffectsOfAnOptionalChild() throws Exception {
+  void shouldListAndFilterTheEffectsOfAnOptionalChild() throws Exception {
     // when
     String ended = begin("cart", "{\"waits\": false}", "?wait=result");
     String open = begin("cart", "{\"waits\": true}", "");
@@ -86,8 +86,6 @@ final class WhatStandsTest {
     assertEquals(2, run("instance list --stranded-effects -o json").lines().count());
     assertFalse(run("instance list --stranded-effects=false --workflow cart").contains(ended));
     assertHas(run("bulk pause --stranded-effects --dry-run -o json"), "\"total\":1");
-    assertHas(node.get("/metrics").body(), "distric_instances_stranded_total{workflow=\"cart\"} 2");
-    assertHas(run("doctor"), "2 instances went on", "instance list --stranded-effects");
   }
 
   @Test
@@ -140,7 +138,7 @@ final class WhatStandsTest {
   private static String run(String command) {
     Console console = new Console();
     int code = console.run(command + " --url " + node.node().url());
-    assertTrue(code == 0 || command.equals("doctor"), () -> console.out() + console.err());
+    assertTrue(code == 0, () -> console.out() + console.err());
     return console.out() + console.err();
   }
 

@@ -34,7 +34,6 @@ final class DecisionApplier {
   private final List<InstanceRecord> finished = new ArrayList<>();
   private final List<Applied.Fault> faults = new ArrayList<>(0);
   private final List<Applied.OtherInput> otherInputs = new ArrayList<>(0);
-  private final List<String> stranded = new ArrayList<>(0);
 
   DecisionApplier(EngineState state, EntryBudget budget) {
     this.state = state;
@@ -55,7 +54,6 @@ final class DecisionApplier {
     addAll(decision.cancellations, cancellations);
     addAll(decision.conditionFaults, faults);
     addAll(decision.otherInputs, otherInputs);
-    addAll(decision.stranded, stranded);
     decision.changes.forEach(Decision.Change::apply);
     for (UnendedAttempt attempt : decision.givenUp) {
       state.unended.apply(new UnendedAttempts.GivenUp(attempt));
@@ -96,7 +94,6 @@ final class DecisionApplier {
         finished,
         faults,
         otherInputs,
-        stranded,
         slotsUsed);
   }
 

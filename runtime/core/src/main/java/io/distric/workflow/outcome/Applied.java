@@ -21,7 +21,6 @@ import java.util.UUID;
  * @param finished instances that have ended
  * @param conditionFaults the missing values and wrong types that conditions have read
  * @param otherInputs the starts whose key an instance with another input has used
- * @param stranded the workflow of each instance that has got its first stranded effect
  * @param slotsUsed number of slots that tasks have taken, for each reservation of worker slots in
  *     the entry
  */
@@ -35,7 +34,6 @@ public record Applied(
     List<InstanceRecord> finished,
     List<Fault> conditionFaults,
     List<OtherInput> otherInputs,
-    List<String> stranded,
     int[] slotsUsed) {
 
   /** The fault of a condition in a workflow. */

@@ -4,6 +4,8 @@ import io.distric.api.Event;
 import io.distric.api.InstanceRecord;
 import io.distric.api.SignalStatus;
 import io.distric.api.Status;
+import io.distric.api.ends.EndReason;
+import io.distric.command.TaggedFields;
 import io.distric.command.TaskOwners;
 import io.distric.command.ViolationText;
 import io.distric.config.CoordinateConfig;
@@ -30,6 +32,7 @@ import io.micrometer.core.instrument.Timer;
 import java.time.InstantSource;
 import java.util.Arrays;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -50,7 +53,10 @@ final class CoordinateMeters {
   private static final List<Status> ENDS =
       List.of(Status.COMPLETED, Status.FAILED, Status.COMPENSATED, Status.CANCELLED);
 
+  private static final int CACHED_ENDS_MAX = 4096;
+
   private final MeterRegistry registry;
+  private final Map<End, EndMeters> byEnd = new HashMap<>();
   private final Map<Status, Counter> ends = new EnumMap<>(Status.class);
   private final String partition;
   private final String group;
@@ -63,6 +69,10 @@ final class CoordinateMeters {
   private final PartitionSpans spans;
   private final MultiGauge unreachable;
   private volatile Map<UnreachableHosts.Host, Integer> unreachableHosts = Map.of();
+
+  private record End(String workflow, Status status, String reason) {}
+
+  private record EndMeters(Counter count, Timer duration) {}
 
   CoordinateMeters(MeterRegistry registry, int partition, Tracing tracing) {
     this.registry = registry;
@@ -210,6 +220,9 @@ final class CoordinateMeters {
       ended(instance.status()).increment();
       long millis = instance.completedAt() - instance.createdAt();
       durations.record(millis, TimeUnit.MILLISECONDS);
+      EndMeters own = meters(instance);
+      own.count().increment();
+      own.duration().record(millis, TimeUnit.MILLISECONDS);
       InstanceSpan span = new InstanceSpan();
       if (span.isEnabled()) {
         span.close(
@@ -261,11 +274,28 @@ final class CoordinateMeters {
     }
   }
 
-  /** Counts the instances that go on although an optional child or loop has left effects. */
-  void stranded(List<String> workflows) {
-    for (String workflow : workflows) {
-      registry.counter(Metrics.INSTANCES_STRANDED, "workflow", workflow).increment();
+  private EndMeters meters(InstanceRecord instance) {
+    if (byEnd.size() == CACHED_ENDS_MAX) {
+      byEnd.clear();
     }
+    String reason = instance.fields().textOrEmpty(TaggedFields.Field.END_REASON);
+    return byEnd.computeIfAbsent(
+        new End(instance.workflow(), instance.status(), reason), this::register);
+  }
+
+  private EndMeters register(End end) {
+    EndReason reason = end.reason().isEmpty() ? null : EndReason.parse(end.reason());
+    // The name of a client can be that of a person.
+    boolean ofClient = reason != null && reason.kind() == EndReason.Kind.CLIENT;
+    Tags workflow = Tags.of(Metrics.WORKFLOW, end.workflow());
+    Tags all =
+        workflow
+            .and(Metrics.STATUS, end.status().word())
+            .and(Metrics.REASON, ofClient ? EndReason.Kind.CLIENT.word() : end.reason())
+            .and("accident", Boolean.toString(reason != null && reason.kind().isAccident()));
+    return new EndMeters(
+        registry.counter(Metrics.WORKFLOW_ENDS, all),
+        registry.timer(Metrics.WORKFLOW_DURATION, workflow));
   }
 
   private Counter signals(SignalStatus status) {

@@ -245,7 +245,6 @@ final class PartitionLeader {
       meters.published(applied.events());
       meters.read(applied.conditionFaults());
       meters.stopped(applied.otherInputs());
-      meters.stranded(applied.stranded());
     }
     boolean gainedSlots = leads && ownTypes.withhold(state);
     if (leads && queue.isEmpty() && TaskOwners.isUndecided(machine.engine().values())) {

@@ -351,7 +351,6 @@ public final class Diagnosis {
 
   private void checkInstances(List<Report> reports) {
     findings.addAll(DeadLetterFindings.of(reports));
-    StrandedFindings.of(reports).ifPresent(findings::add);
     findings.addAll(UsedKeyFindings.of(reports));
     long webhooks =
         reports.stream()

@@ -58,7 +58,7 @@ public final class Findings {
 
   /**
    * Adds those findings of a coordinator that only it can know: why a namespace does not work on
-   * the others, why a backup failed, and where old copies and damage are.
+   * the others, why a backup failed, which accidents rise, and where old copies and damage are.
    */
   public void addOfCoordinator(List<OpenPoint> all) {
     take(
@@ -68,15 +68,22 @@ public final class Findings {
             FindingTopic.BACKUP,
             FindingTopic.OLD_COPY,
             FindingTopic.USED_KEYS,
+            FindingTopic.ACCIDENTS,
             FindingTopic.DAMAGE));
   }
 
   /**
-   * Adds only the old copies, shared keys, damage and late timers among the findings of a
-   * coordinator.
+   * Adds only the old copies, shared keys, accidents, damage and late timers among the findings of
+   * a coordinator.
    */
   public void addOfWholeCluster(List<OpenPoint> all) {
-    take(all, Set.of(FindingTopic.OLD_COPY, FindingTopic.USED_KEYS, FindingTopic.DAMAGE));
+    take(
+        all,
+        Set.of(
+            FindingTopic.OLD_COPY,
+            FindingTopic.USED_KEYS,
+            FindingTopic.ACCIDENTS,
+            FindingTopic.DAMAGE));
   }
 
   private void take(List<OpenPoint> points, Set<FindingTopic> topics) {

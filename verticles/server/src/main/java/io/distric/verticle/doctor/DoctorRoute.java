@@ -6,11 +6,13 @@ import io.distric.client.model.Endpoint;
 import io.distric.client.model.OpenPoint;
 import io.distric.client.model.SecretReport;
 import io.distric.codec.JsonText;
+import io.distric.counts.AccidentRise;
 import io.distric.protocol.Addresses;
 import io.distric.protocol.Question;
 import io.distric.verticle.backup.BackupState;
 import io.distric.verticle.backup.OldCopies;
 import io.distric.verticle.cluster.Coordinators;
+import io.distric.verticle.diagnosis.AccidentFindings;
 import io.distric.verticle.diagnosis.DamageFindings;
 import io.distric.verticle.diagnosis.Diagnosis;
 import io.distric.verticle.diagnosis.Finding;
@@ -144,6 +146,10 @@ record DoctorRoute(
     addBackups(findings);
     hints(oldCopies.inStores(withNamespaces)).forEach(findings::add);
     twins.finding().ifPresent(findings::add);
+    var scope = namespace.config.scope();
+    List<AccidentRise> rises =
+        AccidentRise.find(namespace.partitions.counts(), scope.clock().millis());
+    AccidentFindings.of(rises, scope.name()).forEach(findings::add);
     return findings.list();
   }
 

@@ -1,6 +1,7 @@
 package io.distric.verticle.execute;
 
 import io.distric.protocol.Assignment;
+import io.distric.protocol.TaskReferences;
 import io.distric.telemetry.Metrics;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -31,9 +32,21 @@ final class AttemptMeasures {
   void ended(RunningAttempts.Attempt attempt, boolean completed) {
     Assignment assignment = attempt.assignment();
     String status = completed ? "completed" : "failed";
+    long nanos = System.nanoTime() - attempt.startNanos();
     (completed ? completions : failures)
         .computeIfAbsent(assignment.type(), type -> timer(type, status))
-        .record(System.nanoTime() - attempt.startNanos(), TimeUnit.NANOSECONDS);
+        .record(nanos, TimeUnit.NANOSECONDS);
+    TaskReferences.Connection connection = assignment.references().connection();
+    if (connection != null) {
+      meters
+          .timer(
+              Metrics.CONNECTION_DURATION,
+              Metrics.CONNECTION,
+              connection.name(),
+              Metrics.STATUS,
+              status)
+          .record(nanos, TimeUnit.NANOSECONDS);
+    }
     if (attempt.span().isEnabled()) {
       attempt
           .span()

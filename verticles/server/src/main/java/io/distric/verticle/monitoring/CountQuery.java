@@ -100,6 +100,9 @@ record CountQuery(Measure measure, Bars bars, @Nullable String name, int limit, 
         || !client.scope().workflows().allows(key.name())) {
       return null;
     }
+    if (measure == Measure.ENDS) {
+      return CountKey.of(key.name(), key.status());
+    }
     // With the time of a failure, its kind would reveal a part of a hidden message.
     return client.hidesData() ? key.withoutKind() : key;
   }

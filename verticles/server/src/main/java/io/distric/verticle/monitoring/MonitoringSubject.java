@@ -27,6 +27,11 @@ public final class MonitoringSubject implements Subject {
     this.others = others;
     counts = new CountCopies(namespace);
     counts.start();
+    WorkflowGauges gauges = new WorkflowGauges(namespace.registry);
+    namespace.jobs.every(
+        "workflow-gauges",
+        WorkflowGauges.INTERVAL,
+        () -> gauges.update(namespace.queries.counts()));
     NodeConfig config = namespace.config;
     own =
         new MonitoringRoutes(

@@ -2,6 +2,7 @@ package io.distric.verticle.process;
 
 import io.distric.config.TracingConfig;
 import io.distric.telemetry.MeterDescriptions;
+import io.distric.telemetry.TagLimits;
 import io.distric.tracing.LogIds;
 import io.micrometer.core.instrument.Clock;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
@@ -21,7 +22,7 @@ public final class Exemplars implements SpanContext {
             new PrometheusRegistry(),
             Clock.SYSTEM,
             tracing.enabled() ? new Exemplars() : null);
-    registry.config().meterFilter(new MeterDescriptions());
+    registry.config().meterFilter(new MeterDescriptions()).meterFilter(new TagLimits());
     return registry;
   }
 

@@ -49,9 +49,6 @@ public final class Decision {
 
   public final List<Applied.OtherInput> otherInputs = new ArrayList<>(0);
 
-  /** The workflows of the outermost instances that get their first stranded effect. */
-  public final List<String> stranded = new ArrayList<>(0);
-
   /** The tasks and undos that a move or repair changes. Only a dry run reads this. */
   public final List<MoveEffect> consequences = new ArrayList<>(0);
 

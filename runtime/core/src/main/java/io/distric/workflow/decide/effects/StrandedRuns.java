@@ -2,14 +2,11 @@ package io.distric.workflow.decide.effects;
 
 import io.distric.command.EngineFeature;
 import io.distric.workflow.decide.draft.Causes;
-import io.distric.workflow.decide.draft.Decision;
 import io.distric.workflow.decide.draft.InstanceDraft;
 import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.state.effects.EffectRecord;
 import io.distric.workflow.state.effects.EndedRun;
 import io.distric.workflow.state.effects.RunPlace;
-import io.distric.workflow.state.instance.InstanceState;
-import io.distric.workflow.state.instance.Lineage;
 
 /**
  * Marks the runs of optional children and loops that end half done. Their outer instance goes on,
@@ -27,11 +24,6 @@ public final class StrandedRuns {
         || !isHalfDone(run)) {
       return run;
     }
-    Decision decision = outer.decision();
-    InstanceState outermost = Lineage.of(outer.toState(), decision.instances::get).outermost();
-    if (!hasStranded(decision, outermost)) {
-      decision.stranded.add(outermost.header.plan.workflow);
-    }
     return run.with(run.record().stranded(true));
   }
 
@@ -44,17 +36,5 @@ public final class StrandedRuns {
         && !record.isReopened()
         && run.place().kind() != RunPlace.Kind.BLOCK
         && (record.counts().uncompensated() > 0 || record.hasFailedUndo());
-  }
-
-  private static boolean hasStranded(Decision decision, InstanceState instance) {
-    if (instance.effects != null && instance.effects.hasStranded()) {
-      return true;
-    }
-    for (InstanceState nested : instance.openNested(decision.instances::get)) {
-      if (hasStranded(decision, nested)) {
-        return true;
-      }
-    }
-    return false;
   }
 }

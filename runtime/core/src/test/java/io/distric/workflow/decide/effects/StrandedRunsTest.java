@@ -5,12 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 
 import io.distric.api.InstanceRecord;
 import io.distric.api.StandingEffects;
-import io.distric.command.EntryCodec;
 import io.distric.workflow.EngineRig;
-import io.distric.workflow.PartitionEngine;
 import io.distric.workflow.TestWorld;
-import java.nio.ByteBuffer;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
@@ -67,7 +63,6 @@ final class StrandedRunsTest {
     // then
     assertEquals("completed", world.status());
     assertEquals(expected, stranded(world.end()));
-    assertEquals(expected.isEmpty() ? List.of() : List.of("main"), counted(world));
   }
 
   @Test
@@ -98,7 +93,6 @@ final class StrandedRunsTest {
     StandingEffects effects = Objects.requireNonNull(StandingEffects.stranded(world.end()));
     assertEquals("r[29].c.s", effects.listed().getLast().step());
     assertEquals(List.of(30, 0L), List.of(effects.listed().size(), effects.more()));
-    assertEquals(List.of("main"), counted(world));
   }
 
   @Test
@@ -135,16 +129,5 @@ final class StrandedRunsTest {
         : effects.listed().stream()
             .map(it -> it.step() + (it.certain() ? "" : "?"))
             .collect(Collectors.joining(" "));
-  }
-
-  /** Returns what the metric gets from the whole log. */
-  private static List<String> counted(TestWorld world) {
-    PartitionEngine engine = new PartitionEngine(0, world.rig.language());
-    List<String> workflows = new ArrayList<>();
-    long index = 0;
-    for (byte[] entry : world.rig.log) {
-      workflows.addAll(engine.apply(++index, EntryCodec.decode(ByteBuffer.wrap(entry))).stranded());
-    }
-    return workflows;
   }
 }

@@ -1,0 +1,63 @@
+package io.distric.verticle.monitoring;
+
+import io.distric.telemetry.Metrics;
+import io.distric.telemetry.TagLimits;
+import io.distric.workflow.state.views.InstanceCounts;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.MultiGauge;
+import io.micrometer.core.instrument.Tags;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.ToLongFunction;
+
+/**
+ * The open instances and the dead letters of each workflow. One job updates them, so that a request
+ * for metrics never waits for a partition.
+ */
+final class WorkflowGauges {
+
+  static final Duration INTERVAL = Duration.ofSeconds(5);
+
+  private final MultiGauge open;
+  private final MultiGauge deadLetters;
+  private volatile Map<String, InstanceCounts> shown = Map.of();
+
+  WorkflowGauges(MeterRegistry registry) {
+    open = MultiGauge.builder(Metrics.WORKFLOW_OPEN).register(registry);
+    deadLetters = MultiGauge.builder(Metrics.WORKFLOW_DEAD_LETTERS).register(registry);
+  }
+
+  /** Names the workflows with the most instances, and sums the others. */
+  void update(Map<String, InstanceCounts> counts) {
+    Comparator<Map.Entry<String, InstanceCounts>> bySize =
+        Comparator.comparingLong(it -> open(it.getValue()) + it.getValue().deadLetters());
+    Map<String, InstanceCounts> limited = new HashMap<>();
+    for (var each : counts.entrySet().stream().sorted(bySize.reversed()).toList()) {
+      String name = limited.size() < TagLimits.WORKFLOWS_MAX ? each.getKey() : TagLimits.OTHER;
+      limited.merge(name, each.getValue(), InstanceCounts::plus);
+    }
+    shown = limited;
+    open.register(rows(WorkflowGauges::open));
+    deadLetters.register(rows(InstanceCounts::deadLetters));
+  }
+
+  private static long open(InstanceCounts counts) {
+    return counts.pending() + counts.running() + counts.compensating();
+  }
+
+  private List<MultiGauge.Row<?>> rows(ToLongFunction<InstanceCounts> value) {
+    return shown.keySet().stream()
+        .<MultiGauge.Row<?>>map(
+            name ->
+                MultiGauge.Row.of(
+                    Tags.of(Metrics.WORKFLOW, name),
+                    this,
+                    it ->
+                        (double)
+                            value.applyAsLong(it.shown.getOrDefault(name, InstanceCounts.NONE))))
+        .toList();
+  }
+}
