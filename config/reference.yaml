@@ -339,7 +339,7 @@ replica:
   # Host name or address under which other coordinators reach the port; empty: replica.host.
   advertise: ""
 
-# The event journal, which stores events and finished workflow instances.
+# The event journal, which stores events and ended workflow instances.
 journal:
   # Size of a file of the event journal.
   segmentBytes: 64Mi
@@ -350,14 +350,14 @@ journal:
   # Whether accepted messages are stored too, so that `/api/v1/messages/ID/explain` can show which
   # rules matched them.
   messages: true
-  # Maximum number of finished instances that are read for one page of a filtered list; a page can
+  # Maximum number of ended instances that are read for one page of a filtered list; a page can
   # therefore be shorter than requested.
   listScanMax: 50000
   # Maximum size on disk of the messages that used a window or got a reply, for each namespace; the
   # oldest are deleted first.
   decisionBytes: 8Gi
 
-# A database that keeps finished workflow instances for longer than the event journal.
+# A database that keeps ended workflow instances for longer than the event journal.
 history:
   # `postgresql` or `rocksdb`; empty: no database. Needs the package of the database, see
   # `docs/operate/history.md`.

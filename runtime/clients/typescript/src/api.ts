@@ -3334,7 +3334,7 @@ export interface components {
             instances: components["schemas"]["Instance"][];
             /** @description cursor of the next page; null if there is none */
             next: string | null;
-            /** @description finished instances that this node does not have; absent if it has all */
+            /** @description ended instances that this node does not have; absent if it has all */
             missing?: string;
             warnings?: components["schemas"]["Warnings"];
         };
@@ -3764,7 +3764,7 @@ export interface components {
             tasks: components["schemas"]["Task"][];
             /** @description cursor of the next page; null if there is none */
             next: string | null;
-            /** @description finished instances that this node does not have; absent if it has all */
+            /** @description ended instances that this node does not have; absent if it has all */
             missing?: string;
             warnings?: components["schemas"]["Warnings"];
         };
@@ -9663,7 +9663,7 @@ export interface operations {
     backup: {
         parameters: {
             query?: {
-                /** @description whether the backup has events and finished instances */
+                /** @description whether the backup has events and ended instances */
                 history?: boolean;
                 /** @description whether a backup of the cluster leaves out namespaces that cannot be saved. For each, it has a file namespaces/NAME.skipped with the reason */
                 skip_broken?: boolean;

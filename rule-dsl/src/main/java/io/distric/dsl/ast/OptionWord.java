@@ -99,7 +99,7 @@ public enum OptionWord {
       Place.WORKFLOW),
   RETENTION(
       Form.DURATION,
-      "In `defaults`. Finished instances, events and messages of the workflow are deleted after"
+      "In `defaults`. Ended instances, events and messages of the workflow are deleted after"
           + " this time, if the node keeps them longer: `1d`.",
       Place.WORKFLOW),
 

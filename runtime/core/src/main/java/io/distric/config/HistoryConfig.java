@@ -5,8 +5,8 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /**
- * A database that keeps finished workflow instances for longer than the event journal. Section
- * {@code history}.
+ * A database that keeps ended workflow instances for longer than the event journal. Section {@code
+ * history}.
  *
  * @param store {@code postgresql} or {@code rocksdb}; empty: no database. Needs the package of the
  *     database, see {@code docs/operate/history.md}
@@ -44,7 +44,7 @@ public record HistoryConfig(
         .verify();
   }
 
-  /** Whether finished instances are copied to a database. */
+  /** Whether ended instances are copied to a database. */
   public boolean enabled() {
     return !store.isEmpty();
   }

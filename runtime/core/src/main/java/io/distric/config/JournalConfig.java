@@ -3,7 +3,7 @@ package io.distric.config;
 import java.time.Duration;
 
 /**
- * The event journal, which stores events and finished workflow instances. Section {@code journal}.
+ * The event journal, which stores events and ended workflow instances. Section {@code journal}.
  *
  * @param segmentBytes size of a file of the event journal
  * @param retentionBytes maximum size of the event journal for each partition; the oldest files are
@@ -11,7 +11,7 @@ import java.time.Duration;
  * @param retention age at which files of the event journal are deleted
  * @param messages whether accepted messages are stored too, so that {@code
  *     /api/v1/messages/ID/explain} can show which rules matched them
- * @param listScanMax maximum number of finished instances that are read for one page of a filtered
+ * @param listScanMax maximum number of ended instances that are read for one page of a filtered
  *     list; a page can therefore be shorter than requested
  * @param decisionBytes maximum size on disk of the messages that used a window or got a reply, for
  *     each namespace; the oldest are deleted first

@@ -420,7 +420,7 @@ public final class Metrics {
   /** Gauge: how far the history database is behind the event journal, in seconds. */
   public static final String HISTORY_LAG = "distric.history.lag";
 
-  /** Gauge: log entries whose finished instances will never be in the history database. */
+  /** Gauge: log entries whose ended instances will never be in the history database. */
   public static final String HISTORY_LOST = "distric.history.lost";
 
   /** Counter: refused records of sources, for example with invalid JSON, by tag {@link #SOURCE}. */

@@ -24,8 +24,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Copies the finished instances of a partition from the event journal to a database. Confined to
- * its job; the getters are thread-safe.
+ * Copies the ended instances of a partition from the event journal to a database. Confined to its
+ * job; the getters are thread-safe.
  *
  * <p>The database stores the position with the instances, so that nothing is missing or stored
  * twice after a fault. If the coordinators of a cluster share a database, the first one that stores
@@ -60,7 +60,7 @@ final class HistoryFollower {
   private volatile boolean closing;
   private volatile long position = -1;
 
-  /** The last time at which the database had all finished instances. */
+  /** The last time at which the database had all ended instances. */
   private volatile long completeNanos = System.nanoTime();
 
   private volatile String failure = "";
@@ -142,7 +142,7 @@ final class HistoryFollower {
       NextRound next = step();
       if (!failure.isEmpty()) {
         LOG.info(
-            "The history database answers again. Finished instances of partition {} are written to"
+            "The history database answers again. Ended instances of partition {} are written to"
                 + " it",
             partition);
         failure = "";
@@ -155,7 +155,7 @@ final class HistoryFollower {
       String reason = PackageFaults.message(failed);
       if (failure.isEmpty()) {
         LOG.warn(
-            "Finished instances of partition {} cannot be written to the history database: {}."
+            "Ended instances of partition {} cannot be written to the history database: {}."
                 + " They stay in the event journal, and are written when the database works",
             partition,
             reason);

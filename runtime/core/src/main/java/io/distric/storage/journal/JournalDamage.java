@@ -73,7 +73,7 @@ final class JournalDamage {
         "the journal '%s' lacks the %s of log entries %d to %d%s"
             .formatted(
                 dir,
-                ofDecisions ? "decisions" : "events and finished instances",
+                ofDecisions ? "decisions" : "events and ended instances",
                 gap.from(),
                 gap.to(),
                 cause(gap).map(", because "::concat).orElse("")),

@@ -164,7 +164,7 @@ final class SegmentFolder {
     }
     LOG.warn(
         "Partition {} was restored from a snapshot of another coordinator. Its workflows are"
-            + " complete, but this node does not have the events and finished instances of log"
+            + " complete, but this node does not have the events and ended instances of log"
             + " entries {} to {}. It copies them from the other coordinators that still have them",
         partition,
         from,

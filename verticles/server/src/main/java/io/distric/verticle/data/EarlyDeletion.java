@@ -105,7 +105,7 @@ final class EarlyDeletion {
         LOG.warn(
             "Deleted {} bytes of the oldest {} in {}, because the disk is nearly full",
             freed,
-            cause == Cause.DELETED_DECISIONS ? "decisions" : "events and finished instances",
+            cause == Cause.DELETED_DECISIONS ? "decisions" : "events and ended instances",
             next.owner().dir());
       }
     }

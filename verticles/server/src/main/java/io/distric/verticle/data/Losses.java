@@ -179,10 +179,7 @@ public final class Losses {
           new Damage(Damage.Kind.DECISIONS, recent, "the oldest decisions" + deleted, room);
       case DELETED_EVENTS ->
           new Damage(
-              Damage.Kind.EVENTS,
-              recent,
-              "the oldest events and finished instances" + deleted,
-              room);
+              Damage.Kind.EVENTS, recent, "the oldest events and ended instances" + deleted, room);
       case UNSTORED ->
           new Damage(
               Damage.Kind.DECISIONS,

@@ -28,7 +28,7 @@ record UpgradedRetention(RunningNamespace namespace) {
                 "setting",
                 key,
                 "",
-                "events, messages and finished instances that are older than %s will be deleted for good"
+                "events, messages and ended instances that are older than %s will be deleted for good"
                     .formatted(Times.spell(age())),
                 "to keep them longer, write for example '%s: 365d' on all coordinators"
                     .formatted(key)))

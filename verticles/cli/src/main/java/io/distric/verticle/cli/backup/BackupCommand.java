@@ -122,7 +122,7 @@ public final class BackupCommand implements CliCommand {
 
   @Option(
       names = "--without-history",
-      description = "Leave out events, decisions and finished instances.")
+      description = "Leave out events, decisions and ended instances.")
   private boolean withoutHistory;
 
   @Option(

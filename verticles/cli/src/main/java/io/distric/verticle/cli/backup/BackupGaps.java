@@ -22,7 +22,7 @@ record BackupGaps(Terminal terminal) {
     }
     if (!gaps.isEmpty()) {
       terminal.printError(
-          "The events, accepted messages and finished instances in a gap are lost, because their"
+          "The events, accepted messages and ended instances in a gap are lost, because their"
               + " records are damaged or missing. The open workflows are complete.");
     }
   }

@@ -126,7 +126,7 @@ public final class ClockConfirmation {
       new ItemList("count", "workflow_id", "effect")
           .print(terminal, output, json.getJsonArray("expiring"));
       terminal.print(
-          "Cooldowns end. Finished instances, events, stored messages and notes about refused"
+          "Cooldowns end. Ended instances, events, stored messages and notes about refused"
               + " records are deleted if they are beyond their retention.");
       terminal.print("Business keys with 'once' become free if their time has passed.");
       terminal.print("The jump also applies to work that arrives before you confirm.");
