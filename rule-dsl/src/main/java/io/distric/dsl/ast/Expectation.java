@@ -113,6 +113,7 @@ public sealed interface Expectation {
    *
    * @param ending expected status
    * @param error expected error code; empty: any
+   * @param reason expected reason of the end; empty: any
    * @param expectedOutput expected fields of the output; the instance may have others too
    * @param expectedState expected fields of the state, at the end or at the time {@code at}
    * @param ran steps that must have run
@@ -124,6 +125,7 @@ public sealed interface Expectation {
       String workflow,
       Ending ending,
       Optional<String> error,
+      Optional<String> reason,
       List<Expr.Entry> expectedOutput,
       List<Expr.Entry> expectedState,
       List<String> ran,
@@ -132,6 +134,20 @@ public sealed interface Expectation {
       Optional<Expr> at,
       Span span)
       implements Expectation {
+
+    /** The kinds of reasons. A {@code reason} is a kind, or a kind, a colon and a name. */
+    public static final List<String> REASONS =
+        List.of(
+            "finish",
+            "fail",
+            "escalate",
+            "rule",
+            "client",
+            "replaced",
+            "step",
+            "timeout",
+            "deadline",
+            "error");
 
     public Ended {
       expectedOutput = List.copyOf(expectedOutput);
@@ -142,10 +158,17 @@ public sealed interface Expectation {
 
     /** Expects an exact number of instances with a status, and nothing else of them. */
     public static Ended count(String workflow, Ending ending, int times, Optional<Expr> at) {
+      return count(workflow, ending, Optional.empty(), times, at);
+    }
+
+    /** Does the same for the instances that have ended for a reason. */
+    public static Ended count(
+        String workflow, Ending ending, Optional<String> reason, int times, Optional<Expr> at) {
       return new Ended(
           workflow,
           ending,
           Optional.empty(),
+          reason,
           List.of(),
           List.of(),
           List.of(),

@@ -124,6 +124,7 @@ public final class Vocabulary {
           new Word("output", "Some fields of the output of the instance."),
           new Word("state", "Some fields of the state of the instance."),
           new Word("error", "Error code of the instance."),
+          new Word("reason", "Why the instance has ended, such as `\"finish:declined\"`."),
           new Word("ran", "Steps that the instance has run."),
           new Word("not_run", "Steps that the instance has not run."));
 

@@ -67,7 +67,6 @@ final class Findings {
   /** Plays an experiment, and keeps its harms. */
   void judge(Experiment planned) {
     Experiment experiment = planned.asPlayed();
-    Leftovers.inDeadLetters(checks.application(), experiment.played()).forEach(reach::noteStanding);
     for (Harm harm : checks.harms(experiment)) {
       List<Expectation.Accept> accepts = checks.application().accepts(harm);
       used.addAll(accepts);

@@ -1,16 +1,17 @@
 package io.distric.dsl.explore;
 
 import io.distric.dsl.ast.Step;
-import io.distric.dsl.ast.Test;
 import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.explore.Outcome.Ending;
 import io.distric.dsl.explore.Outcome.Label;
+import io.distric.dsl.explore.Outcome.Why;
 import io.distric.dsl.testing.StoryEffects;
 import io.distric.dsl.testing.TaskFacts;
 import io.distric.dsl.testing.WorkflowTrials.Call;
 import io.distric.dsl.testing.WorkflowTrials.Run;
 import io.distric.dsl.testing.WorkflowTrials.StepRun;
 import io.distric.dsl.testing.WorkflowTrials.Trial;
+import io.distric.dsl.testing.WorkflowTrials.Trouble;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -20,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiPredicate;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -129,32 +131,54 @@ final class InstanceOutcome {
     List<StoryEffects.Dispute> disputes = effects.disputed(steps().toList(), run.recorded());
     put(facts, Label.UNKNOWN_TO_ENGINE, disputed(disputes, true));
     put(facts, Label.ASSUMED_BY_ENGINE, disputed(disputes, false));
-    if (ending == Ending.NEEDS_AN_OPERATOR) {
-      facts.put(Label.IN_EFFECT, List.of());
-    } else if (ending == Ending.HALF_DONE) {
-      facts.put(Label.UNDONE, undone());
-    }
+    List<String> inEffect = inEffect(_ -> true);
+    List<String> mayStay = inEffect(InstanceOutcome::mayStay);
+    // The second effect of a step is worth a row of its own.
+    mayStay.removeIf(it -> it.endsWith(Outcome.TWICE));
+    boolean isHalfDone = ending == Ending.FAILED && !mayStay.containsAll(inEffect);
+    List<Trouble> troubles = run.recorded().troubles();
     // A dead letter shows its effects to an operator, so they need not tell rows apart.
-    if (!isDeadLetter() || facts.containsKey(Label.UNKNOWN_TO_ENGINE)) {
+    if (troubles.stream().anyMatch(Trouble::isFailedUndo)) {
+      put(facts, Label.TROUBLE, kinds(troubles.stream().filter(Trouble::isFailedUndo)));
+    } else {
+      put(facts, Label.TROUBLE, kinds(troubles.stream()));
+      if (isHalfDone) {
+        facts.put(Label.UNDONE, undone());
+      }
+    }
+    boolean showsAll = ending != Ending.FAILED || facts.containsKey(Label.UNKNOWN_TO_ENGINE);
+    if (showsAll) {
       put(facts, Label.RECEIVED, signals((ran, name) -> ran.signal().equals(Optional.of(name))));
-      facts.put(Label.IN_EFFECT, inEffect());
       put(facts, Label.SKIPPED, names(this::isSkipped));
+    }
+    if (showsAll || (!isHalfDone && troubles.isEmpty())) {
+      facts.put(Label.IN_EFFECT, inEffect);
+      put(facts, Label.PERHAPS, mayStay);
     }
     if (ending == Ending.WAITS_FOR_EVER) {
       put(facts, Label.WAITING_FOR, signals((ran, _) -> waitsWithoutLimit(ran)));
     }
-    return new Outcome(run.workflow(), ending, facts);
+    Why why = run.reason().map(Why::of).orElse(Why.NONE);
+    return new Outcome(run.workflow(), ending, why, facts);
   }
 
-  private boolean isDeadLetter() {
-    return run.ending() == Test.Ending.FAILED;
+  private static List<String> kinds(Stream<Trouble> troubles) {
+    return troubles.map(it -> it.kind().replace('_', ' ')).distinct().sorted().toList();
+  }
+
+  /** Returns whether the author lets the effect of a step stay. */
+  static boolean mayStay(Step step) {
+    return step instanceof Step.Task task
+        && task.undo().isEmpty()
+        && (task.optional() || task.hasEmptyUndo() || task.type().equals("smtp.send"));
   }
 
   private Ending ending() {
     return switch (run.ending()) {
       case COMPLETED -> Ending.COMPLETED;
-      case COMPENSATED, CANCELLED -> Ending.CALLED_OFF;
-      case FAILED -> deadLetter();
+      case COMPENSATED -> Ending.COMPENSATED;
+      case CANCELLED -> Ending.CANCELLED;
+      case FAILED -> isKeptRequest(run) ? Ending.KEPT_REQUEST : Ending.FAILED;
       case OPEN, STARTED ->
           run.trial() instanceof Trial.Refused ? Ending.UNKNOWN : Ending.WAITS_FOR_EVER;
     };
@@ -165,22 +189,6 @@ final class InstanceOutcome {
     return run.steps().isEmpty()
         && run.trial() instanceof Trial.Ended ended
         && ended.error().filter(it -> it.code().equals("input_differs")).isPresent();
-  }
-
-  private Ending deadLetter() {
-    if (isKeptRequest(run)) {
-      return Ending.KEPT_REQUEST;
-    }
-    if (hasFailedUndo()) {
-      return Ending.UNDO_FAILED;
-    }
-    return inEffect().isEmpty() ? Ending.NEEDS_AN_OPERATOR : Ending.HALF_DONE;
-  }
-
-  private boolean hasFailedUndo() {
-    return run.steps().stream()
-        .anyMatch(
-            it -> it.failed() && !it.calls().isEmpty() && application.task(it.name()).isUndo());
   }
 
   private static void put(Map<Label, List<String>> facts, Label label, List<String> names) {
@@ -222,9 +230,9 @@ final class InstanceOutcome {
     return names.stream().distinct().map(Outcome::escaped).toList();
   }
 
-  private List<String> inEffect() {
+  private List<String> inEffect(Predicate<Step> chosen) {
     List<String> names = new ArrayList<>();
-    for (Ran ran : started) {
+    for (Ran ran : started.stream().filter(it -> chosen.test(it.step)).toList()) {
       List<Long> counts = ran.runs.stream().map(it -> standing(ran.step, it)).toList();
       if (counts.stream().anyMatch(it -> it > 1)) {
         names.add(ran.shown + Outcome.TWICE);

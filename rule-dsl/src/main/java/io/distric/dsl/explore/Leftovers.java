@@ -1,6 +1,5 @@
 package io.distric.dsl.explore;
 
-import io.distric.dsl.ast.Control;
 import io.distric.dsl.ast.Options;
 import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.Test;
@@ -8,20 +7,20 @@ import io.distric.dsl.ast.Test.Check;
 import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.check.workflow.flow.WorkflowCalls;
 import io.distric.dsl.expand.ReadPaths;
-import io.distric.dsl.expand.WorkflowConstants;
 import io.distric.dsl.testing.TaskFacts;
 import io.distric.dsl.testing.WorkflowTrials.Run;
 import io.distric.dsl.testing.WorkflowTrials.StepRun;
-import io.distric.dsl.testing.WorkflowTrials.Trial;
+import io.distric.dsl.testing.WorkflowTrials.Trouble;
 import io.distric.dsl.value.Value;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 
-/** The check {@code leftover}: an instance that is taken back leaves no effect. */
+/**
+ * The check {@code leftover}: a compensated instance leaves no effect that may not stay, and each
+ * undo can run. The engine decides about all other effects, and the table of outcomes shows them.
+ */
 record Leftovers(Application application, Experiment experiment, Run run, Workflow workflow) {
 
   static List<Harm> check(Application application, Experiment experiment) {
@@ -47,9 +46,15 @@ record Leftovers(Application application, Experiment experiment, Run run, Workfl
           && played.knows(step.workflow())
           && step.calls().stream().anyMatch(played.effects()::stands)) {
         TaskFacts task = application.task(step.name());
-        if (!task.handlesFailure() && !task.owner().optional()) {
-          (task.owner().undo().isPresent() ? notUndone(task, step) : withoutUndo(task))
-              .ifPresent(harms::add);
+        if (task.owner().undo().isPresent() && !task.handlesFailure()) {
+          notUndone(task, step).ifPresent(harms::add);
+        } else if (run.ending() == Test.Ending.COMPENSATED
+            && !task.handlesFailure()
+            && !InstanceOutcome.mayStay(task.owner())) {
+          String cure =
+              "give the task an undo, and add its mock to this test; if its effect may stay, write"
+                  + " undo {}";
+          harms.add(harm(task, "undos", cure + Harm.readOnly(task)));
         }
       }
     }
@@ -58,7 +63,8 @@ record Leftovers(Application application, Experiment experiment, Run run, Workfl
 
   private Optional<Harm> notUndone(TaskFacts task, StepRun step) {
     Step.Undo undo = task.owner().undo().orElseThrow();
-    if (!compensates() && !Application.isOn(workflow, Options.AUTO_UNDO)) {
+    if (workflow.onFailure().filter(Workflow.OnFailure::compensate).isEmpty()
+        && !Application.isOn(workflow, Options.AUTO_UNDO)) {
       return Optional.empty();
     }
     // The engine knows of such an effect, and shows it to an operator.
@@ -71,7 +77,7 @@ record Leftovers(Application application, Experiment experiment, Run run, Workfl
                         && !it.calls().isEmpty())) {
       return Optional.empty();
     }
-    if (hasError("compensation_failed")) {
+    if (run.recorded().troubles().stream().anyMatch(Trouble::isFailedUndo)) {
       boolean readsResult =
           undo.params().stream()
               .flatMap(it -> ReadPaths.of(it.value()).stream())
@@ -85,12 +91,7 @@ record Leftovers(Application application, Experiment experiment, Run run, Workfl
                       .formatted(undo.id())))
           : Optional.empty();
     }
-    boolean isStrict =
-        task.options()
-            .find(Options.STRICT_EFFECTS)
-            .flatMap(Options::constant)
-            .orElse(Application.isOn(task.workflow(), Options.STRICT_EFFECTS));
-    return isStrict || step.calls().stream().anyMatch(it -> run.recorded().lists(it.key()))
+    return !step.calls().stream().allMatch(it -> run.recorded().rulesOut(it.key()))
         ? Optional.empty()
         : Optional.of(
             harm(
@@ -100,147 +101,7 @@ record Leftovers(Application application, Experiment experiment, Run run, Workfl
                     .formatted(task.workflow().id())));
   }
 
-  private Optional<Harm> withoutUndo(TaskFacts task) {
-    boolean isCommitted = hasPassedCommit(task);
-    // The author has planned a failure behind the task, which would then undo nothing.
-    if (!isCommitted
-        && hasError("point_of_no_return")
-        && hasFailingWaitBehind(task)
-        && hasUndoBefore(task)) {
-      return Optional.of(
-          harm(
-              task,
-              "undos",
-              "give the task an undo, and add its mock to this test; if the earlier effects must"
-                  + " stay too, write 'commit' behind it instead"));
-    }
-    if (isCommitted
-        || run.ending() == Test.Ending.FAILED
-        || (run.ending() == Test.Ending.CANCELLED && !isTakenBack(task))) {
-      return Optional.empty();
-    }
-    return Optional.of(
-        harm(
-            task,
-            "undos",
-            "give the task an undo, and add its mock to this test"
-                + (compensates() || workflow.isOrdered()
-                    ? ""
-                    : "; add on failure { compensate }")));
-  }
-
-  /** An operator can cancel each workflow, but only some are written to be taken back. */
-  private boolean isTakenBack(TaskFacts left) {
-    if (compensates() || (experiment.depth() == 0 && !run.child())) {
-      return true;
-    }
-    return Application.isOn(workflow, Options.AUTO_UNDO)
-        && !undoesOnSignal()
-        && (workflow.allSteps().stream()
-                .anyMatch(it -> it instanceof Step.Task task && task.undo().isPresent())
-            || (!decides(left) && hasFailingWaitBehind(left))
-            || (!isRead(left) && hasPauseBehind(left)));
-  }
-
-  /** A task whose result chooses a branch is probably a query. */
-  static boolean decides(TaskFacts task) {
-    return behind(task)
-        .filter(it -> it instanceof Control.If || it instanceof Step.Switch)
-        .flatMap(WorkflowConstants::expressions)
-        .flatMap(it -> ReadPaths.of(it).stream())
-        .anyMatch(it -> it.head().equals(task.id()));
-  }
-
-  private static boolean isRead(TaskFacts task) {
-    return behind(task)
-        .skip(1)
-        .flatMap(WorkflowConstants::expressions)
-        .flatMap(it -> ReadPaths.of(it).stream())
-        .anyMatch(it -> it.head().equals(task.id()));
-  }
-
-  /** Returns whether the work of a task is to be continued after a time, as with a lease. */
-  private static boolean hasPauseBehind(TaskFacts task) {
-    return task.workflow().body().stream()
-        .dropWhile(it -> !it.id().equals(task.id()))
-        .dropWhile(it -> !(it instanceof Step.Wait wait && wait.signal().isEmpty()))
-        .anyMatch(it -> it instanceof Step.Task && !it.optional());
-  }
-
-  private static Stream<Step> behind(TaskFacts task) {
-    return task.workflow().allSteps().stream().dropWhile(it -> !it.id().equals(task.id()));
-  }
-
-  /**
-   * A commit has no event, so a step behind it shows that it was passed. In loops and children,
-   * assume it.
-   */
-  private boolean hasPassedCommit(TaskFacts task) {
-    List<String> ran = run.steps().stream().map(StepRun::name).toList();
-    List<String> rest =
-        Step.all(task.workflow().steps()).stream()
-            .dropWhile(it -> !it.id().equals(task.id()))
-            .dropWhile(it -> !(it instanceof Control.Commit))
-            .map(it -> task.workflow().id() + "." + it.id())
-            .toList();
-    return !rest.isEmpty()
-        && (!Collections.disjoint(ran, rest)
-            || !task.workflow().id().equals(workflow.id())
-            || run.steps().stream()
-                .anyMatch(it -> it.name().equals(task.name()) && !it.place().isEmpty()));
-  }
-
-  /** Returns the tasks without an undo whose effects stand in a dead letter. */
-  static Stream<String> inDeadLetters(Application application, Played played) {
-    return played.runs().stream()
-        .filter(it -> it.ending() == Test.Ending.FAILED)
-        .flatMap(run -> run.steps().stream().filter(it -> it.workflow().equals(run.workflow())))
-        .flatMap(it -> it.calls().stream())
-        .filter(it -> it.result() != Value.Missing.MISSING && played.effects().stands(it))
-        .map(it -> application.task(it.task()))
-        .filter(it -> it.owner().undo().isEmpty() && !it.owner().optional() && !it.handlesFailure())
-        .map(TaskFacts::name);
-  }
-
-  private boolean hasError(String code) {
-    return run.trial() instanceof Trial.Ended ended
-        && ended.error().filter(it -> it.code().equals(code)).isPresent();
-  }
-
-  private static boolean hasUndoBefore(TaskFacts task) {
-    return task.workflow().allSteps().stream()
-        .takeWhile(it -> !it.id().equals(task.id()))
-        .anyMatch(it -> it instanceof Step.Task earlier && earlier.undo().isPresent());
-  }
-
-  private boolean hasFailingWaitBehind(TaskFacts task) {
-    return behind(task).anyMatch(it -> it instanceof Step.Wait wait && failsAtTimeout(wait));
-  }
-
-  private boolean failsAtTimeout(Step.Wait wait) {
-    return wait.timesOut()
-        && !wait.optional()
-        && !wait.answer().isApproval()
-        && workflow.onFailure().isEmpty()
-        && workflow.allSteps().stream()
-            .noneMatch(
-                it -> it instanceof Control.OnTimeout handled && handled.pause().equals(wait));
-  }
-
-  private boolean compensates() {
-    return workflow.onFailure().filter(Workflow.OnFailure::compensate).isPresent();
-  }
-
-  private boolean undoesOnSignal() {
-    return workflow.allSteps().stream()
-        .anyMatch(
-            it ->
-                it instanceof Step.Wait wait
-                    && wait.block().filter(block -> !block.undoOn().isEmpty()).isPresent());
-  }
-
   private Harm harm(TaskFacts task, String lack, String cure) {
-
     Played played = experiment.played();
     long left =
         played.runs().stream()
@@ -253,11 +114,10 @@ record Leftovers(Application application, Experiment experiment, Run run, Workfl
             .count();
     return new Harm(
         new Harm.Cause(Check.LEFTOVER, lack + " in " + task.workflow().id()),
-        new Harm.Subject(
-            Exploration.Place.of(task), Harm.Subject.of(task).names(), isRead(task) ? 1 : 0),
+        Harm.Subject.of(task),
         "'%s' ends as %s, but the effect of task '%s' stands."
             .formatted(workflow.id(), run.ending().word(), task.name()),
-        cure + Harm.readOnly(task),
+        cure,
         List.of(Harm.effects(task, List.of(), played.standing(task.name()) - (int) left)));
   }
 }

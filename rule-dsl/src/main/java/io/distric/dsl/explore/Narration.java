@@ -70,7 +70,8 @@ record Narration(Application application, StoryEffects effects, Run run, Map<Str
           case null -> undo(step).orElse(null);
           case Step.Task _ -> task(step, name).orElse(null);
           case Step.Wait wait when wait.signal().isPresent() -> signal(step, wait).orElse(null);
-          case Step.Fail _ -> "gives up at step '" + name + "'";
+          case Step.Fail fail ->
+              (fail.escalates() ? "escalates" : "gives up") + " at step '" + name + "'";
           case Step.Finish _ -> "finishes at step '" + name + "'";
           case Step.Detached start ->
               step.failed() ? name + " fails" : "starts " + start.workflow();

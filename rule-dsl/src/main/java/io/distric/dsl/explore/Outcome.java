@@ -1,5 +1,7 @@
 package io.distric.dsl.explore;
 
+import io.distric.dsl.ast.Expectation;
+import io.distric.dsl.testing.WorkflowTrials.Reason;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumMap;
@@ -8,19 +10,24 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * One way in which a workflow can end: a row of the table. It has no times, parameters or error
  * codes, so many stories have the same outcome.
  *
+ * @param why the reason that the engine gives
  * @param facts for each label the names, in the written order of the steps
  */
-public record Outcome(String workflow, Ending ending, Map<Label, List<String>> facts) {
+public record Outcome(String workflow, Ending ending, Why why, Map<Label, List<String>> facts) {
 
-  /** Good endings come first, and among equal endings those with fewer flaws and signals. */
+  /** Good endings come first, and among equal endings the intended ones with few flaws. */
   static final Comparator<Outcome> ORDER =
       Comparator.comparing(Outcome::workflow)
           .thenComparing(Outcome::ending)
+          .thenComparingInt(it -> it.names(Label.TROUBLE).size())
+          .thenComparingInt(it -> it.why.rank())
           .thenComparingInt(it -> it.names(Label.SKIPPED).size())
           .thenComparingInt(it -> it.names(Label.RECEIVED).size())
           .thenComparing(Outcome::text);
@@ -34,17 +41,13 @@ public record Outcome(String workflow, Ending ending, Map<Label, List<String>> f
   /** The second cell of a row. */
   public enum Ending {
     COMPLETED("completed"),
-    /** The status is compensated or cancelled. */
-    CALLED_OFF("called off"),
-    WAITS_FOR_EVER("waits for ever"),
-    /** The instance is a dead letter without a standing effect. */
-    NEEDS_AN_OPERATOR("needs an operator"),
-    /** The instance is a dead letter with standing effects. */
-    HALF_DONE("needs an operator, half done"),
-    /** The instance is a dead letter, because an undo has failed. */
-    UNDO_FAILED("needs an operator, because an undo has failed"),
+    COMPENSATED("compensated"),
+    CANCELLED("cancelled"),
+    /** The instance is a dead letter. */
+    FAILED("failed"),
     /** The instance is the dead letter of {@code other_input: "fail"}. */
-    KEPT_REQUEST("needs an operator, for a different request with the same key"),
+    KEPT_REQUEST("failed, for a different request with the same key"),
+    WAITS_FOR_EVER("waits for ever"),
     REPEATED_REQUEST("acts on a repeated request"),
     DROPPED_REQUEST("ignores a different request with the same key"),
     /** A mock is missing, or the story is too long. */
@@ -66,8 +69,11 @@ public record Outcome(String workflow, Ending ending, Map<Label, List<String>> f
   public enum Label {
     RECEIVED("received"),
     IN_EFFECT("in effect"),
+    /** Effects that may stay. In one story, these are also {@link #IN_EFFECT}. */
+    PERHAPS("perhaps"),
     SKIPPED("went on without"),
     WAITING_FOR("waiting for"),
+    TROUBLE("trouble"),
     UNDONE("undone"),
     DONE_TWICE("done twice"),
     UNKNOWN_TO_ENGINE("engine is unaware of"),
@@ -79,6 +85,65 @@ public record Outcome(String workflow, Ending ending, Map<Label, List<String>> f
     Label(String words) {
       this.words = words;
     }
+  }
+
+  /**
+   * The reason of an ending.
+   *
+   * @param kind empty if there is none
+   * @param names the step or the rule. Only failed steps can be several
+   */
+  public record Why(String kind, List<String> names) {
+
+    static final Why NONE = new Why("", List.of());
+
+    public Why {
+      names = List.copyOf(names);
+    }
+
+    static Why of(Reason reason) {
+      // The name of a client tells nothing about the workflow.
+      boolean hasName = !reason.name().isEmpty() && !reason.kind().equals("client");
+      return new Why(reason.kind(), hasName ? List.of(reason.name()) : List.of());
+    }
+
+    boolean isFailedStep() {
+      return kind.equals("step");
+    }
+
+    private int rank() {
+      return Expectation.Ended.REASONS.indexOf(kind);
+    }
+
+    /** Returns the reasons in the form of the API. */
+    public List<String> texts() {
+      return names.isEmpty()
+          ? Stream.of(kind).filter(it -> !it.isEmpty()).toList()
+          : names.stream().map(it -> new Reason(kind, it).text()).toList();
+    }
+
+    /** Returns the cell with its separator. */
+    private String cell() {
+      String all = names.stream().map(Outcome::escaped).collect(Collectors.joining(", "));
+      String name = all.replaceFirst(", (?=[^,]*$)", " or ");
+      String of = name.isEmpty() ? "" : " of " + name;
+      return switch (kind) {
+        case "" -> "";
+        case "finish", "fail" -> " | at " + name;
+        case "escalate" -> " | escalated at " + name;
+        case "rule" -> " | by rule " + name;
+        case "client" -> " | by a client";
+        case "replaced" -> " | by a newer start";
+        case "step" -> " | because: " + name + " fails";
+        case "timeout" -> " | because: " + name + " times out";
+        case "deadline" -> " | because: the deadline" + of + " passes";
+        default -> " | because: an error" + of;
+      };
+    }
+  }
+
+  Outcome(String workflow, Ending ending, Map<Label, List<String>> facts) {
+    this(workflow, ending, Why.NONE, facts);
   }
 
   public Outcome {
@@ -93,7 +158,8 @@ public record Outcome(String workflow, Ending ending, Map<Label, List<String>> f
 
   /** Returns the row as one line. */
   public String text() {
-    StringBuilder text = new StringBuilder(escaped(workflow)).append(" | ").append(ending.words);
+    StringBuilder text =
+        new StringBuilder(escaped(workflow)).append(" | ").append(ending.words).append(why.cell());
     facts.forEach((label, names) -> text.append(" | " + label.words + ": " + list(names)));
     return text.toString();
   }

@@ -41,6 +41,10 @@ public final class OutcomeFile {
   private static final Pattern STEPS = Pattern.compile("# ?" + OutcomeTable.STEPS + "(.*)");
   private static final Pattern GENERATED =
       Pattern.compile("# ?(" + OutcomeTable.EXAMPLE + "|" + OutcomeTable.STEPS + ").*");
+
+  /** The endings in a file of release 2.2.0, whose rows an update replaces. */
+  private static final Pattern OLD_ENDING = Pattern.compile("(?i)calledoff|needsanoperator.*");
+
   private static final String INDENT = "    ";
   private static final int QUOTED_MAX = 80;
 
@@ -140,7 +144,26 @@ public final class OutcomeFile {
       }
     }
     return new OutcomeFile(
-        heading.isEmpty() && entries.isEmpty() ? EMPTY.heading : heading, entries);
+        heading.isEmpty() && entries.isEmpty() ? EMPTY.heading : withLegend(heading), entries);
+  }
+
+  /** Replaces the legend of another release, and keeps the comments around it. */
+  private static List<String> withLegend(List<String> heading) {
+    int first = heading.indexOf(EMPTY.heading.getFirst());
+    int last = heading.indexOf(EMPTY.heading.getLast());
+    if (first < 0 || last < first) {
+      return heading;
+    }
+    Stream<String> own =
+        heading.subList(first + 1, last).stream()
+            .filter(it -> !it.startsWith("#   ") && !EMPTY.heading.contains(it));
+    return Stream.of(
+            heading.stream().limit(first),
+            EMPTY.heading.stream(),
+            own,
+            heading.stream().skip(last + 1L))
+        .flatMap(it -> it)
+        .toList();
   }
 
   /** Checks a row, and returns its first cell. */
@@ -151,9 +174,10 @@ public final class OutcomeFile {
           line, row, "a row begins with 'WORKFLOW | ENDING', and a comment with '#'");
     }
     if (Arrays.stream(Outcome.Ending.values())
-        .noneMatch(it -> squeezed(it.words()).equalsIgnoreCase(cells[1]))) {
+            .noneMatch(it -> squeezed(it.words()).equalsIgnoreCase(cells[1]))
+        && !OLD_ENDING.matcher(cells[1]).matches()) {
       throw new MalformedException(
-          line, row, "its second cell is no ending, such as 'completed' or 'called off'");
+          line, row, "its second cell is no ending, such as 'completed' or 'failed'");
     }
     return cells[0];
   }
@@ -166,7 +190,7 @@ public final class OutcomeFile {
   private static String key(String row) {
     String[] cells = squeezed(row).split("\\|", -1);
     for (int i = 1; i < cells.length; i++) {
-      int end = cells[i].contains(":") ? cells[i].indexOf(':') : cells[i].length();
+      int end = i == 1 ? cells[i].length() : Math.max(0, cells[i].indexOf(':'));
       cells[i] = cells[i].substring(0, end).toLowerCase(Locale.ROOT) + cells[i].substring(end);
     }
     return String.join("|", cells);

@@ -11,7 +11,6 @@ import io.distric.dsl.testing.TestOutcome;
 import io.distric.dsl.testing.TestRunner;
 import io.distric.dsl.testing.WorkflowTrials.Call;
 import io.distric.dsl.testing.WorkflowTrials.Run;
-import io.distric.dsl.testing.WorkflowTrials.StepRun;
 import io.distric.dsl.value.Value;
 import io.distric.dsl.value.ValueTooLargeException;
 import java.time.Instant;
@@ -58,7 +57,7 @@ public final class OutcomeSearch {
   private final Explorer.Limits limits;
   private final IntConsumer progress;
   private final Reach reach;
-  private final Map<Outcome, OutcomeStory> shortest = new HashMap<>();
+  private final Map<Outcome, OutcomeStory> shortest = new LinkedHashMap<>();
 
   /** The shortest story for each cause, test and outcome, to find the story of a row again. */
   private final Map<String, Map<List<Object>, OutcomeStory>> byCause = new LinkedHashMap<>();
@@ -66,7 +65,7 @@ public final class OutcomeSearch {
   private final Set<Outcome> withOutage = new HashSet<>();
 
   /** The ends of the stories that have got, or will get, all disturbances. */
-  private final Set<List<Object>> ofRoots = new HashSet<>();
+  private final Set<Outcome> ofRoots = new HashSet<>();
 
   /** The ways through the workflows whose remedies have failed. */
   private final Set<List<Object>> remedied = new HashSet<>();
@@ -110,21 +109,27 @@ public final class OutcomeSearch {
             List<Outcome> outcomes = note(written, written.played());
             if (!outcomes.isEmpty() && (faults == 0 || !known.containsAll(outcomes))) {
               roots.add(written);
-              var _ = isNewRoot(written, outcomes);
+              ofRoots.addAll(outcomes);
             }
           }
           roots.forEach(this::explore);
         });
     gaps.keySet().removeIf(selected.negate());
+    Map<Outcome, Outcome> rows = OutcomeRows.of(shortest.keySet(), application);
+    Map<Outcome, OutcomeStory> examples = new HashMap<>();
+    shortest.values().stream()
+        .map(it -> it.in(rows))
+        .forEach(it -> examples.merge(it.outcome(), it, SHORTER));
+    List.copyOf(withOutage).forEach(it -> withOutage.add(rows.getOrDefault(it, it)));
     return new OutcomeTable(
-        shortest.values().stream()
+        examples.values().stream()
             .filter(it -> selected.test(it.outcome().workflow()) && !isImplied(it.outcome()))
             .sorted(Comparator.comparing(OutcomeStory::outcome, Outcome.ORDER))
             .map(it -> row(it, today))
             .toList(),
         gaps,
         stories,
-        comment -> replays(comment, today));
+        comment -> replays(comment, rows, today));
   }
 
   /** A repeated request has as many rows as places to stop. The furthest ones say it all. */
@@ -230,9 +235,7 @@ public final class OutcomeSearch {
         if (outcomes.isEmpty()) {
           continue;
         }
-        if (next.trouble() == Trouble.SILENCE
-            && isFollowed(outcomes)
-            && isNewRoot(next, outcomes)) {
+        if (next.trouble() == Trouble.SILENCE && isFollowed(outcomes) && ofRoots.addAll(outcomes)) {
           roots.add(next);
         } else if (remedied.add(way(next.played(), outcomes, undisturbed))) {
           Played remedy = next.played();
@@ -241,24 +244,6 @@ public final class OutcomeSearch {
         }
       }
     }
-  }
-
-  /** Notes a story that gets all disturbances. One row has the dead letters of several steps. */
-  private boolean isNewRoot(Experiment story, List<Outcome> outcomes) {
-    Set<String> failed =
-        story
-            .played()
-            .steps()
-            .filter(StepRun::failed)
-            .map(StepRun::name)
-            .collect(Collectors.toSet());
-    return ofRoots.addAll(
-        outcomes.stream()
-            .map(
-                it ->
-                    List.<Object>of(
-                        it, it.ending() == Outcome.Ending.HALF_DONE ? failed : Set.of()))
-            .toList());
   }
 
   private static boolean isFollowed(List<Outcome> outcomes) {
@@ -299,9 +284,10 @@ public final class OutcomeSearch {
   }
 
   /** Returns the stories with the cause that a comment names. */
-  private List<OutcomeTable.Replay> replays(String comment, Instant today) {
+  private List<OutcomeTable.Replay> replays(
+      String comment, Map<Outcome, Outcome> rows, Instant today) {
     return byCause.getOrDefault(comment, Map.of()).values().stream()
-        .map(it -> new OutcomeTable.Replay(row(it, today), it.lead(application)))
+        .map(it -> new OutcomeTable.Replay(row(it.in(rows), today), it.lead(application)))
         .toList();
   }
 

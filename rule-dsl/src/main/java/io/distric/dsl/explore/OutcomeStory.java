@@ -113,6 +113,11 @@ record OutcomeStory(Outcome outcome, Experiment experiment, int instance) {
     return calls.size() - calls.stream().map(Call::params).distinct().count();
   }
 
+  /** Returns the story with the row that its outcome belongs to. */
+  OutcomeStory in(Map<Outcome, Outcome> rows) {
+    return new OutcomeStory(rows.getOrDefault(outcome, outcome), experiment, instance);
+  }
+
   /** Returns the disturbances, or else the name of the test. */
   String cause() {
     return experiment.depth() == 0
@@ -193,10 +198,19 @@ record OutcomeStory(Outcome outcome, Experiment experiment, int instance) {
   private Expectation ended(Played played, Run run) {
     long last = played.steps().mapToLong(StepRun::at).max().orElse(run.from());
     Duration later = FOR_EVER.plusDays(Duration.ofMillis(experiment.stage().offset(last)).toDays());
+    Optional<String> reason = run.reason().map(it -> Outcome.Why.of(it).texts().getFirst());
     return Expectation.Ended.count(
         run.workflow(),
         run.ending(),
-        played.instances(run.workflow(), run.ending()),
+        reason,
+        (int)
+            played.runs().stream()
+                .filter(it -> it.workflow().equals(run.workflow()) && it.ending() == run.ending())
+                .filter(
+                    it ->
+                        reason.isEmpty()
+                            || it.reason().filter(own -> own.is(reason.get())).isPresent())
+                .count(),
         Optional.of(LiteralValues.expression(new Value.Length(later)))
             .filter(_ -> run.ending() == Test.Ending.OPEN));
   }

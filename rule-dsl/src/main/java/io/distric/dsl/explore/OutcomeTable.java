@@ -28,18 +28,18 @@ public record OutcomeTable(
       List.of(
           "Each row is one way in which a workflow can end. Could your business live with each"
               + " one?",
-          "  completed, called off  the case is closed, and no operator looks at it",
-          "  needs an operator      the case stops, and a person is shown what is in effect, and"
-              + " decides",
-          "  half done              some tasks are still in effect; 'undone' names those that are"
-              + " not",
-          "  an undo has failed     one row for all undos; its steps name one of them",
-          "  received               the signals that the case has taken",
-          "  in effect              the tasks that were done and not undone; no other task has left"
-              + " a trace",
-          "  (some)                 in only some elements or rounds of a loop",
-          "  went on without        optional tasks that have failed, in a loop at least once",
-          "  the same key           the same id of a case, such as an order number",
+          "  completed        the case is closed; so it is after 'compensated' and 'cancelled'",
+          "  failed           the case is a dead letter: an operator sees its effects, and decides",
+          "  at, by           the step, the rule or the client that has ended it on purpose",
+          "  because          the accident that has ended it",
+          "  received         the signals that the case has taken",
+          "  in effect        the tasks that were done and not undone",
+          "  perhaps          tasks whose effects may stay, in only some stories of the row",
+          "  (some)           in only some elements or rounds of a loop",
+          "  went on without  optional steps that have failed, in a loop at least once",
+          "  trouble          the kinds of things that a dead letter leaves wrong",
+          "  undone           the dead letter has undone these tasks, and others are in effect",
+          "  the same key     the same id of a case, such as an order number",
           "Below each row is the shortest of the stories that lead to it.");
 
   static final String EXAMPLE = "Example: ";

@@ -39,7 +39,6 @@ final class Reach {
 
   private final Set<String> undos = new HashSet<>();
   private final Set<String> assumed = new TreeSet<>();
-  private final Set<String> standing = new TreeSet<>();
   private long work;
   private int cut;
 
@@ -61,10 +60,6 @@ final class Reach {
       return Optional.of(new Value.Fields(new LinkedHashMap<>()));
     }
     return answer(task);
-  }
-
-  void noteStanding(String task) {
-    standing.add(task);
   }
 
   Optional<Value> answer(String task) {
@@ -110,12 +105,6 @@ final class Reach {
 
   List<String> limits() {
     List<String> all = new ArrayList<>(limits);
-    if (!standing.isEmpty()) {
-      all.add(
-          "these tasks have neither an undo nor read_only: true, and their effects in dead letters"
-              + " were not judged: "
-              + String.join(", ", standing));
-    }
     if (cut > 0) {
       all.add(cut + " stories ran too long and were cut; their open instances were not judged");
     }

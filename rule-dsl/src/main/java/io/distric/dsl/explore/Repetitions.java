@@ -1,11 +1,13 @@
 package io.distric.dsl.explore;
 
+import io.distric.dsl.ast.Control;
 import io.distric.dsl.ast.Effect;
 import io.distric.dsl.ast.Expectation;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Rule;
 import io.distric.dsl.ast.SettingWord;
 import io.distric.dsl.ast.StartOptions;
+import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.Test;
 import io.distric.dsl.ast.Test.Check;
 import io.distric.dsl.ast.Workflow;
@@ -133,7 +135,7 @@ final class Repetitions {
       Rule rule = application.rule(copy, task.workflow().id()).orElseThrow();
       boolean isTwin =
           experiment.depth() == 1
-              && (task.owner().undo().isPresent() || !Leftovers.decides(task))
+              && (task.owner().undo().isPresent() || !decides(task))
               && original.rules().contains(rule.id())
               && played.instances(task.workflow().id(), Test.Ending.STARTED)
                   > expected.instances(task.workflow().id(), Test.Ending.STARTED);
@@ -437,5 +439,15 @@ final class Repetitions {
             .map(Call::params)
             .distinct()
             .count();
+  }
+
+  /** A task whose result chooses a branch is probably a query. */
+  private static boolean decides(TaskFacts task) {
+    return task.workflow().allSteps().stream()
+        .dropWhile(it -> !it.id().equals(task.id()))
+        .filter(it -> it instanceof Control.If || it instanceof Step.Switch)
+        .flatMap(WorkflowConstants::expressions)
+        .flatMap(it -> ReadPaths.of(it).stream())
+        .anyMatch(it -> it.head().equals(task.id()));
   }
 }

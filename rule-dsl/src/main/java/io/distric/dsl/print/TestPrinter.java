@@ -149,6 +149,7 @@ final class TestPrinter {
         .putUnlessEmpty("output", Parameters.entries(ended.expectedOutput()))
         .putUnlessEmpty("state", Parameters.entries(ended.expectedState()))
         .putIfPresent("error", ended.error().map(Value.Text::new))
+        .putIfPresent("reason", ended.reason().map(Value.Text::new))
         .putUnlessEmpty("ran", MapBuilder.texts(ended.ran()))
         .putUnlessEmpty("not_run", MapBuilder.texts(ended.notRun()))
         .putIfPresent("times", ended.times().map(Value.Num::of))

@@ -189,6 +189,7 @@ final class TestText {
     addMap("output", ended.expectedOutput(), pairs);
     addMap("state", ended.expectedState(), pairs);
     ended.error().ifPresent(code -> pairs.add("error: " + TextLiterals.literal(code)));
+    ended.reason().ifPresent(it -> pairs.add("reason: " + TextLiterals.literal(it)));
     addTexts("ran", ended.ran(), pairs);
     addTexts("not_run", ended.notRun(), pairs);
     return pairs;

@@ -17,6 +17,20 @@ import java.util.stream.Stream;
 /** Compares the instances of a test with an expectation. */
 record WorkflowExpectations(PlayedStory story) {
 
+  /** An instance that does not meet an expectation. */
+  private record Miss(Run run, Failure failure) {
+
+    /** Adds what the engine says about the end of the instance. */
+    Failure explained() {
+      List<String> details = new ArrayList<>(failure.details());
+      run.reason().ifPresent(it -> details.add("reason: " + it.text()));
+      run.recorded().troubles().stream()
+          .limit(PlayedStory.SHOWN_MAX)
+          .forEach(it -> details.add("trouble: " + it.sentence()));
+      return new Failure(failure.span(), failure.sentence(), details);
+    }
+  }
+
   /**
    * Returns the failure of an expectation; empty if it is met. If no instance meets it, the failure
    * shows the one with the fewest differences.
@@ -27,9 +41,9 @@ record WorkflowExpectations(PlayedStory story) {
     long at = expected.at().isPresent() ? story.time(expected.at().get()) : story.script().end();
     List<Run> runs =
         story.runs().stream().filter(it -> it.workflow().equals(expected.workflow())).toList();
-    List<Failure> failures = new ArrayList<>();
+    List<Miss> failures = new ArrayList<>();
     for (Run run : runs) {
-      check(expected, run, at).ifPresent(failures::add);
+      check(expected, run, at).ifPresent(it -> failures.add(new Miss(run, it)));
     }
     int found = runs.size() - failures.size();
     Optional<Failure> incomplete = story.incomplete(expected.span(), isOpen ? at : Long.MAX_VALUE);
@@ -44,8 +58,8 @@ record WorkflowExpectations(PlayedStory story) {
     String sentence =
         "expected workflow '" + expected.workflow() + "' to run, but no rule started it";
     return failures.stream()
-        .min(Comparator.comparingInt(failure -> failure.details().size()))
-        .map(nearest -> withNotes(nearest, Optional.empty()))
+        .min(Comparator.comparingInt(it -> it.failure.details().size()))
+        .map(nearest -> withNotes(nearest.explained(), Optional.empty()))
         .or(
             () ->
                 Optional.of(
@@ -66,12 +80,16 @@ record WorkflowExpectations(PlayedStory story) {
             : expected.ending().word() + " instance";
     return new Failure(
         expected.span(),
-        "expected %s of workflow '%s', found %d"
+        "expected %s of workflow '%s'%s, found %d"
             .formatted(
                 PlayedStory.count(expected.times().orElseThrow(), noun),
                 expected.workflow(),
+                expected.reason().map(it -> " with the reason '" + it + "'").orElse(""),
                 found),
-        runs.stream().limit(PlayedStory.SHOWN_MAX).map(this::describe).toList());
+        runs.stream()
+            .limit(PlayedStory.SHOWN_MAX)
+            .map(run -> describe(run) + run.reason().map(it -> "; reason: " + it.text()).orElse(""))
+            .toList());
   }
 
   private String describe(Run run) {
@@ -120,7 +138,8 @@ record WorkflowExpectations(PlayedStory story) {
     Trial.Ended ended =
         run.trial() instanceof Trial.Ended end
             ? end
-            : new Trial.Ended(Test.Ending.OPEN, Value.Missing.MISSING, Optional.empty());
+            : new Trial.Ended(
+                Test.Ending.OPEN, Value.Missing.MISSING, Optional.empty(), Optional.empty());
     Value.Fields output =
         ended.output() instanceof Value.Fields fields ? fields : TestExpressions.EMPTY;
     return Stream.concat(
@@ -170,7 +189,13 @@ record WorkflowExpectations(PlayedStory story) {
       String found = error.isEmpty() ? " without an error" : error;
       return List.of("expected error '" + expected.error().get() + "', but it ended" + found);
     }
-    return List.of();
+    return expected.reason().stream()
+        .filter(it -> ended.reason().filter(found -> found.is(it)).isEmpty())
+        .map(
+            it ->
+                "expected the reason '%s', but it has %s"
+                    .formatted(it, ended.reason().isEmpty() ? "none" : "another one"))
+        .toList();
   }
 
   private static String word(Test.Ending ending) {

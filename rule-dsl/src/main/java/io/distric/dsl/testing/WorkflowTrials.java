@@ -229,6 +229,43 @@ public interface WorkflowTrials {
     public Test.Ending ending() {
       return trial instanceof Trial.Ended ended ? ended.ending() : Test.Ending.OPEN;
     }
+
+    /** Returns why it has ended. */
+    public Optional<Reason> reason() {
+      return trial instanceof Trial.Ended ended ? ended.reason() : Optional.empty();
+    }
+  }
+
+  /**
+   * Why an instance has ended, as the engine says.
+   *
+   * @param kind one of {@code Expectation.Ended.REASONS}
+   * @param name the step, the rule or the client; can be empty
+   */
+  record Reason(String kind, String name) {
+
+    /** Returns the form of the API and of expectations, such as {@code finish:declined}. */
+    public String text() {
+      return name.isEmpty() ? kind : kind + ":" + name;
+    }
+
+    /** Returns whether an expected reason is this one, or its kind. */
+    public boolean is(String expected) {
+      return expected.equals(kind) || expected.equals(text());
+    }
+  }
+
+  /**
+   * Something that the end of a dead letter leaves wrong, as the engine says.
+   *
+   * @param kind the word of the API, such as {@code failed_undo}
+   * @param step the place of the step, such as {@code each[3].charge}
+   */
+  record Trouble(String kind, String step, String sentence) {
+
+    public boolean isFailedUndo() {
+      return kind.equals("failed_undo");
+    }
   }
 
   /**
@@ -239,9 +276,10 @@ public interface WorkflowTrials {
    * @param doubtful the effects that are only possible, or whose undo has failed
    * @param isComplete false if the engine has only counted some effects, or has no record
    */
-  record Recorded(Set<String> certain, Set<String> doubtful, boolean isComplete) {
+  record Recorded(
+      Set<String> certain, Set<String> doubtful, boolean isComplete, List<Trouble> troubles) {
 
-    public static final Recorded UNKNOWN = new Recorded(Set.of(), Set.of(), false);
+    public static final Recorded UNKNOWN = new Recorded(Set.of(), Set.of(), false, List.of());
 
     /** Returns whether the engine knows that an effect with a key stands, or may stand. */
     public boolean lists(String key) {
@@ -393,8 +431,10 @@ public interface WorkflowTrials {
      * @param ending the final status
      * @param output the output of the workflow; missing if it has none
      * @param error the error that ended the workflow, if it failed
+     * @param reason empty if it has run all its steps
      */
-    record Ended(Test.Ending ending, Value output, Optional<Cause> error) implements Trial {}
+    record Ended(Test.Ending ending, Value output, Optional<Cause> error, Optional<Reason> reason)
+        implements Trial {}
 
     /** The instance waits, but no time, task or message is due. */
     record Open() implements Trial {}

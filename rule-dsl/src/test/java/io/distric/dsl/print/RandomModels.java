@@ -203,6 +203,7 @@ final class RandomModels {
               exprs.name(),
               exprs.pick(Test.Ending.values()),
               maybe(exprs::text),
+              maybe(() -> "finish:" + exprs.name()),
               exprs.entries(2),
               exprs.entries(1),
               exprs.list(exprs::name),

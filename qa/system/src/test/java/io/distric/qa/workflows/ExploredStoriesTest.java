@@ -90,10 +90,8 @@ final class ExploredStoriesTest {
   private static final Map<Outcome.Ending, String> STATUSES =
       Map.of(
           Outcome.Ending.COMPLETED, "completed",
-          Outcome.Ending.CALLED_OFF, "compensated",
-          Outcome.Ending.NEEDS_AN_OPERATOR, "failed",
-          Outcome.Ending.HALF_DONE, "failed",
-          Outcome.Ending.UNDO_FAILED, "failed");
+          Outcome.Ending.COMPENSATED, "compensated",
+          Outcome.Ending.FAILED, "failed");
 
   private final Vertx vertx = Vertx.vertx();
   private final Map<String, Integer> calls = new ConcurrentHashMap<>();
@@ -180,8 +178,10 @@ final class ExploredStoriesTest {
         // then
         Outcome outcome = row.outcome();
         assertEquals(STATUSES.get(outcome.ending()), status, outcome::text);
+        List<String> standing = new ArrayList<>(tasks(false));
+        standing.removeAll(outcome.facts().getOrDefault(Label.PERHAPS, List.of()));
         Map<Label, List<String>> found =
-            Map.of(Label.IN_EFFECT, tasks(false), Label.UNDONE, tasks(true));
+            Map.of(Label.IN_EFFECT, standing, Label.UNDONE, tasks(true));
         found.forEach(
             (label, tasks) ->
                 assertEquals(outcome.facts().getOrDefault(label, tasks), tasks, outcome::text));

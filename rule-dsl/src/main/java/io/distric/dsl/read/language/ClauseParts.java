@@ -49,7 +49,7 @@ record ClauseParts(ExpressionBuilder expressions, SyntaxErrors errors, ReadConte
               .map(OptionWord::word)
               .toList(),
           // The options in tests.
-          Keys.of("ran", "not_run", "times", "error", "sender", "refused", "step"),
+          Keys.of("ran", "not_run", "times", "error", "reason", "sender", "refused", "step"),
           Keys.of("together", "call", "effect", "lost", "effects", "id"));
 
   private static final Node.Fields NO_OPTIONS =

@@ -21,7 +21,7 @@ public record EndingReader(ReadContext context, ParameterReader parameters) {
 
   /** Keys of an expected end. */
   public static final Set<String> KEYS =
-      Keys.of("output", "state", "error", "ran", "not_run", "times", "at");
+      Keys.of("output", "state", "error", "reason", "ran", "not_run", "times", "at");
 
   /** Options of an expected run of a step. */
   public static final Set<String> TASK_KEYS =
@@ -41,6 +41,7 @@ public record EndingReader(ReadContext context, ParameterReader parameters) {
         workflow,
         ending,
         error,
+        keys.get("reason").map(this::reason),
         output,
         state,
         keys.names("ran"),
@@ -48,6 +49,20 @@ public record EndingReader(ReadContext context, ParameterReader parameters) {
         times(keys, none),
         parameters.find(keys, "at"),
         span);
+  }
+
+  private String reason(Node node) {
+    String reason = context.name(node, "reason");
+    String kind = reason.split(":", 2)[0];
+    if (!Expectation.Ended.REASONS.contains(kind)) {
+      context.error(
+          DiagnosticCode.BAD_VALUE,
+          node,
+          "'%s' is no reason for the end of a workflow".formatted(reason),
+          "write one of %s; a name can follow, as in \"finish:declined\""
+              .formatted(String.join(", ", Expectation.Ended.REASONS)));
+    }
+    return reason;
   }
 
   /** Reads the options that select the runs of a step. */

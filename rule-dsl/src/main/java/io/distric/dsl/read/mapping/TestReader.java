@@ -246,6 +246,7 @@ record TestReader(ReadContext context, ParameterReader parameters, ConditionRead
                   "output",
                   "state",
                   "error",
+                  "reason",
                   "ran",
                   "not_run",
                   "times",

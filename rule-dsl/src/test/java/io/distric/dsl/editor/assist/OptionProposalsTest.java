@@ -55,6 +55,7 @@ final class OptionProposalsTest {
       on = ["timeout"]
       output state show = { total: 1 }
       ran not_run = ["pay"]
+      reason = "finish:declined"
       during = "order.refund"
       """;
 

@@ -4,6 +4,8 @@ import io.distric.api.Event;
 import io.distric.api.InstanceRecord;
 import io.distric.api.ShownState;
 import io.distric.api.StandingEffects;
+import io.distric.api.ends.EndReason;
+import io.distric.api.ends.Trouble;
 import io.distric.command.Command;
 import io.distric.command.TaggedFields;
 import io.distric.dsl.ast.Test;
@@ -177,7 +179,10 @@ final class TrialResults {
               Objects.requireNonNull(keys.get(true)),
               Objects.requireNonNull(keys.get(false)),
               effects.more() == 0
-                  && effects.listed().stream().noneMatch(StandingEffects.Listed::isCounted));
+                  && effects.listed().stream().noneMatch(StandingEffects.Listed::isCounted),
+              Trouble.of(record.fields()).stream()
+                  .map(it -> new WorkflowTrials.Trouble(it.kind().word(), it.step(), it.text()))
+                  .toList());
     }
   }
 
@@ -202,7 +207,9 @@ final class TrialResults {
                     new Trial.Cause(
                         error.code(),
                         exactCodes.getOrDefault(error.code(), error.code()),
-                        error.message())));
+                        error.message())),
+        Optional.ofNullable(EndReason.of(event.fields()))
+            .map(it -> new WorkflowTrials.Reason(it.kind().word(), it.name())));
   }
 
   /** Returns the outermost instance, and then its children. */

@@ -223,6 +223,7 @@ record OutcomeReport(OutcomeTable table, Optional<Comparison> comparison) {
     Outcome outcome = row.outcome();
     json.object().name("row").text(outcome.text()).name("workflow").text(outcome.workflow());
     json.name("ending").text(word(outcome.ending()));
+    json.name("reasons").texts(outcome.why().texts());
     outcome.facts().forEach((label, names) -> json.name(word(label)).texts(names));
     json.name("story").text(row.story()).name("steps").text(row.steps());
     json.name("test").text(row.test().get()).endObject();

@@ -16,6 +16,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntConsumer;
 
 /**
  * Confined to one thread. Runs the tests of a model, and then the searches that begin with them.
@@ -63,16 +64,20 @@ final class TestSession {
   }
 
   OutcomeTable outcomes() {
-    Progress progress = new Progress(terminal, "played %d stories for the table of outcomes");
-    return new OutcomeSearch(read.model(), runner, limits, progress::show)
+    IntConsumer progress = progress("played %d stories for the table of outcomes");
+    return new OutcomeSearch(read.model(), runner, limits, progress)
         .search(results(), _ -> true, today);
   }
 
   ExplorationReport findings() {
-    Progress progress =
-        new Progress(terminal, "explored %d of at most " + limits.stories() + " stories");
-    Explorer explorer = new Explorer(read.model(), runner, limits, progress::show);
+    IntConsumer progress = progress("explored %d of at most " + limits.stories() + " stories");
+    Explorer explorer = new Explorer(read.model(), runner, limits, progress);
     return new ExplorationReport(explorer.search(results(), _ -> true, today), read.files());
+  }
+
+  /** The count helps only somebody who waits at a terminal. */
+  private IntConsumer progress(String pattern) {
+    return terminal.interactive() ? new Progress(terminal, pattern)::show : _ -> {};
   }
 
   private List<TestOutcome> results() {
