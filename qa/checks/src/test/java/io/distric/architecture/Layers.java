@@ -91,7 +91,7 @@ record Layers(String parent, List<Set<String>> layers) {
         List.of(
             Set.of(""),
             Set.of("repair", "starts"),
-            Set.of("legacy", "pauses", "signals"),
+            Set.of("ending", "legacy", "pauses", "signals"),
             Set.of("flow"),
             Set.of("effects", "guards"),
             Set.of("values"),
@@ -108,7 +108,7 @@ record Layers(String parent, List<Set<String>> layers) {
             Set.of("snapshot"),
             Set.of("tables"),
             Set.of("codec", "views"),
-            Set.of("instance"),
+            Set.of("ending", "instance"),
             Set.of("effects"),
             Set.of("steps"),
             Set.of("collections")));

@@ -52,6 +52,7 @@ public record ErrorParts(String cause, List<String> notes, List<Advice> advice) 
           "|",
           "a commit was passed",
           "a loop with keep_going has failed",
+          "'NAME' has got its signal",
           "'NAME' has no undo, and (?:has|may have) had its effect",
           "'NAME' was refused, but an earlier attempt may have had its effect");
 

@@ -11,6 +11,7 @@ import io.distric.workflow.decide.draft.EntryContext;
 import io.distric.workflow.decide.draft.InstanceDraft;
 import io.distric.workflow.decide.effects.OwnKeys;
 import io.distric.workflow.decide.effects.WithheldSignals;
+import io.distric.workflow.decide.ending.Scopes;
 import io.distric.workflow.decide.guards.Guards;
 import io.distric.workflow.decide.values.SentValues;
 import io.distric.workflow.decide.values.StateScope;
@@ -20,6 +21,7 @@ import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.plan.WorkflowLanguage;
 import io.distric.workflow.state.EngineState;
 import io.distric.workflow.state.effects.StartedWorkflows;
+import io.distric.workflow.state.ending.EndVerdict;
 import io.distric.workflow.state.instance.InstanceState;
 import io.distric.workflow.state.instance.Lineage;
 import io.distric.workflow.state.steps.TaskState;
@@ -94,6 +96,14 @@ public final class DryRuns {
   /** Returns the result that a repair would have at a time. */
   public MovePreview repair(Command.RetryInstance repair, long now) {
     return new MovePreviews(context, language, state, now).of(repair);
+  }
+
+  /** Returns what a cancellation would do now; null unless the instance decides once. */
+  public @Nullable EndVerdict ofCancel(InstanceState open) {
+    if (open.effects == null || !open.effects.decidesOnce()) {
+      return null;
+    }
+    return Scopes.ofCancel(draft(open));
   }
 
   /** Returns the record that a dead letter would have if it had been cancelled. */

@@ -10,9 +10,10 @@ import io.distric.workflow.decide.draft.EntryBudget;
 import io.distric.workflow.decide.draft.EntryContext;
 import io.distric.workflow.decide.draft.FollowUp;
 import io.distric.workflow.decide.draft.Growth;
-import io.distric.workflow.decide.flow.RecordRules;
+import io.distric.workflow.decide.ending.VerdictRules;
 import io.distric.workflow.decide.flow.Timers;
 import io.distric.workflow.decide.legacy.LegacyRules;
+import io.distric.workflow.decide.legacy.UntypedRules;
 import io.distric.workflow.decide.repair.Moves;
 import io.distric.workflow.decide.repair.Retries;
 import io.distric.workflow.decide.signals.Broadcaster;
@@ -45,7 +46,7 @@ public final class EntryProcessor {
 
   /** The only place that names the old rules. */
   static final EffectRules.Choice RULES =
-      new EffectRules.Choice(RecordRules.RULES, LegacyRules.RULES);
+      new EffectRules.Choice(VerdictRules.RULES, UntypedRules.RULES, LegacyRules.RULES);
 
   private final EngineState state;
   private final Entry entry;

@@ -1,5 +1,6 @@
 package io.distric.workflow.decide;
 
+import io.distric.api.ends.EndReason;
 import io.distric.command.Command;
 import io.distric.command.ErasureTarget;
 import io.distric.command.ErasureTarget.Kind;
@@ -11,6 +12,7 @@ import io.distric.workflow.state.DeadLetters;
 import io.distric.workflow.state.EngineState;
 import io.distric.workflow.state.Erasures;
 import io.distric.workflow.state.LateLogs;
+import io.distric.workflow.state.effects.End;
 import io.distric.workflow.state.instance.InstanceState;
 import io.distric.workflow.state.instance.Phase;
 import io.distric.workflow.state.messages.Cooldowns;
@@ -51,7 +53,10 @@ final class ErasureProcessor {
   private void end(Decision decision, UUID id) {
     InstanceState open = state.instances.get(id);
     if (open != null && open.phase != Phase.HELD) {
-      Endings.cancelAtOnce(decision.draft(open), "it was erased");
+      Endings.cancelAtOnce(
+          decision.draft(open),
+          "it was erased",
+          new End.Cancelled(new EndReason(EndReason.Kind.CLIENT, "")));
     }
   }
 

@@ -1,5 +1,6 @@
 package io.distric.workflow.decide;
 
+import io.distric.api.ends.EndReason;
 import io.distric.workflow.decide.draft.Decision;
 import io.distric.workflow.decide.draft.Failures;
 import io.distric.workflow.decide.draft.FollowUp;
@@ -21,6 +22,7 @@ import io.distric.workflow.decide.signals.RuleSignals;
 import io.distric.workflow.decide.signals.SignalDelivery;
 import io.distric.workflow.state.EngineState;
 import io.distric.workflow.state.Pauses;
+import io.distric.workflow.state.effects.End;
 import io.distric.workflow.state.instance.InstanceHeader;
 import io.distric.workflow.state.instance.InstanceState;
 import io.distric.workflow.state.instance.Phase;
@@ -28,6 +30,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Passes each {@link FollowUp} to the class that decides it. */
 final class FollowUps {
+
+  /** Only instances without a reason get this follow-up from an outer one. */
+  private static final EndReason REPLACED = new EndReason(EndReason.Kind.REPLACED, "");
 
   private final EngineState state;
 
@@ -63,11 +68,13 @@ final class FollowUps {
       case FollowUp.HandOver report -> NestedEnds.ended(decision.draft(target), report, turn);
       case FollowUp.Reopen reopen -> Undos.open(decision.draft(target), reopen);
       case FollowUp.OfEffectRules own -> own.decide(decision.draft(target), turn);
-      case FollowUp.Cancel cancel -> Endings.cancel(decision.draft(target), cancel.reason());
+      case FollowUp.Cancel cancel ->
+          Endings.cancel(decision.draft(target), cancel.reason(), REPLACED);
       case FollowUp.Abort abort -> abort(decision.draft(target), abort.reason());
-      case FollowUp.Stop stop -> Blocks.stop(decision.draft(target), stop.reason());
+      case FollowUp.Stop stop ->
+          decision.rules(target).stopBlock(decision.draft(target), stop.reason());
       case FollowUp.Finish finish -> Finishes.stopWorkflow(decision.draft(target), finish);
-      case FollowUp.StopFinished stop -> Finishes.stop(decision.draft(target), stop.reason());
+
       case FollowUp.StartRunnable _ -> Flow.startRunnable(decision.draft(target));
       case FollowUp.Detach step ->
           new DetachedStarts(state).start(decision.draft(target), step.ordinal(), turn);
@@ -94,7 +101,7 @@ final class FollowUps {
     if (instance.phase() == Phase.HELD) {
       instance.rules().release(instance);
     } else {
-      Endings.cancelAtOnce(instance, reason);
+      Endings.cancelAtOnce(instance, reason, new End.Stopped(End.By.FAILURE));
     }
   }
 

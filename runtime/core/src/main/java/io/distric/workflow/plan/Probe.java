@@ -203,7 +203,7 @@ public final class Probe {
   }
 
   /** Returns whether a failure comes from this expression, and not from inside its step. */
-  boolean hasCaused(Event.Failure cause) {
+  public boolean hasCaused(Event.Failure cause) {
     return isStrict
         && cause.code().equals(INVALID)
         && ReleasedTexts.isStrictFailure(cause.message(), step, coversParameters(use));

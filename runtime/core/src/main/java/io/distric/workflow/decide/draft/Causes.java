@@ -5,6 +5,8 @@ import io.distric.cause.ReleasedTexts;
 import io.distric.command.EngineFeature;
 import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.state.effects.EffectRecord;
+import io.distric.workflow.state.effects.End;
+import io.distric.workflow.state.effects.EndCause;
 import io.distric.workflow.state.effects.Undoing;
 import io.distric.workflow.state.instance.Finishing;
 import io.distric.workflow.state.instance.InstanceState;
@@ -15,8 +17,9 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells why an instance ends. Cancellations and stops are stored as its error, like failures, so
- * the code of the error tells them apart.
+ * Tells why an instance ends. If its record {@link EffectRecord#decidesOnce}, its {@link End} says
+ * so. Older instances store cancellations and stops like failures, and only the code tells them
+ * apart.
  */
 public final class Causes {
 
@@ -46,9 +49,18 @@ public final class Causes {
 
   private Causes() {}
 
+  /** Returns how an instance ends; null if it goes on, or if its ends have no type. */
+  public static @Nullable End end(InstanceDraft instance) {
+    EndCause cause = instance.decidesOnce() ? instance.record().cause() : null;
+    return cause == null ? null : cause.end();
+  }
+
   /** Returns whether a request to cancel it ends an instance, and no failure. */
   public static boolean isCancelled(InstanceDraft instance) {
-    return instance.has(EngineFeature.UNDO_AFTER_CANCELLATION) && endsBy(instance, CANCELLED);
+    End end = end(instance);
+    return end != null
+        ? end.isCancellation()
+        : instance.has(EngineFeature.UNDO_AFTER_CANCELLATION) && endsBy(instance, CANCELLED);
   }
 
   /** Returns whether its own deadline ends an instance. */
@@ -58,17 +70,39 @@ public final class Causes {
 
   /** Returns whether the end of a wait or a {@code finish} ends an instance. */
   public static boolean isStopping(InstanceDraft instance) {
-    return endsBy(instance, INTERRUPTED);
+    End end = end(instance);
+    return end != null ? end.isStop() : endsBy(instance, INTERRUPTED);
   }
 
   /** Returns the same for an instance that has ended. */
-  public static boolean wasStopped(EffectRecord.Cause cause) {
-    return cause.step().isEmpty() && cause.failure().code().equals(INTERRUPTED);
+  public static boolean wasStopped(EndCause cause) {
+    End end = cause.end();
+    return end != null
+        ? end.isStop()
+        : cause.step().isEmpty() && cause.failure().code().equals(INTERRUPTED);
+  }
+
+  /** Returns whether an instance was cancelled or stopped, and has not failed. */
+  public static boolean wasCut(EndCause cause) {
+    End end = cause.end();
+    return end != null
+        ? !end.isFailure()
+        : wasStopped(cause) || (cause.step().isEmpty() && cause.failure().code().equals(CANCELLED));
+  }
+
+  /** Returns whether an element, round or block contains the {@code finish} that has stopped it. */
+  public static boolean holdsFinish(@Nullable End end, Event.Failure error) {
+    return end != null
+        ? end.equals(new End.Stopped(End.By.OWN_FINISH))
+        : error.details().equals(Finishing.AROUND);
   }
 
   /** Returns whether a {@code finish} ends an instance, see {@link Finishing}. */
   public static boolean isFinishing(InstanceDraft instance) {
-    return isStopping(instance) && !Objects.requireNonNull(instance.error()).details().isEmpty();
+    End end = end(instance);
+    return end != null
+        ? end.isFinish()
+        : isStopping(instance) && !Objects.requireNonNull(instance.error()).details().isEmpty();
   }
 
   private static boolean endsBy(InstanceDraft instance, String code) {
@@ -82,7 +116,13 @@ public final class Causes {
     return record != null
         && record.isReopened()
         && record.undoing() == Undoing.NONE
+        && !(record.decidesOnce() && record.limit() != null)
         && isCancelled(instance);
+  }
+
+  /** Returns whether a child has stopped, and ends only when an outer instance has decided. */
+  public static boolean awaitsVerdict(InstanceDraft instance) {
+    return instance.decidesOnce() && instance.record().undoing() == Undoing.REPEATED;
   }
 
   /**
@@ -119,13 +159,17 @@ public final class Causes {
     return signal != null && block.undoOn().contains(signal.session());
   }
 
-  /** Returns a failure of an instance in the form that the record of its effects has. */
-  public static EffectRecord.Cause of(InstanceDraft instance, Event.Failure failure, int ordinal) {
-    return new EffectRecord.Cause(failure, ordinal < 0 ? "" : instance.node(ordinal).id());
-  }
-
   /** Writes into the record of its effects why an instance ends. */
   public static void record(InstanceDraft instance, Event.Failure failure) {
-    instance.keep(instance.record().withCause(of(instance, failure, instance.failedTask())));
+    record(instance, failure, end(instance));
+  }
+
+  /** Does the same with the type of the end. The decision about its effects stays. */
+  public static void record(InstanceDraft instance, Event.Failure failure, @Nullable End end) {
+    EndCause earlier = instance.record().cause();
+    int ordinal = instance.failedTask();
+    EndCause cause = new EndCause(failure, ordinal < 0 ? "" : instance.node(ordinal).id(), end);
+    instance.keep(
+        instance.record().withCause(earlier == null ? cause : cause.with(earlier.decided())));
   }
 }

@@ -7,6 +7,7 @@ import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.state.EngineState;
 import io.distric.workflow.state.OpenInstances;
 import io.distric.workflow.state.effects.EffectRecord;
+import io.distric.workflow.state.effects.EndedRun;
 import io.distric.workflow.state.instance.InstanceHeader;
 import io.distric.workflow.state.instance.InstanceState;
 import io.distric.workflow.state.instance.KeyHistory;
@@ -14,6 +15,7 @@ import io.distric.workflow.state.steps.StoppedRun;
 import io.distric.workflow.state.steps.TaskState;
 import java.util.BitSet;
 import java.util.List;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,11 +26,14 @@ import org.jspecify.annotations.Nullable;
  */
 public interface EffectRules {
 
-  /** The two kinds of rules. The processor of log entries supplies them. */
-  record Choice(EffectRules withRecord, EffectRules withoutRecord) {
+  /** The three kinds of rules. The processor of log entries supplies them. */
+  record Choice(EffectRules current, EffectRules withUntypedEnds, EffectRules withoutRecord) {
 
     public EffectRules of(@Nullable EffectRecord record) {
-      return record == null ? withoutRecord : withRecord;
+      if (record == null) {
+        return withoutRecord;
+      }
+      return record.decidesOnce() ? current : withUntypedEnds;
     }
   }
 
@@ -45,6 +50,17 @@ public interface EffectRules {
   /** Returns whether a task that has ended has another key than in the first run. */
   boolean hasOtherKey(InstanceDraft instance, PlanNode node, Scope first);
 
+  /** Ends the steps of a block, because its wait has ended. */
+  void stopBlock(InstanceDraft block, String reason);
+
+  /**
+   * Returns the request with which an instance that ends, or whose step fails, stops a nested one.
+   */
+  FollowUp stopNested(InstanceDraft outer, PlanNode step, UUID nested);
+
+  /** Lets an instance that ends wait for its running tasks and nested instances. */
+  void settle(InstanceDraft instance);
+
   /** Starts the compensation of an instance whose running tasks have ended, or ends it. */
   void compensate(InstanceDraft instance);
 
@@ -60,10 +76,8 @@ public interface EffectRules {
   /** Prepares the steps of {@code on_failure}. Returns false if they have run for this failure. */
   boolean prepareOnFailure(InstanceDraft instance);
 
-  /**
-   * Runs the undos that a move has added during {@code on_failure}. Returns whether there are some.
-   */
-  boolean undoAfterOnFailure(InstanceDraft instance);
+  /** Continues when the steps of {@code on_failure} have ended. */
+  void afterOnFailure(InstanceDraft instance);
 
   /** Keeps the effects of an instance that has ended, and reports the end to the outer one. */
   void end(InstanceDraft instance, Ending ending);
@@ -109,6 +123,19 @@ public interface EffectRules {
    * @param doubts gets the risks that only an instance without a record has
    */
   @Nullable String move(Decision decision, List<OpenInstances.Moved> family, Doubts doubts);
+
+  /** Returns whether a point of no return would keep an undo in a record from running. */
+  default boolean wouldKeep(InstanceDraft instance, EffectRecord record) {
+    return false;
+  }
+
+  /** Starts the undo of a failed optional task in doubt. Its followers wait for this undo. */
+  default void undoDoubt(InstanceDraft instance, PlanNode task) {}
+
+  /** Returns the run of an optional step as the outer instance keeps it. */
+  default EndedRun handedOver(InstanceDraft outer, PlanNode step, EndedRun run) {
+    return run;
+  }
 
   // Only instances without a record need the following methods.
 

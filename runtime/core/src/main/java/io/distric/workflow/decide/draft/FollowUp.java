@@ -100,14 +100,11 @@ public sealed interface FollowUp {
   /** Ends a nested instance without undoing its tasks, or removes it if it is held. */
   record Abort(UUID instance, String reason) implements FollowUp {}
 
-  /** Ends an instance inside the block of a wait early, see {@code Blocks.stop}. */
+  /** Ends an instance inside the block of a wait early, see {@link EffectRules#stopBlock}. */
   record Stop(UUID instance, String reason) implements FollowUp {}
 
   /** Ends a workflow with an output, see {@code Finishes.stopWorkflow}. */
   record Finish(UUID instance, int ordinal, byte[] output) implements FollowUp {}
-
-  /** Ends an instance inside a finished workflow, see {@code Finishes.stop}. */
-  record StopFinished(UUID instance, String reason) implements FollowUp {}
 
   /** Starts the steps of an instance that were held back. */
   record StartRunnable(UUID instance) implements FollowUp {}

@@ -67,7 +67,11 @@ public final class InstanceDraft {
     this.tasks = TaskStates.none(header.plan.nodes.length);
     // A nested instance gets its record from the outer one.
     this.effects =
-        header.nesting == null && has(EngineFeature.EFFECT_RECORD) ? EffectRecord.EMPTY : null;
+        header.nesting == null && has(EngineFeature.EFFECT_RECORD) ? firstRecord(header) : null;
+  }
+
+  private static EffectRecord firstRecord(InstanceHeader header) {
+    return header.plan.has(EngineFeature.SAFE_PLANS) ? EffectRecord.NEW : EffectRecord.EMPTY;
   }
 
   InstanceDraft(Decision decision, InstanceState state, @Nullable InstanceState before) {
@@ -190,6 +194,11 @@ public final class InstanceDraft {
   /** Returns the record of an instance that has one. */
   public EffectRecord record() {
     return Objects.requireNonNull(effects, "the instance has no record of its effects");
+  }
+
+  /** See {@link EffectRecord#decidesOnce}. */
+  public boolean decidesOnce() {
+    return effects != null && effects.decidesOnce();
   }
 
   /** Returns whether the instance ends at once, before its tasks or their undo tasks have ended. */
@@ -401,7 +410,12 @@ public final class InstanceDraft {
 
   /** Sets a field of the instance. */
   public void mark(TaggedFields.Field field, String value) {
-    header = header.with(header.deadline, header.fields.with(field, value));
+    mark(fields -> fields.with(field, value));
+  }
+
+  /** Changes the fields of the instance. */
+  public void mark(UnaryOperator<TaggedFields> change) {
+    header = header.with(header.deadline, change.apply(header.fields));
   }
 
   // ---- what the decision gets
@@ -423,7 +437,7 @@ public final class InstanceDraft {
 
   /** Adds an event about the instance. The bodies of loops have only events about their tasks. */
   public void publish(Status status, byte @Nullable [] output, Event.@Nullable Failure cause) {
-    if (plan().body == null && !Causes.onlyPassesOn(this)) {
+    if (plan().body == null && !Causes.onlyPassesOn(this) && !Causes.awaitsVerdict(this)) {
       decision.events.add(header.event(now(), status, output, cause));
     }
   }

@@ -8,6 +8,7 @@ import io.distric.workflow.decide.values.UndoValues;
 import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.state.effects.Effect;
 import io.distric.workflow.state.effects.EffectCounts;
+import io.distric.workflow.state.effects.End;
 import io.distric.workflow.state.effects.EndedRun;
 import io.distric.workflow.state.instance.InstanceState;
 import io.distric.workflow.state.instance.Nesting;
@@ -50,7 +51,7 @@ public final class Aborts {
       InstanceDraft nested = instance.decision().view(open);
       nested.abort();
       collect(nested, cause);
-      PointsOfNoReturn.noteCommits(nested);
+      PassedPoints.noteCommits(nested);
       Successors.supersede(nested);
       UndoValues.keepAll(nested);
       UncountedRounds.mark(nested);
@@ -58,7 +59,10 @@ public final class Aborts {
       HandOvers.add(instance, HandOvers.of(nested, null), nested.id());
     }
     if (instance.record().cause() == null) {
-      Causes.record(instance, Objects.requireNonNullElse(instance.error(), cause));
+      Causes.record(
+          instance,
+          Objects.requireNonNullElse(instance.error(), cause),
+          instance.decidesOnce() ? new End.Stopped(End.By.FAILURE) : null);
     }
     EffectCounts counts = instance.record().counts();
     if (instance.isAborted()

@@ -77,11 +77,15 @@ public final class FailedUndos {
   /** Returns a record whose unfinished compensations go on, at any depth. */
   public static EffectRecord repeated(EffectRecord record) {
     EffectRecord again =
-        record
-            .mapOwn(it -> it.hasFailedUndo() ? it.withUndo(it.requireUndo().repeated()) : it)
+        ownRepeated(record)
             .mapEnded(run -> run.counts().unfinished() > 0 ? run.with(repeated(run.record())) : run)
             .handled(false);
     return record.undoing().isUnfinished() ? again.with(Undoing.REPEATED) : again;
+  }
+
+  /** Returns a record whose own failed undos are pending again. */
+  public static EffectRecord ownRepeated(EffectRecord record) {
+    return record.mapOwn(it -> it.hasFailedUndo() ? it.withUndo(it.requireUndo().repeated()) : it);
   }
 
   /** Returns a record in which all undos have failed that a compensation would start. */

@@ -83,9 +83,7 @@ public final class HandOvers {
   /** Adds what the nested instance with an id has left to the record of the outer one. */
   public static void add(InstanceDraft outer, EndedRun ended, UUID id) {
     WithheldSignals.noteRound(outer, ended);
-    if (!ended.record().commits().isEmpty() && !ended.place().onFailure()) {
-      outer.keep(outer.record().withCommit(ended.place().step()));
-    }
+    PassedPoints.noteInside(outer, ended);
     EffectRecord record = outer.record();
     EffectRecord inner = ended.record();
     EffectCounts counts = inner.counts();

@@ -141,8 +141,8 @@ public final class MovedRecords {
             && (place == null || place.kind() == RunPlace.Kind.CHILD);
     if ((startsAgain || moved.undoing().isUnfinished())
         && moved.limit() == null
-        && PointsOfNoReturn.wouldKeep(pair.moved, moved)
-        && !PointsOfNoReturn.wouldKeep(pair.old, record)) {
+        && pair.moved.rules().wouldKeep(pair.moved, moved)
+        && !pair.old.rules().wouldKeep(pair.old, record)) {
       refuse(
           "its undos have begun, and that version has an undo before a point of no return; let it"
               + " go on in its version first");

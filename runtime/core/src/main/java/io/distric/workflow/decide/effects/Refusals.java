@@ -16,10 +16,8 @@ import io.distric.workflow.state.effects.Effect;
 import io.distric.workflow.state.effects.EffectRecord;
 import io.distric.workflow.state.effects.EndedRun;
 import io.distric.workflow.state.effects.Request;
-import io.distric.workflow.state.effects.UndoLimit;
 import io.distric.workflow.state.instance.Lineage;
 import io.distric.workflow.state.instance.Phase;
-import io.distric.workflow.state.steps.NestedRuns;
 import io.distric.workflow.state.steps.TaskState.Stage;
 import java.util.Arrays;
 import java.util.List;
@@ -81,8 +79,12 @@ public final class Refusals {
     }
     Effect last = last(instance, node);
     boolean inDoubt =
-        (instance.task(node.ordinal()).mayHaveTakenEffect() && last.stands())
-            || (isContested(last) && last.keepsDoubt());
+        instance.decidesOnce()
+            ? last.stands()
+                && last.request().state() == Request.State.POSSIBLE
+                && !last.is(Effect.ASKED_AGAIN)
+            : (instance.task(node.ordinal()).mayHaveTakenEffect() && last.stands())
+                || (last.isContested() && last.keepsDoubt());
     Kind kind = inDoubt ? Kind.REFUSED_BEHIND_DOUBT : Kind.HANDLED_REFUSAL;
     return new FailureVerdict(kind, verdict.isReported());
   }
@@ -124,10 +126,15 @@ public final class Refusals {
     return cause;
   }
 
-  /** Keeps an {@code optional} loop or child that has failed from hiding a contested effect. */
+  /** Keeps an {@code optional} loop or child that has failed from hiding a trouble. */
   public static void noteFailure(InstanceDraft instance, PlanNode node) {
     if (node.work() instanceof PlanNode.RunNested && instance.effects() != null) {
-      instance.step(node).markContested(hasContestedRun(instance, node));
+      instance
+          .step(node)
+          .markContested(
+              instance.decidesOnce()
+                  ? Failings.hasTroubledRun(instance, node)
+                  : hasContestedRun(instance, node));
     }
   }
 
@@ -137,26 +144,6 @@ public final class Refusals {
         && instance.record().ended().list().stream()
             .filter(run -> run.place().step().equals(node.id()) && !run.place().onFailure())
             .anyMatch(run -> contestedIn(run.record()) != null);
-  }
-
-  /** Returns whether an open run, at any depth, is going to fail with a contested effect. */
-  public static boolean hasContestedOpenRun(InstanceDraft instance) {
-    Decision decision = instance.decision();
-    return Arrays.stream(instance.plan().nodes)
-        .map(node -> NestedRuns.of(instance.find(node.ordinal())))
-        .filter(Objects::nonNull)
-        .flatMap(runs -> runs.open().stream())
-        .map(decision.instances::get)
-        .filter(Objects::nonNull)
-        .map(decision::view)
-        .anyMatch(run -> failsContested(run) || hasContestedOpenRun(run));
-  }
-
-  private static boolean failsContested(InstanceDraft run) {
-    return run.phase() == Phase.SETTLING
-        && !Causes.isStopping(run)
-        && run.effects() != null
-        && contestedIn(run.record()) != null;
   }
 
   private static Effect last(InstanceDraft instance, PlanNode node) {
@@ -173,43 +160,15 @@ public final class Refusals {
     return effect.is(Effect.ON_FAILURE) && effect.is(Effect.SUPERSEDED);
   }
 
-  private static boolean isContested(Effect effect) {
-    return effect.is(Effect.CONTESTED) && effect.stands() && effect.request().isInDoubt();
-  }
-
   /** Says why a contested effect in a record, at any depth, stops all undos; null without one. */
-  static @Nullable String contestedIn(EffectRecord record) {
+  public static @Nullable String contestedIn(EffectRecord record) {
     return contestedIn(record, _ -> true);
   }
 
-  /**
-   * Does the same for an instance around a running one. An effect about which a retry asks again
-   * counts only if that instance is going to undo the rest itself, see {@link
-   * #withoutSettledLimits}. Otherwise nothing would run the undos after the answer.
-   */
-  static @Nullable String contestedAround(InstanceDraft outer) {
-    boolean undoesLater =
-        outer.phase() == Phase.SETTLING && Causes.compensates(outer) && !Causes.isStopping(outer);
-    return contestedIn(outer.record(), it -> undoesLater || it.keepsDoubt());
-  }
-
-  /** Returns a record whose ended runs keep no effects for a doubt that has been settled. */
-  static EffectRecord withoutSettledLimits(EffectRecord record) {
-    return contestedIn(record) != null ? record : withoutLimitsForDoubt(record);
-  }
-
-  static EffectRecord withoutLimitsForDoubt(EffectRecord record) {
-    return record.mapAll(it -> isKeptByDoubt(it) ? it.withoutLimit() : it);
-  }
-
-  private static boolean isKeptByDoubt(EffectRecord run) {
-    UndoLimit limit = run.limit();
-    return limit != null && limit.isForDoubt();
-  }
-
-  private static @Nullable String contestedIn(EffectRecord record, Predicate<Effect> counts) {
+  /** Does the same for some of the effects. */
+  public static @Nullable String contestedIn(EffectRecord record, Predicate<Effect> counts) {
     for (Effect effect : record.own()) {
-      if (isContested(effect) && counts.test(effect)) {
+      if (effect.isContested() && counts.test(effect)) {
         return "'" + effect.step() + KEPT;
       }
     }
@@ -223,7 +182,7 @@ public final class Refusals {
   }
 
   /** Returns whether the workflow of an instance or one of its children has the block. */
-  static boolean areHandledIn(InstanceDraft instance) {
+  public static boolean areHandledIn(InstanceDraft instance) {
     return Arrays.stream(instance.plan().nodes)
         .flatMap(it -> Stream.concat(Stream.of(it), it.inside(instance.scope()).stream()))
         .anyMatch(it -> it.unnamed() == Unnamed.REFUSAL);
@@ -269,8 +228,6 @@ public final class Refusals {
   /** Returns a record in which the doubt about a task, if it has one, outlasts a repair. */
   public static EffectRecord unsettled(EffectRecord record, String task) {
     Effect last = record.last(task);
-    return last != null && isContested(last.contested(true))
-        ? record.with(last.contested(true))
-        : record;
+    return last != null && last.isInDoubt() ? record.with(last.contested(true)) : record;
   }
 }

@@ -170,9 +170,12 @@ public final class Requests {
     if (node.part() != Part.UNDO) {
       Effect effect = Objects.requireNonNull(record.last(node.id()));
       boolean commits = commits(instance, node);
-      // The changes of an earlier attempt can be the reason why a database refuses this one.
+      // The effect of an earlier attempt can be the reason why the receiver refuses this one.
       boolean keepsDoubt =
-          end == Request.End.REFUSED && commits && !instance.plan().handlesRefusal(node.id());
+          end == Request.End.REFUSED
+              && (record.decidesOnce()
+                  ? !effect.is(Effect.ASKED_AGAIN)
+                  : commits && !instance.plan().handlesRefusal(node.id()));
       Request request = effect.request().ended(keepsDoubt ? Request.End.NO_EFFECT : end);
       if (end == Request.End.UNKNOWN
           && !isAnswered

@@ -10,6 +10,7 @@ import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.plan.PlanNode.Part;
 import io.distric.workflow.plan.WorkflowPlan;
 import io.distric.workflow.state.effects.EffectRecord;
+import io.distric.workflow.state.effects.EndCause;
 import io.distric.workflow.state.effects.EndedRun;
 import io.distric.workflow.state.effects.RunPlace;
 import io.distric.workflow.state.effects.UndoLimit;
@@ -54,6 +55,15 @@ public final class Resets {
         anew.or(plan.followers(node.ordinal()));
       }
     }
+    for (String step : limit == null ? List.<String>of() : limit.continued()) {
+      PlanNode node = plan.named(step);
+      TaskState task = node == null ? null : tasks[node.ordinal()];
+      if (node != null && task != null && task.isFinished(node)) {
+        BitSet later = plan.followers(node.ordinal());
+        later.clear(node.ordinal());
+        anew.or(later);
+      }
+    }
     return anew;
   }
 
@@ -66,10 +76,12 @@ public final class Resets {
     InstanceHeader header = failed.header;
     @Nullable TaskState[] tasks = failed.tasks.copy();
     AttemptHistory past = failed.attempts;
+    UndoLimit limit = Objects.requireNonNull(failed.effects).limit();
+    List<String> continued = limit == null ? List.of() : limit.continued();
     for (PlanNode node : header.plan.nodes) {
       TaskState task = tasks[node.ordinal()];
       boolean restarts = anew.get(node.ordinal()) || node.part() != Part.MAIN;
-      if (task != null && (restarts || !task.isFinished(node))) {
+      if (task != null && (restarts || !task.isFinished(node) || continued.contains(node.id()))) {
         past = past.withLastError(node.id(), task);
         tasks[node.ordinal()] =
             task.retried(
@@ -80,6 +92,7 @@ public final class Resets {
     EffectRecord record =
         Objects.requireNonNull(failed.effects).withCause(null).handled(false).withoutLimit();
     record = anew.isEmpty() ? record : ofEarlierRun(record, header.plan, anew);
+    record = record.decidesOnce() ? FailedUndos.ownRepeated(record) : record;
     return failed.withSteps(tasks).with(past).with(record).retryingSteps();
   }
 
@@ -104,14 +117,14 @@ public final class Resets {
 
   /** Returns whether a dead letter compensates. One that a finish has stopped never does. */
   public static boolean compensates(InstanceState failed) {
-    EffectRecord.Cause cause = Objects.requireNonNull(failed.effects).cause();
+    EndCause cause = Objects.requireNonNull(failed.effects).cause();
     return failed.header.compensates() && !Causes.wasStopped(Objects.requireNonNull(cause));
   }
 
   /** Returns the state in which an ended instance compensates, with the cause in its record. */
   public static InstanceState forUndos(InstanceState ended) {
     EffectRecord record = Objects.requireNonNull(ended.effects);
-    EffectRecord.Cause cause = Objects.requireNonNull(record.cause());
+    EndCause cause = Objects.requireNonNull(record.cause());
     WorkflowPlan plan = ended.header.plan;
     @Nullable TaskState[] tasks = ended.tasks.copy();
     for (PlanNode node : plan.nodes) {

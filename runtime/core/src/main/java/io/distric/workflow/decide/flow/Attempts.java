@@ -182,7 +182,9 @@ public final class Attempts {
 
   private static boolean hasAttemptsLeft(InstanceDraft instance, int ordinal) {
     // An instance in the phase SETTLING is ending, and only waits for its running tasks.
-    return instance.phase() != Phase.SETTLING && allowsRetry(instance, ordinal);
+    return (instance.phase() != Phase.SETTLING
+            || Compensation.undoesDoubt(instance, instance.node(ordinal)))
+        && allowsRetry(instance, ordinal);
   }
 
   private static boolean allowsRetry(InstanceDraft instance, int ordinal) {

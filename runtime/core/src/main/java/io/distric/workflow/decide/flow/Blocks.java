@@ -15,7 +15,6 @@ import io.distric.workflow.state.steps.StoppedRun;
 import io.distric.workflow.state.steps.TaskState;
 import io.distric.workflow.state.steps.TaskState.Stage;
 import java.util.ArrayDeque;
-import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -158,47 +157,6 @@ public final class Blocks {
     instance.step(node).progress(instance.runs(node.ordinal()).ended(start.nested()));
     advance(instance, node.ordinal());
     return true;
-  }
-
-  /** Ends a nested instance early, without undoing it. Running tasks with an undo may finish. */
-  public static void stop(InstanceDraft instance, String reason) {
-    boolean undoes = undoesAtStop(instance);
-    SignalWork.stops(instance, -1, undoes);
-    if (instance.error() != null) {
-      return;
-    }
-    if (undoes) {
-      Endings.cancel(instance, reason);
-    } else {
-      Endings.fail(instance, new Event.Failure(Causes.INTERRUPTED, reason));
-    }
-  }
-
-  /**
-   * A child workflow with {@code compensate} relies on running completely or not at all. But a
-   * cancellation would hide its failed elements.
-   */
-  private static boolean undoesAtStop(InstanceDraft instance) {
-    return isCompensatingChild(instance) && !KeepGoing.wouldFailAtStop(instance);
-  }
-
-  private static boolean isCompensatingChild(InstanceDraft instance) {
-    return instance.plan().body == null && instance.plan().compensates;
-  }
-
-  /**
-   * Cancels a stopped child that has not failed as {@link #undoesAtStop} expected: an answer can
-   * settle a doubt while the child waits for its steps.
-   */
-  static void cancelAfterAll(InstanceDraft instance) {
-    if (instance.has(EngineFeature.REFUSAL_BLOCKS)
-        && isCompensatingChild(instance)
-        && Causes.isStopping(instance)
-        && !Causes.isFinishing(instance)) {
-      SignalWork.losesAll(instance);
-      String reason = Objects.requireNonNull(instance.error()).message();
-      instance.fail(new Event.Failure(Causes.CANCELLED, reason), -1);
-    }
   }
 
   /**

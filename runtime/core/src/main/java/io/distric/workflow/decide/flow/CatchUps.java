@@ -55,7 +55,7 @@ final class CatchUps {
   static boolean arePossibleIn(InstanceDraft instance) {
     return instance.has(EngineFeature.KEEP_GOING)
         && instance.effects() != null
-        && !instance.record().commits().isEmpty();
+        && instance.record().hasCommit();
   }
 
   /** Returns whether a {@code finish} of the instance has to wait. */

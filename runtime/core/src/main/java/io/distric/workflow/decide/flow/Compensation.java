@@ -1,23 +1,15 @@
 package io.distric.workflow.decide.flow;
 
 import io.distric.api.Event;
-import io.distric.api.Status;
 import io.distric.api.ends.ErrorParts;
 import io.distric.command.EngineFeature;
 import io.distric.workflow.decide.draft.Causes;
+import io.distric.workflow.decide.draft.EffectRules;
 import io.distric.workflow.decide.draft.InstanceDraft;
-import io.distric.workflow.decide.effects.FailedUndos;
-import io.distric.workflow.decide.effects.PointsOfNoReturn;
 import io.distric.workflow.decide.effects.Refusals;
-import io.distric.workflow.decide.effects.Successors;
-import io.distric.workflow.decide.flow.Undos.Extent;
 import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.plan.PlanNode.Part;
-import io.distric.workflow.state.effects.Effect;
-import io.distric.workflow.state.effects.EffectCounts;
 import io.distric.workflow.state.effects.EffectRecord;
-import io.distric.workflow.state.effects.EndedRun;
-import io.distric.workflow.state.effects.UndoLimit;
 import io.distric.workflow.state.effects.Undoing;
 import io.distric.workflow.state.instance.Phase.Transition;
 import io.distric.workflow.state.steps.NestedRuns;
@@ -25,17 +17,9 @@ import io.distric.workflow.state.steps.TaskState;
 import io.distric.workflow.state.steps.TaskState.Stage;
 import io.distric.workflow.state.steps.TaskStates;
 import java.util.Objects;
-import org.jspecify.annotations.Nullable;
 
-/**
- * Undoes the effects in the record of an instance that has failed or was cancelled, one after the
- * other, the last one first. If an effect cannot be undone, compensation continues with the next
- * one. It first waits for running tasks that can be undone. It leaves out the steps that {@link
- * PointsOfNoReturn} keeps.
- */
+/** The steps of an end that are the same for all {@link EffectRules}. */
 public final class Compensation {
-
-  private static final String ADVICE = "; " + ErrorParts.Advice.RETRY_OR_UNDO.text();
 
   private Compensation() {}
 
@@ -47,7 +31,7 @@ public final class Compensation {
     if (instance.isIn(node.ordinal(), Stage.NESTED)) {
       return !instance.runs(node.ordinal()).open().isEmpty();
     }
-    if (Refusals.awaitsAnswer(instance, node)) {
+    if (Refusals.awaitsAnswer(instance, node) || undoesDoubt(instance, node)) {
       return true;
     }
     return instance.has(EngineFeature.UNDO_OF_UNKNOWN_EFFECTS)
@@ -58,49 +42,26 @@ public final class Compensation {
         && node.undo() >= 0;
   }
 
+  /**
+   * Returns whether a step is the open undo of an optional task, see {@link EffectRules#undoDoubt}.
+   */
+  static boolean undoesDoubt(InstanceDraft instance, PlanNode node) {
+    return node.part() == Part.UNDO
+        && instance.decidesOnce()
+        && instance.begun(node.ordinal())
+        && !instance.ended(node.ordinal());
+  }
+
   /** Starts compensation, or waits until the last running task has ended. */
   static void begin(InstanceDraft instance) {
     TaskStates tasks = instance.tasks();
     for (int i = tasks.next(TaskStates.OPEN, 0); i >= 0; i = tasks.next(TaskStates.OPEN, i + 1)) {
       if (mayFinish(instance, instance.node(i))) {
-        enter(instance, Transition.SETTLE);
+        instance.rules().settle(instance);
         return;
       }
     }
     instance.rules().compensate(instance);
-  }
-
-  /** Starts compensation if the instance has it, and if there is something to undo. */
-  static void compensate(InstanceDraft instance) {
-    PlanNode failed = KeepGoing.failInsteadOfStop(instance);
-    if (failed != null) {
-      Event.Failure own = Objects.requireNonNull(instance.runs(failed.ordinal()).failure());
-      Event.Failure cause = NestedSteps.withFailedUndo(instance, failed, own);
-      instance.step(failed).failAfterAll(cause);
-      Refusals.noteFailure(instance, failed);
-      instance.fail(cause, failed.ordinal());
-    }
-    Blocks.cancelAfterAll(instance);
-    PointsOfNoReturn.noteCommits(instance);
-    EffectCounts counts = instance.record().counts();
-    if (!Causes.compensates(instance)
-        || Causes.isStopping(instance)
-        || !(counts.hasUndos() || counts.compensated() > 0)) {
-      end(instance);
-      return;
-    }
-    if (instance.has(EngineFeature.LATER_ROUND_KEYS)) {
-      // Afterwards, Successors finds only the rounds that this compensation has undone.
-      Successors.supersede(instance);
-    }
-    EffectRecord record =
-        failed == null ? PointsOfNoReturn.limited(instance) : PointsOfNoReturn.keptWhole(instance);
-    instance.keep(record.with(Undoing.UNFINISHED));
-    UndoLimit limit = instance.record().limit();
-    if (counts.pending() > 0 && (limit == null || !limit.steps().isEmpty())) {
-      enter(instance, Transition.COMPENSATE);
-    }
-    undoNext(instance);
   }
 
   /** Changes the phase of an ending instance, and its status if it is going to undo its tasks. */
@@ -117,97 +78,8 @@ public final class Compensation {
     begin(instance);
   }
 
-  /**
-   * Starts the next undo. If there is none, ends compensation. An instance that does not compensate
-   * itself only continues the unfinished compensations inside it.
-   */
-  static void undoNext(InstanceDraft instance) {
-    boolean all = instance.record().undoing().isUnfinished();
-    boolean started = false;
-    while (!started) {
-      Effect effect = all ? lastPending(instance.record()) : null;
-      EndedRun run = instance.record().ended().lastToUndo(all, instance.record()::undoes);
-      if (effect != null && (run == null || effect.order() > run.order())) {
-        started = Undos.start(instance, effect);
-      } else if (run != null) {
-        boolean whole = instance.record().undoes(run.place().step()) && !run.place().onFailure();
-        UndoLimit reached = whole ? reachedLimit(run.record()) : null;
-        if (reached == null) {
-          started = Undos.reopen(instance, run, whole ? Extent.ALL : Extent.UNFINISHED);
-        } else {
-          Undos.abandon(
-              instance, run.place(), "it is before a point of no return: " + reached.point());
-        }
-      } else {
-        end(instance);
-        return;
-      }
-    }
-  }
-
-  /**
-   * Returns the limit of a run that has nothing left to undo within it, or null. After {@code
-   * cancel --now}, the instance around such a run has no limit, and would open it again without
-   * end.
-   */
-  private static @Nullable UndoLimit reachedLimit(EffectRecord run) {
-    EffectRecord undoing = run.with(Undoing.UNFINISHED);
-    return lastPending(undoing) == null && undoing.ended().lastToUndo(true, undoing::undoes) == null
-        ? run.limit()
-        : null;
-  }
-
-  private static @Nullable Effect lastPending(EffectRecord record) {
-    return record.own().lastPending(effect -> record.undoes(effect.step()));
-  }
-
-  private static void end(InstanceDraft instance) {
-    if (Finishes.complete(instance)) {
-      return;
-    }
-    boolean stopping = Causes.isStopping(instance);
-    Event.Failure cause = cause(instance);
-    Causes.record(instance, cause);
-    boolean failed = instance.record().hasFailedUndo();
-    UndoLimit limit = instance.record().limit();
-    if (failed) {
-      FailedUndos.report(instance, cause);
-    } else if (limit != null && !stopping) {
-      stopAt(instance, limit, cause);
-    } else if (!stopping) {
-      setStatus(instance, cause);
-    }
-    if (stopping) {
-      Endings.endAs(instance, failed ? Status.FAILED : Status.CANCELLED);
-    } else if (Causes.isCancelled(instance)) {
-      Endings.endAs(instance, Status.CANCELLED);
-    } else {
-      Flow.beginOnFailure(instance);
-    }
-  }
-
-  /** Ends a limited compensation. Its steps stay as they are, so that a retry can continue them. */
-  private static void stopAt(InstanceDraft instance, UndoLimit limit, Event.Failure cause) {
-    Successors.supersede(instance);
-    instance.keep(instance.record().with(Undoing.NONE));
-    instance.stopCompensating();
-    boolean cancelled = Causes.isCancelled(instance);
-    if (instance.plan().body != null || (cancelled && !instance.record().counts().hasUndos())) {
-      return;
-    }
-    boolean outermost = instance.header().nesting == null;
-    String note =
-        "; the undos of '"
-            + instance.plan().workflow
-            + "' stop at the point of no return: "
-            + limit.point()
-            + (outermost ? ADVICE : "");
-    String code = cancelled && outermost ? Causes.POINT_OF_NO_RETURN : cause.code();
-    instance.restateFailure(new Event.Failure(code, cause.message() + note, cause.details()));
-  }
-
-  /** The error of a step also tells of the undos that have failed inside it. */
-  private static Event.Failure cause(InstanceDraft instance) {
+  /** Returns the error of an instance, without the undos that have failed inside its step. */
+  public static Event.Failure cause(InstanceDraft instance) {
     Event.Failure error =
         Objects.requireNonNull(instance.error(), "an ending instance has an error");
     TaskState task = instance.failedTask() < 0 ? null : instance.find(instance.failedTask());
@@ -217,12 +89,26 @@ public final class Compensation {
         : error;
   }
 
+  /** Says in the error of an instance where its undos have stopped. */
+  public static void notePoint(InstanceDraft instance, String point, Event.Failure cause) {
+    boolean outermost = instance.header().nesting == null;
+    String note =
+        "; the undos of '"
+            + instance.plan().workflow
+            + "' stop at the point of no return: "
+            + point
+            + (outermost ? "; " + ErrorParts.Advice.RETRY_OR_UNDO.text() : "");
+    String code =
+        Causes.isCancelled(instance) && outermost ? Causes.POINT_OF_NO_RETURN : cause.code();
+    instance.restateFailure(new Event.Failure(code, cause.message() + note, cause.details()));
+  }
+
   /**
    * Decides whether an instance ends as {@code compensated}. Its retry then starts from the
    * beginning. So an instance without {@code compensate} gets this status only if a child has
    * compensated, and nothing else has had an effect.
    */
-  private static void setStatus(InstanceDraft instance, Event.Failure cause) {
+  public static void setStatus(InstanceDraft instance, Event.Failure cause) {
 
     EffectRecord record = instance.record();
     boolean own = record.undoing().isUnfinished();

@@ -3,23 +3,28 @@ package io.distric.workflow.decide.flow;
 import io.distric.api.Event;
 import io.distric.api.InstanceRecord;
 import io.distric.api.Status;
+import io.distric.api.ends.EndReason;
 import io.distric.command.EngineFeature;
 import io.distric.command.TaggedFields;
 import io.distric.workflow.decide.draft.Causes;
 import io.distric.workflow.decide.draft.EffectRules.Ending;
 import io.distric.workflow.decide.draft.Failures;
 import io.distric.workflow.decide.draft.InstanceDraft;
+import io.distric.workflow.decide.effects.Failings;
 import io.distric.workflow.decide.effects.Refusals;
 import io.distric.workflow.decide.values.SentValues;
 import io.distric.workflow.decide.values.StateScope;
 import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.plan.PlanNode.Part;
+import io.distric.workflow.state.effects.End;
+import io.distric.workflow.state.effects.EndCause;
 import io.distric.workflow.state.instance.Lineage;
 import io.distric.workflow.state.instance.Phase;
 import io.distric.workflow.state.steps.TaskState;
 import io.distric.workflow.state.views.DeadLetter;
 import io.distric.workflow.state.views.InstanceRecords;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,17 +36,34 @@ public final class Endings {
   private Endings() {}
 
   /** Fails an instance for a reason that is none of its steps. */
-  static void fail(InstanceDraft instance, Event.Failure cause) {
+  public static void fail(InstanceDraft instance, Event.Failure cause) {
     fail(instance, -1, cause);
   }
 
   /** Fails an instance because of a step: cancels the open steps, and starts compensation. */
   static void fail(InstanceDraft instance, int ordinal, Event.Failure cause) {
     instance.fail(cause, ordinal);
+    if (instance.decidesOnce()) {
+      Causes.record(instance, cause, Failings.of(instance, ordinal, cause));
+    }
     settle(instance);
   }
 
-  private static void settle(InstanceDraft instance) {
+  /** Begins an end whose type is known. */
+  public static void begin(InstanceDraft instance, int ordinal, Event.Failure cause, End end) {
+    note(instance, ordinal, cause, end);
+    settle(instance);
+  }
+
+  private static void note(InstanceDraft instance, int ordinal, Event.Failure cause, End end) {
+    instance.fail(cause, ordinal);
+    if (instance.decidesOnce()) {
+      Causes.record(instance, cause, end);
+    }
+  }
+
+  /** Stops the steps of an instance that ends, apart from those for which it waits. */
+  public static void settle(InstanceDraft instance) {
     for (PlanNode node : instance.plan().nodes) {
       if (!Compensation.mayFinish(instance, node)) {
         cancelIfOpen(instance, node);
@@ -87,22 +109,28 @@ public final class Endings {
   }
 
   /** Cancels an instance on request. It undoes its tasks if it has {@code compensate}. */
-  public static void cancel(InstanceDraft instance, String reason) {
+  public static void cancel(InstanceDraft instance, String reason, EndReason by) {
+    EndCause known = instance.decidesOnce() ? instance.record().cause() : null;
+    if (known != null && known.isTroubled()) {
+      // The instance is in on_failure, and has to become a dead letter.
+      return;
+    }
+    End end = new End.Cancelled(by);
     Event.Failure earlier = instance.error();
     boolean repeated = Causes.isCancelled(instance);
     if (!instance.has(EngineFeature.UNDO_AFTER_CANCELLATION)
         || instance.phase() == Phase.ON_FAILURE
         || (instance.phase().isPending() && !Starts.isQueuedRetry(instance))
         || (repeated && !instance.has(EngineFeature.REPEATED_CANCELLATION))) {
-      cancelAtOnce(instance, reason);
+      cancelAtOnce(instance, reason, end);
     } else if (earlier == null) {
-      fail(instance, new Event.Failure(Causes.CANCELLED, reason));
+      begin(instance, -1, new Event.Failure(Causes.CANCELLED, reason), end);
     } else {
       boolean mayAwaitAnswer = Refusals.mayAwaitAnswer(instance);
       if (!repeated) {
         // The instance has failed, and its tasks are being undone. Only the reason changes.
         String message = Failures.withEarlier(reason, earlier);
-        instance.fail(new Event.Failure(Causes.CANCELLED, message), -1);
+        note(instance, -1, new Event.Failure(Causes.CANCELLED, message), end);
       }
       if (mayAwaitAnswer) {
         // Otherwise a worker could still start the task.
@@ -112,18 +140,25 @@ public final class Endings {
   }
 
   /** Cancels an instance without undoing its tasks. */
-  public static void cancelAtOnce(InstanceDraft instance, String reason) {
-    abort(instance, Status.CANCELLED, new Event.Failure(Causes.CANCELLED, reason));
+  public static void cancelAtOnce(InstanceDraft instance, String reason, End end) {
+    abort(instance, Status.CANCELLED, new Event.Failure(Causes.CANCELLED, reason), end);
   }
 
   /** Ends an instance at once, without compensation. Its error names the effects that remain. */
   public static void abort(InstanceDraft instance, Status status, Event.Failure cause) {
+    abort(instance, status, cause, Failings.of(instance, -1, cause));
+  }
+
+  private static void abort(InstanceDraft instance, Status status, Event.Failure cause, End end) {
     Event.Failure earlier = instance.error();
     String message =
         earlier == null || Causes.isCancelled(instance)
             ? cause.message()
             : Failures.withEarlier(cause.message(), earlier);
     instance.abort();
+    if (instance.decidesOnce()) {
+      Causes.record(instance, Objects.requireNonNullElse(earlier, cause), end);
+    }
     List<String> notUndone = instance.rules().abort(instance, cause);
     String effects =
         notUndone.isEmpty() ? "" : "; these tasks were not undone: " + String.join(", ", notUndone);
@@ -142,7 +177,7 @@ public final class Endings {
   }
 
   /** Ends an instance whose steps have all ended. */
-  static void complete(InstanceDraft instance, byte @Nullable [] output) {
+  public static void complete(InstanceDraft instance, byte @Nullable [] output) {
     end(instance, new Ending(Status.COMPLETED, output, List.of()));
   }
 
@@ -153,6 +188,11 @@ public final class Endings {
 
   private static void end(InstanceDraft instance, Ending ending) {
     Status status = ending.status();
+    End end = Causes.end(instance);
+    EndReason reason = end == null ? null : end.reason();
+    if (reason != null) {
+      instance.mark(reason::addTo);
+    }
     Starts.startNext(instance);
     Lineage alone = new Lineage(List.of(instance.toState()));
     InstanceRecord record =

@@ -1,25 +1,22 @@
 package io.distric.workflow.decide.flow;
 
 import io.distric.api.Event;
+import io.distric.api.ends.EndReason;
 import io.distric.workflow.decide.draft.Causes;
 import io.distric.workflow.decide.draft.Decision;
 import io.distric.workflow.decide.draft.FollowUp;
 import io.distric.workflow.decide.draft.InstanceDraft;
-import io.distric.workflow.decide.effects.FailedUndos;
 import io.distric.workflow.plan.PlanNode;
+import io.distric.workflow.state.effects.End;
 import io.distric.workflow.state.instance.Finishing;
 import io.distric.workflow.state.instance.InstanceState;
 import io.distric.workflow.state.instance.Nesting;
-import io.distric.workflow.state.steps.TaskState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 
-/**
- * Handles the step {@code finish}. It stops the instances of its workflow as {@link Blocks#stop}
- * does. The details of their error mark this reason, see {@link Finishing}.
- */
+/** Handles the step {@code finish}. It stops the instances of its workflow. */
 public final class Finishes {
 
   private Finishes() {}
@@ -55,50 +52,22 @@ public final class Finishes {
     String step = instance.header().stepPrefix() + instance.node(finish.ordinal()).id();
     String reason = "step '" + step + "' has finished the workflow";
     int ordinal = finish.ordinal();
+    End finished =
+        new End.Finished(
+            new EndReason(EndReason.Kind.FINISH, instance.node(ordinal).id()), finish.output());
     for (InstanceDraft each : lineage) {
       SignalWork.stops(each, ordinal, false);
       Nesting nesting = each.header().nesting;
       ordinal = nesting == null ? -1 : nesting.ordinal();
     }
     for (InstanceDraft each : lineage) {
-      String details =
-          each.plan().body == null ? Finishing.withOutput(finish.output()) : Finishing.AROUND;
-      Endings.fail(each, new Event.Failure(Causes.INTERRUPTED, reason, details));
+      boolean isWorkflow = each.plan().body == null;
+      String details = isWorkflow ? Finishing.withOutput(finish.output()) : Finishing.AROUND;
+      Endings.begin(
+          each,
+          -1,
+          new Event.Failure(Causes.INTERRUPTED, reason, each.decidesOnce() ? "" : details),
+          isWorkflow ? finished : new End.Stopped(End.By.OWN_FINISH));
     }
-  }
-
-  /** Stops a nested instance of a finished workflow. One that is ending goes on with that. */
-  public static void stop(InstanceDraft instance, String reason) {
-    SignalWork.stops(instance, -1, false);
-    if (instance.error() == null) {
-      Endings.fail(instance, new Event.Failure(Causes.INTERRUPTED, reason, Finishing.NESTED));
-    }
-  }
-
-  /**
-   * Completes a workflow that a {@code finish} has stopped. Returns false for other instances, and
-   * if a stopped step was undoing its tasks and could not: that needs an operator.
-   */
-  static boolean complete(InstanceDraft instance) {
-    byte[] output = Causes.isFinishing(instance) ? Finishing.output(instance.error()) : null;
-    if (output == null || hasFailedUndo(instance)) {
-      return false;
-    }
-    instance.forgetFailure();
-    instance.keep(instance.record().withCause(null));
-    Endings.complete(instance, output);
-    return true;
-  }
-
-  private static boolean hasFailedUndo(InstanceDraft instance) {
-    for (PlanNode node : instance.plan().nodes) {
-      TaskState task = instance.find(node.ordinal());
-      if (task != null
-          && !task.isFinished(node)
-          && FailedUndos.inStep(instance.record(), node.id()) != null) {
-        return true;
-      }
-    }
-    return false;
   }
 }

@@ -74,13 +74,16 @@ public final class Flow {
     }
     instance.publish(Status.RUNNING);
     if (!failsByInput(instance)) {
+      for (PlanNode node : instance.plan().nodes) {
+        instance.rules().undoDoubt(instance, node);
+      }
       startRunnable(instance);
     }
   }
 
   /** Starts all steps whose predecessors have ended. */
   public static void startRunnable(InstanceDraft instance) {
-    if (instance.phase() == Phase.MAIN) {
+    if (instance.phase() == Phase.MAIN && instance.finished() == null) {
       startRunnable(instance, Part.MAIN);
     }
   }
@@ -122,15 +125,20 @@ public final class Flow {
   private static void continueAfterFailure(
       InstanceDraft instance, int ordinal, Event.Failure cause) {
     Refusals.noteFailure(instance, instance.node(ordinal));
-    if (instance.phase() == Phase.MAIN && !isOptional(instance, ordinal)) {
-      Endings.fail(instance, ordinal, cause);
-    } else if (instance.phase() == Phase.COMPENSATION) {
+    PlanNode node = instance.node(ordinal);
+    if (instance.phase() == Phase.COMPENSATION
+        || (node.part() == Part.UNDO && instance.decidesOnce())) {
       instance.rules().undoFailed(instance, ordinal, cause);
-    } else {
-      if (instance.phase() == Phase.MAIN) {
-        SignalWork.failed(instance, ordinal);
-      }
+    } else if (instance.phase() != Phase.MAIN) {
       continueAfter(instance, ordinal);
+    } else if (isOptional(instance, ordinal)) {
+      SignalWork.failed(instance, ordinal);
+      instance.rules().undoDoubt(instance, node);
+      if (instance.error() == null) {
+        continueAfter(instance, ordinal);
+      }
+    } else {
+      Endings.fail(instance, ordinal, cause);
     }
   }
 
@@ -146,7 +154,13 @@ public final class Flow {
       new CatchUps(instance).release();
     }
     switch (instance.phase()) {
-      case MAIN -> startFollowers(instance, ordinal, Part.MAIN);
+      case MAIN -> {
+        if (node.part() == Part.UNDO) {
+          startRunnable(instance);
+        } else {
+          startFollowers(instance, ordinal, Part.MAIN);
+        }
+      }
       case SETTLING -> Compensation.begin(instance);
       case COMPENSATION -> instance.rules().undoNext(instance);
       case ON_FAILURE -> startFollowers(instance, ordinal, Part.ON_FAILURE);
@@ -164,7 +178,12 @@ public final class Flow {
   public static void beginOnFailure(InstanceDraft instance) {
     instance.take(Transition.HANDLE_FAILURE);
     if (!instance.rules().prepareOnFailure(instance)) {
-      finishAfterFailure(instance);
+      instance.rules().afterOnFailure(instance);
+      return;
+    }
+    if (instance.decidesOnce()) {
+      // A retry keeps the completed steps.
+      startRunnable(instance, Part.ON_FAILURE);
       return;
     }
     begin(instance, Part.ON_FAILURE);
@@ -210,7 +229,7 @@ public final class Flow {
       // The resume calls startRunnable.
       return;
     }
-    if (CatchUps.holdsStep(instance, node)) {
+    if (awaitsUndo(instance, node.before()) || CatchUps.holdsStep(instance, node)) {
       return;
     }
     Successors.supersede(instance);
@@ -222,6 +241,17 @@ public final class Flow {
         Steps.failAtStart(instance, node, cause);
       }
     }
+  }
+
+  /** Returns whether the doubt about one of some optional tasks is being undone. */
+  private static boolean awaitsUndo(InstanceDraft instance, int[] ordinals) {
+    for (int ordinal : ordinals) {
+      int undo = instance.node(ordinal).undo();
+      if (undo >= 0 && Compensation.undoesDoubt(instance, instance.node(undo))) {
+        return true;
+      }
+    }
+    return false;
   }
 
   private static void startIfWanted(
@@ -364,7 +394,7 @@ public final class Flow {
 
   private static void finishIfAllEnded(InstanceDraft instance, Part part) {
     if (part == Part.MAIN) {
-      if (instance.endedSteps() == instance.plan().mainNodes) {
+      if (haveMainStepsEnded(instance)) {
         if (instance.plan().body != null) {
           finishBody(instance, instance.plan().body.probe());
         } else {
@@ -382,7 +412,22 @@ public final class Flow {
         return;
       }
     }
-    finishAfterFailure(instance);
+    instance.rules().afterOnFailure(instance);
+  }
+
+  private static boolean haveMainStepsEnded(InstanceDraft instance) {
+    int missing = instance.plan().mainNodes - instance.endedSteps();
+    if (missing > 0 || !instance.decidesOnce()) {
+      return missing == 0;
+    }
+    for (PlanNode node : instance.plan().nodes) {
+      if (node.part() == Part.MAIN
+          ? !instance.ended(node.ordinal())
+          : Compensation.undoesDoubt(instance, node)) {
+        return false;
+      }
+    }
+    return true;
   }
 
   private static void finishBody(InstanceDraft instance, @Nullable Probe until) {
@@ -412,11 +457,5 @@ public final class Flow {
       return;
     }
     Endings.complete(instance, output);
-  }
-
-  private static void finishAfterFailure(InstanceDraft instance) {
-    if (!instance.rules().undoAfterOnFailure(instance)) {
-      Endings.endAs(instance, instance.isCompensating() ? Status.COMPENSATED : Status.FAILED);
-    }
   }
 }

@@ -1,14 +1,12 @@
 package io.distric.workflow.decide.flow;
 
 import io.distric.api.Event;
-import io.distric.command.EngineFeature;
 import io.distric.workflow.decide.draft.Causes;
 import io.distric.workflow.decide.draft.InstanceDraft;
-import io.distric.workflow.decide.effects.Refusals;
+import io.distric.workflow.decide.effects.PassedPoints;
 import io.distric.workflow.plan.PlanNode;
-import io.distric.workflow.state.effects.EffectRecord;
-import io.distric.workflow.state.effects.RunPlace;
-import io.distric.workflow.state.instance.InstanceState;
+import io.distric.workflow.state.effects.EndCause;
+import io.distric.workflow.state.effects.Point;
 import io.distric.workflow.state.instance.Phase;
 import io.distric.workflow.state.steps.FailedElements;
 import io.distric.workflow.state.steps.NestedRuns;
@@ -17,7 +15,6 @@ import io.distric.workflow.state.steps.TaskState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The {@link FailedElements} outlast a move to a version without the option.
  */
-final class KeepGoing {
+public final class KeepGoing {
 
   /** Maximum number of elements that an error lists. */
   private static final int LISTED_MAX = 100;
@@ -34,13 +31,13 @@ final class KeepGoing {
   private KeepGoing() {}
 
   /** Returns whether a loop puts off the end of an element that has not completed. */
-  static boolean putsOff(InstanceDraft instance, PlanNode node, EffectRecord.Cause cause) {
+  static boolean putsOff(InstanceDraft instance, PlanNode node, EndCause cause) {
     if (!(node.work() instanceof PlanNode.Foreach loop) || loop.keepGoing() == 0) {
       return false;
     }
     boolean stopsElements =
         instance.phase() == Phase.SETTLING || instance.runs(node.ordinal()).failure() != null;
-    return !(stopsElements && cause.step().isEmpty() && isStop(cause.failure()));
+    return !(stopsElements && Causes.wasCut(cause));
   }
 
   private static boolean isStop(Event.Failure failure) {
@@ -58,7 +55,7 @@ final class KeepGoing {
   }
 
   /** Records the failure of a loop that has failed elements, and returns it. */
-  static Event.Failure fail(InstanceDraft instance, PlanNode node) {
+  public static Event.Failure fail(InstanceDraft instance, PlanNode node) {
     NestedRuns runs = instance.runs(node.ordinal());
     Event.Failure failure = summary(node, runs);
     instance.step(node).progress(runs.failed(failure));
@@ -68,9 +65,8 @@ final class KeepGoing {
 
   /** Also a limit that the loop has exceeded must not take back the completed elements. */
   static void commitIfFailed(InstanceDraft instance, PlanNode node) {
-    if (node.part() == PlanNode.Part.MAIN
-        && instance.runs(node.ordinal()).failedElements().size() > 0) {
-      instance.keep(instance.record().withCommit(node.id()));
+    if (instance.runs(node.ordinal()).failedElements().size() > 0) {
+      PassedPoints.note(instance, node, Point.Kind.FAILED_LOOP);
     }
   }
 
@@ -103,78 +99,11 @@ final class KeepGoing {
   }
 
   /**
-   * Lets an instance fail that a {@code finish} or the end of a wait has stopped, if failed
-   * elements would otherwise go unnoticed. An {@code undo_on} takes all elements back instead.
-   *
-   * @return the first failed step, or null
-   */
-  static @Nullable PlanNode failInsteadOfStop(InstanceDraft instance) {
-    if (!Causes.isStopping(instance) || Causes.isUndoneByWait(instance)) {
-      return null;
-    }
-    PlanNode first = null;
-    for (PlanNode node : instance.plan().nodes) {
-      TaskState task = instance.find(node.ordinal());
-      NestedRuns runs = NestedRuns.of(task);
-      if (task == null || runs == null || task.stage() != TaskState.Stage.CANCELLED) {
-        continue;
-      }
-      if (runs.failedElements().size() > 0) {
-        instance.step(node).progress(runs.with(runs.failedElements().comingFirst(true)));
-        var _ = fail(instance, node);
-        first = first == null ? node : first;
-      }
-      boolean isContested = Refusals.hasContestedRun(instance, node);
-      int number = first != null ? -1 : failedRun(runs, isContested);
-      if (number >= 0 && (!node.optional() || isContested)) {
-        Event.Failure inner = Objects.requireNonNull(runs.stopped().get(number)).cause();
-        String place = RunPlace.of(instance.plan(), node, "", number).description();
-        Event.Failure failure = new Event.Failure(inner.code(), place + ": " + inner.message());
-        instance.step(node).progress(runs.failed(failure));
-        first = node;
-      }
-    }
-    return first;
-  }
-
-  /** Returns whether a stop would fail an open instance, see {@link #failInsteadOfStop}. */
-  static boolean wouldFailAtStop(InstanceDraft instance) {
-    return wouldFailAtStop(instance, false) || Refusals.hasContestedOpenRun(instance);
-  }
-
-  /** In an optional step, only a refusal behind a doubt counts. */
-  private static boolean wouldFailAtStop(InstanceDraft instance, boolean inOptional) {
-    if (!instance.has(EngineFeature.KEEP_GOING) || Causes.isUndoneByWait(instance)) {
-      return false;
-    }
-    boolean runsOn = instance.error() == null || Causes.isStopping(instance);
-    for (PlanNode node : instance.plan().nodes) {
-      int ordinal = node.ordinal();
-      boolean isOpen = runsOn && instance.isIn(ordinal, TaskState.Stage.NESTED);
-      if (!isOpen && instance.failedTask() != ordinal) {
-        continue;
-      }
-      boolean isOptional = inOptional || node.optional();
-      if (hasFailedElements(instance.find(ordinal))
-          && (!isOptional || Refusals.hasContestedRun(instance, node))) {
-        return true;
-      }
-      for (UUID id : isOpen ? instance.runs(ordinal).open() : List.<UUID>of()) {
-        InstanceState nested = instance.decision().instances.get(id);
-        if (nested != null && wouldFailAtStop(instance.decision().view(nested), isOptional)) {
-          return true;
-        }
-      }
-    }
-    return false;
-  }
-
-  /**
    * Returns the number of a nested instance that has failed with failed elements, or -1.
    *
    * @param anyFailure true if an instance counts also without failed elements
    */
-  private static int failedRun(NestedRuns runs, boolean anyFailure) {
+  public static int failedRun(NestedRuns runs, boolean anyFailure) {
     for (int number = 0; number < runs.stopped().byNumber().size(); number++) {
       StoppedRun run = runs.stopped().get(number);
       if (anyFailure ? run != null && !isStop(run.cause()) : hasFailedWithElements(run)) {
@@ -191,7 +120,8 @@ final class KeepGoing {
         && run.steps().stream().anyMatch(it -> hasFailedElements(it.task()));
   }
 
-  private static boolean hasFailedElements(@Nullable TaskState task) {
+  /** Returns whether a loop has failed elements, or one inside a failed run of a step. */
+  public static boolean hasFailedElements(@Nullable TaskState task) {
     NestedRuns runs = NestedRuns.of(task);
     return runs != null && (runs.failedElements().size() > 0 || failedRun(runs, false) >= 0);
   }

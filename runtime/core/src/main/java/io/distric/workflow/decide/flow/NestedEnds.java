@@ -13,8 +13,7 @@ import io.distric.workflow.decide.draft.LastRound;
 import io.distric.workflow.decide.draft.Turn;
 import io.distric.workflow.decide.effects.HandOvers;
 import io.distric.workflow.decide.effects.OwnKeys;
-import io.distric.workflow.decide.effects.PointsOfNoReturn;
-import io.distric.workflow.decide.effects.StrandedRuns;
+import io.distric.workflow.decide.effects.PassedPoints;
 import io.distric.workflow.decide.effects.Successors;
 import io.distric.workflow.decide.effects.WithheldSignals;
 import io.distric.workflow.decide.values.RoundReplies;
@@ -24,10 +23,11 @@ import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.plan.PlanNode.Part;
 import io.distric.workflow.plan.WorkflowPlan;
 import io.distric.workflow.state.effects.EffectRecord;
+import io.distric.workflow.state.effects.EndCause;
 import io.distric.workflow.state.effects.RunPlace;
 import io.distric.workflow.state.effects.StartedWorkflows;
+import io.distric.workflow.state.effects.UndoLimit;
 import io.distric.workflow.state.effects.Undoing;
-import io.distric.workflow.state.instance.Finishing;
 import io.distric.workflow.state.instance.Nesting;
 import io.distric.workflow.state.steps.NestedRuns;
 import io.distric.workflow.state.steps.StoppedRun;
@@ -48,11 +48,11 @@ public final class NestedEnds {
   private NestedEnds() {}
 
   /** Completes the record of an instance that has ended, and hands it to the outer one. */
-  static void report(InstanceDraft instance, Ending ending) {
+  public static void report(InstanceDraft instance, Ending ending) {
     Status status = ending.status();
     Nesting nesting = instance.header().nesting;
     if (nesting != null || status == Status.FAILED) {
-      PointsOfNoReturn.noteCommits(instance);
+      PassedPoints.noteCommits(instance);
       Successors.supersede(instance);
       UndoValues.keepAll(instance);
     }
@@ -124,7 +124,7 @@ public final class NestedEnds {
     return body != null
         && body.until() != null
         && error != null
-        && error.details().equals(Finishing.AROUND);
+        && Causes.holdsFinish(Causes.end(instance), error);
   }
 
   /** A round counts for the carried values if its {@code finish} has stopped none of its steps. */
@@ -144,10 +144,10 @@ public final class NestedEnds {
    * Returns null if the instance would start from its beginning.
    */
   private static @Nullable StoppedRun stopped(InstanceDraft instance) {
-    EffectRecord.Cause cause = instance.record().cause();
+    EndCause cause = instance.record().cause();
     if (cause == null
         ? !Blocks.isBlock(instance)
-        : instance.isAborted() || instance.record().undoing() != Undoing.NONE) {
+        : instance.isAborted() || isUndoneWhole(instance.record())) {
       return null;
     }
     int effects = Compensation.leavesEffects(instance) ? StoppedRun.EFFECTS : 0;
@@ -158,6 +158,10 @@ public final class NestedEnds {
     return instance.decision().growth.keepsStopped(instance) || !canStartAnew(instance, run)
         ? run
         : null;
+  }
+
+  private static boolean isUndoneWhole(EffectRecord record) {
+    return record.undoing() != Undoing.NONE && !(record.decidesOnce() && record.limit() != null);
   }
 
   /**
@@ -220,7 +224,7 @@ public final class NestedEnds {
     instance.keep(end.faults());
     HandOvers.add(
         instance,
-        StrandedRuns.marked(instance, instance.node(ordinal), report.run()),
+        instance.rules().handedOver(instance, instance.node(ordinal), report.run()),
         end.nested());
     TaskState task = instance.find(ordinal);
     NestedRuns before = NestedRuns.of(task);
@@ -230,11 +234,13 @@ public final class NestedEnds {
     PlanNode node = instance.node(ordinal);
     EffectRecord record = report.run().record();
     NestedRuns runs =
-        record.isReopened() ? afterUndo(before, end) : afterRun(instance, node, before, report);
+        record.isReopened()
+            ? afterUndo(instance, before, report)
+            : afterRun(instance, node, before, report);
     instance.step(ordinal).progress(runs);
     if (task.stage() != Stage.NESTED) {
       if (record.isReopened()) {
-        Compensation.undoNext(instance);
+        instance.rules().undoNext(instance);
       }
     } else if (node.work() instanceof PlanNode.Block) {
       Blocks.advance(instance, ordinal);
@@ -254,8 +260,24 @@ public final class NestedEnds {
     }
   }
 
-  private static NestedRuns afterUndo(NestedRuns before, FollowUp.Ended end) {
+  /** A completed element or child loses its result if a retry is going to continue its step. */
+  private static NestedRuns afterUndo(
+      InstanceDraft instance, NestedRuns before, FollowUp.HandOver report) {
+    FollowUp.Ended end = report.end();
     NestedRuns runs = before.ended(end.nested());
+    RunPlace place = report.run().place();
+    EffectRecord record = report.run().record();
+    UndoLimit limit = instance.record().limit();
+    if (limit != null
+        && limit.continued().contains(place.step())
+        && (place.kind() == RunPlace.Kind.ELEMENT || place.kind() == RunPlace.Kind.CHILD)
+        && (record.limit() != null || record.undoing() != Undoing.NONE)
+        && runs.results().get(end.number()) != null
+        && runs.label(end.number()).equals(place.label())) {
+      return runs.withoutResult(end.number())
+          .with(runs.stopped().with(end.number(), end.stopped()));
+    }
+
     StoppedRun kept = runs.stopped().get(end.number());
     return kept != null && kept.id().equals(end.nested())
         ? runs.with(runs.stopped().with(end.number(), end.stopped()))
@@ -272,9 +294,9 @@ public final class NestedEnds {
       runs = runs.with(runs.stopped().with(end.number(), end.stopped()));
     }
     EffectRecord record = report.run().record();
-    EffectRecord.Cause cause = record.cause();
+    EndCause cause = record.cause();
     if (cause == null
-        || (Causes.wasStopped(cause) && cause.failure().details().equals(Finishing.AROUND))) {
+        || (Causes.wasStopped(cause) && Causes.holdsFinish(cause.end(), cause.failure()))) {
       // An element that has reached a finish has made up for its failure too.
       runs = runs.with(runs.failedElements().without(end.number()));
     }
@@ -292,7 +314,7 @@ public final class NestedEnds {
     Event.Failure error =
         record.hasFailedUndo() ? cause.failure() : Objects.requireNonNull(end.error());
     if (KeepGoing.putsOff(instance, node, cause)) {
-      if (!record.commits().isEmpty()) {
+      if (record.hasCommit()) {
         // A finish can wait for a loop in this element.
         new CatchUps(instance).release();
       }
@@ -308,9 +330,14 @@ public final class NestedEnds {
   }
 
   public static String place(InstanceDraft outer, PlanNode node, FollowUp.Ended end) {
-    int round = end.number() + (outer.has(EngineFeature.ROUNDS) ? 0 : 1);
+    return place(outer, node, end.number());
+  }
+
+  /** Names a nested instance of a step in messages. */
+  public static String place(InstanceDraft outer, PlanNode node, int number) {
+    int round = number + (outer.has(EngineFeature.ROUNDS) ? 0 : 1);
     return switch (node.work()) {
-      case PlanNode.Foreach _ -> "element " + end.number() + " of '" + node.id() + "'";
+      case PlanNode.Foreach _ -> "element " + number + " of '" + node.id() + "'";
       case PlanNode.Repeat _ -> "round " + round + " of '" + node.id() + "'";
       case PlanNode.RunWorkflow child -> "workflow '" + child.workflow() + "'";
       case PlanNode.RunTask _,

@@ -272,7 +272,7 @@ public final class NestedSteps {
   }
 
   /** Adds the failure of an undo inside a step to the failure of the step. */
-  static Event.Failure withFailedUndo(
+  public static Event.Failure withFailedUndo(
       InstanceDraft instance, PlanNode node, Event.Failure failure) {
     Event.Failure undo = instance.rules().failedUndo(instance, node);
     return undo == null
@@ -350,15 +350,8 @@ public final class NestedSteps {
 
   /** Cancels or stops the nested instances that have not ended. No more of them start. */
   public static void cancelOpen(InstanceDraft instance, int ordinal) {
-    Event.Failure stop = Causes.isStopping(instance) ? instance.error() : null;
     for (UUID nested : stopStarting(instance, ordinal)) {
-      if (stop == null) {
-        instance.follow(new FollowUp.Cancel(nested, ends(instance)));
-      } else if (Causes.isFinishing(instance)) {
-        instance.follow(new FollowUp.StopFinished(nested, stop.message()));
-      } else {
-        instance.follow(new FollowUp.Stop(nested, stop.message()));
-      }
+      instance.follow(instance.rules().stopNested(instance, instance.node(ordinal), nested));
     }
   }
 
@@ -376,7 +369,8 @@ public final class NestedSteps {
     return instance.runs(ordinal).open();
   }
 
-  private static String ends(InstanceDraft instance) {
+  /** Returns the text with which an instance cancels its nested ones. */
+  public static String ends(InstanceDraft instance) {
     return "workflow instance " + instance.id() + " ends";
   }
 }

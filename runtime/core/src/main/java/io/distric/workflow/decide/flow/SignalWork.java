@@ -198,7 +198,7 @@ public final class SignalWork {
    * @param finish the step that is or contains the {@code finish} that stops it; else -1
    * @param undoes whether the stop undoes its tasks
    */
-  static void stops(InstanceDraft instance, int finish, boolean undoes) {
+  public static void stops(InstanceDraft instance, int finish, boolean undoes) {
     if (Causes.isStopping(instance) || !isInsideState(instance)) {
       return;
     }
@@ -209,7 +209,7 @@ public final class SignalWork {
   }
 
   /** Marks all signals on which a stopped instance has worked. */
-  static void losesAll(InstanceDraft instance) {
+  public static void losesAll(InstanceDraft instance) {
     interrupt(instance, _ -> true);
   }
 

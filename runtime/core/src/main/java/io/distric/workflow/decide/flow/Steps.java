@@ -7,12 +7,14 @@ import io.distric.dsl.ast.Step;
 import io.distric.dsl.value.Value;
 import io.distric.workflow.decide.draft.Failures;
 import io.distric.workflow.decide.draft.InstanceDraft;
+import io.distric.workflow.decide.effects.PassedPoints;
 import io.distric.workflow.decide.effects.Requests;
 import io.distric.workflow.decide.values.ConditionChecks;
 import io.distric.workflow.decide.values.SchedulingValues;
 import io.distric.workflow.decide.values.TaskInputs;
 import io.distric.workflow.decide.values.TimeOptions;
 import io.distric.workflow.plan.PlanNode;
+import io.distric.workflow.state.effects.Point;
 import io.distric.workflow.state.effects.Request;
 import io.distric.workflow.state.steps.TaskState;
 
@@ -73,6 +75,10 @@ public final class Steps {
                 && work.message().evaluate(instance.scope()) instanceof Value.Text(String text)
             ? Failures.shortened(text, MESSAGE_CHARS_MAX)
             : "step '" + node.id() + "' has failed the workflow";
+    if (work.escalates() && instance.effects() != null && !instance.decidesOnce()) {
+      // A move has brought the step to an older instance.
+      PassedPoints.note(instance, node, Point.Kind.COMMIT);
+    }
     failAtStart(instance, node, new Event.Failure(code, message));
   }
 

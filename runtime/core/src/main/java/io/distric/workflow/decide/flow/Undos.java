@@ -7,7 +7,6 @@ import io.distric.workflow.decide.draft.Causes;
 import io.distric.workflow.decide.draft.FollowUp;
 import io.distric.workflow.decide.draft.InstanceDraft;
 import io.distric.workflow.decide.effects.FailedUndos;
-import io.distric.workflow.decide.effects.PointsOfNoReturn;
 import io.distric.workflow.decide.effects.Requests;
 import io.distric.workflow.decide.effects.Resets;
 import io.distric.workflow.decide.values.ConditionChecks;
@@ -17,6 +16,8 @@ import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.plan.WorkflowPlan;
 import io.distric.workflow.state.effects.Effect;
 import io.distric.workflow.state.effects.EffectRecord;
+import io.distric.workflow.state.effects.End;
+import io.distric.workflow.state.effects.EndCause;
 import io.distric.workflow.state.effects.EndedRun;
 import io.distric.workflow.state.effects.Request;
 import io.distric.workflow.state.effects.RunPlace;
@@ -40,17 +41,10 @@ public final class Undos {
 
   private static final String BY_HAND = "; check it and undo it by hand";
 
-  /** What a nested instance undoes when it opens again. */
-  enum Extent {
-    ALL,
-    /** It only continues the compensations that have begun. */
-    UNFINISHED
-  }
-
   private Undos() {}
 
   /** Starts the undo task of an own effect. Returns false if the undo has failed at once. */
-  static boolean start(InstanceDraft instance, Effect pending) {
+  public static boolean start(InstanceDraft instance, Effect pending) {
     EffectRecord record = instance.record();
     Undo undo = pending.requireUndo().begunAt(record.position() + 1);
     PlanNode task = instance.plan().named(pending.step());
@@ -122,7 +116,7 @@ public final class Undos {
   }
 
   /** Records that an undo task has failed. */
-  static void failed(InstanceDraft instance, PlanNode node, Event.Failure cause) {
+  public static void failed(InstanceDraft instance, PlanNode node, Event.Failure cause) {
     Effect effect = instance.record().lastUndone(node.id());
     if (effect != null && effect.awaitsUndo()) {
       instance.keep(
@@ -130,23 +124,18 @@ public final class Undos {
     }
   }
 
-  /** Opens a nested instance again. Returns false if its undos have failed at once. */
-  static boolean reopen(InstanceDraft outer, EndedRun run, Extent extent) {
+  /**
+   * Opens a nested instance again. Returns false if its undos have failed at once.
+   *
+   * @param compensates false if only the instances inside it run undos
+   */
+  public static boolean reopen(InstanceDraft outer, EndedRun run, boolean compensates) {
     RunPlace place = run.place();
     PlanNode node = place.in(outer.plan());
     WorkflowPlan plan = node == null ? null : node.innerPlan(outer.scope());
     if (node == null || plan == null) {
       abandon(outer, place, "this version does not run " + place.description());
       return false;
-    }
-    boolean ownCompensation = plan.body == null && plan.compensates && run.record().cause() != null;
-    boolean compensates =
-        extent == Extent.ALL || ownCompensation || run.record().undoing().isUnfinished();
-    if (ownCompensation && extent == Extent.UNFINISHED) {
-      outer.keep(
-          outer
-              .record()
-              .with(run.with(PointsOfNoReturn.limited(run.record(), plan, outer.scope()))));
     }
     StoppedRun steps = run.steps();
     // A completed instance stays completed if only a child of it repeats its undos.
@@ -176,13 +165,17 @@ public final class Undos {
             ? InstanceState.of(steps, header)
             : InstanceState.withoutSteps(header);
     EffectRecord record = run.record().reopened(true);
-    EffectRecord.Cause cause = record.cause();
-    if (cause == null || !same || Causes.wasStopped(cause)) {
+    EndCause cause = record.cause();
+    if (cause == null || !same || (Causes.wasStopped(cause) && !cause.isDecided())) {
       String why = reopen.compensates() ? " is undone" : " repeats undo tasks inside this one";
       String reason =
           cause == null ? "workflow instance " + outer.id() + why : cause.failure().message();
       record =
-          record.withCause(new EffectRecord.Cause(new Event.Failure(Causes.CANCELLED, reason), ""));
+          record.withCause(
+              new EndCause(
+                  new Event.Failure(Causes.CANCELLED, reason),
+                  "",
+                  record.decidesOnce() ? new End.Stopped(End.By.FAILURE) : null));
     }
     record = reopen.compensates() ? record.with(Undoing.UNFINISHED) : record;
     // An instance with a new id runs only undo tasks, and not on_failure.

@@ -55,7 +55,7 @@ final class LegacyFollowUps {
     public void decide(InstanceDraft held, Turn turn) {
       // In the main phase, a cancellation undoes the completed tasks.
       held.take(Transition.UNDO_HELD);
-      Endings.cancel(held, reason);
+      Endings.cancel(held, reason, UntypedStops.UNKNOWN);
     }
   }
 

@@ -23,6 +23,7 @@ import io.distric.workflow.state.EngineState;
 import io.distric.workflow.state.OpenInstances;
 import io.distric.workflow.state.effects.CountedEffects;
 import io.distric.workflow.state.effects.EffectRecord;
+import io.distric.workflow.state.effects.EndCause;
 import io.distric.workflow.state.effects.Request;
 import io.distric.workflow.state.effects.RunPlace;
 import io.distric.workflow.state.instance.InstanceHeader;
@@ -111,7 +112,8 @@ final class LegacyRecords {
       boolean handled =
           Arrays.stream(draft.plan().nodes)
               .anyMatch(node -> node.part() == Part.ON_FAILURE && draft.begun(node.ordinal()));
-      EffectRecord.Cause first = Causes.of(draft, cause, LegacyResets.firstFailed(instance));
+      int step = LegacyResets.firstFailed(instance);
+      EndCause first = new EndCause(cause, step < 0 ? "" : draft.node(step).id(), null);
       draft.keep(draft.record().handled(handled).withCause(first));
     }
     UndoValues.keepAll(draft);

@@ -1,6 +1,7 @@
 package io.distric.workflow.decide.legacy;
 
 import io.distric.api.Event;
+import io.distric.api.Status;
 import io.distric.command.EngineFeature;
 import io.distric.command.TaggedFields;
 import io.distric.dsl.value.Scope;
@@ -8,10 +9,14 @@ import io.distric.workflow.decide.draft.Causes;
 import io.distric.workflow.decide.draft.Decision;
 import io.distric.workflow.decide.draft.Doubts;
 import io.distric.workflow.decide.draft.EffectRules;
+import io.distric.workflow.decide.draft.EffectRules.Ending;
 import io.distric.workflow.decide.draft.EntryContext;
+import io.distric.workflow.decide.draft.FollowUp;
 import io.distric.workflow.decide.draft.InstanceDraft;
 import io.distric.workflow.decide.effects.IdempotencyKeys;
 import io.distric.workflow.decide.flow.Blocks;
+import io.distric.workflow.decide.flow.Compensation;
+import io.distric.workflow.decide.flow.Endings;
 import io.distric.workflow.decide.flow.Flow;
 import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.plan.PlanNode.Part;
@@ -20,12 +25,14 @@ import io.distric.workflow.state.OpenInstances;
 import io.distric.workflow.state.instance.InstanceHeader;
 import io.distric.workflow.state.instance.InstanceState;
 import io.distric.workflow.state.instance.KeyHistory;
+import io.distric.workflow.state.instance.Phase.Transition;
 import io.distric.workflow.state.steps.NestedRuns;
 import io.distric.workflow.state.steps.StoppedRun;
 import io.distric.workflow.state.steps.TaskState;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,6 +53,21 @@ public final class LegacyRules implements EffectRules {
   @Override
   public boolean hasOtherKey(InstanceDraft instance, PlanNode node, Scope first) {
     return !LegacyKeys.changes(instance, node, first).isEmpty();
+  }
+
+  @Override
+  public void stopBlock(InstanceDraft block, String reason) {
+    UntypedStops.stop(block, reason);
+  }
+
+  @Override
+  public FollowUp stopNested(InstanceDraft outer, PlanNode step, UUID nested) {
+    return UntypedStops.ofNested(outer, nested);
+  }
+
+  @Override
+  public void settle(InstanceDraft instance) {
+    Compensation.enter(instance, Transition.SETTLE);
   }
 
   @Override
@@ -83,7 +105,16 @@ public final class LegacyRules implements EffectRules {
   }
 
   @Override
-  public boolean undoAfterOnFailure(InstanceDraft instance) {
+  public void afterOnFailure(InstanceDraft instance) {
+    if (!undoAfterOnFailure(instance)) {
+      Endings.endAs(instance, instance.isCompensating() ? Status.COMPENSATED : Status.FAILED);
+    }
+  }
+
+  /**
+   * Runs the undos that a move has added during {@code on_failure}. Returns whether there are some.
+   */
+  private static boolean undoAfterOnFailure(InstanceDraft instance) {
     return false;
   }
 

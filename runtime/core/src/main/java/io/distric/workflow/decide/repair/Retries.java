@@ -99,7 +99,7 @@ public final class Retries {
     UUID id = retry.instance();
     InstanceState failed = state.deadLetters.get(id);
     if (retry.way() instanceof Retry.UndoOnly(boolean restarts)) {
-      DeadLetterUndos.decide(decision, id, failed, restarts);
+      DeadLetterUndos.decide(decision, id, failed, restarts, retry.requester());
     } else if (failed != null) {
       decide(decision, failed, retry, new Doubts(decision, retry.acceptsUnrecorded()));
     } else {

@@ -1,5 +1,6 @@
 package io.distric.workflow.decide.signals;
 
+import io.distric.api.ends.EndReason;
 import io.distric.command.Command;
 import io.distric.command.Requester;
 import io.distric.workflow.decide.draft.Decision;
@@ -11,6 +12,7 @@ import io.distric.workflow.decide.guards.Senders;
 import io.distric.workflow.decide.guards.Verdict;
 import io.distric.workflow.outcome.Outcome;
 import io.distric.workflow.state.EngineState;
+import io.distric.workflow.state.effects.End;
 import io.distric.workflow.state.instance.InstanceState;
 import io.distric.workflow.state.instance.Lineage;
 import io.distric.workflow.state.instance.Phase;
@@ -27,6 +29,10 @@ public final class Cancellations {
   }
 
   public void decide(Decision decision, Command.CancelInstance cancel) {
+    decide(decision, cancel, new EndReason(EndReason.Kind.CLIENT, cancel.requester().name()));
+  }
+
+  private void decide(Decision decision, Command.CancelInstance cancel, EndReason by) {
     InstanceState instance = state.instances.get(cancel.instance());
     if (instance == null || instance.phase == Phase.HELD) {
       decision.reject(
@@ -47,9 +53,9 @@ public final class Cancellations {
       decision.draftOnce(lineage.outermost()).keep(verdict.approvals());
     }
     if (cancel.now()) {
-      Endings.cancelAtOnce(cancelled, cancel.reason());
+      Endings.cancelAtOnce(cancelled, cancel.reason(), new End.Cancelled(by));
     } else {
-      Endings.cancel(cancelled, cancel.reason());
+      Endings.cancel(cancelled, cancel.reason(), by);
     }
   }
 
@@ -72,6 +78,9 @@ public final class Cancellations {
     }
     String reason =
         "rule '" + routed.ruleId() + "' cancelled it for message '" + routed.messageId() + "'";
-    decide(decision, new Command.CancelInstance(instance.header.id(), reason, false, sender));
+    decide(
+        decision,
+        new Command.CancelInstance(instance.header.id(), reason, false, sender),
+        new EndReason(EndReason.Kind.RULE, routed.ruleId()));
   }
 }

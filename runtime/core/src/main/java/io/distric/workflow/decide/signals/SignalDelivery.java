@@ -4,6 +4,7 @@ import io.distric.cause.Cause;
 import io.distric.command.EngineFeature;
 import io.distric.workflow.decide.draft.Decision;
 import io.distric.workflow.decide.draft.InstanceDraft;
+import io.distric.workflow.decide.effects.PassedPoints;
 import io.distric.workflow.decide.effects.WithheldSignals;
 import io.distric.workflow.decide.flow.Flow;
 import io.distric.workflow.decide.flow.SignalWork;
@@ -12,6 +13,7 @@ import io.distric.workflow.outcome.Outcome;
 import io.distric.workflow.plan.AnswerRule;
 import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.state.EngineState;
+import io.distric.workflow.state.effects.Point;
 import io.distric.workflow.state.instance.InstanceState;
 import io.distric.workflow.state.instance.Lineage;
 import io.distric.workflow.state.instance.WaitIds;
@@ -201,6 +203,9 @@ public final class SignalDelivery {
     if (instance.has(EngineFeature.NAMED_WAITS)
         && instance.node(ordinal).work() instanceof PlanNode.Wait wait) {
       noteInRounds(instance, ordinal, wait.rule(), signal);
+    }
+    if (instance.node(ordinal).work() instanceof PlanNode.Wait wait && !wait.rule().isApproval()) {
+      PassedPoints.note(instance, instance.node(ordinal), Point.Kind.SIGNAL);
     }
     SignalWork.taken(instance, ordinal, signal);
     WithheldSignals.taken(instance, ordinal, signal);

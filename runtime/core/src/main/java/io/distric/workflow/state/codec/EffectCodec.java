@@ -1,5 +1,7 @@
 package io.distric.workflow.state.codec;
 
+import static io.distric.workflow.state.codec.EndCodec.constant;
+
 import io.distric.api.Event;
 import io.distric.codec.WireReader;
 import io.distric.codec.WireWriter;
@@ -10,6 +12,7 @@ import io.distric.workflow.state.effects.CountedKey;
 import io.distric.workflow.state.effects.CountedKeys;
 import io.distric.workflow.state.effects.Effect;
 import io.distric.workflow.state.effects.EffectRecord;
+import io.distric.workflow.state.effects.EndCause;
 import io.distric.workflow.state.effects.EndedRun;
 import io.distric.workflow.state.effects.KeptValues;
 import io.distric.workflow.state.effects.Request;
@@ -55,6 +58,9 @@ final class EffectCodec {
   /** Flag for {@link UndoLimit#isForDoubt}. */
   private static final int DOUBT = 128;
 
+  /** Flag of a record that decides once. The data of {@link EndCodec} follows its cause. */
+  private static final int DECIDES_ONCE = 256;
+
   /** Flag for {@link CountedEffects#changed}. */
   private static final int CHANGED = 1;
 
@@ -91,10 +97,13 @@ final class EffectCodec {
     out.flag(record.isHandled());
     List<CountedElements.Element> elements = record.elements().list();
     writeFlags(out, record, !elements.isEmpty());
-    EffectRecord.Cause cause = record.cause();
+    EndCause cause = record.cause();
     FailureCodec.write(out, cause == null ? null : cause.failure(), words);
     if (cause != null) {
       words.accept(cause.step());
+    }
+    if (record.decidesOnce()) {
+      EndCodec.write(out, record, words);
     }
     out.varint(record.undoneSince().size());
     record
@@ -137,6 +146,7 @@ final class EffectCodec {
     out.varint(
         (record.isReopened() ? REOPENED : 0)
             + (limit != null && limit.isForDoubt() ? DOUBT : 0)
+            + (record.decidesOnce() ? DECIDES_ONCE : 0)
             + (hasElements ? ELEMENTS : 0)
             + (hasSignals ? SIGNALS : 0)
             + (uncounted ? UNCOUNTED : 0)
@@ -254,33 +264,19 @@ final class EffectCodec {
 
   static EffectRecord read(
       WireReader in, Supplier<String> words, Supplier<@Nullable TaskState> tasks) {
+    RunPlace place = in.flag() ? readPlace(in, words) : null;
+    List<Effect> own = in.list(10, () -> readEffect(in, words));
+    int position = number(in);
+    Undoing undoing = constant(in, Undoing.values());
+    boolean handled = in.flag();
+    int flags = in.varintIn(0, 2 * DECIDES_ONCE - 1);
+    EffectRecord empty = (flags & DECIDES_ONCE) == 0 ? EffectRecord.EMPTY : EffectRecord.NEW;
     EffectRecord record =
-        EffectRecord.EMPTY
-            .at(in.flag() ? readPlace(in, words) : null)
-            .withOwn(in.list(10, () -> readEffect(in, words)), number(in))
-            .with(constant(in, Undoing.values()))
-            .handled(in.flag());
-    int flags =
-        in.varintIn(
-            0, REOPENED + ELEMENTS + SIGNALS + UNCOUNTED + COMMITS + LIMIT + STRANDED + DOUBT);
-    record = record.reopened((flags & REOPENED) != 0);
-    if ((flags & SIGNALS) != 0) {
-      record = record.with(SignalTraces.readFrom(in));
-    }
-    if ((flags & UNCOUNTED) != 0) {
-      record = record.uncounted(in.flag()).plusUncounted(in.varint());
-    }
-    for (int left = (flags & COMMITS) == 0 ? 0 : in.count(1); left > 0; left--) {
-      record = record.withCommit(in.text());
-    }
-    if ((flags & LIMIT) != 0) {
-      record = record.with(new UndoLimit(in.text(), in.list(1, in::text), (flags & DOUBT) != 0));
-    }
-    if ((flags & STRANDED) != 0) {
-      record = record.stranded(in.flag()).plusStranded(in.varint());
-    }
+        readFlagged(
+            in, empty.at(place).withOwn(own, position).with(undoing).handled(handled), flags);
     Event.Failure cause = FailureCodec.read(in, words);
-    record = cause == null ? record : record.withCause(new EffectRecord.Cause(cause, words.get()));
+    record = cause == null ? record : record.withCause(new EndCause(cause, words.get(), null));
+    record = record.decidesOnce() ? EndCodec.read(in, record, words) : record;
     for (int left = in.count(2); left > 0; left--) {
       record = record.withUndone(words.get(), number(in));
     }
@@ -307,6 +303,28 @@ final class EffectCodec {
           record.with(
               new EndedRun(
                   inner, number(in), number(in), NestedCodec.readRun(in, tasks), in.bytesOrNull()));
+    }
+    return record;
+  }
+
+  private static EffectRecord readFlagged(WireReader in, EffectRecord begun, int flags) {
+    EffectRecord record = begun.reopened((flags & REOPENED) != 0);
+    if ((flags & SIGNALS) != 0) {
+      record = record.with(SignalTraces.readFrom(in));
+    }
+    if ((flags & UNCOUNTED) != 0) {
+      record = record.uncounted(in.flag()).plusUncounted(in.varint());
+    }
+    for (int left = (flags & COMMITS) == 0 ? 0 : in.count(1); left > 0; left--) {
+      record = record.withCommit(in.text());
+    }
+    if ((flags & LIMIT) != 0) {
+      record =
+          record.with(
+              new UndoLimit(in.text(), in.list(1, in::text), List.of(), (flags & DOUBT) != 0));
+    }
+    if ((flags & STRANDED) != 0) {
+      record = record.stranded(in.flag()).plusStranded(in.varint());
     }
     return record;
   }
@@ -383,10 +401,6 @@ final class EffectCodec {
     Site site = (flags & SITE) == 0 ? null : new Site(SchedulingCodec.readLocality(in), in.text());
     long activeUntil = (flags & ACTIVE) == 0 ? 0 : in.i64();
     return new Request(key, suffix, body, state, (flags & OPEN) != 0, site, activeUntil);
-  }
-
-  private static <T> T constant(WireReader in, T[] all) {
-    return all[in.varintIn(0, all.length - 1)];
   }
 
   private static int number(WireReader in) {

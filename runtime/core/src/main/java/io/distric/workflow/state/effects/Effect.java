@@ -130,6 +130,15 @@ public record Effect(
     return is(ASKED_AGAIN) ? contested(false) : this;
   }
 
+  /** Returns whether the effect stands, and has no result. */
+  public boolean isInDoubt() {
+    return stands() && request.isInDoubt();
+  }
+
+  public boolean isContested() {
+    return is(CONTESTED) && isInDoubt();
+  }
+
   /** Returns whether a further refusal would not run the block {@code on refusal}. */
   public boolean keepsDoubt() {
     return is(CONTESTED) && !is(ASKED_AGAIN);

@@ -1,7 +1,7 @@
 package io.distric.workflow.state.effects;
 
-import io.distric.api.Event;
 import io.distric.workflow.state.collections.SortedTree;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
@@ -22,8 +22,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class EffectRecord {
 
-  /** The record of a new outermost instance. */
+  /** The record of a new outermost instance with a plan from below engine level 13. */
   public static final EffectRecord EMPTY = new EffectRecord();
+
+  /** The record of each other new outermost instance, see {@link #decidesOnce}. */
+  public static final EffectRecord NEW = EMPTY.change(copy -> copy.decidesOnce = true);
 
   /** Estimated memory of an entry in a map, without its key. */
   private static final long ENTRY_BYTES = 100;
@@ -43,19 +46,14 @@ public final class EffectRecord {
   private int position;
   private Undoing undoing = Undoing.NONE;
   private List<String> commits = List.of();
+  private boolean decidesOnce;
+  private List<Point> points = List.of();
   private @Nullable UndoLimit limit;
-  private @Nullable Cause cause;
+  private @Nullable EndCause cause;
   private boolean handled;
   private boolean reopened;
   private long bytes;
   private long keyBytes;
-
-  /**
-   * The failure or cancellation that has ended an instance, without the failures of undos.
-   *
-   * @param step id of the step that failed; empty if none did
-   */
-  public record Cause(Event.Failure failure, String step) {}
 
   private EffectRecord() {}
 
@@ -139,6 +137,20 @@ public final class EffectRecord {
     return commits;
   }
 
+  /** Whether an {@code EndVerdict} decides about its effects. It holds for a whole family. */
+  public boolean decidesOnce() {
+    return decidesOnce;
+  }
+
+  /** The commits, failed loops and signals of a record that decides once, at any depth. */
+  public List<Point> points() {
+    return points;
+  }
+
+  public boolean hasCommit() {
+    return !commits.isEmpty() || points.stream().anyMatch(it -> it.kind().isCommit());
+  }
+
   /** Null unless the compensation leaves out some steps. */
   public @Nullable UndoLimit limit() {
     return limit;
@@ -150,8 +162,8 @@ public final class EffectRecord {
         && (limit == null || limit.steps().contains(CountedEffects.steps(step).getFirst()));
   }
 
-  /** Null until the instance ends, and if it has completed. */
-  public @Nullable Cause cause() {
+  /** Null while the steps of the instance go on, and if it has completed. */
+  public @Nullable EndCause cause() {
     return cause;
   }
 
@@ -192,7 +204,8 @@ public final class EffectRecord {
   /** Returns whether the undo of an effect has failed, at any depth. */
   public boolean hasFailedUndo() {
     return ended.counts().failed() > 0
-        || (undoing != Undoing.NONE && own.stream().anyMatch(Effect::hasFailedUndo));
+        || ((decidesOnce || undoing != Undoing.NONE)
+            && own.stream().anyMatch(Effect::hasFailedUndo));
   }
 
   public boolean isEmpty() {
@@ -238,7 +251,7 @@ public final class EffectRecord {
                 effects.with(0, 0, false).with(CountedKeys.NONE, effects.gap()));
           }
         });
-    return EMPTY.at(nested).withCounted(known);
+    return (decidesOnce ? NEW : EMPTY).at(nested).withCounted(known);
   }
 
   public EffectRecord at(@Nullable RunPlace other) {
@@ -287,10 +300,18 @@ public final class EffectRecord {
         : change(copy -> copy.commits = Stream.concat(commits.stream(), Stream.of(step)).toList());
   }
 
+  public EffectRecord with(Point point) {
+    List<Point> all = new ArrayList<>(points);
+    point.mergeInto(all);
+    return change(copy -> copy.points = List.copyOf(all));
+  }
+
   public EffectRecord mapCommits(UnaryOperator<String> rename) {
-    return commits.isEmpty()
-        ? this
-        : change(copy -> copy.commits = commits.stream().map(rename).distinct().toList());
+    return change(
+        copy -> {
+          copy.commits = commits.stream().map(rename).distinct().toList();
+          copy.points = points.stream().map(it -> it.renamed(rename.apply(it.step()))).toList();
+        });
   }
 
   public EffectRecord with(SignalTraces traces) {
@@ -313,7 +334,7 @@ public final class EffectRecord {
     return effects == 0 ? this : change(copy -> copy.moreStranded += effects);
   }
 
-  public EffectRecord withCause(@Nullable Cause other) {
+  public EffectRecord withCause(@Nullable EndCause other) {
     return change(copy -> copy.cause = other);
   }
 
@@ -413,6 +434,8 @@ public final class EffectRecord {
     copy.position = position;
     copy.undoing = undoing;
     copy.commits = commits;
+    copy.decidesOnce = decidesOnce;
+    copy.points = points;
     copy.limit = limit;
     copy.cause = cause;
     copy.handled = handled;

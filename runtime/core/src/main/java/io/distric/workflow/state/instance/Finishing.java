@@ -1,12 +1,14 @@
 package io.distric.workflow.state.instance;
 
 import io.distric.api.Event;
+import io.distric.workflow.state.effects.End;
+import io.distric.workflow.state.effects.EndCause;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Marks the instances that a step {@code finish} stops. A stop is stored like an error, and these
- * texts are its details. They hold the output of the workflow while it waits for its running tasks.
+ * Marks the instances without an {@link End} that a step {@code finish} stops. Their stop is stored
+ * like an error, and these texts are its details. They hold the output of the workflow.
  */
 public final class Finishing {
   /** The details for the elements, rounds and blocks that contain the step. */
@@ -36,6 +38,11 @@ public final class Finishing {
 
   /** Returns the error that users see. A workflow that is about to complete has none. */
   public static Event.@Nullable Failure shown(InstanceState instance) {
-    return instance.failedTask < 0 && output(instance.error) != null ? null : instance.error;
+    EndCause cause = instance.effects == null ? null : instance.effects.cause();
+    boolean isFinishing =
+        cause != null && cause.end() != null
+            ? cause.end() instanceof End.Finished && !cause.isTroubled()
+            : instance.failedTask < 0 && output(instance.error) != null;
+    return isFinishing ? null : instance.error;
   }
 }

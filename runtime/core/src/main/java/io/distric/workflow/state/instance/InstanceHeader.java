@@ -184,7 +184,12 @@ public final class InstanceHeader implements Timed {
   public InstanceHeader retriedAt(long now, KeyHistory newHistory) {
     long limit = limitMillis();
     // The failed run has its span already. The retry gets another one below it.
-    TaggedFields traced = fields.with(Field.TRACE, trace()).without(Field.PAUSE);
+    TaggedFields traced =
+        fields
+            .with(Field.TRACE, trace())
+            .without(Field.PAUSE)
+            .without(Field.END_REASON)
+            .without(Field.TROUBLES);
     return with(
         plan, limit == Long.MAX_VALUE ? limit : now + limit, traced, idempotencyKey, newHistory);
   }

@@ -251,6 +251,16 @@ public final class NestedRuns {
         });
   }
 
+  /** Returns the progress in which a completed instance has to run again. */
+  public NestedRuns withoutResult(int number) {
+    byte[] old = results.get(number);
+    return change(
+        copy -> {
+          copy.results = results.with(number, null);
+          copy.resultBytes -= old == null ? 0 : old.length;
+        });
+  }
+
   public NestedRuns withResults(ChunkedList<byte[]> all, boolean areReduced) {
     return change(
         copy -> {

@@ -1,6 +1,7 @@
 package io.distric.workflow.state.views;
 
 import io.distric.workflow.plan.PlanNode;
+import io.distric.workflow.state.effects.EndCause;
 import io.distric.workflow.state.instance.InstanceState;
 import io.distric.workflow.state.steps.NestedRuns;
 import io.distric.workflow.state.steps.StoppedRun;
@@ -27,7 +28,11 @@ public enum FailureKind {
     if (hasUnfinishedCompensation(failed)) {
       return UNFINISHED_COMPENSATION;
     }
-    if (failed.failedTask < 0 || failed.error == null || hasFailedCleanUp(failed)) {
+    EndCause cause = failed.effects == null ? null : failed.effects.cause();
+    if (failed.failedTask < 0
+        || failed.error == null
+        || hasFailedCleanUp(failed)
+        || (cause != null && cause.isTroubled())) {
       return ERROR;
     }
     return failed.header.plan.node(failed.failedTask).work() instanceof PlanNode.Fail

@@ -1,9 +1,10 @@
-package io.distric.workflow.decide.effects;
+package io.distric.workflow.decide.legacy;
 
 import io.distric.command.EngineFeature;
 import io.distric.dsl.order.Unnamed;
 import io.distric.workflow.decide.draft.Causes;
 import io.distric.workflow.decide.draft.InstanceDraft;
+import io.distric.workflow.decide.effects.Refusals;
 import io.distric.workflow.plan.ChildPlans;
 import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.plan.WorkflowPlan;
@@ -17,7 +18,6 @@ import io.distric.workflow.state.effects.Undoing;
 import io.distric.workflow.state.instance.InstanceState;
 import io.distric.workflow.state.instance.Nesting;
 import io.distric.workflow.state.instance.Phase;
-import io.distric.workflow.state.steps.TaskState;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  * has no undo, and its step is not optional. A loop, block or child that contains such a point is
  * kept as a whole.
  */
-public final class PointsOfNoReturn {
+final class PointsOfNoReturn {
   private static final String COMMITTED = "a commit was passed";
   private static final String KEPT_GOING = "a loop with keep_going has failed";
 
@@ -60,19 +60,8 @@ public final class PointsOfNoReturn {
     this.automatic = automatic;
   }
 
-  /** Writes the commits that an instance has passed into its record. */
-  public static void noteCommits(InstanceDraft instance) {
-    for (PlanNode node : instance.plan().nodes) {
-      if (node.unnamed() == Unnamed.COMMIT
-          && node.part() == PlanNode.Part.MAIN
-          && instance.isIn(node.ordinal(), TaskState.Stage.COMPLETED)) {
-        instance.keep(instance.record().withCommit(node.id()));
-      }
-    }
-  }
-
   /** Returns the record of an instance that begins to compensate, with its limit if it has one. */
-  public static EffectRecord limited(InstanceDraft instance) {
+  static EffectRecord limited(InstanceDraft instance) {
     EffectRecord record = instance.record();
     if (!instance.has(EngineFeature.SAFE_DEFAULTS)) {
       return record;
@@ -89,7 +78,7 @@ public final class PointsOfNoReturn {
       later = points.beside(instance, !Causes.isCancelled(instance));
     }
     if (later == null) {
-      record = Refusals.withoutSettledLimits(record);
+      record = ContestedRuns.withoutSettledLimits(record);
     }
     return later == null
         ? points.limit(instance.plan(), record, hasUndosAround(instance) || failsForRetry(instance))
@@ -100,11 +89,11 @@ public final class PointsOfNoReturn {
   private @Nullable UndoLimit contested(InstanceDraft instance) {
     String why = Refusals.contestedIn(instance.record());
     if (why != null) {
-      return new UndoLimit(why, List.of(), true);
+      return new UndoLimit(why, List.of(), List.of(), true);
     }
     InstanceDraft outer = Causes.isCancelled(instance) ? outer(instance) : null;
     while (why == null && outer != null) {
-      why = Refusals.areHandledIn(outer) ? Refusals.contestedAround(outer) : null;
+      why = Refusals.areHandledIn(outer) ? ContestedRuns.contestedAround(outer) : null;
       // If a stop has cancelled the instance, no failure further out is the cause.
       outer = Causes.isStopping(outer) ? null : outer(outer);
     }
@@ -112,15 +101,17 @@ public final class PointsOfNoReturn {
       return null;
     }
     // A point of the instance itself has to outlast the doubt.
-    String point = obstacle(instance.plan(), Refusals.withoutLimitsForDoubt(instance.record()));
-    return new UndoLimit(Objects.requireNonNullElse(point, why), List.of(), point == null);
+    String point =
+        obstacle(instance.plan(), ContestedRuns.withoutLimitsForDoubt(instance.record()));
+    return new UndoLimit(
+        Objects.requireNonNullElse(point, why), List.of(), List.of(), point == null);
   }
 
   /**
    * Returns the record of an instance whose stop has become the failure of a loop. It keeps all
    * steps, because the stop would also end those that a retry has to run again.
    */
-  public static EffectRecord keptWhole(InstanceDraft instance) {
+  static EffectRecord keptWhole(InstanceDraft instance) {
     return instance.record().with(new UndoLimit(KEPT_GOING, List.of()));
   }
 
@@ -183,12 +174,12 @@ public final class PointsOfNoReturn {
   }
 
   /** Limits a workflow that has ended, and compensates by its own setting. */
-  public static EffectRecord limited(EffectRecord record, WorkflowPlan plan, ChildPlans children) {
+  static EffectRecord limited(EffectRecord record, WorkflowPlan plan, ChildPlans children) {
     return new PointsOfNoReturn(children, plan.undoesUpToPoints()).limit(plan, record, false);
   }
 
   /** Does the same for the steps that an {@code undo_on} undoes. */
-  public static EffectRecord limitedByCommits(
+  static EffectRecord limitedByCommits(
       EffectRecord record, WorkflowPlan plan, ChildPlans children) {
     // An earlier failure can have stopped at a lasting effect.
     EffectRecord open = record.mapAll(it -> it.undoing() == Undoing.NONE ? it.withoutLimit() : it);

@@ -1,0 +1,103 @@
+package io.distric.workflow.state.ending;
+
+import io.distric.workflow.plan.ChildPlans;
+import io.distric.workflow.plan.PlanNode;
+import io.distric.workflow.plan.WorkflowPlan;
+import io.distric.workflow.state.effects.CountedEffects;
+import io.distric.workflow.state.effects.Effect;
+import io.distric.workflow.state.effects.EffectRecord;
+import io.distric.workflow.state.effects.EndCause;
+import io.distric.workflow.state.effects.EndedRun;
+import io.distric.workflow.state.effects.Point;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An instance as a verdict reads it. Immutable.
+ *
+ * @param plan null if a move has removed the step that has run it
+ */
+public record RecordedRun(@Nullable WorkflowPlan plan, EffectRecord record, ChildPlans children) {
+
+  RecordedRun inner(EndedRun run) {
+    return new RecordedRun(innerPlan(plan, run.place().step()), run.record(), children);
+  }
+
+  @Nullable PlanNode node(String step) {
+    if (plan == null) {
+      return null;
+    }
+    PlanNode named = plan.named(step);
+    return named == null ? plan.withId(step) : named;
+  }
+
+  /** Returns whether an end has stopped the instance, and has left the decision to an outer one. */
+  boolean isCut() {
+    EndCause cause = record.cause();
+    return cause != null && !cause.isDecided();
+  }
+
+  /** Returns whether an effect without an undo may stay. That of a removed step may not. */
+  boolean mayStay(String path) {
+    List<String> steps = CountedEffects.steps(path);
+    WorkflowPlan inner = plan;
+    for (String step : steps.subList(0, steps.size() - 1)) {
+      inner = innerPlan(inner, step);
+    }
+    PlanNode node = inner == null ? null : inner.named(steps.getLast());
+    return node != null && node.mayStay();
+  }
+
+  private @Nullable WorkflowPlan innerPlan(@Nullable WorkflowPlan outer, String step) {
+    PlanNode node = outer == null ? null : outer.named(step);
+    return node == null ? null : node.innerPlan(children);
+  }
+
+  /** Returns its points of no return at any depth, for each policy and each end. */
+  List<Point> points() {
+    List<Point> points = new ArrayList<>(record.points());
+    for (Effect effect : record.own()) {
+      if (effect.stands()
+          && effect.undo() == null
+          && !effect.is(Effect.ON_FAILURE)
+          && !mayStay(effect.step())) {
+        points.add(
+            new Point(effect.step(), effect.isInDoubt() ? Point.Kind.DOUBT : Point.Kind.EFFECT));
+      }
+    }
+    record
+        .counted()
+        .forEach(
+            (path, effects) -> {
+              if (effects.count() > 0 && !effects.onFailure() && !mayStay(path)) {
+                List<String> steps = CountedEffects.steps(path);
+                new Point(
+                        steps.getFirst(),
+                        Point.Kind.EFFECT,
+                        steps.getLast(),
+                        Point.WHOLE,
+                        Point.WHOLE)
+                    .mergeInto(points);
+              }
+            });
+    for (EndedRun run : record.ended().list()) {
+      if (!run.place().onFailure()) {
+        inner(run).points().forEach(it -> it.at(run.place()).mergeInto(points));
+      }
+    }
+    return points;
+  }
+
+  /** Returns the id of a task with a contested effect, at any depth, or null. */
+  @Nullable String contested() {
+    return Stream.concat(
+            record.own().stream().filter(Effect::isContested).map(Effect::step),
+            record.ended().list().stream()
+                .filter(run -> !run.place().onFailure())
+                .flatMap(run -> Stream.ofNullable(inner(run).contested())))
+        .findFirst()
+        .orElse(null);
+  }
+}
