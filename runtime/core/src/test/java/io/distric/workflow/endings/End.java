@@ -1,0 +1,52 @@
+package io.distric.workflow.endings;
+
+import java.util.EnumSet;
+import java.util.Set;
+
+/** An end that a scope has caught. */
+final class End {
+
+  enum Cause {
+    ACCIDENT,
+    FAIL,
+    CANCELLATION,
+    /** An {@code escalate}, or a refusal behind a doubt at a task with {@code on refusal}. */
+    ESCALATION,
+    /** A {@code finish}, or {@code cancel --now}. */
+    FINISH,
+    WAIT_ENDED,
+    UNDO_ON,
+    /** An optional task has failed. It is its own scope. */
+    OPTIONAL_TASK,
+    /** The command {@code instance undo}. */
+    OPERATOR;
+
+    boolean isFailure() {
+      return this == ACCIDENT || this == FAIL;
+    }
+  }
+
+  final Place origin;
+  final Place scope;
+
+  /** Several causes if a second one came before the decision, so that either can count. */
+  final Set<Cause> causes;
+
+  /** Whether a repair or a move came since, so that the end demands nothing more. */
+  boolean isRepaired;
+
+  End(Place origin, Place scope, Cause cause) {
+    this.origin = origin;
+    this.scope = scope;
+    this.causes = EnumSet.of(cause);
+  }
+
+  boolean is(Cause cause) {
+    return causes.size() == 1 && causes.contains(cause);
+  }
+
+  @Override
+  public String toString() {
+    return causes + " at " + origin + ", caught by " + scope;
+  }
+}

@@ -1,0 +1,59 @@
+package io.distric.workflow.endings;
+
+import io.distric.api.Status;
+import io.distric.workflow.endings.Step.Trait;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** What has happened in a play so far. */
+final class Facts {
+
+  final List<Effect> effects = new ArrayList<>();
+
+  /** The passed commits, failed loops with {@code keep_going}, and taken signals. */
+  final Map<Place, Truth> marks = new LinkedHashMap<>();
+
+  /** The status in the last event of each step. */
+  final Map<Place, Status> statuses = new HashMap<>();
+
+  /** The steps that have completed before an end reached them. */
+  final Set<Place> passed = new HashSet<>();
+
+  /** The steps that an operator has skipped, or given a result. */
+  final Set<Place> replaced = new HashSet<>();
+
+  /** The elements of {@code keep_going} that have failed, and not begun again. */
+  final Set<Place> failedElements = new HashSet<>();
+
+  /** The steps in {@code on failure} that have failed since the last repair. */
+  final Set<Place> failedHandlers = new HashSet<>();
+
+  int version = 1;
+  boolean wasRepaired;
+
+  List<Effect> standingIn(Place scope) {
+    return effects.stream().filter(it -> it.stands() && scope.contains(it.place)).toList();
+  }
+
+  @Nullable Effect lastAt(Place place) {
+    return effects.reversed().stream()
+        .filter(it -> it.place.equals(place))
+        .findFirst()
+        .orElse(null);
+  }
+
+  boolean hasUndo(Place task) {
+    return task.has(Trait.UNDO) || (task.has(Trait.LATER_UNDO) && version > 1);
+  }
+
+  boolean mayStay(Place task) {
+    return !hasUndo(task)
+        && (task.has(Trait.EMPTY_UNDO) || task.has(Trait.OPTIONAL) || task.has(Trait.MAIL));
+  }
+}

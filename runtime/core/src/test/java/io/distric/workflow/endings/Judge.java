@@ -1,0 +1,415 @@
+package io.distric.workflow.endings;
+
+import static io.distric.workflow.endings.Truth.MAYBE;
+import static io.distric.workflow.endings.Truth.NO;
+import static io.distric.workflow.endings.Truth.YES;
+
+import io.distric.api.Status;
+import io.distric.workflow.endings.End.Cause;
+import io.distric.workflow.endings.Step.Kind;
+import io.distric.workflow.endings.Step.Trait;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Follows the ends of a play to their scopes, and holds the engine to their {@link Verdict}. */
+final class Judge {
+
+  /** The ends behind whose scopes the workflow has not gone on. */
+  final List<End> ends = new ArrayList<>();
+
+  /** The steps that have caught an end, so that not all steps inside have run. */
+  private final Set<Place> cutShort = new HashSet<>();
+
+  private final Place main;
+  private final Facts facts;
+  private final Journal journal;
+
+  Judge(Place main, Facts facts, Journal journal) {
+    this.main = main;
+    this.facts = facts;
+    this.journal = journal;
+  }
+
+  /** Notes an event of a step. */
+  void changed(Place place, Status status, String signal, boolean isRefused) {
+    facts.statuses.put(place, status);
+    if (status == Status.RUNNING || !hasEnd(place)) {
+      reached(place, status);
+    }
+    if (status == Status.COMPLETED) {
+      completed(place, signal);
+    } else if (status == Status.FAILED) {
+      failed(place, isRefused);
+    }
+  }
+
+  private void reached(Place place, Status status) {
+    if (place.isHandler()) {
+      return;
+    }
+    for (End end : List.copyOf(ends)) {
+      Place step = end.scope.isElement() ? end.scope.parent() : end.scope;
+      if (step.isBefore(place) && !hasEnd(place)) {
+        wentOnBehind(end);
+      }
+    }
+    if (status == Status.RUNNING) {
+      facts.marks.remove(place, YES);
+      facts.passed.remove(place);
+      place.outwards().filter(it -> !hasEnd(it)).forEach(facts.failedElements::remove);
+    }
+    for (Place part = place; part.outer != null; part = part.outer) {
+      for (Place earlier : part.outer.inner) {
+        if ((earlier.isElement() || earlier.is(Kind.WHILE)) && earlier.isBefore(part)) {
+          facts.passed.add(earlier);
+        }
+      }
+    }
+  }
+
+  private void completed(Place place, String signal) {
+    if (hasEnd(place)) {
+      return;
+    }
+    Place next = place.next();
+    if (next != null && next.is(Kind.COMMIT)) {
+      facts.marks.put(next, YES);
+    }
+    if (!signal.isEmpty() && !place.is(Kind.APPROVAL)) {
+      facts.marks.put(place, YES);
+    }
+    if (place.is(Kind.WHILE)) {
+      add(place, place, signal.endsWith(WorkflowText.UNDOES) ? Cause.UNDO_ON : Cause.WAIT_ENDED);
+    } else if (place.is(Kind.FINISH)) {
+      add(place, place.workflow(), Cause.FINISH);
+    } else {
+      facts.passed.add(place);
+      place.inner.stream().filter(Place::isElement).forEach(facts.passed::add);
+    }
+  }
+
+  private void failed(Place place, boolean isRefused) {
+    boolean isOptional = place.has(Trait.OPTIONAL);
+    if (place.isHandler()) {
+      if (!isOptional) {
+        facts.failedHandlers.add(place);
+      }
+      return;
+    }
+    switch (place.step.kind()) {
+      case FAIL -> raise(place, Cause.FAIL);
+      case ESCALATE -> raise(place, Cause.ESCALATION);
+      case TASK -> taskFailed(place, isRefused);
+      case SIGNAL, APPROVAL, WHILE -> {
+        if (!isOptional) {
+          raise(place, Cause.ACCIDENT);
+        } else if (place.is(Kind.WHILE) && !hasEnd(place)) {
+          add(place, place, Cause.WAIT_ENDED);
+        }
+      }
+      case FOREACH -> loopFailed(place);
+      default -> {}
+    }
+  }
+
+  private void taskFailed(Place task, boolean isRefused) {
+    boolean isHandled = isRefused && !task.inner.isEmpty();
+    Effect effect = facts.lastAt(task);
+    if (isRefused && effect != null && effect.stands()) {
+      effect.isContested = true;
+    }
+    if (isHandled && effect != null && effect.stands()) {
+      if (hasEnd(task)) {
+        ends.stream().filter(it -> it.scope.contains(task)).forEach(this::mayEscalate);
+        if (!hasEnd(main)) {
+          add(task, main, Cause.ESCALATION).isRepaired = true;
+        }
+      } else {
+        raise(task, Cause.ESCALATION);
+      }
+    } else if (task.has(Trait.OPTIONAL)) {
+      if (!hasEnd(task)) {
+        add(task, task, Cause.OPTIONAL_TASK);
+      }
+    } else if (!isHandled) {
+      raise(task, Cause.ACCIDENT);
+    }
+  }
+
+  private void mayEscalate(End end) {
+    end.causes.add(Cause.ESCALATION);
+  }
+
+  private void loopFailed(Place loop) {
+    if (!loop.has(Trait.KEEP_GOING)
+        || loop.inner.stream().noneMatch(facts.failedElements::contains)) {
+      return;
+    }
+    if (hasEnd(loop)) {
+      facts.marks.putIfAbsent(loop, MAYBE);
+      return;
+    }
+    facts.marks.put(loop, YES);
+    End end = add(loop, catcher(loop), Cause.ACCIDENT);
+    end.causes.add(Cause.FAIL);
+  }
+
+  /** Sends an end outwards from a step that has failed, or a workflow that is cancelled. */
+  void raise(Place origin, Cause cause) {
+    if (!hasEnd(origin)) {
+      add(origin, cause == Cause.ESCALATION ? main : catcher(origin), cause);
+    } else if (origin.is(Kind.WORKFLOW)) {
+      List<End> own =
+          ends.stream().filter(it -> !it.isRepaired && it.scope.contains(origin)).toList();
+      own.forEach(it -> it.causes.add(cause));
+      if (own.stream().noneMatch(it -> it.scope.equals(catcher(origin)))) {
+        add(origin, catcher(origin), cause).isRepaired = true;
+      }
+    }
+  }
+
+  private static Place catcher(Place origin) {
+    return origin
+        .outwards()
+        .filter(
+            it ->
+                it.outer == null
+                    || (it.is(Kind.WORKFLOW) && it.has(Trait.OPTIONAL))
+                    || (it.isElement()
+                        && (it.outer.has(Trait.OPTIONAL) || it.outer.has(Trait.KEEP_GOING))))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  End add(Place origin, Place scope, Cause cause) {
+    End end = new End(origin, scope, cause);
+    ends.add(end);
+    cutShort.add(scope.isElement() ? scope.parent() : scope);
+    if (scope.isElement() && scope.parent().has(Trait.KEEP_GOING)) {
+      facts.failedElements.add(scope);
+    }
+    journal.add("      end: " + end);
+    return end;
+  }
+
+  /** Returns whether an end has stopped a place. */
+  private boolean hasEnd(Place place) {
+    for (End end : ends) {
+      if (!end.isRepaired && end.scope.contains(place)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Checks the start of an attempt of a task. */
+  void sent(Place task) {
+    if (task.isHandler()) {
+      return;
+    }
+    if (hasEnd(task)) {
+      journal.broke(Law.WENT_ON_AFTER_END, task);
+    }
+    for (Place part = task; part.outer != null; part = part.outer) {
+      Effect refused = part.is(Kind.ON_REFUSAL) ? facts.lastAt(part.outer) : null;
+      if (refused != null && refused.exists()) {
+        journal.broke(Law.DOUBT_FORGOTTEN, refused);
+      }
+      for (Place earlier : part.outer.inner) {
+        if (earlier.isBefore(part) && !(earlier.isElement() && cutShort.contains(part.outer))) {
+          expectOnce(earlier);
+        }
+      }
+    }
+  }
+
+  /** Checks that the partner has the effect of each step that must have run, and has it once. */
+  private void expectOnce(Place place) {
+    if (facts.replaced.contains(place) || place.is(Kind.UNLESS) || place.is(Kind.ON_FAILURE)) {
+      return;
+    }
+    if (place.is(Kind.TASK)) {
+      long count =
+          facts.effects.stream().filter(it -> it.place.equals(place) && it.exists()).count();
+      boolean isDone = facts.statuses.get(place) == Status.COMPLETED;
+      boolean isNeeded = isDone || (!place.has(Trait.OPTIONAL) && place.inner.isEmpty());
+      if (!place.has(Trait.READ_ONLY)
+          && ((isNeeded && count == 0) || (count > 1 && facts.hasUndo(place)))) {
+        journal.broke(Law.NOT_EXACTLY_ONCE, place + " exists " + count + " times");
+      }
+    } else if (!cutShort.contains(place) || place.has(Trait.KEEP_GOING)) {
+      place.inner.forEach(this::expectOnce);
+    }
+  }
+
+  /** Checks the first attempt of an undo. */
+  void undoes(Effect effect, Collection<Place> running) {
+    List<End> asking = ends.stream().filter(it -> undoes(it, effect) != NO).toList();
+    if (asking.isEmpty()) {
+      boolean crossesSignal =
+          ends.stream()
+              .filter(it -> it.is(Cause.ACCIDENT))
+              .anyMatch(it -> new Verdict(facts, it.scope, Cause.FAIL).undoes(effect) != NO);
+      broke(crossesSignal ? Law.UNDONE_BEFORE_SIGNAL : Law.UNDONE_WRONGLY, effect);
+    } else if (asking.stream().allMatch(it -> isBusy(it, running))) {
+      journal.broke(Law.UNDONE_BEFORE_STOP, effect + " beside " + running);
+    } else if (asking.stream().allMatch(it -> awaitsLaterUndo(it, effect))) {
+      broke(Law.UNDONE_TOO_EARLY, effect);
+    }
+  }
+
+  private Truth undoes(End end, Effect effect) {
+    Truth undoes = Verdict.of(facts, end, it -> it.undoes(effect));
+    return end.isRepaired ? undoes.and(MAYBE) : undoes;
+  }
+
+  private static boolean isBusy(End end, Collection<Place> running) {
+    return !end.isRepaired
+        && running.stream().anyMatch(it -> end.scope.contains(it) && !it.isHandler());
+  }
+
+  private boolean awaitsLaterUndo(End end, Effect effect) {
+    return facts.standingIn(end.scope).stream()
+        .filter(it -> it.undo != Effect.Undo.FAILED && effect.place.isBefore(it.place))
+        .anyMatch(it -> undoes(end, it) == YES);
+  }
+
+  private void wentOnBehind(End end) {
+    ends.remove(end);
+    if (end.isRepaired || ends.stream().anyMatch(it -> covers(it, end))) {
+      return;
+    }
+    expectUndos(end);
+    boolean isElement = facts.failedElements.contains(end.scope);
+    if (isElement || Verdict.of(facts, end, Verdict::isTroubled) == YES) {
+      boolean hidesElement = facts.failedElements.stream().anyMatch(end.scope::contains);
+      journal.broke(hidesElement ? Law.FAILED_ELEMENT_HIDDEN : Law.TROUBLE_HIDDEN, end);
+    }
+    facts.failedElements.removeIf(end.scope::contains);
+    facts.failedHandlers.removeIf(end.scope::contains);
+  }
+
+  private static boolean covers(End outer, End inner) {
+    return !outer.equals(inner) && !outer.isRepaired && outer.scope.contains(inner.scope);
+  }
+
+  private void expectUndos(End end) {
+    for (Effect effect : facts.standingIn(end.scope)) {
+      if (effect.undo != Effect.Undo.FAILED && undoes(end, effect) == YES) {
+
+        boolean isOwn = end.is(Cause.OPTIONAL_TASK) || end.is(Cause.WAIT_ENDED);
+        broke(
+            isOwn && effect.isInDoubt() ? Law.DOUBT_NOT_UNDONE : Law.NOT_UNDONE,
+            effect + ": " + end);
+      }
+    }
+  }
+
+  /** Checks the status with which the outermost instance ends. */
+  void ended(Status status) {
+    End last = outermost();
+    if (status == Status.COMPLETED) {
+      if (last != null && !last.causes.contains(Cause.FINISH)) {
+        journal.broke(Law.UNTRUE_ENDING, "completed after " + last);
+      }
+      List.copyOf(ends).forEach(this::wentOnBehind);
+      if (last == null && !cutShort.contains(main)) {
+        expectOnce(main);
+      }
+    } else if (last == null) {
+      endedWithoutEnd(status);
+    } else {
+      endedBy(last, status);
+    }
+  }
+
+  @Nullable End outermost() {
+    return ends.stream()
+        .filter(it -> !it.isRepaired && it.scope.equals(main))
+        .findFirst()
+        .orElse(null);
+  }
+
+  /** Only a trouble in an inner scope, or an end from before a repair, can explain this. */
+  private void endedWithoutEnd(Status status) {
+    if (ends.stream().anyMatch(it -> it.isRepaired)) {
+      if (status != Status.FAILED) {
+        expectNothingLeft(status);
+      }
+    } else if (status != Status.FAILED) {
+      journal.broke(Law.UNTRUE_ENDING, status + " without an end");
+    } else if (innerTrouble() == NO) {
+      journal.broke(Law.NEEDLESS_DEAD_LETTER, ends);
+    }
+  }
+
+  private void expectNothingLeft(Status status) {
+    List<End> open = ends.stream().filter(it -> it.scope.equals(main)).toList();
+    if (open.stream().allMatch(it -> Verdict.of(facts, it, Verdict::isTroubled) == YES)) {
+      journal.broke(Law.TROUBLE_HIDDEN, status + " after a repair of " + open);
+    }
+  }
+
+  private Truth innerTrouble() {
+    return ends.stream()
+        .filter(it -> !it.scope.equals(main) || it.isRepaired)
+        .map(it -> it.isRepaired ? MAYBE : Verdict.of(facts, it, Verdict::isTroubled))
+        .reduce(NO, Truth::or);
+  }
+
+  private void endedBy(End end, Status status) {
+    Truth inner = innerTrouble().and(MAYBE);
+    if (inner == NO || status != Status.FAILED) {
+      expectUndos(end);
+    }
+    Truth isDead = Verdict.of(facts, end, it -> it.isTroubled().or(undidNothing(it))).or(inner);
+    if (status == Status.FAILED && isDead == NO) {
+      journal.broke(Law.NEEDLESS_DEAD_LETTER, end);
+    } else if (status != Status.FAILED && isDead == YES) {
+      broke(Law.TROUBLE_HIDDEN, end);
+    } else if (status == Status.COMPENSATED && end.causes.stream().noneMatch(Cause::isFailure)) {
+      journal.broke(Law.UNTRUE_ENDING, "compensated after " + end);
+    } else if (status == Status.CANCELLED && end.causes.stream().allMatch(Cause::isFailure)) {
+      journal.broke(Law.UNTRUE_ENDING, "cancelled after " + end);
+    }
+  }
+
+  /** A failure with nothing to undo is a dead letter. */
+  private Truth undidNothing(Verdict verdict) {
+    if (!verdict.cause().isFailure()) {
+      return NO;
+    }
+    if (main.has(Trait.COMPENSATE) || main.has(Trait.NO_AUTO_UNDO) || facts.wasRepaired) {
+      return MAYBE;
+    }
+    if (facts.effects.stream().noneMatch(it -> it.undo == Effect.Undo.DONE)) {
+      boolean childCompensates = main.step.all().anyMatch(it -> it.has(Trait.COMPENSATE));
+      return childCompensates ? MAYBE : YES;
+    }
+    return cutShort.size() > 1 ? MAYBE : NO;
+  }
+
+  /** Blames a refusal behind a doubt if there is one, because it explains each wrong decision. */
+  private void broke(Law law, Object detail) {
+    boolean isContested = facts.effects.stream().anyMatch(it -> it.isContested && it.isInDoubt());
+    journal.broke(isContested ? Law.DOUBT_FORGOTTEN : law, detail);
+  }
+
+  /** Notes a repair or a move that the engine has accepted. */
+  void repaired() {
+    facts.wasRepaired = true;
+    facts.failedHandlers.clear();
+    facts.marks.replaceAll((place, was) -> place.is(Kind.COMMIT) ? was : MAYBE);
+    ends.forEach(it -> it.isRepaired = true);
+  }
+
+  /** Notes that the instance runs on after a repair, so that its old end explains nothing more. */
+  void continued() {
+    ends.removeIf(it -> it.isRepaired && it.scope.equals(main));
+    cutShort.remove(main);
+  }
+}

@@ -1,0 +1,62 @@
+package io.distric.workflow.endings;
+
+import io.distric.workflow.endings.Effect.Undo;
+import java.util.HashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Books and refunds. A request with a key that it has carried out changes nothing. */
+final class Partner {
+
+  private final Facts facts;
+  private final Journal journal;
+  private final Map<String, Effect> byKey = new HashMap<>();
+  private final Map<String, Effect> byUndoKey = new HashMap<>();
+
+  Partner(Facts facts, Journal journal) {
+    this.facts = facts;
+    this.journal = journal;
+  }
+
+  /** Returns the effect that a request of a task is about. */
+  Effect effectOf(Place task, String key) {
+    Effect effect = byKey.get(key);
+    if (effect == null) {
+      Effect last = facts.lastAt(task);
+      if (last != null && last.stands() && !task.isHandler() && !followsUndo(task)) {
+        journal.broke(Law.NEW_KEY_FOR_SAME_EFFECT, task + " has " + key + " after " + last.key);
+      }
+      effect = new Effect(task, key);
+      byKey.put(key, effect);
+      facts.effects.add(effect);
+    } else if (effect.undo != Undo.NONE || !effect.place.equals(task)) {
+      journal.broke(Law.OLD_KEY_AFTER_UNDO, task + " has " + key);
+    }
+    return effect;
+  }
+
+  /** The effect of a task behind an undone one belongs to the first run of that one. */
+  private boolean followsUndo(Place task) {
+    return facts.effects.stream().anyMatch(it -> it.undo != Undo.NONE && it.place.isBefore(task));
+  }
+
+  /** Returns the effect that a request of an undo is about, or null if the task has sent none. */
+  @Nullable Effect effectOfUndo(Place task, String key) {
+    Effect known = byUndoKey.get(key);
+    if (known != null) {
+      if (known.undo == Undo.DONE) {
+        journal.broke(Law.OLD_KEY_AFTER_UNDO, "the undo of " + task + " has " + key);
+      }
+      return known;
+    }
+    Effect effect =
+        facts.standingIn(task).stream()
+            .filter(it -> it.place.equals(task))
+            .reduce((_, later) -> later)
+            .orElse(null);
+    if (effect != null) {
+      byUndoKey.put(key, effect);
+    }
+    return effect;
+  }
+}

@@ -1,0 +1,55 @@
+package io.distric.workflow.endings;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Plays the stories in {@code src/test/resources/endings}, each of which has shown a fault. */
+final class StoredStoriesTest {
+
+  private static final Path FOLDER = Path.of("src/test/resources/endings");
+
+  static List<String> names() throws IOException {
+    try (Stream<Path> files = Files.list(FOLDER)) {
+      return files.map(it -> it.getFileName().toString()).sorted().toList();
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("names")
+  void shouldBreakNoLaw(String name) throws IOException {
+    // given
+    Story story = Story.read(Files.readString(FOLDER.resolve(name)));
+
+    // when
+    Journal journal = Trial.of(story, true);
+
+    // then
+    assertNull(journal.broken, () -> WorkflowText.of(story.main(), 1) + journal);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "race-for-a-refund.story, UNDONE_WRONGLY",
+    "partner-code-cancelled.story, FAILED_ELEMENT_HIDDEN",
+    "refusal-behind-a-doubt.story, DOUBT_FORGOTTEN"
+  })
+  void shouldBreakALawWithoutTheMark(String name, Law law) throws IOException {
+    // given
+    Story story = Story.read(Files.readString(FOLDER.resolve(name)));
+
+    // when
+    Journal journal = Trial.of(story, false);
+
+    // then
+    assertEquals(law, journal.broken, journal::toString);
+  }
+}
