@@ -3265,6 +3265,8 @@ export interface components {
             standing_effects?: components["schemas"]["StandingEffects"];
             uncounted_effects?: components["schemas"]["StandingEffects"];
             stranded_effects?: components["schemas"]["StandingEffects"];
+            /** @description the steps of an open instance that wait for earlier steps; absent in lists, and if there are none */
+            later_steps?: string[];
             nested_waits?: components["schemas"]["NestedWaits"];
             /** @description Failed attempts that were followed by another one, at most the last 50 */
             past_attempts?: components["schemas"]["PastAttempt"][];

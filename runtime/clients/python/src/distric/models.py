@@ -260,6 +260,7 @@ class Instance(TypedDict):
     standing_effects: NotRequired[StandingEffects]
     uncounted_effects: NotRequired[StandingEffects]
     stranded_effects: NotRequired[StandingEffects]
+    later_steps: NotRequired[list[str]]
     nested_waits: NotRequired[NestedWaits]
     past_attempts: NotRequired[list[PastAttempt]]
     warnings: NotRequired[list[str]]

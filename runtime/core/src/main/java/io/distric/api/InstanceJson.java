@@ -61,7 +61,7 @@ public final class InstanceJson {
         instance,
         waitingFor,
         AttemptLogs.of(instance),
-        more.andThen(_ -> effects(out, instance)));
+        more.andThen(_ -> details(out, instance)));
   }
 
   private void write(
@@ -145,10 +145,14 @@ public final class InstanceJson {
     out.endList();
   }
 
-  private static void effects(JsonText out, InstanceRecord instance) {
+  private static void details(JsonText out, InstanceRecord instance) {
     effects(out, "standing_effects", StandingEffects.of(instance));
     effects(out, "uncounted_effects", StandingEffects.uncounted(instance));
     stranded(out, instance);
+    String later = instance.fields().text(TaggedFields.Field.LATER_STEPS);
+    if (later != null) {
+      out.name("later_steps").raw(later.getBytes(StandardCharsets.UTF_8));
+    }
   }
 
   /** Writes the field {@code stranded_effects}, unless there are none. */

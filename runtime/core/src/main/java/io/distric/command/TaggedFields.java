@@ -205,6 +205,8 @@ public final class TaggedFields {
     PROTECTIONS(115),
     /** The signals for which an open instance waits as a JSON list, in query results. */
     AWAITED_SIGNALS(86),
+    /** The steps that wait for earlier ones as a JSON list, in an instance read by its id. */
+    LATER_STEPS(740),
     /** The wait that a signal names. */
     SIGNAL_STEP(240, true),
     /** The partition key of the message that started an instance with a business key. */

@@ -31,7 +31,7 @@ public record EndFilter(
       long endedAt, TaggedFields fields, String failedStep, @Nullable String message) {
     return endedAt >= from
         && endedAt < before
-        && (reason == null || reason.matches(fields))
+        && (reason == null || reason.selects(fields))
         && (step == null || step.equals(failedStep))
         && (errorKind == null || (message != null && errorKind.equals(ErrorKind.of(message))));
   }

@@ -38,7 +38,7 @@ public record ReasonFilter(EndReason.@Nullable Kind kind, @Nullable String name)
   }
 
   /** Returns whether the fields of an instance have such a reason. */
-  public boolean matches(TaggedFields fields) {
+  public boolean selects(TaggedFields fields) {
     EndReason reason = EndReason.of(fields);
     if (reason == null) {
       return false;

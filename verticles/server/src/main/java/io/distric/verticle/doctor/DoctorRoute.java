@@ -146,10 +146,7 @@ record DoctorRoute(
     addBackups(findings);
     hints(oldCopies.inStores(withNamespaces)).forEach(findings::add);
     twins.finding().ifPresent(findings::add);
-    var scope = namespace.config.scope();
-    List<AccidentRise> rises =
-        AccidentRise.find(namespace.partitions.counts(), scope.clock().millis());
-    AccidentFindings.of(rises, scope.name()).forEach(findings::add);
+    addAccidents(findings);
     return findings.list();
   }
 
@@ -158,6 +155,13 @@ record DoctorRoute(
     String field = "refused_certificates";
     String refused = Json.write(answer.get(field));
     return cluster.copy().put("node_id", node).put(field, new JsonArray(refused));
+  }
+
+  private void addAccidents(Findings findings) {
+    var scope = namespace.config.scope();
+    List<AccidentRise> rises =
+        AccidentRise.find(namespace.partitions.counts(), scope.clock().millis());
+    AccidentFindings.of(rises, scope.name()).forEach(findings::add);
   }
 
   private void addBackups(Findings findings) {

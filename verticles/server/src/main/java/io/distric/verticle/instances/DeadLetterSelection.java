@@ -40,7 +40,7 @@ public record DeadLetterSelection(
         && (search == null
             || search.matches(letter.instance(), letter.messageId(), letter.fields()))
         && (errorText == null || lower(letter.error().message()).contains(lower(errorText)))
-        && (reason == null || reason.matches(letter.fields()))
+        && (reason == null || reason.selects(letter.fields()))
         && letter.failedAt() >= failedFrom
         && letter.failedAt() < failedBefore;
   }

@@ -42,8 +42,8 @@ public record DeadLetter(JsonMap json) implements View {
   }
 
   /** Why the instance has ended; empty if it is older than 3.0.0. */
-  public Optional<EndReason> endReason() {
-    return json.findObject("end_reason").map(EndReason::new);
+  public Optional<Instance.EndReason> endReason() {
+    return json.findObject("end_reason").map(Instance.EndReason::new);
   }
 
   public Instant failedAt() {

@@ -206,4 +206,62 @@ public record Instance(JsonMap json) implements View {
   public Optional<JsonMap> signalReply() {
     return json.findObject("signal_reply");
   }
+
+  /**
+   * Why an instance has ended.
+   *
+   * @param json the object as the node sent it
+   */
+  public record EndReason(JsonMap json) implements View {
+
+    /**
+     * One of {@code finish}, {@code fail}, {@code escalate}, {@code rule}, {@code client} and
+     * {@code replaced}; for accidents {@code step}, {@code timeout}, {@code deadline} or {@code
+     * error}.
+     */
+    public String kind() {
+      return json.text("kind");
+    }
+
+    /** The step, the rule or the client; can be empty. */
+    public String name() {
+      return json.text("name");
+    }
+
+    /** Whether nobody has asked for this end. */
+    public boolean accident() {
+      return json.flag("accident");
+    }
+
+    /** The kind and the name as a filter takes them, such as {@code finish:declined}. */
+    public String text() {
+      return name().isEmpty() ? kind() : kind() + ":" + name();
+    }
+  }
+
+  /**
+   * Something that the end of an instance has left wrong.
+   *
+   * @param json the object as the node sent it
+   */
+  public record Trouble(JsonMap json) implements View {
+
+    /**
+     * One of {@code doubt}, {@code failed_undo}, {@code failed_handler}, {@code prevented_undo},
+     * {@code effect_remains} and {@code escalated}.
+     */
+    public String kind() {
+      return json.text("kind");
+    }
+
+    /** The place of the step, such as {@code each[3].charge}. */
+    public String step() {
+      return json.text("step");
+    }
+
+    /** One sentence for the operator. */
+    public String text() {
+      return json.text("text");
+    }
+  }
 }

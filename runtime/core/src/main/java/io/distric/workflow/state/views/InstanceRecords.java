@@ -47,6 +47,7 @@ public final class InstanceRecords {
       return Optional.of(open)
           .filter(it -> it.phase != Phase.HELD)
           .map(it -> ofOpen(Lineage.of(it, instances), limits))
+          .map(record -> withLaterSteps(record, open))
           .map(record -> EffectLists.addTo(record, open, instances));
     }
     if (failed == null) {
@@ -55,6 +56,11 @@ public final class InstanceRecords {
     InstanceRecord record =
         of(new Lineage(List.of(failed)), Status.FAILED, null, DeadLetter.endedAt(failed), null);
     return Optional.of(EffectLists.addTo(record, failed, _ -> null));
+  }
+
+  private static InstanceRecord withLaterSteps(InstanceRecord record, InstanceState open) {
+    return record.with(
+        record.fields().with(TaggedFields.Field.LATER_STEPS, WaitingFor.laterSteps(open)));
   }
 
   /** Converts an open instance. */
@@ -170,7 +176,7 @@ public final class InstanceRecords {
     return 1 << status.ordinal();
   }
 
-  private static boolean isListed(InstanceState state, PlanNode node) {
+  static boolean isListed(InstanceState state, PlanNode node) {
     TaskState task = state.tasks.get(node.ordinal());
     // If an operator has retried compensation, the steps in the stage RESET will run again.
     boolean mayRun =

@@ -1,5 +1,6 @@
 package io.distric.workflow.state.views;
 
+import io.distric.codec.JsonText;
 import io.distric.command.Batch;
 import io.distric.command.Pause;
 import io.distric.command.PauseMark;
@@ -105,7 +106,22 @@ public final class WaitingFor {
         : cause.name().equals(node.task().type());
   }
 
-  private static String previous(InstanceState instance, PlanNode node) {
+  /** Returns the steps that wait for the steps before them, as a JSON list; null without any. */
+  static @Nullable String laterSteps(InstanceState instance) {
+    List<String> later = new ArrayList<>();
+    for (PlanNode node : instance.header.plan.nodes) {
+      TaskState task = instance.tasks.get(node.ordinal());
+      boolean isNew = task == null || task.stage() == TaskState.Stage.RESET;
+      if (isNew
+          && InstanceRecords.isListed(instance, node)
+          && !openBefore(instance, node).isEmpty()) {
+        later.add(node.id());
+      }
+    }
+    return later.isEmpty() ? null : new JsonText(64).texts(later).toString();
+  }
+
+  private static List<String> openBefore(InstanceState instance, PlanNode node) {
     List<String> open = new ArrayList<>();
     for (int before : node.before()) {
       TaskState task = instance.tasks.get(before);
@@ -113,6 +129,11 @@ public final class WaitingFor {
         open.add("'" + instance.header.plan.node(before).id() + "'");
       }
     }
+    return open;
+  }
+
+  private static String previous(InstanceState instance, PlanNode node) {
+    List<String> open = openBefore(instance, node);
     if (!open.isEmpty()) {
       return "the end of " + String.join(", ", open);
     }

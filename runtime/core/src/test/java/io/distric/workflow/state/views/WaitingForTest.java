@@ -51,6 +51,7 @@ final class WaitingForTest {
     assertEquals(
         "the next attempt at 2023-11-14T22:14:20Z", EngineRig.task(instance, "a").waitingFor());
     assertEquals("the end of 'a'", EngineRig.task(instance, "b").waitingFor());
+    assertEquals("[\"b\"]", instance.fields().text(TaggedFields.Field.LATER_STEPS));
     assertEquals("the signal 'approved'", EngineRig.task(instance, "answer").waitingFor());
     assertEquals(
         "[{\"task_definition_id\":\"a\",\"attempt\":1,\"assigned_worker\":\"w1\","

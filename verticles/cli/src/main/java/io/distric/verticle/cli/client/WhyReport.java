@@ -102,8 +102,7 @@ record WhyReport(Terminal terminal, OutputOption output, Client client) {
     if (instance.containsKey("paused")) {
       terminal.print("it waits for " + instance.getString("waiting_for"));
     }
-    JsonArray all = new JsonArray(tasks);
-    printWaiting(terminal, item.containsKey(STEP) ? all : withoutLaterSteps(all));
+    printWaiting(terminal, withoutLaterSteps(new JsonArray(tasks), item));
     printNestedWaits(terminal, item);
     late.ifPresent(terminal::print);
     tasks.forEach(task -> printUnclear(instance, task, past));
@@ -203,15 +202,10 @@ record WhyReport(Terminal terminal, OutputOption output, Client client) {
   }
 
   /** Leaves out the steps that only wait for the steps before them. */
-  static JsonArray withoutLaterSteps(JsonArray tasks) {
+  static JsonArray withoutLaterSteps(JsonArray tasks, JsonObject instance) {
+    JsonArray later = instance.getJsonArray("later_steps", new JsonArray());
     return new JsonArray(
-        tasks.stream()
-            .map(JsonObject.class::cast)
-            .filter(
-                it ->
-                    it.getValue("started_at") != null
-                        || !it.getString("waiting_for", "").startsWith("the end of '"))
-            .toList());
+        tasks.stream().filter(it -> !later.contains(((JsonObject) it).getString(STEP))).toList());
   }
 
   static void printWaiting(Terminal terminal, JsonArray tasks) {

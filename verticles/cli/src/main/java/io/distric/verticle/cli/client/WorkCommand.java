@@ -406,7 +406,13 @@ public final class WorkCommand implements CliCommand {
     JsonArray tasks = item.getJsonArray("tasks");
     boolean hasNested = NestedInstances.areIn(item);
     item.remove("tasks");
-    List.of("standing_effects", "uncounted_effects", "stranded_effects", "nested_waits", "troubles")
+    List.of(
+            "standing_effects",
+            "uncounted_effects",
+            "stranded_effects",
+            "nested_waits",
+            "troubles",
+            "later_steps")
         .forEach(item::remove);
     if (answer instanceof Task) {
       List.of("log", "log_dropped", "past_attempts").forEach(item::remove);
@@ -427,7 +433,7 @@ public final class WorkCommand implements CliCommand {
       terminal.print("");
       new ItemList("task_definition_id", "status", "attempt", "started_at", "completed_at", "error")
           .print(terminal, output, tasks);
-      WhyReport.printWaiting(terminal, WhyReport.withoutLaterSteps(tasks));
+      WhyReport.printWaiting(terminal, WhyReport.withoutLaterSteps(tasks, AnswerJson.of(answer)));
       WhyReport.printNestedWaits(terminal, AnswerJson.of(answer));
     }
     if (answer instanceof Instance instance) {
