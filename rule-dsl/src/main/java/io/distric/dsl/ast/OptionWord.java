@@ -186,6 +186,11 @@ public enum OptionWord {
           + " codes, such as `[1, 2]`.",
       Place.TASK,
       Place.UNDO),
+  REFUSALS(
+      Form.VALUE,
+      "Those of the statuses 404, 405 and 415 that run `on refusal`: `[404]`. The others fail the"
+          + " task.",
+      Place.TASK),
   FAIL_IF(
       Form.VALUE,
       "Fails an attempt by its `result`: `not result.body.ok`, or `{ when: …, retry: false, effect:"

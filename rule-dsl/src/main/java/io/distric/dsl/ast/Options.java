@@ -1,6 +1,7 @@
 package io.distric.dsl.ast;
 
 import io.distric.dsl.value.Value;
+import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -61,6 +62,12 @@ public record Options(
 
   /** Name of the option which says that a task has no effect. */
   public static final String READ_ONLY = "read_only";
+
+  /** Name of the option that {@link #refuses} reads. */
+  public static final String REFUSALS = "refusals";
+
+  /** The statuses that a wrong deployment causes too. They are refusals only if a task says so. */
+  public static final List<Integer> AMBIGUOUS_STATUSES = List.of(404, 405, 415);
 
   /** Name of the option that repeats tasks without a {@link #retry}, if this is safe. */
   public static final String AUTO_RETRY = "auto_retry";
@@ -129,6 +136,18 @@ public record Options(
         : applied.attempts() > 1
             && (applied.on().isEmpty()
                 || applied.on().stream().anyMatch(TaskError::leavesEffectUnknown));
+  }
+
+  /** Returns whether the option {@link #REFUSALS} lists a status. */
+  public boolean refuses(int status) {
+    return find(REFUSALS).orElse(null) instanceof Expr.ListOf(List<Expr> listed, _)
+        && listed.stream().anyMatch(it -> isStatus(it, status));
+  }
+
+  /** Returns whether an expression is the literal of a status. */
+  public static boolean isStatus(Expr value, int status) {
+    return value instanceof Expr.Literal(Value.Num(BigDecimal number), _)
+        && number.compareTo(BigDecimal.valueOf(status)) == 0;
   }
 
   /** Returns whether {@link #STRICT_VALUES} is {@code true} or {@link #ALL_VALUES}. */

@@ -15,6 +15,9 @@ interface Insertions {
   /** Adds a clause, such as {@code priority 10}, to the declaration. */
   Stream<Edit> clause(String word, String value);
 
+  /** Adds {@code undo {}} to the task. */
+  Stream<Edit> emptyUndo();
+
   Stream<Edit> comment(String comment);
 
   /** Returns the text between the braces of a map; empty for another value. */

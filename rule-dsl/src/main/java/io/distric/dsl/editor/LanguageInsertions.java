@@ -28,12 +28,22 @@ final class LanguageInsertions implements Insertions {
         .flatMap(
             line -> {
               List<Lexeme> outer = statement(line, 0);
-              Stream<Edit> appended =
-                  outer.reversed().stream()
-                      .filter(word -> isLastOfLine(word) || beginsBlock(word, outer))
-                      .map(word -> Edit.insert(word.end(), " with { " + option + " }"));
-              return Stream.concat(merged("with", option, outer), appended);
+              return Stream.concat(
+                  merged("with", option, outer), appended(" with { " + option + " }", outer));
             });
+  }
+
+  @Override
+  public Stream<Edit> emptyUndo() {
+    return lines.enclosing(at).stream()
+        .limit(1)
+        .flatMap(line -> appended(" undo {}", statement(line, 0)));
+  }
+
+  private Stream<Edit> appended(String part, List<Lexeme> statement) {
+    return statement.reversed().stream()
+        .filter(word -> isLastOfLine(word) || beginsBlock(word, statement))
+        .map(word -> Edit.insert(word.end(), part));
   }
 
   @Override

@@ -47,6 +47,11 @@ final class MapInsertions implements Insertions {
   }
 
   @Override
+  public Stream<Edit> emptyUndo() {
+    return around.stream().limit(1).map(map -> added(map, "undo: {}"));
+  }
+
+  @Override
   public Stream<Edit> clause(String word, String value) {
     return around.stream().map(map -> set(map, word, value));
   }

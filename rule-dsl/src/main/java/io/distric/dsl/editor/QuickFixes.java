@@ -78,6 +78,9 @@ public final class QuickFixes {
         .argumentIn(hint)
         .map(it -> it.split(" ", 2))
         .ifPresent(it -> all.put("Add " + String.join(" ", it), near.get().clause(it[0], it[1])));
+    FixHint.EMPTY_UNDO
+        .argumentIn(hint)
+        .ifPresent(_ -> all.put("Add undo {}", near.get().emptyUndo()));
     FixHint.INTENDED
         .argumentIn(hint)
         .ifPresent(code -> all.put("Mark as intended", near.get().comment("intended: " + code)));

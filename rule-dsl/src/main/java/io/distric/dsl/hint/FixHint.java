@@ -24,6 +24,8 @@ public enum FixHint {
   OPTION("add the option `", "`", "%s(.+?)%s.*"),
   /** Adds a line to the declaration around the marked text. Other advice can follow. */
   CLAUSE("add the clause `", "`", "%s(.+?)%s.*"),
+  /** Adds an empty undo to the marked task. Other advice stands around this hint. */
+  EMPTY_UNDO("add `undo {}`", "", ".*%s()%s.*"),
   /** Adds a comment that confirms a code. Other advice stands around this hint. */
   INTENDED("the comment 'intended: ", "'", ".*%s(R\\d+)%s.*"),
   /** Removes the marked text. Its argument is further advice, and can be empty. */

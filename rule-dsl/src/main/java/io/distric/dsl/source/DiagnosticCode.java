@@ -273,7 +273,7 @@ public enum DiagnosticCode {
   SUM_CAN_BE_MISSING("R863", "a sum reads an optional field of its elements"),
   LABEL_LIKE_FIELD("R864", "the fixed value of a label looks like the name of a field"),
   ROW_FROM_ITSELF("R870", "a workflow writes a live row that is computed from the same row"),
-  END_BEHIND_POINT("R881", "a fail or cancellation comes behind a point of no return"),
+  END_BEHIND_POINT("R881", "a fail or cancellation leaves an effect without an undo"),
   REFUSAL_SUGGESTED("R882", "the failure of an optional task decides a branch"),
   REPEATED_BY_REPLACE("R884", "a replacing start repeats a task that has no undo"),
   RAW_VALUE_IN_BODY("R885", "a value in the text of a structured body is not escaped"),

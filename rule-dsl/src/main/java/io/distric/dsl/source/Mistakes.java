@@ -47,7 +47,6 @@ public final class Mistakes {
           DiagnosticCode.UNDO_GIVES_UP,
           DiagnosticCode.KEY_IS_NO_LOCK,
           DiagnosticCode.LABEL_LIKE_FIELD,
-          DiagnosticCode.END_BEHIND_POINT,
           DiagnosticCode.REFUSAL_SUGGESTED,
           DiagnosticCode.REPEATED_BY_REPLACE,
           DiagnosticCode.WORKFLOW_NOT_APPLIED,

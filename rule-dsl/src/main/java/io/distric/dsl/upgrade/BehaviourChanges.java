@@ -17,6 +17,7 @@ public final class BehaviourChanges {
     changes.addAll(ApprovalChanges.in(model));
     changes.addAll(MessageChanges.in(model));
     changes.addAll(WorkflowDefaults.in(model));
+    changes.addAll(EndingChanges.in(model));
     changes.addAll(SqlChanges.in(model));
     changes.addAll(CalculationChanges.in(model));
     return changes;

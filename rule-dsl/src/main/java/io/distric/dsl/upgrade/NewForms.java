@@ -3,6 +3,7 @@ package io.distric.dsl.upgrade;
 import io.distric.dsl.ast.Decision;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Model;
+import io.distric.dsl.ast.Options;
 import io.distric.dsl.ast.Schedule;
 import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.Table;
@@ -63,6 +64,9 @@ public final class NewForms {
     }
     if (step instanceof Step.Task task && task.hasEmptyUndo()) {
       forms.add("undo {}");
+    }
+    if (step instanceof Step.Task task && task.options().find(Options.REFUSALS).isPresent()) {
+      forms.add("the option refusals");
     }
   }
 }

@@ -306,6 +306,13 @@ public final class WorkflowChecker {
     parameters(task.type(), task.params(), task.span());
     options.check(task.options(), task.type(), task.span());
     checkFailIf(task.options());
+    if (task.options().find(Options.REFUSALS).isPresent()
+        && workflow.allSteps().stream()
+            .noneMatch(
+                it ->
+                    it instanceof Control.OnRefusal block && block.task().id().equals(task.id()))) {
+      options.reportUnhandled(task);
+    }
     if (task.undo().isPresent()) {
       Step.Undo undo = task.undo().get();
       // An undo runs after all other steps, and may read any result.

@@ -289,6 +289,7 @@ final class WorkflowProposals {
       case "task" ->
           OptionProposals.ofTask(step.target(), step.isUndo() ? Place.UNDO : Place.TASK).stream()
               .filter(it -> it != OptionWord.READ_ONLY || step.bodyIndex() < 0)
+              .filter(it -> it != OptionWord.REFUSALS || step.isOrdered())
               .toList();
       case "workflow" -> OptionProposals.at(Place.CHILD);
       case "foreach" -> OptionProposals.at(Place.FOREACH, Place.LOOP);

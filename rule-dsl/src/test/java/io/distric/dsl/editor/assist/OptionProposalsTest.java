@@ -47,6 +47,7 @@ final class OptionProposalsTest {
       labels = { customer: "a" }
       sign = github(secret("s"))
       ok = [200]
+      refusals = [404]
       roles signal read undo_on = ["go"]
       start = ["go"] ; {} ; {}, key: "k"
       payload = { ok: "boolean" }

@@ -15,6 +15,7 @@ import io.distric.workflow.EngineRig;
 import io.distric.workflow.TestWorld;
 import io.distric.workflow.decide.MoveRig;
 import io.distric.workflow.outcome.Applied;
+import java.util.ArrayDeque;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,6 +40,29 @@ final class RefusalBlockTest {
     // then
     assertEquals("completed", rig.world.status());
     assertEquals(List.of("A", "P", "B " + code, "C"), rig.world.requests);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "'', http_404, A P U",
+    "'', http_405, A P U",
+    "'', http_415, A P U",
+    "404, http_404, A P B",
+    "404, http_402, A P B",
+    "404, http_405, A P U"
+  })
+  void shouldTakeAnAmbiguousStatusForARefusalOnlyIfTheTaskListsIt(
+      String listed, String code, String requests) {
+    // given
+    String steps = "A undo { U } P with { refusals: [%s] } on refusal { B continue }";
+    TestWorld world = TestWorld.upgraded(tasks(steps.formatted(listed)));
+    world.failingInTurn.put("P", new ArrayDeque<>(List.of(code)));
+
+    // when
+    world.start("{}");
+
+    // then
+    assertEquals(requests, String.join(" ", world.requests));
   }
 
   @ParameterizedTest

@@ -147,8 +147,6 @@ final class FlowAdviceTest {
     String charge = DEBIT + "task credit: x.act ";
     String undo = "undo { task recall: x.act } ";
     String stop = "if input.id == \"b\" { fail no: \"refused\" }";
-    String child = "workflow paid: pay %s";
-    String pay = "workflow pay { steps { " + charge + " task note: x.act } }";
     return Stream.of(
         new Case(
             CHECK,
@@ -162,12 +160,6 @@ final class FlowAdviceTest {
             steps(charge + stop + WAIT, SENT),
             steps(charge + "commit " + stop + WAIT, SENT),
             "(called_off|completed) (?!.*(debit, credit|nothing))"),
-        new Case(
-            CHECK,
-            "R881.*remove 'optional'",
-            steps(child.formatted("with { optional: true }"), "") + pay,
-            steps(child.formatted(""), "") + pay,
-            "completed (?!.*pay.debit, pay.credit, pay.note)"),
         new Case(
             EXPLORE,
             "FOUND leftover .*cure: give the task an undo",

@@ -68,9 +68,11 @@ final class WrittenStepsTest {
             refused runs
         charge runs
         shipping runs
+          point of no return: after its signal, only a 'fail' or a cancellation undoes charge
         on timeout:
           remind runs
           late runs
+            point of no return: after its signal, only a 'fail' or a cancellation undoes charge
         """,
         console.out().replaceAll(" +(only|also) if .*\\n", ""));
   }

@@ -62,6 +62,21 @@ class QuickFixesTest {
               }
               """),
           Map.entry(
+              "Add undo {}",
+              """
+              workflow order {
+                steps {
+                  task charge: bank.charge undo { task refund: bank.refund }
+                  task tell: chat.post { text: "paid" } on refusal {
+                    continue
+                  }
+                  task ship: shop.ship on refusal {
+                    fail lost: "sold_out"
+                  }
+                }
+              }
+              """),
+          Map.entry(
               "Write raw(input.host)",
               """
               workflow call {

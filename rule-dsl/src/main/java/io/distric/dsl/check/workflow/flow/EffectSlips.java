@@ -33,12 +33,8 @@ final class EffectSlips {
     this.undoable =
         main.stream()
             .filter(FlowStep::hasEffect)
-            .filter(it -> surroundings.firstIn(it.source, EffectSlips::hasUndo).isPresent())
+            .filter(it -> surroundings.firstIn(it.source, LastingEffects::hasUndo).isPresent())
             .toList();
-  }
-
-  private static boolean hasUndo(Step step) {
-    return step instanceof Step.Task task && task.undo().isPresent();
   }
 
   void find() {
@@ -115,12 +111,7 @@ final class EffectSlips {
                         && finish.follows(it)
                         && !finish.isInRefusalOf(it)
                         && Objects.equals(it.parent, task.parent))
-            .anyMatch(
-                it ->
-                    it.source instanceof Step.Task later
-                        && it.hasEffect()
-                        && !hasUndo(later)
-                        && !later.optional());
+            .anyMatch(it -> it.source instanceof Step.Task && LastingEffects.isLasting(it.source));
   }
 
   /** Returns whether a signal, or a task that equals its undo, reverses a task before a finish. */
@@ -142,7 +133,7 @@ final class EffectSlips {
         .anyMatch(
             it ->
                 it.source instanceof Step.Task later
-                    && !hasUndo(later)
+                    && !LastingEffects.hasUndo(later)
                     && target(later.type(), later.params()).equals(target));
   }
 

@@ -30,6 +30,10 @@ import java.util.stream.Collectors;
 public final class Flow {
 
   final Workflow workflow;
+
+  /** Whether the workflow was written with {@code steps}. */
+  final boolean isOrdered;
+
   final FlowOrder order;
   final Subjects subjects;
 
@@ -53,6 +57,7 @@ public final class Flow {
   /** Does the same with the graph form that a function returns. */
   public Flow(Workflow written, UnaryOperator<Workflow> form) {
     this.workflow = form.apply(written);
+    this.isOrdered = written.isOrdered();
     this.order = new FlowOrder(workflow);
     this.subjects = new Subjects(workflow, order);
     this.steps = subjects.outcomes.size() <= FlowOrder.OUTCOMES_MAX ? order.sorted : List.of();

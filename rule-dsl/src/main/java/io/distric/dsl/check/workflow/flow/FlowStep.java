@@ -58,12 +58,12 @@ final class FlowStep {
 
   /** Returns whether the step ends the workflow if it runs, so that its followers never start. */
   boolean endsWorkflow() {
-    return failsWorkflow() || source instanceof Step.Finish;
+    return source instanceof Step.Fail || source instanceof Step.Finish;
   }
 
-  /** Returns whether the step ends the workflow with a failure. Only that undoes tasks. */
+  /** Returns whether the step is a {@code fail}. No other end undoes tasks. */
   boolean failsWorkflow() {
-    return source instanceof Step.Fail;
+    return source instanceof Step.Fail failure && !failure.escalates();
   }
 
   boolean isSwitch() {

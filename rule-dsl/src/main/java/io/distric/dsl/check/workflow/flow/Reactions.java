@@ -71,7 +71,8 @@ final class Reactions {
 
   /** Returns whether a step that is written for the outcome fails the workflow. */
   boolean failsWorkflow() {
-    return informed.stream().anyMatch(index -> flow.order.steps.get(index).failsWorkflow());
+    return informed.stream()
+        .anyMatch(index -> flow.order.steps.get(index).source instanceof Step.Fail);
   }
 
   private void add(Reads.Read each, Reads reads) {

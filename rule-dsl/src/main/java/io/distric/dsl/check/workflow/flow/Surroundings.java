@@ -5,6 +5,7 @@ import io.distric.dsl.ast.Decision;
 import io.distric.dsl.ast.Effect;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Model;
+import io.distric.dsl.ast.Options;
 import io.distric.dsl.ast.Rule;
 import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.TaskConnection;
@@ -26,6 +27,7 @@ import java.util.function.Predicate;
 final class Surroundings {
 
   private final Map<String, List<Step>> steps = new HashMap<>();
+  private final Map<String, Workflow> workflows = new HashMap<>();
   private final Set<String> children = new HashSet<>();
   private final Set<String> cancelled = new HashSet<>();
   private final Set<String> keyed = new HashSet<>();
@@ -53,6 +55,7 @@ final class Surroundings {
     model.decisions().forEach(decision -> decisions.put(decision.name(), decision));
     model.workflows().forEach(workflow -> steps.put(workflow.id(), workflow.allSteps()));
     for (Workflow workflow : model.workflows()) {
+      workflows.put(workflow.id(), workflow);
       if (workflow.key().isPresent() && workflow.keyOptions().equals(Workflow.KeyOptions.NONE)) {
         keyed.add(workflow.id());
       }
@@ -77,6 +80,37 @@ final class Surroundings {
 
   boolean isCancelledByRule(Workflow workflow) {
     return cancelled.contains(workflow.id());
+  }
+
+  Optional<Workflow> workflow(String id) {
+    return Optional.ofNullable(workflows.get(id));
+  }
+
+  FlowOrder order(Workflow workflow) {
+    return orders.computeIfAbsent(workflow.id(), _ -> new FlowOrder(GraphForm.of(workflow)));
+  }
+
+  /** Returns those of a workflow and its parents that run its undos up to a point of no return. */
+  List<Workflow> undoingByDefault(Workflow workflow) {
+    List<Workflow> found = new ArrayList<>();
+    Set<String> visited = new HashSet<>();
+    ArrayDeque<Workflow> open = new ArrayDeque<>(workflow(workflow.id()).stream().toList());
+    while (!open.isEmpty()) {
+      Workflow next = open.remove();
+      if (visited.add(next.id()) && leavesUndosToDefault(next)) {
+        found.add(next);
+        starters.getOrDefault(next.id(), Map.of()).values().stream()
+            .filter(it -> WorkflowCalls.direct(it).contains(next.id()))
+            .forEach(open::add);
+      }
+    }
+    return found.stream().filter(Flow::undoesOnFailure).toList();
+  }
+
+  /** With {@code compensate} or {@code auto_undo: false}, the author has said what stays. */
+  static boolean leavesUndosToDefault(Workflow workflow) {
+    return workflow.onFailure().filter(Workflow.OnFailure::compensate).isEmpty()
+        && workflow.taskDefaults().find(Options.AUTO_UNDO).flatMap(Options::constant).orElse(true);
   }
 
   boolean isChild(Workflow workflow) {
@@ -129,8 +163,7 @@ final class Surroundings {
     while (!open.isEmpty()) {
       String id = open.remove();
       for (Workflow starter : starters.getOrDefault(id, Map.of()).values()) {
-        FlowOrder order =
-            orders.computeIfAbsent(starter.id(), _ -> new FlowOrder(GraphForm.of(starter)));
+        FlowOrder order = order(starter);
         Optional<FlowStep> delay =
             order.sorted.stream()
                 .filter(it -> started(it.source).equals(Optional.of(id)))

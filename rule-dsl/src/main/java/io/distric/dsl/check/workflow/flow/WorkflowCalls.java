@@ -82,7 +82,7 @@ public final class WorkflowCalls {
     return found;
   }
 
-  private static Set<String> direct(Workflow workflow) {
+  static Set<String> direct(Workflow workflow) {
     Set<String> ids = new LinkedHashSet<>();
     for (Step step : workflow.allSteps()) {
       if (step instanceof Step.Child child) {

@@ -57,8 +57,7 @@ final class FailureBranches {
   }
 
   private void check(Expr.Path path, Ending ending, Runs acting) {
-    if (!(ending.step() instanceof Step.Task task)
-        || !isUnsafe(task, workflow.taskDefaults(), true)) {
+    if (!(ending.step() instanceof Step.Task task) || !isUnsafe(task, workflow, true)) {
       return;
     }
     Runs unsure = acting.and(ending.failed()).and(ending.doubtful());
@@ -70,7 +69,7 @@ final class FailureBranches {
     String remedy =
         task.optional()
             ? "remove 'optional', and handle a refusal in task %s: … on refusal { … continue }"
-            : "first test %s.effect_stands, and leave the case to an operator if it is true";
+            : "first test %s.effect_stands, and escalate if it is true";
     String forLoop = task.optional() ? Flow.keepGoingAdvice(workflow, task) : "";
     faults.add(
         fault(
@@ -85,7 +84,7 @@ final class FailureBranches {
                 it ->
                     it instanceof Step.Task task
                         && task.optional()
-                        && isUnsafe(task, workflow.taskDefaults(), false))
+                        && isUnsafe(task, workflow, false))
             .map(Step::id)
             .collect(Collectors.toCollection(HashSet::new));
     if (untested.isEmpty()) {
@@ -125,12 +124,18 @@ final class FailureBranches {
         hint);
   }
 
-  /** With {@code strict_effects: false}, the author takes a failure for "no". */
-  private static boolean isUnsafe(Step.Task task, Options defaults, boolean isStrictByDefault) {
+  /**
+   * With {@code strict_effects: false}, the author takes a failure for "no". An optional task in
+   * doubt is undone before the next step.
+   */
+  private static boolean isUnsafe(Step.Task task, Workflow workflow, boolean isStrictByDefault) {
+    boolean isUndone = task.optional() && task.undo().isPresent() && Flow.undoesOnFailure(workflow);
     return (Flow.hasEffect(task) || task.undo().isPresent())
+        && !task.hasEmptyUndo()
+        && !isUndone
         && task.options()
             .find(Options.STRICT_EFFECTS)
-            .or(() -> defaults.find(Options.STRICT_EFFECTS))
+            .or(() -> workflow.taskDefaults().find(Options.STRICT_EFFECTS))
             .flatMap(Options::constant)
             .orElse(isStrictByDefault);
   }

@@ -147,6 +147,7 @@ public record OptionsChecker(ExpressionChecker expressions, ItemDiagnostics diag
               "write exclusive: true");
         }
       }
+      case Options.REFUSALS -> checkRefusals(option.value());
       case Options.OPTIONAL,
           Options.STRICT_INPUT,
           Options.STRICT_VALUES,
@@ -163,6 +164,26 @@ public record OptionsChecker(ExpressionChecker expressions, ItemDiagnostics diag
               "the option '" + option.key() + "' has no effect in this release",
               "remove this option");
     }
+  }
+
+  private void checkRefusals(Expr value) {
+    Predicate<Expr> isAmbiguous =
+        it -> Options.AMBIGUOUS_STATUSES.stream().anyMatch(status -> Options.isStatus(it, status));
+    if (!(value instanceof Expr.ListOf(List<Expr> listed, _)
+        && listed.stream().allMatch(isAmbiguous))) {
+      error(
+          value,
+          "refusals can list only the statuses 404, 405 and 415, written as numbers",
+          "write refusals: [404]. Statuses such as 402 and 422 are always refusals");
+    }
+  }
+
+  /** Warns of {@code refusals} at a task without {@code on refusal}. */
+  public void reportUnhandled(Step.Task task) {
+    withoutEffect(
+        task.options().find(Options.REFUSALS).orElseThrow().span(),
+        "'refusals' has no effect, because task '%s' has no 'on refusal'".formatted(task.id()),
+        "add on refusal { … } behind the task, or remove this option");
   }
 
   private void checkAtMostOnce(Expr.Entry option, Options options, String type) {

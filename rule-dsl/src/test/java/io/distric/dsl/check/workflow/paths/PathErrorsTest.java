@@ -99,6 +99,10 @@ final class PathErrorsTest {
           R482 | %s if a.status == "completed" { finish done: {} } task b: x.y | TRY | GET
           R482 | repeat l: until %s with { max: 3, every: 1s } { TRY } | a.status == "completed" | a.effect_stands
           R482 | task a: x.y with { optional: true %s } if a.result is missing { task b: x.y } | '' | , strict_effects: false
+          R482 | TRY %s if a.status == "failed" { task b: x.y } | '' | undo {}
+          R482 | TRY undo { task u: x.y } if a.status == "failed" { task b: x.y } %s | } defaults { auto_undo: false | ''
+          R110 | task a: x.y with { refusals: [%s] } on refusal { continue } | 402 | 404, 415
+          R331 | task a: x.y } on failure { %s stop: "no" | escalate | fail
           R483 | repeat l: until l.n > 3 with { max: 9, every: 1s } { carry n: 0 then l.n + 1 ~ UNDOABLE } %s | '' | } defaults { auto_undo: false
           R483 | wait w: signal("x") with { undo_on: ["x"] } while { UNDOABLE } %s | '' | } on failure { compensate
           R406 | if input.n > 1 { STOP } else if input.%s > 0 { task t: x.y } | m | n
@@ -149,14 +153,6 @@ final class PathErrorsTest {
           R531 | %s if a.status == "failed" { STOP } | task a: x.y | GET
           R803 | UNDOABLE %s WAIT on timeout { finish done: {} } | '' | commit
           R803 | UNDOABLE %s WAIT on timeout { finish done: {} } | TRY | task ship: x.y
-          R881 | UNDOABLE task m: x.y %s STOP | '' | with { read_only: true }
-          R881 | UNDOABLE task m: x.y %s WAIT on timeout { STOP } | '' | with { optional: true }
-          R881 | UNDOABLE task m: x.y %s if input.n > 1 { STOP } | '' | commit
-          R881 | UNDOABLE task m: x.y STOP %s | '' | } on failure { compensate
-          R881 | if input.n > 1 { UNDOABLE } %s { task m: x.y } STOP | steps | else
-          R881 | %s { task m: x.y UNDOABLE } STOP | parallel | steps
-          R881 | UNDOABLE task m: x.y %s { STOP } | steps | on refusal
-          R881 | UNDOABLE %s { task m: x.y STOP } | steps | on refusal
           R804 | foreach l: x in input.xs { if x > 1 { %s } task t: x.y } | finish done: {} | STOP
           R408 | if input.n > 1 { %s } task t: x.y | '' | STOP
           """)
@@ -263,69 +259,6 @@ final class PathErrorsTest {
     Workflow graph = GraphForm.of(Checked.model(Checked.workflow(steps)).workflows().getFirst());
 
     assertEquals(undoes, graph.taskDefaults().isSet(Options.AUTO_UNDO));
-  }
-
-  @Test
-  void shouldWarnOfAPointBeforeAWaitOnlyIfARuleCancelsIt() {
-    String workflow = Checked.workflow("UNDOABLE task m: x.y WAIT } key input.n with { once: 1d");
-    String rule =
-        " message Off match type == \"off\" { n: int } rule off { on Off cancel f with { key: n }"
-            + " }";
-
-    assertEquals(List.of(), Checked.diagnostics(workflow));
-    Checked.only("R881", Severity.WARNING, workflow + rule);
-  }
-
-  @ParameterizedTest
-  @CsvSource(
-      delimiter = '|',
-      textBlock =
-          """
-          optional | steps { UNDOABLE task m: x.y } | true
-          optional | steps { UNDOABLE commit WAIT } on failure { compensate } | true
-          optional | steps { UNDOABLE commit } | false
-          optional | steps { task m: x.y UNDOABLE } | false
-          optional | steps { UNDOABLE task m: x.y } on failure { compensate } | false
-          optional | steps { UNDOABLE task m: x.y } on failure { task alert: x.y } | false
-          optional | UNDOABLE task m: x.y after d on failure { compensate } | false
-          optional | defaults { auto_undo: true } UNDOABLE task m: x.y after d | true
-          detached | steps { UNDOABLE task m: x.y } | false
-          """)
-  void shouldWarnOfAChildThatKeepsEffectsUnseen(String option, String child, boolean warns) {
-    String text =
-        Checked.workflow("workflow c: part {} with { " + option + ": true }")
-            + " workflow part { %s }".formatted(child);
-
-    List<String> codes =
-        Checked.diagnostics(text).stream().map(it -> String.valueOf(it.code())).toList();
-
-    assertEquals(warns ? List.of("R881") : List.of(), codes);
-  }
-
-  @ParameterizedTest
-  @CsvSource(
-      delimiter = '|',
-      textBlock =
-          """
-          LOOP { UNDOABLE task m: x.y } | true
-          LOOP { UNDOABLE commit wait p: 1h } } on failure { compensate | true
-          LOOP { workflow c: part {} } } } workflow part { steps { UNDOABLE task m: x.y | true
-          repeat l: until m.result.ok with { every: 1m, max: 3, optional: true } { UNDOABLE task m: x.y } | true
-          LOOP { UNDOABLE task m: x.y } if l.status == "failed" { task alert: x.y } | false
-          LOOP { UNDOABLE task m: x.y with { optional: true } } | false
-          LOOP { UNDOABLE commit } task m: x.y | false
-          LOOP { UNDOABLE } task m: x.y | false
-          UNDOABLE LOOP { task m: x.y } | false
-          foreach l: i in [1] { UNDOABLE task m: x.y } | false
-          """)
-  void shouldWarnOfALoopThatKeepsEffectsUnseen(String steps, boolean warns) {
-    String text =
-        Checked.workflow(steps.replace("LOOP", "foreach l: i in [1] with { optional: true }"));
-
-    List<String> codes =
-        Checked.diagnostics(text).stream().map(it -> String.valueOf(it.code())).toList();
-
-    assertEquals(warns ? List.of("R881") : List.of(), codes);
   }
 
   @Test

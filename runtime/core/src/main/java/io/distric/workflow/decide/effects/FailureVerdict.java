@@ -2,6 +2,7 @@ package io.distric.workflow.decide.effects;
 
 import io.distric.command.EngineFeature;
 import io.distric.command.Entry.Delivery;
+import io.distric.dsl.ast.Options;
 import io.distric.dsl.ast.TaskError;
 import io.distric.workflow.decide.draft.InstanceDraft;
 import io.distric.workflow.plan.PlanNode;
@@ -84,9 +85,19 @@ public record FailureVerdict(Kind kind, boolean isReported) {
     // An error of a proxy or of the node itself says nothing about earlier attempts.
     boolean isOfOthers =
         instance.has(EngineFeature.REPORTED_DELIVERY) && !Refusals.isOfReceiver(exactCode);
-    return retryable || isOfOthers || NO_VERDICT.contains(exactCode)
+    return retryable
+            || isOfOthers
+            || NO_VERDICT.contains(exactCode)
+            || isUnlisted(instance, node, exactCode)
         ? Kind.NOT_PROCESSED
         : Kind.REFUSED;
+  }
+
+  /** A wrong path or method says nothing about the request, unless its task lists the status. */
+  private static boolean isUnlisted(InstanceDraft instance, PlanNode node, String exactCode) {
+    return instance.plan().has(EngineFeature.SAFE_PLANS)
+        && Options.AMBIGUOUS_STATUSES.stream()
+            .anyMatch(it -> exactCode.equals("http_" + it) && !node.task().options().refuses(it));
   }
 
   /** A command that has exited works no longer, so its undo need not wait for the time limit. */

@@ -78,7 +78,7 @@ final class SafeDefaultsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"check, 0", "explain --workflow stay, 0", "test, 1"})
+  @CsvSource({"explain --workflow stay, 0", "test, 1"})
   void shouldNameThePointOfNoReturnAndItsCure(String command, int exitCode) throws IOException {
     // given
     Path file =
@@ -89,13 +89,14 @@ final class SafeDefaultsTest {
               steps {
                 task charge: bank.charge undo { task refund: bank.refund }
                 task confirm: mail.send
-                fail full: "full"
+                task room: hotel.book
               }
             }
             test "it refunds" {
               given workflow stay {}
               mock bank.charge => {}
               mock mail.send => {}
+              mock hotel.book => error "full"
               expect task stay.refund
             }
             """);
@@ -107,7 +108,7 @@ final class SafeDefaultsTest {
     String text = exitCode == 0 ? console.out() + console.err() : console.out();
     assertEquals(exitCode, found, text);
     assertTrue(
-        text.matches("(?s).*confirm.*point of no return.*an undo.*commit.*nobody is told.*"), text);
+        text.matches("(?s).*confirm.*point of no return.*an undo.*may stay.*commit.*"), text);
     assertTrue(exitCode == 0 || text.contains("is a point of no return of workflow"), text);
   }
 

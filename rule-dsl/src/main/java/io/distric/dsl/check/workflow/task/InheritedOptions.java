@@ -1,4 +1,4 @@
-package io.distric.dsl.check.workflow.flow;
+package io.distric.dsl.check.workflow.task;
 
 import io.distric.dsl.ast.Effect;
 import io.distric.dsl.ast.Expr;
@@ -8,6 +8,7 @@ import io.distric.dsl.ast.Options;
 import io.distric.dsl.ast.Rule;
 import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.Workflow;
+import io.distric.dsl.check.workflow.flow.WorkflowCalls;
 import io.distric.dsl.expand.ScheduledRule;
 import io.distric.dsl.print.ExpressionPrinter;
 import io.distric.dsl.source.DiagnosticCode;

@@ -1,4 +1,4 @@
-package io.distric.dsl.check.workflow.flow;
+package io.distric.dsl.check.workflow.task;
 
 import io.distric.dsl.ast.Effect;
 import io.distric.dsl.ast.Expr;

@@ -1,4 +1,4 @@
-package io.distric.dsl.check.workflow.flow;
+package io.distric.dsl.check.workflow.task;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 

@@ -1,0 +1,45 @@
+package io.distric.dsl.upgrade;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.distric.dsl.read.ReadResult;
+import io.distric.dsl.read.SourceReader;
+import io.distric.dsl.source.SourceText;
+import java.util.List;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+final class EndingChangesTest {
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          PAY wait a: %s wait b: 1h task t: x.y | signal("a") | approval("a") | signal of 'a' undoes
+          PAY wait a: signal("a") wait b: signal("b") %s | '' | } on failure { compensate | of 'a', 'b' undoes
+          PAY %s | with { optional: true } | '' | optional 'p'
+          workflow c: child %s | with { optional: true } | '' | optional 'c'
+          foreach l: i in [1] with { optional: true } { task t: x.y %s } | '' | undo {} | optional 'l'
+          task t: http.post %s on refusal { continue } | '' | with { refusals: [404] } | 415 of 't'
+          """)
+  void shouldListAnEndingThatChanges(String steps, String changed, String same, String words) {
+    // when
+    List<String> listed = changes(steps.formatted(changed));
+
+    // then
+    assertEquals(1, listed.size(), listed::toString);
+    assertTrue(listed.getFirst().contains(words), listed::toString);
+    assertEquals(List.of(), changes(steps.formatted(same)));
+  }
+
+  private static List<String> changes(String steps) {
+    String text =
+        "workflow w { steps { %s } } workflow child { steps { task t: x.y } }"
+            .formatted(steps.replace("PAY", "task p: x.y undo { task u: x.y }"));
+    ReadResult read = new SourceReader().read(new SourceText("a.distric", text));
+    assertEquals(List.of(), read.diagnostics());
+    return EndingChanges.in(read.model()).stream().map(BehaviourChange::change).toList();
+  }
+}
