@@ -31,6 +31,10 @@ final class ClassCycles {
   private ClassCycles() {}
 
   static int limitOf(String name) {
+    if (name.startsWith("io.distric.workflow.") && name.endsWith(".ending")) {
+      // A single class is the smallest cycle.
+      return 1;
+    }
     return (name + ".").startsWith(STATE + ".") ? STATE_CLASSES_MAX : CLASSES_MAX;
   }
 

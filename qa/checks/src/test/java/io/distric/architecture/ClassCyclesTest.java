@@ -71,6 +71,8 @@ final class ClassCyclesTest {
   @CsvSource({
     "io.distric.workflow.state, 15",
     "io.distric.workflow.state.instance, 15",
+    "io.distric.workflow.state.ending, 1",
+    "io.distric.workflow.decide.ending, 1",
     "io.distric.workflow.statement, 30",
     "io.distric.workflow, 30",
     "io.distric.dsl.check, 30"
