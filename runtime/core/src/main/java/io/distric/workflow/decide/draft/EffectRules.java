@@ -16,6 +16,7 @@ import io.distric.workflow.state.steps.TaskState;
 import java.util.BitSet;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,10 +54,8 @@ public interface EffectRules {
   /** Ends the steps of a block, because its wait has ended. */
   void stopBlock(InstanceDraft block, String reason);
 
-  /**
-   * Returns the request with which an instance that ends, or whose step fails, stops a nested one.
-   */
-  FollowUp stopNested(InstanceDraft outer, PlanNode step, UUID nested);
+  /** Returns the requests with which an instance stops the nested instances of a step. */
+  Function<UUID, FollowUp> stopNested(InstanceDraft outer, PlanNode step);
 
   /** Lets an instance that ends wait for its running tasks and nested instances. */
   void settle(InstanceDraft instance);

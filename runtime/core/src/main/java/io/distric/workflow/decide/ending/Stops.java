@@ -26,6 +26,7 @@ import io.distric.workflow.state.steps.StoppedRun;
 import io.distric.workflow.state.steps.TaskState;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.function.Function;
 
 /** Spreads an end: outwards to its scope, and from there to everything inside. Undoes nothing. */
 final class Stops {
@@ -72,20 +73,22 @@ final class Stops {
     }
   }
 
-  /** Returns the request that stops a nested instance of a step. */
-  static FollowUp inwards(InstanceDraft outer, PlanNode step, UUID nested) {
+  /** Returns the requests that stop the nested instances of a step. */
+  static Function<UUID, FollowUp> inwards(InstanceDraft outer, PlanNode step) {
     End end = step.part() == PlanNode.Part.MAIN ? Causes.end(outer) : null;
     Event.Failure cancelled = new Event.Failure(Causes.CANCELLED, NestedSteps.ends(outer));
     if (end == null) {
       // Only the loop has failed so far.
       EndReason reason = Failings.of(outer, step.ordinal(), cancelled).reason();
-      return new Inwards(nested, cancelled, new End.Cancelled(Objects.requireNonNull(reason)));
+      return nested ->
+          new Inwards(nested, cancelled, new End.Cancelled(Objects.requireNonNull(reason)));
     }
     if (!end.isStop()) {
-      return new Inwards(nested, cancelled, new End.Stopped(End.By.FAILURE));
+      return nested -> new Inwards(nested, cancelled, new End.Stopped(End.By.FAILURE));
     }
     End.By by = end.isFinish() ? End.By.FINISH : End.By.WAIT;
-    return new Inwards(nested, Objects.requireNonNull(outer.error()), new End.Stopped(by));
+    return nested ->
+        new Inwards(nested, Objects.requireNonNull(outer.error()), new End.Stopped(by));
   }
 
   private record Inwards(UUID instance, Event.Failure error, End end)

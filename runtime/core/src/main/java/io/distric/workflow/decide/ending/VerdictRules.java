@@ -23,6 +23,7 @@ import io.distric.workflow.state.ending.Verdicts;
 import io.distric.workflow.state.instance.InstanceState;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.function.Function;
 
 /** The {@link EffectRules} of each new instance. */
 public final class VerdictRules implements RecordRules {
@@ -38,8 +39,8 @@ public final class VerdictRules implements RecordRules {
   }
 
   @Override
-  public FollowUp stopNested(InstanceDraft outer, PlanNode step, UUID nested) {
-    return Stops.inwards(outer, step, nested);
+  public Function<UUID, FollowUp> stopNested(InstanceDraft outer, PlanNode step) {
+    return Stops.inwards(outer, step);
   }
 
   @Override

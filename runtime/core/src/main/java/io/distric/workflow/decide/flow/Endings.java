@@ -111,8 +111,9 @@ public final class Endings {
   /** Cancels an instance on request. It undoes its tasks if it has {@code compensate}. */
   public static void cancel(InstanceDraft instance, String reason, EndReason by) {
     EndCause known = instance.decidesOnce() ? instance.record().cause() : null;
-    if (known != null && known.isTroubled()) {
-      // The instance is in on_failure, and has to become a dead letter.
+    if (known != null && (known.isTroubled() || known.end() instanceof End.WaitEnded)) {
+      // A dead letter must not turn into a cancellation, and no outer scope would decide for a
+      // block.
       return;
     }
     End end = new End.Cancelled(by);

@@ -350,9 +350,9 @@ public final class NestedSteps {
 
   /** Cancels or stops the nested instances that have not ended. No more of them start. */
   public static void cancelOpen(InstanceDraft instance, int ordinal) {
-    for (UUID nested : stopStarting(instance, ordinal)) {
-      instance.follow(instance.rules().stopNested(instance, instance.node(ordinal), nested));
-    }
+    stopStarting(instance, ordinal).stream()
+        .map(instance.rules().stopNested(instance, instance.node(ordinal)))
+        .forEach(instance::follow);
   }
 
   /** Ends these instances at once. Does nothing if the step runs none. */

@@ -33,6 +33,7 @@ import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -61,8 +62,8 @@ public final class LegacyRules implements EffectRules {
   }
 
   @Override
-  public FollowUp stopNested(InstanceDraft outer, PlanNode step, UUID nested) {
-    return UntypedStops.ofNested(outer, nested);
+  public Function<UUID, FollowUp> stopNested(InstanceDraft outer, PlanNode step) {
+    return nested -> UntypedStops.ofNested(outer, nested);
   }
 
   @Override

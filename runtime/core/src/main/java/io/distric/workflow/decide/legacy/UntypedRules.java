@@ -23,6 +23,7 @@ import io.distric.workflow.state.instance.InstanceState;
 import io.distric.workflow.state.instance.Phase.Transition;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.function.Function;
 
 /**
  * The rules for an instance with a record of effects that has started with a plan from below engine
@@ -40,8 +41,8 @@ public final class UntypedRules implements RecordRules {
   }
 
   @Override
-  public FollowUp stopNested(InstanceDraft outer, PlanNode step, UUID nested) {
-    return UntypedStops.ofNested(outer, nested);
+  public Function<UUID, FollowUp> stopNested(InstanceDraft outer, PlanNode step) {
+    return nested -> UntypedStops.ofNested(outer, nested);
   }
 
   @Override
