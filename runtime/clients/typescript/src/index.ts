@@ -4,6 +4,7 @@ export { type ApplyOptions, Client, type RequestOptions, type RunOptions } from 
 export type { DeadLetterFilter, DeadLetters } from "./client/dead-letters.js";
 export type { EventStream, Gap, StreamEvent, Subscription } from "./client/events.js";
 export type {
+  AcceptOptions,
   CancelOptions,
   ConfirmOptions,
   InstanceFilter,

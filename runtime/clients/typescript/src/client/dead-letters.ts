@@ -1,6 +1,6 @@
 import type { operations } from "../api.js";
 import { checkNames } from "./filters.js";
-import { confirmation, type ConfirmOptions } from "./instances.js";
+import { acceptance, type AcceptOptions, confirmation, type ConfirmOptions } from "./instances.js";
 import { Listing } from "./listing.js";
 import { type CallOptions, json, type Query, type Request, type Transport } from "./transport.js";
 import type { DeadLetter, Schemas } from "./types.js";
@@ -57,15 +57,25 @@ export class DeadLetters {
   }
 
   /** Removes up to 1000 instances from the dead letters, so that they cannot be retried. */
-  discard(ids: readonly string[], options: CallOptions = {}): Promise<Schemas["OperationResult"][]> {
-    return this.#change("/dead-letters/discard", ids, options);
+  discard(ids: readonly string[], options: CallOptions | AcceptOptions = {}): Promise<Schemas["OperationResult"][]> {
+    return this.#change("/dead-letters/discard", ids, options, acceptance(options));
+  }
+
+  /** Returns the results and the effects that `retry` would have. Changes nothing. */
+  previewRetry(ids: readonly string[], options: ConfirmOptions = {}): Promise<Schemas["OperationResult"][]> {
+    return this.#change("/dead-letters/retry", ids, options, { ...confirmation(options), dry_run: true });
+  }
+
+  /** Returns the results and the effects that `discard` would have. Changes nothing. */
+  previewDiscard(ids: readonly string[], options: AcceptOptions = {}): Promise<Schemas["OperationResult"][]> {
+    return this.#change("/dead-letters/discard", ids, options, { ...acceptance(options), dry_run: true });
   }
 
   async #change(
     path: string,
     ids: readonly string[],
     { signal }: CallOptions,
-    query: Query = {},
+    query: Query,
   ): Promise<Schemas["OperationResult"][]> {
     const request: Request = { method: "POST", path, query, body: json({ instances: ids }, "ids"), signal };
     return (await this.#transport.call<Schemas["OperationResults"]>(request)).results;

@@ -31,7 +31,17 @@ export interface SignalOptions extends CallOptions {
   waitForState?: number | undefined;
 }
 
+export interface AcceptOptions extends CallOptions {
+  /**
+   * Lets the change repeat or abandon effects. Without it, the call throws the problem DC-3009 if an effect of its
+   * preview has `needs_acceptance`.
+   */
+  acceptEffects?: boolean | undefined;
+}
+
 export interface CancelOptions extends CallOptions {
+  /** See {@link AcceptOptions}. */
+  acceptEffects?: boolean | undefined;
   /** The instance shows this text as its error. */
   reason?: string | undefined;
   /** Whether the instance ends without undoing its tasks. */
@@ -39,6 +49,8 @@ export interface CancelOptions extends CallOptions {
 }
 
 export interface MoveOptions extends CallOptions {
+  /** See {@link AcceptOptions}. */
+  acceptEffects?: boolean | undefined;
   /** Version of the workflow. Default: the latest one. */
   to?: number | "latest" | undefined;
   /** New steps that run although the instance has passed their place. Others are skipped. */
@@ -53,6 +65,8 @@ export interface MoveOptions extends CallOptions {
 
 /** The confirmation for a retry, a repair or a move. */
 export interface ConfirmOptions extends CallOptions {
+  /** See {@link AcceptOptions}. */
+  acceptEffects?: boolean | undefined;
   /**
    * Accepts the doubts about an instance from before engine level 8, whose effects have no record.
    * The refusal without it names them.
@@ -61,6 +75,8 @@ export interface ConfirmOptions extends CallOptions {
 }
 
 export interface RestartOptions extends CallOptions {
+  /** See {@link AcceptOptions}. */
+  acceptEffects?: boolean | undefined;
   /** Confirms that detached instances stay as they are, although they depend on the changed input. */
   keepDetached?: boolean | undefined;
   /** The new instance also gets the repeated signals whose effects stand. */
@@ -162,8 +178,14 @@ export class InstanceHandle<Output = Json> {
   }
 
   /** Stops the instance, and undoes its completed tasks. */
-  cancel({ reason, now, signal }: CancelOptions = {}): Promise<Instance> {
-    return this.#change({ method: "POST", path: `${this.#path}/cancel`, query: { reason, now }, signal });
+  cancel({ reason, now, signal, ...others }: CancelOptions = {}): Promise<Instance> {
+    const query = { reason, now, ...acceptance(others) };
+    return this.#change({ method: "POST", path: `${this.#path}/cancel`, query, signal });
+  }
+
+  /** Returns what `cancel` would undo and leave, and how the instance would end. Changes nothing. */
+  previewCancel({ now, signal }: CancelOptions = {}): Promise<MoveEffect[]> {
+    return this.#effects({ method: "POST", path: `${this.#path}/cancel`, query: { now, dry_run: true }, signal });
   }
 
   /** Continues a failed instance. With `from`, this step and all steps after it run again. */
@@ -211,7 +233,7 @@ export class InstanceHandle<Output = Json> {
   }
 
   /** Starts all undos of the failed instance, also those before its point of no return. */
-  undo(options: CallOptions = {}): Promise<Instance> {
+  undo(options: CallOptions | AcceptOptions = {}): Promise<Instance> {
     return this.#repair({ undo: true }, options);
   }
 
@@ -230,8 +252,8 @@ export class InstanceHandle<Output = Json> {
     return this.#previewRepair({ complete: step, result }, options);
   }
 
-  /** Starts a failed, compensated or cancelled instance again with a whole new input. Returns the new instance. */
-  async restart(input: object, options: CallOptions | RestartOptions = {}): Promise<InstanceHandle<Output>> {
+  /** Starts an ended instance again, with a whole new input or else with its own. Returns the new instance. */
+  async restart(input?: object, options: CallOptions | RestartOptions = {}): Promise<InstanceHandle<Output>> {
     return this.#restart(input, options);
   }
 
@@ -244,14 +266,15 @@ export class InstanceHandle<Output = Json> {
   }
 
   /** Returns what a restart would undo, repeat and keep, or throws its refusal. Changes nothing. */
-  async previewRestart(input: object, options: RestartOptions & { undo?: boolean } = {}): Promise<MoveEffect[]> {
+  async previewRestart(input?: object, options: RestartOptions & { undo?: boolean } = {}): Promise<MoveEffect[]> {
     const body = json({ ...restartFields(input, options), dry_run: true }, "restart");
     return this.#effects({ method: "POST", path: `${this.#path}/restart`, body, signal: options.signal });
   }
 
-  async #restart(input: object, options: RestartOptions & { undo?: boolean }): Promise<InstanceHandle<Output>> {
+  async #restart(input: object | undefined, options: RestartOptions & { undo?: boolean }): Promise<InstanceHandle<Output>> {
     const body = json(restartFields(input, options), "restart");
-    const started = await this.#change({ method: "POST", path: `${this.#path}/restart`, body, signal: options.signal });
+    const request: Request = { method: "POST", path: `${this.#path}/restart`, query: acceptance(options), body };
+    const started = await this.#change({ ...request, signal: options.signal });
     return new InstanceHandle(this.#transport, started.workflow_instance_id, started.position);
   }
 
@@ -366,8 +389,12 @@ export class Instances {
   }
 }
 
-export function confirmation({ acceptUnrecordedEffects }: ConfirmOptions): Query {
-  return acceptUnrecordedEffects ? { accept_unrecorded_effects: true } : {};
+export function acceptance({ acceptEffects }: AcceptOptions): Query {
+  return acceptEffects ? { accept_effects: true } : {};
+}
+
+export function confirmation(options: ConfirmOptions): Query {
+  return { ...acceptance(options), ...(options.acceptUnrecordedEffects && { accept_unrecorded_effects: true }) };
 }
 
 function moveQuery({ to, run, carry = {}, ...others }: MoveOptions): Query {
@@ -375,9 +402,9 @@ function moveQuery({ to, run, carry = {}, ...others }: MoveOptions): Query {
   return { to, run: run?.length ? run.join(",") : undefined, carry: pairs, ...confirmation(others) };
 }
 
-function restartFields(input: object, options: RestartOptions & { undo?: boolean }): object {
+function restartFields(input: object | undefined, options: RestartOptions & { undo?: boolean }): object {
   return {
-    input,
+    ...(input && { input }),
     ...(options.undo && { undo: true }),
     ...(options.keepDetached && { keep_detached: true }),
     ...(options.resendSignals && { resend_signals: true }),

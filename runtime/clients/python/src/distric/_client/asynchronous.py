@@ -83,6 +83,7 @@ class AsyncInstanceHandle:
         self.skip = calls.awaitable(handle.skip)
         self.complete = calls.awaitable(handle.complete)
         self.undo = calls.awaitable(handle.undo)
+        self.preview_cancel = calls.awaitable(handle.preview_cancel)
         self.preview_undo = calls.awaitable(handle.preview_undo)
         self.preview_skip = calls.awaitable(handle.preview_skip)
         self.preview_complete = calls.awaitable(handle.preview_complete)
@@ -107,6 +108,10 @@ class AsyncInstanceHandle:
         """Waits for the output, and converts it to `type`."""
         converter = _convert.converter(type)
         return output(await self._ended(self._handle._poll(timeout, for_output=True)), converter)
+
+    def accept_effects(self) -> "AsyncInstanceHandle":
+        """Returns a handle whose changes may repeat or abandon effects."""
+        return self._other(self._handle.accept_effects())
 
     def accept_unrecorded_effects(self) -> "AsyncInstanceHandle":
         """Returns a handle whose retries, repairs and moves are confirmed."""

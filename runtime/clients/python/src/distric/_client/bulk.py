@@ -12,7 +12,7 @@ from .request import Request, json_body, path
 from .transport import Transport
 
 Action = Literal[
-    "cancel", "signal", "retry", "discard", "move", "move_and_retry", "pause", "resume"
+    "cancel", "signal", "retry", "restart", "discard", "move", "move_and_retry", "pause", "resume"
 ]
 
 POLL_SECONDS = 0.2
@@ -43,6 +43,7 @@ class BulkActions:
         carry: Mapping[str, str] | None = None,
         accept_unrecorded_effects: bool = False,
         step: str | None = None,
+        accept_effects: bool = False,
     ) -> BulkAction:
         """Starts an action, which the cluster runs. Without a condition, it needs `all`.
 
@@ -65,6 +66,7 @@ class BulkActions:
             "run": ([run] if isinstance(run, str) else list(run)) or None,
             "carry": dict(carry) if carry else None,
             "accept_unrecorded_effects": accept_unrecorded_effects or None,
+            "accept_effects": accept_effects or None,
         }
         body = json_body({key: it for key, it in fields.items() if it is not None}, "action")
         headers = {ID_HEADER: id_or_new(id)}

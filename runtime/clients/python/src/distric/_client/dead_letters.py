@@ -34,18 +34,30 @@ class DeadLetters:
         return itertools.chain.from_iterable(pages)
 
     def retry(
-        self, ids: Sequence[str], *, accept_unrecorded_effects: bool = False
+        self,
+        ids: Sequence[str],
+        *,
+        accept_unrecorded_effects: bool = False,
+        accept_effects: bool = False,
+        dry_run: bool = False,
     ) -> builtins.list[OperationResult]:
         """Retries up to 1000 instances. A refused one has an `error` in its result.
 
-        `accept_unrecorded_effects` is the confirmation that `InstanceHandle` describes.
+        `InstanceHandle` describes the two confirmations. With `dry_run`, nothing changes.
         """
-        query = {"accept_unrecorded_effects": accept_unrecorded_effects or None}
+        query = {
+            "accept_unrecorded_effects": accept_unrecorded_effects or None,
+            "accept_effects": accept_effects or None,
+            "dry_run": dry_run or None,
+        }
         return self._change("/dead-letters/retry", query, ids)
 
-    def discard(self, ids: Sequence[str]) -> builtins.list[OperationResult]:
+    def discard(
+        self, ids: Sequence[str], *, accept_effects: bool = False, dry_run: bool = False
+    ) -> builtins.list[OperationResult]:
         """Removes up to 1000 instances from the dead letters, so that they cannot be retried."""
-        return self._change("/dead-letters/discard", {}, ids)
+        query = {"accept_effects": accept_effects or None, "dry_run": dry_run or None}
+        return self._change("/dead-letters/discard", query, ids)
 
     def _change(
         self, target: str, query: Mapping[str, object], ids: Sequence[str]

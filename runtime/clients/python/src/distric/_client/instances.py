@@ -93,8 +93,23 @@ class InstanceHandle:
 
     def cancel(self, reason: str | None = None, *, now: bool = False) -> Instance:
         """Cancels the instance. With `now`, its undo tasks do not run."""
-        query = {"reason": reason, "now": now or None}
+        query = {"reason": reason, "now": now or None, **self._acceptance()}
         return self._change(Request("POST", f"{self._path}/cancel", query))
+
+    def preview_cancel(self, *, now: bool = False) -> list[MoveEffect]:
+        """Returns what `cancel` would undo and leave, and how the instance would end."""
+        query = {"now": now or None, "dry_run": True}
+        return self._effects(Request("POST", f"{self._path}/cancel", query, repeatable=True))
+
+    def accept_effects(self) -> "InstanceHandle":
+        """Returns a handle whose changes may repeat or abandon effects.
+
+        Without it, a change raises the problem DC-3009 if an effect of its preview has
+        `needs_acceptance`.
+        """
+        handle = InstanceHandle(self._transport, self.id, self._position)
+        handle._confirmation = {"accept_effects": True}
+        return handle
 
     def accept_unrecorded_effects(self) -> "InstanceHandle":
         """Returns a handle whose retries, repairs and moves are confirmed.
@@ -103,7 +118,7 @@ class InstanceHandle:
         no record. The refusal without the confirmation names the doubt.
         """
         handle = InstanceHandle(self._transport, self.id, self._position)
-        handle._confirmation = {"accept_unrecorded_effects": True}
+        handle._confirmation = {**self._confirmation, "accept_unrecorded_effects": True}
         return handle
 
     def retry(self, from_step: str | None = None) -> Instance:
@@ -181,13 +196,13 @@ class InstanceHandle:
 
     def restart(
         self,
-        input: object,
+        input: object = None,
         *,
         undo: bool = False,
         keep_detached: bool = False,
         resend_signals: bool = False,
     ) -> "InstanceHandle":
-        """Starts a failed, compensated or cancelled instance again with a whole new input.
+        """Starts an ended instance again, with a whole new input or else with its own.
 
         Returns the handle of the new instance. With `undo`, it starts only after the effects of
         the failed one are undone. If undo tasks still run after 10 seconds, the call raises the
@@ -198,12 +213,12 @@ class InstanceHandle:
         body = _restart(
             input, undo=undo, keep_detached=keep_detached, resend_signals=resend_signals
         )
-        new = self._change(Request("POST", f"{self._path}/restart", body=body))
+        new = self._change(Request("POST", f"{self._path}/restart", self._acceptance(), body))
         return InstanceHandle(self._transport, new["workflow_instance_id"], new.get("position"))
 
     def preview_restart(
         self,
-        input: object,
+        input: object = None,
         *,
         undo: bool = False,
         keep_detached: bool = False,
@@ -218,6 +233,10 @@ class InstanceHandle:
             dry_run=True,
         )
         return self._effects(Request("POST", f"{self._path}/restart", body=body, repeatable=True))
+
+    def _acceptance(self) -> dict[str, object]:
+        """The part of the confirmation that cancellations and restarts know."""
+        return {"accept_effects": self._confirmation.get("accept_effects")}
 
     def _repair(self, repair: dict[str, object]) -> Instance:
         body = json_body(repair, "repair")
@@ -377,10 +396,12 @@ class Instances:
         dry_run: bool = False,
         carry: Mapping[str, str] | None = None,
         accept_unrecorded_effects: bool = False,
+        accept_effects: bool = False,
     ) -> builtins.list[MoveResult]:
         """Moves the open instances of a workflow. A refused one has an `error` in its result."""
         query = {**_move_query(to, run, carry), "dry_run": dry_run or None}
         query["accept_unrecorded_effects"] = accept_unrecorded_effects or None
+        query["accept_effects"] = accept_effects or None
         request = Request("POST", path("/workflows/{}/move", workflow), query, repeatable=True)
         results: list[MoveResult] = []
         while True:
@@ -427,7 +448,8 @@ def _move_query(
 
 
 def _restart(input: object, **flags: bool) -> bytes:
-    return json_body({"input": input, **{name: True for name in flags if flags[name]}}, "restart")
+    given = {} if input is None else {"input": input}
+    return json_body({**given, **{name: True for name in flags if flags[name]}}, "restart")
 
 
 def _awaiting_state(signal: Request, seconds: float | None) -> Request:

@@ -164,6 +164,27 @@ public record InstanceFilter(
         stranded);
   }
 
+  /** Returns a copy with other statuses. */
+  public InstanceFilter withStatuses(Set<Status> only) {
+    return new InstanceFilter(
+        only,
+        workflow,
+        ruleId,
+        messageId,
+        errorCode,
+        createdFrom,
+        createdBefore,
+        taskStatuses,
+        parent,
+        businessKey,
+        waitingFor,
+        labels,
+        search,
+        paused,
+        end,
+        stranded);
+  }
+
   /** Returns a time before which no matching instance has ended. */
   public long earliestEnd() {
     return Math.max(createdFrom, end.from());

@@ -74,6 +74,7 @@ public enum ProblemCode implements ProblemKind {
   INSTANCE_ENDED(3006, 409, "Workflow instance has ended"),
   NOT_POSSIBLE(3007, 409, "Not possible in this state"),
   UNDO_UNFINISHED(3008, 409, "Undo tasks have not finished"),
+  EFFECTS_NOT_ACCEPTED(3009, 409, "Effects need acceptance"),
   ANSWER_NOT_ALLOWED(3020, 403, "Sender may not answer"),
   START_NOT_ALLOWED(3140, 403, "Sender may not start the workflow"),
   APPROVAL_AVOIDED(3141, 403, "Operation would avoid an approval"),

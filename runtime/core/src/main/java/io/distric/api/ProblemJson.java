@@ -46,6 +46,9 @@ public final class ProblemJson {
     if (problem.cause() == Cause.UNRECORDED_EFFECTS) {
       out.name("confirm_with").text("accept_unrecorded_effects");
     }
+    if (problem.code().equals(ProblemCode.EFFECTS_NOT_ACCEPTED.code())) {
+      out.name("confirm_with").text("accept_effects");
+    }
     if (!problem.diagnostics().isEmpty()) {
       diagnostics(out, problem.diagnostics());
     }

@@ -430,8 +430,8 @@ public final class PartitionMachine implements LogMachine {
     return engine.previewMoves(moves, now);
   }
 
-  /** Returns the result that a repair would have. Any thread. */
-  synchronized MovePreview previewRepair(Command.RetryInstance repair, long now) {
+  /** Returns the result that a cancellation, a repair or a discard would have. Any thread. */
+  synchronized MovePreview previewRepair(Command repair, long now) {
     return engine.previewRepair(repair, now);
   }
 

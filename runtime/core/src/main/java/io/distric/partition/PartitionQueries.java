@@ -261,7 +261,7 @@ public final class PartitionQueries implements InstanceQueries {
   }
 
   @Override
-  public MovePreview previewRepair(int partition, Command.RetryInstance repair, long now) {
+  public MovePreview previewRepair(int partition, Command repair, long now) {
     return machines.get(partition).previewRepair(repair, now);
   }
 

@@ -159,8 +159,11 @@ public interface InstanceQueries {
     throw new IndexOutOfBoundsException("there is no partition " + partition);
   }
 
-  /** Returns the result that a repair would have, like {@link #previewMoves}. */
-  default MovePreview previewRepair(int partition, Command.RetryInstance repair, long now) {
+  /**
+   * Returns the result that a cancellation, a repair or a discard would have, like {@link
+   * #previewMoves}.
+   */
+  default MovePreview previewRepair(int partition, Command repair, long now) {
     throw new IndexOutOfBoundsException("there is no partition " + partition);
   }
 

@@ -315,8 +315,11 @@ public final class PartitionEngine {
     return atLevel(() -> dryRuns().moves(moves, now));
   }
 
-  /** Returns the result that a repair would have, like {@link #previewMoves}. */
-  public MovePreview previewRepair(Command.RetryInstance repair, long now) {
+  /**
+   * Returns the result that a cancellation, a repair or a discard would have, like {@link
+   * #previewMoves}.
+   */
+  public MovePreview previewRepair(Command repair, long now) {
     return atLevel(() -> dryRuns().repair(repair, now));
   }
 

@@ -121,7 +121,7 @@ public final class RestartLosses {
     for (Step step : root == null ? List.<Step>of() : root.allSteps()) {
       if (started.contains(step.id())) {
         carriedIn(step)
-            .forEach(it -> effects.add(new MoveEffect(Kind.FORGET, step.id(), "the value " + it)));
+            .forEach(it -> effects.add(new MoveEffect(Kind.RESET, step.id(), "the value " + it)));
       }
     }
     return effects;

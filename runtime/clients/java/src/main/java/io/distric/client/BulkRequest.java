@@ -42,9 +42,17 @@ public final class BulkRequest {
         .id(signal.id());
   }
 
-  /** Continues dead letters at a step; null: at the failed one. */
+  /**
+   * Continues dead letters at a step; null: at the failed one. Compensated and cancelled instances
+   * start again, if the filter names their status.
+   */
   public static BulkRequest retry(@Nullable String from) {
     return of("retry").with("from", from);
+  }
+
+  /** Starts ended instances again with their inputs. The filter has to say how they have ended. */
+  public static BulkRequest restart() {
+    return of("restart");
   }
 
   /** Removes dead letters. */
@@ -62,6 +70,7 @@ public final class BulkRequest {
         .with("to", options.get("to"))
         .with("run", run == null ? null : List.of(run.split(",", -1)))
         .with("carry", move.carried().isEmpty() ? null : move.carried())
+        .with(Move.ACCEPT, options.containsKey(Move.ACCEPT) ? true : null)
         .with(Move.ACCEPT_UNRECORDED, options.containsKey(Move.ACCEPT_UNRECORDED) ? true : null);
   }
 
@@ -110,6 +119,11 @@ public final class BulkRequest {
     return with("all", true);
   }
 
+  /** Also changes the instances that need it, see {@link InstanceHandle#acceptEffects}. */
+  public BulkRequest acceptEffects() {
+    return with(Move.ACCEPT, true);
+  }
+
   /** Confirms a retry or a move, see {@link InstanceHandle#acceptUnrecordedEffects}. */
   public BulkRequest acceptUnrecordedEffects() {
     return with(Move.ACCEPT_UNRECORDED, true);
@@ -120,9 +134,7 @@ public final class BulkRequest {
     return with("rate", perSecond);
   }
 
-  /**
-   * Changes nothing. The action counts the instances, and for a move their refusals and effects.
-   */
+  /** Changes nothing. The action counts the instances, and their refusals and effects. */
   public BulkRequest dryRun() {
     return with("dry_run", true);
   }

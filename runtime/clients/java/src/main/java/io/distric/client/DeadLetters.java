@@ -89,9 +89,20 @@ public final class DeadLetters {
   }
 
   private final Transport transport;
+  private final boolean accepts;
 
   DeadLetters(Transport transport) {
+    this(transport, false);
+  }
+
+  private DeadLetters(Transport transport, boolean accepts) {
     this.transport = transport;
+    this.accepts = accepts;
+  }
+
+  /** Returns a copy that accepts effects, see {@link InstanceHandle#acceptEffects}. */
+  public DeadLetters acceptEffects() {
+    return new DeadLetters(transport, true);
   }
 
   /** Groups the dead letters by workflow, step and error code. */
@@ -133,7 +144,22 @@ public final class DeadLetters {
     return change(Request.post("/dead-letters/discard"), instanceIds);
   }
 
+  /** Returns the results and the effects that {@link #retry} would have, and changes nothing. */
+  public List<OperationResult> previewRetry(List<String> instanceIds) {
+    return change(
+        Request.post("/dead-letters/retry").query("dry_run", true).withoutEffect(), instanceIds);
+  }
+
+  /** Returns the results and the effects that {@link #discard} would have, and changes nothing. */
+  public List<OperationResult> previewDiscard(List<String> instanceIds) {
+    return change(
+        Request.post("/dead-letters/discard").query("dry_run", true).withoutEffect(), instanceIds);
+  }
+
   private List<OperationResult> change(Request request, List<String> ids) {
-    return transport.list(request.json(Map.of("instances", ids)), "results", OperationResult::new);
+    return transport.list(
+        request.query(Move.ACCEPT, accepts ? true : null).json(Map.of("instances", ids)),
+        "results",
+        OperationResult::new);
   }
 }

@@ -29,7 +29,9 @@ public final class InstanceHandle {
   private static final long POLL_NANOS_MAX = TimeUnit.SECONDS.toNanos(1);
 
   private final String id;
-  private final boolean acceptsUnrecorded;
+
+  /** The parameter with which its changes are confirmed, or null. */
+  private final @Nullable String acceptance;
 
   /** Has the position of the last change. */
   private volatile Transport transport;
@@ -48,7 +50,7 @@ public final class InstanceHandle {
   }
 
   InstanceHandle(Transport transport, String id) {
-    this(transport, id, false);
+    this(null, transport, id);
   }
 
   InstanceHandle(Transport transport, String id, @Nullable SharedOutputs outputs) {
@@ -56,10 +58,10 @@ public final class InstanceHandle {
     this.outputs = outputs;
   }
 
-  private InstanceHandle(Transport transport, String id, boolean acceptsUnrecorded) {
+  private InstanceHandle(@Nullable String acceptance, Transport transport, String id) {
     this.transport = transport;
     this.id = id;
-    this.acceptsUnrecorded = acceptsUnrecorded;
+    this.acceptance = acceptance;
   }
 
   /** Returns the id of the instance. */
@@ -167,8 +169,20 @@ public final class InstanceHandle {
 
   /** Like {@link #cancel}, but ends the instance without undoing its tasks. */
   public Instance cancelNow(@Nullable String reason) {
-    return call(
-        Request.post("/instances/{}/cancel", id).query("now", true).query("reason", reason));
+    return call(accepted("/instances/{}/cancel").query("now", true).query("reason", reason));
+  }
+
+  /**
+   * Returns what a cancellation would undo and leave, and how the instance would end. Changes
+   * nothing.
+   *
+   * @param now true for {@link #cancelNow}
+   */
+  public List<MoveEffect> previewCancel(boolean now) {
+    return effects(
+        Request.post("/instances/{}/cancel", id)
+            .query("now", now ? true : null)
+            .query("dry_run", true));
   }
 
   /**
@@ -191,7 +205,17 @@ public final class InstanceHandle {
    * confirmation names the doubt.
    */
   public InstanceHandle acceptUnrecordedEffects() {
-    return new InstanceHandle(transport, id, true);
+    return new InstanceHandle(
+        acceptance == null ? Move.ACCEPT_UNRECORDED : acceptance, transport, id);
+  }
+
+  /**
+   * Returns a handle whose changes may repeat or abandon effects. Without it, a change is refused
+   * with the code {@code DC-3009} if one of its effects {@linkplain MoveEffect#needsAcceptance
+   * needs acceptance}.
+   */
+  public InstanceHandle acceptEffects() {
+    return new InstanceHandle(Move.ACCEPT, transport, id);
   }
 
   /** Continues a failed instance. Its completed tasks keep their results. */
@@ -253,7 +277,7 @@ public final class InstanceHandle {
    * as cancelled.
    */
   public Instance undo() {
-    return call(Request.post("/instances/{}/repair", id).json(Map.of("undo", true)));
+    return call(accepted("/instances/{}/repair").json(Map.of("undo", true)));
   }
 
   /** Returns the effects that {@link #undo} would have, and changes nothing. */
@@ -300,14 +324,19 @@ public final class InstanceHandle {
     return effects(request);
   }
 
+  /** Starts an ended instance again with the same input, and returns the new instance. */
+  public Instance restart() {
+    return restart(null, Set.of());
+  }
+
   /**
-   * Starts a failed, compensated or cancelled instance again with another input.
+   * Starts an ended instance again with another input.
    *
    * @param input the whole input
    * @return the new instance
    */
   public Instance restart(Object input) {
-    return call(Request.post("/instances/{}/restart", id).json(Map.of("input", input)));
+    return call(accepted("/instances/{}/restart").json(Map.of("input", input)));
   }
 
   /**
@@ -320,13 +349,12 @@ public final class InstanceHandle {
    *     undo tasks are still running; repeat the call to start it
    */
   public Instance undoAndRestart(Object input) {
-    return call(
-        Request.post("/instances/{}/restart", id).json(Map.of("input", input, "undo", true)));
+    return call(accepted("/instances/{}/restart").json(Map.of("input", input, "undo", true)));
   }
 
-  /** Does the same as {@link #restart(Object)}, with options. */
-  public Instance restart(Object input, Set<RestartOption> options) {
-    return call(Request.post("/instances/{}/restart", id).json(restartBody(input, options)));
+  /** Does the same as {@link #restart(Object)}, with options. Null keeps the input. */
+  public Instance restart(@Nullable Object input, Set<RestartOption> options) {
+    return call(accepted("/instances/{}/restart").json(restartBody(input, options)));
   }
 
   /**
@@ -335,21 +363,31 @@ public final class InstanceHandle {
    *
    * @throws ProblemException if the restart would be refused
    */
-  public List<MoveEffect> previewRestart(Object input, Set<RestartOption> options) {
+  public List<MoveEffect> previewRestart(@Nullable Object input, Set<RestartOption> options) {
     Map<String, Object> body = restartBody(input, options);
     body.put("dry_run", true);
-    return effects(Request.post("/instances/{}/restart", id).json(body));
+    return effects(accepted("/instances/{}/restart").json(body));
   }
 
-  private static Map<String, Object> restartBody(Object input, Set<RestartOption> options) {
+  private static Map<String, Object> restartBody(
+      @Nullable Object input, Set<RestartOption> options) {
     Map<String, Object> body = new LinkedHashMap<>();
-    body.put("input", input);
+    if (input != null) {
+      body.put("input", input);
+    }
     options.forEach(option -> body.put(option.name().toLowerCase(Locale.ROOT), true));
     return body;
   }
 
   private Request confirmable(String path) {
-    return Request.post(path, id).query(Move.ACCEPT_UNRECORDED, acceptsUnrecorded ? true : null);
+    return acceptance == null
+        ? Request.post(path, id)
+        : Request.post(path, id).query(acceptance, true);
+  }
+
+  /** For the changes that do not know the confirmation of unrecorded effects. */
+  private Request accepted(String path) {
+    return Move.ACCEPT.equals(acceptance) ? confirmable(path) : Request.post(path, id);
   }
 
   private List<MoveEffect> effects(Request dryRun) {

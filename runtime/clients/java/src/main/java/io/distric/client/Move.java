@@ -9,6 +9,7 @@ import java.util.TreeMap;
 /** Says how instances move to another version of their workflow. Immutable. */
 public final class Move {
 
+  static final String ACCEPT = "accept_effects";
   static final String ACCEPT_UNRECORDED = "accept_unrecorded_effects";
 
   private final Parameters parameters;
@@ -56,6 +57,11 @@ public final class Move {
   /** Confirms the move and its retry, see {@link InstanceHandle#acceptUnrecordedEffects}. */
   public Move acceptUnrecordedEffects() {
     return new Move(parameters.with(ACCEPT_UNRECORDED, true), carried);
+  }
+
+  /** Lets the move repeat or abandon effects, see {@link InstanceHandle#acceptEffects}. */
+  public Move acceptEffects() {
+    return new Move(parameters.with(ACCEPT, true), carried);
   }
 
   boolean retries() {

@@ -90,12 +90,12 @@ public final class DryRuns {
 
   /** Returns the result that each move would have at a time. */
   public List<MovePreview> moves(List<Command.MoveInstance> moves, long now) {
-    return moves.stream().map(new MovePreviews(context, language, state, now)::of).toList();
+    return moves.stream().map(new MovePreviews(context, language, state, now, this::ofCancel)::of).toList();
   }
 
-  /** Returns the result that a repair would have at a time. */
-  public MovePreview repair(Command.RetryInstance repair, long now) {
-    return new MovePreviews(context, language, state, now).of(repair);
+  /** Returns the result that a cancellation, a repair or a discard would have at a time. */
+  public MovePreview repair(Command repair, long now) {
+    return new MovePreviews(context, language, state, now, this::ofCancel).of(repair);
   }
 
   /** Returns what a cancellation would do now; null unless the instance decides once. */

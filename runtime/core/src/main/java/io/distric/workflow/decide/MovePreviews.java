@@ -1,34 +1,45 @@
 package io.distric.workflow.decide;
 
+import io.distric.api.StandingEffects;
+import io.distric.api.Status;
 import io.distric.command.ChildWorkflows;
 import io.distric.command.Command;
 import io.distric.command.Entry;
 import io.distric.command.Pause;
+import io.distric.command.Retry;
 import io.distric.workflow.decide.draft.EntryContext;
 import io.distric.workflow.decide.draft.Families;
+import io.distric.workflow.decide.repair.LeftEffects;
 import io.distric.workflow.decide.repair.MoveComparison;
 import io.distric.workflow.decide.repair.MoveObstacles;
 import io.distric.workflow.decide.repair.Moves;
 import io.distric.workflow.decide.repair.Retries;
 import io.distric.workflow.outcome.Applied;
+import io.distric.workflow.outcome.MoveEffect;
 import io.distric.workflow.outcome.MovePreview;
 import io.distric.workflow.outcome.Outcome;
 import io.distric.workflow.plan.WorkflowLanguage;
 import io.distric.workflow.state.DefinitionTable;
 import io.distric.workflow.state.EngineState;
 import io.distric.workflow.state.TrialState;
+import io.distric.workflow.state.ending.EndVerdict;
 import io.distric.workflow.state.instance.InstanceHeader;
 import io.distric.workflow.state.instance.InstanceState;
+import io.distric.workflow.state.instance.Lineage;
+import io.distric.workflow.state.instance.Phase;
+import io.distric.workflow.state.views.EffectLists;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.UUID;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the effects of moves and repairs. Each one is applied to a {@link TrialState} by the
- * processor of log entries, so that a dry run cannot differ from the operation. Used for one query,
- * on the apply thread.
+ * Finds the effects of the commands of operators. Each one is applied to a {@link TrialState} by
+ * the processor of log entries, so that a dry run cannot differ from the operation. Used for one
+ * query, on the apply thread.
  */
 final class MovePreviews {
 
@@ -40,10 +51,14 @@ final class MovePreviews {
   private final EngineState state;
   private final long now;
 
+  /** See {@code DryRuns.ofCancel}. */
+  private final Function<InstanceState, @Nullable EndVerdict> verdicts;
+
   /** The definitions that the state does not have. */
   private final DefinitionTable sent;
 
-  MovePreviews(EntryContext context, WorkflowLanguage language, EngineState state, long now) {
+  MovePreviews(EntryContext context, WorkflowLanguage language, EngineState state, long now, Function<InstanceState, @Nullable EndVerdict> verdicts) {
+ this.verdicts = verdicts;
     this.context = context;
     this.language = language;
     this.state = state;
@@ -51,7 +66,18 @@ final class MovePreviews {
     this.sent = state.definitions.emptyCopy();
   }
 
-  MovePreview of(Command.MoveInstance move) {
+  /** Returns the effects of a move, a cancellation, a retry, a repair or a discard. */
+  MovePreview of(Command command) {
+    return switch (command) {
+      case Command.MoveInstance move -> ofMove(move);
+      case Command.RetryInstance retry -> ofRetry(retry);
+      case Command.CancelInstance cancel -> ofCancel(cancel);
+      case Command.DiscardDeadLetter discard -> ofDiscard(discard.instance());
+      default -> throw new IllegalArgumentException("there is no dry run of " + command.getClass());
+    };
+  }
+
+  private MovePreview ofMove(Command.MoveInstance move) {
     InstanceState open = state.instances.get(move.instance());
     InstanceState instance = open == null ? state.deadLetters.get(move.instance()) : open;
     Outcome refusal =
@@ -65,17 +91,96 @@ final class MovePreviews {
     return tryOut(move, family, uses);
   }
 
-  /** Returns the effects of a repair. */
-  MovePreview of(Command.RetryInstance retry) {
+  private MovePreview ofRetry(Command.RetryInstance retry) {
     InstanceState failed = state.deadLetters.get(retry.instance());
     if (failed == null) {
       return new MovePreview(Retries.notFound(retry.instance()), List.of());
     }
     Outcome refusal = new Retries(state).keyInUse(context, failed);
     List<InstanceState> family = Families.of(failed, state.instances);
-    return refusal == null
-        ? tryOut(retry, family, definitions(family))
-        : new MovePreview(refusal, List.of());
+    if (refusal != null) {
+      return new MovePreview(refusal, List.of());
+    }
+    MovePreview tried = tryOut(retry, family, definitions(family));
+    if (tried.outcome() != Outcome.Done.DONE || !retry.way().equals(new Retry.UndoOnly(false))) {
+      return tried;
+    }
+    return done(left(failed).ofUndo(), tried.effects());
+  }
+
+  private MovePreview ofDiscard(UUID id) {
+    InstanceState failed = state.deadLetters.get(id);
+    return failed == null
+        ? new MovePreview(Retries.notFound(id), List.of())
+        : done(withoutUndo(failed), List.of());
+  }
+
+  private List<MoveEffect> withoutUndo(InstanceState instance) {
+    return instance.effects == null
+        ? List.of(new MoveEffect(MoveEffect.Kind.ABANDON, "", "its effects have no record"))
+        : left(instance).ofEndWithoutUndo();
+  }
+
+  private MovePreview ofCancel(Command.CancelInstance cancel) {
+    InstanceState target = state.instances.get(cancel.instance());
+    if (target == null) {
+      return new MovePreview(
+          new Outcome.Rejection(
+              Outcome.Reason.NOT_FOUND,
+              "there is no open instance with the id " + cancel.instance()),
+          List.of());
+    }
+    InstanceState outermost = Lineage.of(target, state.instances::get).outermost();
+    List<InstanceState> family = Families.of(outermost, state.instances);
+    boolean endsAtOnce = cancel.now() && target.header.nesting == null;
+    List<MoveEffect> end = List.of(MoveEffect.end(Status.CANCELLED));
+    if (family.size() > Families.NESTED_MAX + 1) {
+      return endsAtOnce
+          ? done(withoutUndo(target), end)
+          : done(List.of(new MoveEffect(MoveEffect.Kind.MORE, "", Families.TOO_MANY)), List.of());
+    }
+    EngineState trial = TrialState.of(state, language, family, definitions(family));
+    Applied cancelled = apply(trial, cancel);
+    if (cancelled.outcomes().getFirst() instanceof Outcome.Rejection refusal) {
+      return new MovePreview(refusal, List.of());
+    }
+    if (endsAtOnce) {
+      return done(withoutUndo(target), end);
+    }
+    EndVerdict verdict =
+        target.header.nesting == null && target.phase == Phase.MAIN ? verdicts.apply(target) : null;
+    if (verdict != null && trial.instances.get(cancel.instance()) != null) {
+      return done(effects(verdict), List.of());
+    }
+    return new MovePreview(
+        Outcome.Done.DONE,
+        new TrialEnding(
+                context.partition(), language, trial, cancel.instance(), outermost.header.id())
+            .effects(cancelled, left(outermost)));
+  }
+
+  private static List<MoveEffect> effects(EndVerdict verdict) {
+    List<MoveEffect> effects = new ArrayList<>();
+    verdict.undos().forEach(it -> effects.add(new MoveEffect(MoveEffect.Kind.COMPENSATE, it.step(), it.undo())));
+    for (StandingEffects.Listed stays : verdict.stays()) {
+      String why = stays.undo().isEmpty() ? "no undo" : "its undo '" + stays.undo() + "' will not run";
+      effects.add(new MoveEffect(MoveEffect.Kind.REMAIN, stays.step(), why, 0, 0, "", stays.certain()));
+    }
+    verdict.troubles().forEach(it -> effects.add(MoveEffect.trouble(it)));
+    effects.add(MoveEffect.end(verdict.troubles().isEmpty() ? Status.CANCELLED : Status.FAILED));
+    return effects;
+  }
+
+  private LeftEffects left(InstanceState instance) {
+    return new LeftEffects(
+        instance.effects == null ? null : EffectLists.withOpen(instance, state.instances::get),
+        instance.header.plan,
+        context.definitions().childrenOf(instance.header.fields));
+  }
+
+  private static MovePreview done(List<MoveEffect> first, List<MoveEffect> last) {
+    return new MovePreview(
+        Outcome.Done.DONE, Stream.concat(first.stream(), last.stream()).toList());
   }
 
   private MovePreview tryOut(

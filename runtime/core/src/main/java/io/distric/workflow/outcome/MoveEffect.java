@@ -1,13 +1,15 @@
 package io.distric.workflow.outcome;
 
 import io.distric.api.StandingEffects;
+import io.distric.api.Status;
+import io.distric.api.ends.Trouble;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Something that happens to an instance at a move, a repair, a retry or a restart.
+ * Something that happens to an instance at a cancellation, a move or a repair.
  *
  * @param step the step, such as {@code reminders[1].pause}; empty for the instance itself
  * @param detail depends on the kind; can be empty
@@ -15,7 +17,8 @@ import org.jspecify.annotations.Nullable;
  * @param to a timer's time after the move; 0: none
  * @param subject a short form of the detail that is the same for all instances, such as the name of
  *     a missing value; empty if there is none
- * @param certain whether an effect that remains after an undo has happened for sure; otherwise null
+ * @param certain whether an effect that remains or is abandoned has happened for sure; otherwise
+ *     null
  */
 public record MoveEffect(
     Kind kind,
@@ -52,14 +55,20 @@ public record MoveEffect(
     CANCEL,
     /** The undo of an effect is new or gets other parameters. The detail says which. */
     UNDO,
-    /** An effect can no longer be undone, or cannot get its new undo. The detail says why. */
+    /** An effect stays, or cannot get its new undo. The detail says why. */
     REMAIN,
+    /** An effect may not stay, but nothing will undo or settle it. The detail says why. */
+    ABANDON,
     /** The move adds a carried value to a loop, or drops one. The detail names it. */
     CARRY,
     /** The next round lacks a value that it reads from the last one. The detail names it. */
     MISSING,
-    /** A retry forgets rounds, carried values or signals. The detail names them. */
+    /** A retry forgets rounds or signals. The detail names them. */
     FORGET,
+    /** A carried value begins with its first value again. The detail names it. */
+    RESET,
+    /** The result of a repaired step lacks parts that other steps read. The detail names them. */
+    UNFIT,
     /** An effect stands, but the carried values do not include its round. The detail is its key. */
     UNCOUNTED,
     /**
@@ -71,20 +80,32 @@ public record MoveEffect(
     DOUBT,
     /** A task can run again although its effect stands or is possible, see {@link Repeats}. */
     REPEAT,
+    /** A task in doubt is sent again with its idempotency key, which prevents a second effect. */
+    RESEND,
     /** If a task with a possible effect is refused, its block {@code on refusal} runs. */
     REFUSAL,
     /** The retry reaches the same {@code fail} again. The detail says what to do instead. */
     FUTILE,
-    /** A restart first undoes an effect. The detail names the undo task. */
+    /** An effect is undone. The detail names the undo task. */
     COMPENSATE,
     /** A detached instance stays beside the new instance. The detail names it. */
     KEEP,
     /** The same, but it has started with values that the restart changes. */
     OUTDATED,
+    /** Something makes the instance a dead letter. The detail is the kind of the trouble. */
+    TROUBLE,
     /** The instance ends. The detail is its status. */
     END,
     /** The list is incomplete. The detail says why. */
     MORE;
+
+    /** Returns whether an action with such an effect is refused until an operator accepts it. */
+    public boolean needsAcceptance() {
+      return switch (this) {
+        case REPEAT, ABANDON, REFUSAL, DOUBT, OUTDATED, MISSING, RESET, UNFIT -> true;
+        default -> false;
+      };
+    }
 
     /** Returns the name in the API. */
     public String word() {
@@ -118,9 +139,14 @@ public record MoveEffect(
     return new MoveEffect(Kind.MISSING, loop, detail, 0, 0, value);
   }
 
-  /** Returns the entry for an effect that remains after all undos, because it has none. */
-  public static MoveEffect remaining(StandingEffects.Listed effect) {
-    return new MoveEffect(Kind.REMAIN, effect.step(), "no undo", 0, 0, "", effect.certain());
+  /** Returns the entry for a reason why the instance becomes a dead letter. */
+  public static MoveEffect trouble(Trouble trouble) {
+    return new MoveEffect(Kind.TROUBLE, trouble.step(), trouble.kind().word());
+  }
+
+  /** Returns the entry for the end of the instance. */
+  public static MoveEffect end(Status status) {
+    return new MoveEffect(Kind.END, "", status.word());
   }
 
   /** Returns the effects of the kind {@link Kind#UNCOUNTED}. */

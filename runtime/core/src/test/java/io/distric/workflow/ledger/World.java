@@ -158,8 +158,13 @@ final class World {
   private void named(MoveEffect effect) {
     List<String> path = CountedEffects.steps(effect.step());
     if (path.size() > 1
-        && effect.kind() != MoveEffect.Kind.REPEAT
-        && effect.kind() != MoveEffect.Kind.REFUSAL) {
+        && effect.certain() == null
+        && !Set.of(
+                MoveEffect.Kind.REPEAT,
+                MoveEffect.Kind.RESEND,
+                MoveEffect.Kind.REFUSAL,
+                MoveEffect.Kind.COMPENSATE)
+            .contains(effect.kind())) {
       journal.add("    the dry run names " + effect.step() + ": " + effect.detail());
       ledger.forget(catalog.step(path.getLast()));
     }

@@ -191,10 +191,22 @@ final class ShopStory {
   /** A dry run is no decision, so it can warn of more than it did in the release. */
   private static MovePreview released(MovePreview preview) {
     Set<MoveEffect.Kind> warnings =
-        EnumSet.of(MoveEffect.Kind.MISSING, MoveEffect.Kind.FORGET, MoveEffect.Kind.FUTILE);
+        EnumSet.of(
+            MoveEffect.Kind.MISSING,
+            MoveEffect.Kind.FORGET,
+            MoveEffect.Kind.RESET,
+            MoveEffect.Kind.COMPENSATE,
+            MoveEffect.Kind.FUTILE);
     return new MovePreview(
         preview.outcome(),
-        preview.effects().stream().filter(it -> !warnings.contains(it.kind())).toList());
+        preview.effects().stream()
+            .filter(it -> !warnings.contains(it.kind()) && it.certain() == null)
+            .map(
+                it ->
+                    it.kind() == MoveEffect.Kind.RESEND
+                        ? new MoveEffect(MoveEffect.Kind.REPEAT, it.step(), it.detail())
+                        : it)
+            .toList());
   }
 
   private void apply(Command command) {

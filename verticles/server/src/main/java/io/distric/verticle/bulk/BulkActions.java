@@ -111,6 +111,13 @@ final class BulkActions {
       NamePatterns allowed)
       throws IOException {
     RefusedException.ifPresent(gateway.catchUp().join());
+    if (!isUpgraded()
+        && (request.selectsClosed() || request.operation() instanceof BulkOperation.Restart)) {
+      throw new RefusedException(
+          ProblemCode.NOT_POSSIBLE.problem(
+              "a bulk action cannot start instances again until the upgrade is finished; run"
+                  + " 'distric cluster finish-upgrade', or restart them one by one"));
+    }
     String unique =
         sender.name() + '\n' + sender.workflows() + '\n' + (key == null ? UUID.randomUUID() : key);
     String id = Sha256.hex(unique).substring(0, ID_LENGTH);
@@ -175,6 +182,11 @@ final class BulkActions {
                   .formatted(earlier.id())));
     }
     return new Changed<>(Action.of(earlier, table.values()), gateway.position());
+  }
+
+  /** Returns whether no node of 2.2.0 can read the stored actions. */
+  boolean isUpgraded() {
+    return commands.repairs().isUpgraded().getAsBoolean();
   }
 
   private void requireRoom() {

@@ -14,8 +14,8 @@ import io.distric.verticle.instances.PageRequest;
 import io.distric.verticle.instances.Signals;
 import io.distric.verticle.instances.WorkflowMoves;
 import io.distric.verticle.refusal.RefusedException;
+import io.distric.verticle.repair.Acceptance;
 import io.distric.verticle.repair.GivenValues;
-import io.distric.verticle.repair.UnrecordedEffects;
 import io.distric.verticle.route.JsonBody;
 import io.distric.verticle.route.Parameters;
 import java.math.BigDecimal;
@@ -31,6 +31,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -49,7 +50,16 @@ final class BulkBody {
   private static final List<String> SHARED =
       List.of("action", "filter", "all", "rate", "dry_run", CONFIRMS);
   private static final List<String> ACTIONS =
-      List.of("cancel", "signal", "retry", "discard", "move", "move_and_retry", "pause", "resume");
+      List.of(
+          "cancel",
+          "signal",
+          "retry",
+          "restart",
+          "discard",
+          "move",
+          "move_and_retry",
+          "pause",
+          "resume");
   private static final List<String> FLAGS =
       List.of("needs_attention", "approvals", "paused", "stranded_effects");
   private static final List<String> OF_DEAD_LETTERS =
@@ -116,10 +126,17 @@ final class BulkBody {
     return Json.text(new Value.Fields(body));
   }
 
-  /** Leaves out the confirmed dry run, because a repeated command has made a new one. */
-  static String toStore(Value.Fields body) {
+  /**
+   * Leaves out the confirmed dry run, because a repeated command has made a new one.
+   *
+   * @param isUpgraded false: nodes of 2.2.0 can read the body, and no effect needs acceptance
+   */
+  static String toStore(Value.Fields body, boolean isUpgraded) {
     SequencedMap<String, Value> kept = new LinkedHashMap<>(body.fields());
     kept.remove(CONFIRMS);
+    if (!isUpgraded) {
+      kept.remove(Acceptance.ALL);
+    }
     return new String(Json.write(new Value.Fields(kept)), StandardCharsets.UTF_8);
   }
 
@@ -132,6 +149,7 @@ final class BulkBody {
     Conditions given = new Conditions(name -> conditions.getOrDefault(name, List.of()));
     InstanceFilter filter = PageRequest.filter(given);
     BulkOperation operation = operation(filter);
+    Acceptance accepted = acceptance(operation);
     for (String key : body.fields().fields().keySet()) {
       if (!known.contains(key)) {
         throw RefusedException.badParameter(
@@ -148,7 +166,9 @@ final class BulkBody {
     BulkRequest request =
         new BulkRequest(
             operation,
+            accepted,
             filter,
+            closed(operation, filter, conditions.keySet()),
             Exclusions.of(given),
             OF_DEAD_LETTERS.stream().anyMatch(conditions::containsKey)
                 ? DeadLetterSelection.of(given)
@@ -162,8 +182,34 @@ final class BulkBody {
     return request;
   }
 
+  private Acceptance acceptance(BulkOperation operation) {
+    boolean hasDoubts =
+        operation instanceof BulkOperation.Retry || operation instanceof BulkOperation.Move;
+    return Acceptance.of(
+        name ->
+            operation.action() != null && (hasDoubts || name.equals(Acceptance.ALL)) && flag(name));
+  }
+
+  /** A filter that only names a workflow must not run all its past instances again. */
+  private static Set<Status> closed(
+      BulkOperation operation, InstanceFilter filter, Set<String> conditions) {
+    boolean restarts = operation instanceof BulkOperation.Restart;
+    if (conditions.contains("status") || (restarts && conditions.contains("end_reason"))) {
+      return filter.statuses().stream()
+          .filter(operation.reachesClosed()::contains)
+          .collect(Collectors.toUnmodifiableSet());
+    }
+    if (restarts) {
+      throw RefusedException.badParameter(
+          "a restart needs the filter 'status' or 'end_reason', which says how the instances have"
+              + " ended",
+          "filter");
+    }
+    return Set.of();
+  }
+
   private static void requireReach(BulkRequest request) {
-    if (!request.selectsOpen() && !request.selectsDeadLetters()) {
+    if (!request.selectsClosed() && !request.selectsOpen() && !request.selectsDeadLetters()) {
       BulkOperation operation = request.operation();
       List<String> reach = new ArrayList<>();
       if (operation.reachesOpen()) {
@@ -172,10 +218,13 @@ final class BulkBody {
       if (operation.reachesDeadLetters()) {
         reach.add("dead letters");
       }
+      operation.reachesClosed().stream()
+          .sorted()
+          .forEach(it -> reach.add(it.word() + " instances"));
       String advice =
-          operation.retries() && request.filter().statuses().contains(Status.COMPENSATED)
-              ? "; retry compensated instances in the console's list of instances, or each with"
-                  + " 'distric instance retry'"
+          operation instanceof BulkOperation.Retry
+                  && request.filter().statuses().equals(Set.of(Status.COMPLETED))
+              ? "; use the action 'restart'"
               : "";
       throw RefusedException.badParameter(
           "the action '%s' applies to %s, but the filter selects only other instances"
@@ -231,9 +280,8 @@ final class BulkBody {
     return switch (action) {
       case "cancel" -> new BulkOperation.Cancel(reason("an operator cancelled it"), flag("now"));
       case "signal" -> signal();
-      case "retry" ->
-          new BulkOperation.Retry(
-              value("from") == null ? null : body.text("from"), flag(UnrecordedEffects.ACCEPT));
+      case "retry" -> new BulkOperation.Retry(value("from") == null ? null : body.text("from"));
+      case "restart" -> new BulkOperation.Restart();
       case "discard" -> new BulkOperation.Discard();
       case "move" -> move(filter, false);
       case "move_and_retry" -> move(filter, true);
@@ -271,9 +319,7 @@ final class BulkBody {
             ? new String(body.json("to"), StandardCharsets.UTF_8)
             : optionalText("to");
     return new BulkOperation.Move(
-        workflow,
-        WorkflowMoves.parseVersion(version),
-        new MoveOptions(steps, retry, carry(), flag(UnrecordedEffects.ACCEPT)));
+        workflow, WorkflowMoves.parseVersion(version), new MoveOptions(steps, retry, carry()));
   }
 
   private SortedMap<String, String> carry() {

@@ -6,18 +6,20 @@ import io.distric.api.Event;
 import io.distric.api.InstanceRecord;
 import io.distric.api.Status;
 import io.distric.command.PauseMark;
-import io.distric.command.Retry;
 import io.distric.verticle.instances.DeadLetters;
+import io.distric.verticle.instances.InstanceRepairs;
 import io.distric.verticle.instances.Instances;
 import io.distric.verticle.instances.Signals;
 import io.distric.verticle.instances.WorkflowMoves;
 import io.distric.verticle.refusal.RefusedException;
 import io.distric.verticle.repair.Losses;
+import io.distric.verticle.repair.RepairAction;
 import io.distric.workflow.InstanceQueries;
 import io.distric.workflow.outcome.MoveEffect;
 import io.distric.workflow.state.messages.SentSignal;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.Function;
@@ -30,6 +32,7 @@ import java.util.stream.Collectors;
 record BulkCommands(
     InstanceQueries queries,
     Instances instances,
+    InstanceRepairs repairs,
     Signals signals,
     DeadLetters deadLetters,
     Function<String, WorkflowMoves.Target> workflows) {
@@ -65,7 +68,11 @@ record BulkCommands(
           queries
               .sentSignal(SentSignal.Key.of(order.sender().name(), instance.id(), signalKey(order)))
               .isPresent();
-      case BulkOperation.Retry _, BulkOperation.Discard _ -> hasLeft(instance, failedAt);
+      case BulkOperation.Retry _, BulkOperation.Restart _ ->
+          isClosed(instance, failedAt)
+              ? queries.restartOf(instance.id()).isPresent()
+              : hasLeft(instance, failedAt);
+      case BulkOperation.Discard _ -> hasLeft(instance, failedAt);
       case BulkOperation.Move move ->
           move.options().retry() ? hasLeft(instance, failedAt) : target(move).isReachedBy(instance);
       case BulkOperation.Pause _ -> isPaused(instance);
@@ -77,6 +84,11 @@ record BulkCommands(
     Event.Failure error = instance.error();
     return instance.status() == Status.CANCELLED
         || (!cancel.now() && error != null && error.code().equals("cancelled"));
+  }
+
+  /** A dead letter that its retry has compensated has ended at another time. */
+  private static boolean isClosed(InstanceRecord instance, long endedAt) {
+    return instance.status() != Status.FAILED && instance.completedAt() == endedAt;
   }
 
   /** Returns whether a dead letter was retried or discarded, even if it has failed again. */
@@ -97,35 +109,50 @@ record BulkCommands(
   /**
    * Changes an instance, unless an earlier call has done so.
    *
-   * @return the {@link Losses} that a dry run has found immediately before
+   * @return the {@link Losses} that a dry run has found immediately before, and the end of a
+   *     cancelled instance as a dead letter
    * @throws RefusedException if the change is refused, or its outcome is unknown
    */
-  List<MoveEffect> apply(BulkOrder order, BulkOperation operation, BulkProgress.Target target)
+  List<MoveEffect> apply(BulkOrder order, BulkRequest request, BulkProgress.Target target)
       throws IOException {
     UUID id = target.id();
+    BulkOperation operation = request.operation();
     InstanceRecord instance = instances.local(id);
     if (hasEffect(order, operation, instance, target.failedAt())) {
-      return List.of();
+      return counted(operation, List.of(), instance);
     }
     checkRetry(operation, id);
-    boolean retries = !(operation instanceof BulkOperation.Move move) || move.options().retry();
-    List<MoveEffect> losses =
-        operation.isConfirmed() || Losses.arePossible(instance, retries)
-            ? Losses.among(Losses.expected(() -> preview(order, operation, id)))
-            : List.of();
     Client client = order.sender().client();
+    RepairAction action = operation.action();
+    if (action != null) {
+      var done = repairs.apply(id, action, request.accepted(), client, _ -> {});
+      return counted(operation, done.effects(), done.changed().value());
+    }
     var _ =
         switch (operation) {
-          case BulkOperation.Cancel it -> instances.cancel(id, it.reason(), it.now(), client);
           case BulkOperation.Signal it ->
               signals.toInstance(NamePatterns.ALL, id, signal(order, it));
-          case BulkOperation.Retry it -> instances.retry(id, it.from(), it.confirmed(), client);
-          case BulkOperation.Discard _ -> deadLetters.discard(id);
-          case BulkOperation.Move it -> instances.move(id, it.to(), it.options(), client);
           case BulkOperation.Pause it -> instances.pause(id, it.reason(), client);
-          case BulkOperation.Resume _ -> instances.resume(id);
+          default -> instances.resume(id);
         };
-    return losses;
+    return List.of();
+  }
+
+  private static List<MoveEffect> counted(
+      BulkOperation operation, List<MoveEffect> predicted, InstanceRecord after) {
+    List<MoveEffect> effects =
+        new ArrayList<>(
+            predicted.stream()
+                .filter(it -> Losses.isNamed(it) || it.kind() == MoveEffect.Kind.CARRY)
+                .toList());
+    boolean fails =
+        after.status().terminal()
+            ? after.status() == Status.FAILED
+            : predicted.contains(BulkTally.DEAD_LETTER);
+    if (operation instanceof BulkOperation.Cancel && fails) {
+      effects.add(BulkTally.DEAD_LETTER);
+    }
+    return effects;
   }
 
   private void checkRetry(BulkOperation operation, UUID id) {
@@ -150,23 +177,13 @@ record BulkCommands(
   }
 
   /**
-   * Returns the effects that a move would have, or the {@link Losses} of a retry. Other operations
-   * have no preview.
+   * Returns the effects that an operation would have; none if it has no dry run.
    *
-   * @throws RefusedException if the move would be refused
+   * @throws RefusedException if it would be refused although its effects are accepted
    */
   List<MoveEffect> preview(BulkOrder order, BulkOperation operation, UUID id) throws IOException {
-    Client client = order.sender().client();
     checkRetry(operation, id);
-    if (operation instanceof BulkOperation.Retry it) {
-      return Losses.among(
-          Losses.expected(
-              () ->
-                  instances.previewOfDeadLetter(
-                      id, Retry.from(it.from()), it.confirmed(), client)));
-    }
-    return operation instanceof BulkOperation.Move it
-        ? instances.previewMove(id, it.to(), it.options(), client)
-        : List.of();
+    RepairAction action = operation.action();
+    return action == null ? List.of() : repairs.preview(id, action, order.sender().client());
   }
 }

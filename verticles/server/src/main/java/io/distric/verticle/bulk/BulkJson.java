@@ -1,7 +1,9 @@
 package io.distric.verticle.bulk;
 
 import io.distric.codec.JsonText;
+import io.distric.workflow.outcome.MoveEffect;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /** Writes bulk actions as JSON. */
@@ -25,7 +27,12 @@ final class BulkJson {
     if (progress.total() >= 0) {
       out.name("total").number(progress.total());
     }
-    out.name("done").number(progress.done()).name("unchanged").number(progress.unchanged());
+    long deadLetters = progress.deadLetters(request.operation());
+    out.name("done").number(progress.done() - deadLetters);
+    if (request.operation() instanceof BulkOperation.Cancel) {
+      out.name("dead_letters").number(deadLetters);
+    }
+    out.name("unchanged").number(progress.unchanged());
     out.name("refused").number(progress.tally().refused());
     out.name("unknown").ids(progress.unknown());
     write(out, progress.tally());
@@ -42,6 +49,10 @@ final class BulkJson {
     for (BulkTally.Group effect : tally.effects()) {
       out.object().name("kind").text(effect.kind());
       out.optional("step", orNull(effect.step())).optional("detail", orNull(effect.detail()));
+      if (Arrays.stream(MoveEffect.Kind.values())
+          .anyMatch(it -> it.needsAcceptance() && it.word().equals(effect.kind()))) {
+        out.name("needs_acceptance").bool(true);
+      }
       end(out, effect);
     }
     out.endList();

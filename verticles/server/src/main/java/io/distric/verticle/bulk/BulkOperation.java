@@ -1,7 +1,10 @@
 package io.distric.verticle.bulk;
 
+import io.distric.api.Status;
 import io.distric.command.MoveOptions;
+import io.distric.verticle.repair.RepairAction;
 import java.util.OptionalLong;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** What a bulk action does to each instance. */
@@ -12,6 +15,7 @@ sealed interface BulkOperation {
       case Cancel _ -> "cancel";
       case Signal _ -> "signal";
       case Retry _ -> "retry";
+      case Restart _ -> "restart";
       case Discard _ -> "discard";
       case Move move -> move.options().retry() ? "move_and_retry" : "move";
       case Pause _ -> "pause";
@@ -23,20 +27,38 @@ sealed interface BulkOperation {
   default boolean reachesOpen() {
     return switch (this) {
       case Cancel _, Signal _, Pause _, Resume _ -> true;
-      case Retry _, Discard _ -> false;
+      case Retry _, Restart _, Discard _ -> false;
       case Move move -> !move.options().retry();
     };
   }
 
-  /** Returns whether it continues dead letters. */
+  /** Returns whether it continues dead letters, or starts them again. */
   default boolean retries() {
-    return this instanceof Retry || (this instanceof Move move && move.options().retry());
+    return this instanceof Retry
+        || this instanceof Restart
+        || (this instanceof Move move && move.options().retry());
   }
 
-  /** Returns whether its sender accepts the doubts about effects without a record. */
-  default boolean isConfirmed() {
-    return (this instanceof Retry retry && retry.confirmed())
-        || (this instanceof Move move && move.options().acceptsUnrecorded());
+  /** Returns the statuses of the instances that it starts again, apart from dead letters. */
+  default Set<Status> reachesClosed() {
+    if (this instanceof Restart) {
+      return Set.of(Status.COMPLETED, Status.COMPENSATED, Status.CANCELLED);
+    }
+    return this instanceof Retry retry && retry.from() == null
+        ? Set.of(Status.COMPENSATED, Status.CANCELLED)
+        : Set.of();
+  }
+
+  /** Returns the action for one instance; null if it has no dry run. */
+  default @Nullable RepairAction action() {
+    return switch (this) {
+      case Cancel it -> new RepairAction.Cancel(it.reason(), it.now());
+      case Retry it -> new RepairAction.Continue(io.distric.command.Retry.from(it.from()));
+      case Restart _ -> new RepairAction.Restart(null, false, false);
+      case Discard _ -> new RepairAction.Discard();
+      case Move it -> new RepairAction.Move(it.to(), it.options());
+      case Signal _, Pause _, Resume _ -> null;
+    };
   }
 
   /** Returns whether it can answer an approval or weaken a guard, which the audit log records. */
@@ -65,12 +87,14 @@ sealed interface BulkOperation {
   record Signal(String name, String payload, @Nullable String step) implements BulkOperation {}
 
   /**
-   * Continues dead letters.
+   * Continues dead letters, and starts undone instances again.
    *
    * @param from the step at which they continue; null: the failed step
-   * @param confirmed whether the sender accepts the doubts about effects without a record
    */
-  record Retry(@Nullable String from, boolean confirmed) implements BulkOperation {}
+  record Retry(@Nullable String from) implements BulkOperation {}
+
+  /** Starts ended instances again, each with its own input. */
+  record Restart() implements BulkOperation {}
 
   /** Removes dead letters. */
   record Discard() implements BulkOperation {}

@@ -65,6 +65,11 @@ final class BulkProgress {
     return done;
   }
 
+  /** Returns how many of those that are {@link #done} a cancellation makes dead letters. */
+  long deadLetters(BulkOperation operation) {
+    return operation instanceof BulkOperation.Cancel ? tally.deadLetters() : 0;
+  }
+
   /** Returns the number of instances that needed no change. */
   long unchanged() {
     return unchanged;
@@ -88,9 +93,9 @@ final class BulkProgress {
     return inflight;
   }
 
-  void counted(long matching, boolean oldestFirst) {
+  void counted(long matching, BulkPosition start) {
     total = matching;
-    reached = new BulkPosition(reached.before(), oldestFirst ? DeadLetter.Creation.START : null);
+    reached = start;
   }
 
   void matched(List<UUID> instances) {
@@ -150,10 +155,14 @@ final class BulkProgress {
       out.uuid(written.instance());
       out.varint(written.sequence());
     }
-    if (!first.isEmpty()) {
+    String closed = reached.closed();
+    if (!first.isEmpty() || closed != null) {
       out.flag(after != null);
       out.varint(first.size());
       first.forEach(out::uuid);
+    }
+    if (closed != null) {
+      out.text(closed);
     }
     return out.toByteArray();
   }
@@ -176,6 +185,9 @@ final class BulkProgress {
         progress.reached = new BulkPosition(progress.reached.before(), after);
       }
       progress.first = hasFirst ? in.list(1, in::uuid) : List.of();
+      if (in.remaining() > 0) {
+        progress.reached = new BulkPosition(progress.reached.before(), after, in.text());
+      }
     }
     return progress;
   }

@@ -4,11 +4,15 @@ import io.distric.api.InstanceFilter;
 import io.distric.api.Status;
 import io.distric.verticle.instances.DeadLetterSelection;
 import io.distric.verticle.instances.Exclusions;
+import io.distric.verticle.repair.Acceptance;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The request for a bulk action. An instance has to meet all conditions.
  *
+ * @param accepted the effects that the sender accepts
+ * @param closed the statuses of the selected instances that are neither open nor dead letters
  * @param exclusions the conditions that are false
  * @param failure conditions that only dead letters can meet, or null
  * @param attention whether only instances count that need attention
@@ -18,7 +22,9 @@ import org.jspecify.annotations.Nullable;
  */
 record BulkRequest(
     BulkOperation operation,
+    Acceptance accepted,
     InstanceFilter filter,
+    Set<Status> closed,
     Exclusions exclusions,
     @Nullable DeadLetterSelection failure,
     boolean attention,
@@ -33,6 +39,11 @@ record BulkRequest(
         && failure == null
         && filter.end().isEmpty()
         && filter.statuses().stream().anyMatch(status -> !status.terminal());
+  }
+
+  /** Returns whether closed instances can match. */
+  boolean selectsClosed() {
+    return !closed.isEmpty() && failure == null && !attention && !filter.paused();
   }
 
   /** Returns whether dead letters can match. */

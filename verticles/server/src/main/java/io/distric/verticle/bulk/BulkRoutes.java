@@ -65,7 +65,7 @@ record BulkRoutes(
         body -> {
           BulkRequest request = BulkBody.read(body);
           check(call, request);
-          String json = BulkBody.toStore(body.fields());
+          String json = BulkBody.toStore(body.fields(), actions.isUpgraded());
           Changed<BulkActions.Action> started =
               actions.start(request, json, sender, key, call.workflows());
           AuditedActions.describe(

@@ -228,12 +228,14 @@ final class BulkRunner {
     BulkOrder order = action.order();
     BulkProgress progress = action.progress();
     progress.end(state, why, clock.millis());
+    long deadLetters = progress.deadLetters(BulkBody.parse(order.body()).operation());
     String record =
-        "%s: bulk action %s: %d done, %d unchanged, %d refused, %d unknown%s"
+        "%s: bulk action %s: %d done%s, %d unchanged, %d refused, %d unknown%s"
             .formatted(
                 state.word(),
                 order.id(),
-                progress.done(),
+                progress.done() - deadLetters,
+                deadLetters == 0 ? "" : ", " + deadLetters + " dead letters",
                 progress.unchanged(),
                 progress.tally().refused(),
                 progress.unknown().size(),

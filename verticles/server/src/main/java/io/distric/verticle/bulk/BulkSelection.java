@@ -7,7 +7,9 @@ import io.distric.verticle.instances.Reasons;
 import io.distric.verticle.instances.RetryOrder;
 import io.distric.workflow.InstanceQueries;
 import io.distric.workflow.state.views.DeadLetter;
+import io.distric.workflow.state.views.InnerStep;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,10 +36,18 @@ record BulkSelection(
    */
   record Part(List<InstanceRecord> instances, @Nullable BulkPosition reached) {}
 
+  /** Returns the position before the first instance. */
+  BulkPosition start(UUID before, boolean oldestFirst) {
+    return new BulkPosition(
+        before,
+        oldestFirst ? DeadLetter.Creation.START : null,
+        request.selectsClosed() ? "" : null);
+  }
+
   /** Counts the instances with ids below one. */
   long count(UUID before) throws IOException {
     long count = 0;
-    for (BulkPosition reached = new BulkPosition(before, null); reached != null; ) {
+    for (BulkPosition reached = start(before, false); reached != null; ) {
       Part part = next(reached, COUNT_STEP);
       count += part.instances.size();
       reached = part.reached;
@@ -47,7 +57,7 @@ record BulkSelection(
 
   /** Returns whether there is no instance with an id below one. */
   boolean isEmpty(UUID before) throws IOException {
-    Part part = next(new BulkPosition(before, null), COUNT_STEP);
+    Part part = next(start(before, false), COUNT_STEP);
     while (part.instances.isEmpty() && part.reached != null) {
       part = next(part.reached, COUNT_STEP);
     }
@@ -57,6 +67,12 @@ record BulkSelection(
   /** Returns at most {@code limit} of the next instances. */
   Part next(BulkPosition from, int limit) throws IOException {
     DeadLetter.Creation after = from.after();
+    if (from.closed() != null) {
+      return closed(from, from.closed(), limit);
+    }
+    if (!request.selectsOpen() && !request.selectsDeadLetters()) {
+      return new Part(List.of(), null);
+    }
     if (after == null) {
       List<UUID> ids = candidates(from.before(), limit);
       return new Part(selected(ids), ids.isEmpty() ? null : new BulkPosition(ids.getLast(), null));
@@ -70,6 +86,23 @@ record BulkSelection(
     return new Part(
         selected(letters.stream().map(DeadLetter::instance).toList()),
         letters.isEmpty() ? null : new BulkPosition(from.before(), letters.getLast().creation()));
+  }
+
+  /** They come before the dead letters, which their retry can turn into closed instances. */
+  private Part closed(BulkPosition from, String cursor, int limit) throws IOException {
+    InstanceQueries.Page page =
+        queries.list(request.filter().withStatuses(request.closed()), cursor, limit);
+    List<InstanceRecord> found = new ArrayList<>();
+    for (InstanceRecord instance : page.instances()) {
+      if (instance.id().compareTo(from.before()) < 0
+          && instance.parent() == null
+          && allowed.allows(instance.workflow())
+          && !request.exclusions().excludes(instance, reasons)) {
+        found.add(instance.listed());
+      }
+    }
+    String next = page.next().isEmpty() ? null : page.next();
+    return new Part(found, new BulkPosition(from.before(), from.after(), next));
   }
 
   private List<InstanceRecord> selected(List<UUID> candidates) throws IOException {
@@ -138,7 +171,7 @@ record BulkSelection(
   private boolean mayMatch(DeadLetter letter) {
     DeadLetterSelection failure = request.failure();
     String workflow = request.filter().workflow();
-    return (workflow == null || workflow.equals(letter.workflow()))
+    return (workflow == null || workflow.equals(letter.workflow()) || selectsByChild())
         && (failure == null || failure.matches(letter));
   }
 
@@ -150,9 +183,27 @@ record BulkSelection(
                 && queries.deadLetterPartition(instance.id()).isPresent();
     return reached
         && allowed.allows(instance.workflow())
-        && request.filter().matches(instance)
+        && (request.filter().matches(instance) || failedByChild(instance))
         && !request.exclusions().excludes(instance, reasons)
         && (!request.attention() || reasons.needsAttention(instance));
+  }
+
+  /** A failed child is no dead letter, so the cause of its failure stands for its parent. */
+  private boolean selectsByChild() {
+    return !request.operation().reachesOpen()
+        && !(request.operation() instanceof BulkOperation.Move)
+        && request.filter().workflow() != null
+        && request.filter().end().step() != null;
+  }
+
+  private boolean failedByChild(InstanceRecord instance) throws IOException {
+    DeadLetter letter = selectsByChild() ? queries.deadLetter(instance.id()).orElse(null) : null;
+    for (InnerStep step : letter == null ? List.<InnerStep>of() : letter.inner()) {
+      if (queries.find(step.instance()).filter(request.filter()::matches).isPresent()) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /**

@@ -13,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
@@ -34,6 +35,10 @@ record BulkStep(
   /** Maximum number of instances in a step. */
   private static final int BATCH_MAX = 200;
 
+  /** Names the instances that earlier requests have started. */
+  private static final MoveEffect SUCCESSOR =
+      new MoveEffect(MoveEffect.Kind.KEEP, "", "its earlier successor");
+
   /** Stores the progress. */
   interface Store {
     /** Returns false if another leader may have taken over. */
@@ -51,7 +56,8 @@ record BulkStep(
   Result run(BulkSelection selection) throws IOException, InterruptedException {
     if (progress.total() < 0) {
       boolean oldestFirst = request.operation().retries();
-      progress.counted(selection.count(order.before()), oldestFirst);
+      progress.counted(
+          selection.count(order.before()), selection.start(order.before(), oldestFirst));
       var _ = store.put(progress);
       return new Result(0, false);
     }
@@ -87,6 +93,12 @@ record BulkStep(
       for (InstanceRecord instance : part.instances()) {
         if (commands.hasEffect(order, request.operation(), instance, instance.completedAt())) {
           needless++;
+          if (request.operation().retries()) {
+            commands
+                .queries()
+                .restartOf(instance.id())
+                .ifPresent(it -> progress.tally().addEffects(it, List.of(SUCCESSOR)));
+          }
         } else {
           targets.add(new BulkProgress.Target(instance.id(), instance.completedAt()));
         }
@@ -99,6 +111,9 @@ record BulkStep(
   }
 
   private void act() throws InterruptedException {
+    if (request.operation().action() != null) {
+      commands.repairs().catchUp();
+    }
     Map<UUID, FutureTask<List<MoveEffect>>> results = new LinkedHashMap<>();
     progress.inflight().forEach(target -> results.put(target.id(), new FutureTask<>(task(target))));
     List<List<UUID>> groups =
@@ -122,8 +137,7 @@ record BulkStep(
       if (!result.isDone()) {
         open.add(target);
       } else if (problem == null) {
-        done++;
-        progress.tally().addEffects(target.id(), result.resultNow());
+        done += count(target.id(), result.resultNow()) ? 1 : 0;
       } else if (isTemporary(problem)) {
         open.add(target);
         why = problem.detail();
@@ -132,6 +146,17 @@ record BulkStep(
       }
     }
     progress.acted(done, open, why);
+  }
+
+  /** Counts the effects of an instance. Returns false if a dry run predicts its refusal. */
+  private boolean count(UUID id, List<MoveEffect> effects) {
+    progress.tally().addEffects(id, effects);
+    Optional<Problem> refusal =
+        request.dryRun()
+            ? commands.repairs().refusal(id, effects, request.accepted())
+            : Optional.empty();
+    refusal.ifPresent(it -> progress.tally().refuse(id, it));
+    return refusal.isEmpty();
   }
 
   /** Stops at a command that has to be sent again, because the next ones must not overtake it. */
@@ -150,7 +175,7 @@ record BulkStep(
     if (request.dryRun()) {
       return () -> commands.preview(order, request.operation(), target.id());
     }
-    return () -> commands.apply(order, request.operation(), target);
+    return () -> commands.apply(order, request, target);
   }
 
   private static @Nullable Problem problem(Future<?> result) {

@@ -20,6 +20,7 @@ public final class BulkSubject implements Subject {
         new BulkCommands(
             namespace.queries,
             instances.instances(),
+            instances.repairs(),
             instances.signals(),
             instances.deadLetters(),
             instances::latest);

@@ -1,6 +1,7 @@
 package io.distric.verticle.bulk;
 
 import io.distric.api.Problem;
+import io.distric.api.Status;
 import io.distric.codec.WireReader;
 import io.distric.codec.WireWriter;
 import io.distric.erasure.copies.Mentions;
@@ -17,11 +18,14 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Counts the refusals of a bulk action by their causes, and the effects of moves by their kinds and
- * steps. The limits keep it within the size of a value of the cluster. Not thread-safe.
+ * Counts the refusals of a bulk action by their causes, and the effects by their kinds and steps.
+ * The limits keep it within the size of a value of the cluster. Not thread-safe.
  */
 final class BulkTally {
   static final String ERASED = "erased";
+
+  /** The effect by which cancellations that end as dead letters are counted. */
+  static final MoveEffect DEAD_LETTER = MoveEffect.end(Status.FAILED);
 
   private static final int REFUSALS_MAX = 20;
   private static final int EFFECTS_MAX = 50;
@@ -71,6 +75,12 @@ final class BulkTally {
     return refusals.values().stream().mapToLong(Group::count).sum();
   }
 
+  /** Returns the number of instances that end as dead letters. */
+  long deadLetters() {
+    Group group = effects.get(List.of(DEAD_LETTER.kind().word(), "", DEAD_LETTER.detail()));
+    return group == null ? 0 : group.count;
+  }
+
   /** Returns the effects in the order in which they were found. */
   List<Group> effects() {
     return List.copyOf(effects.values());
@@ -101,7 +111,9 @@ final class BulkTally {
       String detail =
           StoredText.shortened(PARTICULARS.matcher(text).replaceAll("…"), NAME_LENGTH_MAX);
       Group one = new Group(effect.kind().word(), step, detail, 1, List.of(instance));
-      if (effects.size() >= EFFECTS_MAX && !effects.containsKey(one.key())) {
+      if (effects.size() >= EFFECTS_MAX
+          && !effects.containsKey(one.key())
+          && !effect.equals(DEAD_LETTER)) {
         one = new Group(MoveEffect.Kind.MORE.word(), "", "other effects", 1, one.examples);
       }
       if (counted.add(one.key())) {
@@ -141,7 +153,10 @@ final class BulkTally {
     boolean found = false;
     for (Map<List<String>, Group> groups : List.of(refusals, effects)) {
       for (Group group : List.copyOf(groups.values())) {
-        if (!group.detail.isEmpty() && !group.detail.equals(ERASED) && concerned.test(group)) {
+        if (!group.detail.isEmpty()
+            && !group.detail.equals(ERASED)
+            && !group.kind.equals(DEAD_LETTER.kind().word())
+            && concerned.test(group)) {
           groups.remove(group.key());
           add(groups, new Group(group.kind, group.step, ERASED, group.count, group.examples));
           found = true;

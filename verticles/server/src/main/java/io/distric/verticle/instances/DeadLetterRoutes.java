@@ -7,8 +7,9 @@ import io.distric.api.ends.ErrorParts;
 import io.distric.codec.JsonText;
 import io.distric.verticle.gateway.Changed;
 import io.distric.verticle.refusal.RefusedException;
+import io.distric.verticle.repair.Acceptance;
 import io.distric.verticle.repair.Losses;
-import io.distric.verticle.repair.UnrecordedEffects;
+import io.distric.verticle.repair.MoveEffectJson;
 import io.distric.verticle.route.AuditedActions;
 import io.distric.verticle.route.BlockingReads;
 import io.distric.verticle.route.Call;
@@ -27,10 +28,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.BiFunction;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Routes for dead letters: workflow instances that ended as {@code failed}, and were neither
@@ -45,8 +44,8 @@ record DeadLetterRoutes(DeadLetters deadLetters, BlockingReads threads, FilterNa
   public void bind(Handlers handlers) {
     handlers.on("listDeadLetterCauses", this::causes);
     handlers.on("listDeadLetters", this::instances);
-    handlers.on("retryDeadLetters", this::retry);
-    handlers.on("discardDeadLetters", this::discard);
+    handlers.on("retryDeadLetters", call -> change(call, true));
+    handlers.on("discardDeadLetters", call -> change(call, false));
   }
 
   private void causes(Call call) {
@@ -166,73 +165,57 @@ record DeadLetterRoutes(DeadLetters deadLetters, BlockingReads threads, FilterNa
     out.endObject();
   }
 
-  private void retry(Call call) {
-    boolean confirmed = OperatorRoutes.isConfirmed(call.request());
-    String action =
-        "retry dead letters" + (confirmed ? UnrecordedEffects.forAudit(true) + ":" : "");
-    withIds(
+  private void change(Call call, boolean retries) {
+    Acceptance accepted = OperatorRoutes.acceptance(call.request());
+    boolean dryRun = Parameters.flag(call.request(), "dry_run");
+    String action = (retries ? "retry" : "discard") + " dead letters";
+    JsonBody.read(
         call,
-        ids -> {
-          Map<UUID, List<MoveEffect>> risks =
-              deadLetters.risks(ids, call.workflows(), confirmed, call.client());
-          return results(
-              call,
-              action,
-              deadLetters.retry(ids, call.workflows(), confirmed, call.client()),
-              risks);
+        BODY_BYTES_MAX,
+        Set.of("instances"),
+        threads,
+        body -> {
+          Changed<DeadLetters.Results> changed =
+              deadLetters.change(body.instances(), retries, accepted, dryRun, call.client());
+          if (dryRun) {
+            AuditedActions.describe(call, List.of("done: dry run: " + action));
+          } else {
+            String choice = accepted.forAudit();
+            AuditedActions.describe(
+                call,
+                choice.isEmpty() ? action : action + choice + ":",
+                changed.value().problems());
+          }
+          return results(call, changed, accepted, dryRun);
         });
   }
 
-  private void discard(Call call) {
-    withIds(
-        call,
-        ids ->
-            results(
-                call,
-                "discard dead letters",
-                deadLetters.discard(ids, call.workflows()),
-                Map.of()));
-  }
-
-  private void withIds(Call call, Function<Set<UUID>, JsonText> action) {
-    JsonBody.read(
-        call, BODY_BYTES_MAX, Set.of("instances"), threads, body -> action.apply(body.instances()));
-  }
-
-  /** Audits the outcomes and returns them. Warns of the risks of those that were not refused. */
+  /** Writes the outcomes. Warns of the losses of the instances that were changed. */
   private static JsonText results(
-      Call call,
-      String action,
-      Changed<Map<UUID, Optional<Problem>>> changed,
-      Map<UUID, List<MoveEffect>> risks) {
-    AuditedActions.describe(call, action, changed.value());
-    List<MoveEffect> accepted = new ArrayList<>();
+      Call call, Changed<DeadLetters.Results> changed, Acceptance accepted, boolean dryRun) {
+    List<MoveEffect> happened = new ArrayList<>();
     JsonText out = new JsonText(1024).object().name("results").list();
-    changed
-        .value()
-        .forEach(
-            (id, problem) -> {
-              List<MoveEffect> own =
-                  problem.isEmpty() ? risks.getOrDefault(id, List.of()) : List.of();
-              accepted.addAll(own);
-              write(out, id, problem.orElse(null), Losses.warnings(own));
-            });
-    Losses.warnings(accepted).forEach(call.warnings()::add);
+    for (Map.Entry<UUID, Optional<Problem>> result : changed.value().problems().entrySet()) {
+      List<MoveEffect> effects = changed.value().effects().getOrDefault(result.getKey(), List.of());
+      Problem problem = result.getValue().orElse(null);
+      out.object().name("workflow_instance_id").id(result.getKey());
+      if (problem != null) {
+        out.name("status").text("refused").name("error").object();
+        out.name("code").text(problem.code()).name("message").text(problem.detail()).endObject();
+      } else if (dryRun) {
+        out.name("status").text("possible");
+      } else {
+        out.name("status").text("done");
+        happened.addAll(effects);
+        List<String> warnings = Losses.warnings(effects, accepted);
+        if (!warnings.isEmpty()) {
+          out.name("warnings").texts(warnings);
+        }
+      }
+      MoveEffectJson.write(out, effects);
+      out.endObject();
+    }
+    Losses.warnings(happened, accepted).forEach(call.warnings()::add);
     return out.endList().name("position").text(changed.position()).endObject();
-  }
-
-  private static void write(
-      JsonText out, UUID id, @Nullable Problem problem, List<String> warnings) {
-    out.object();
-    out.name("workflow_instance_id").id(id);
-    out.name("status").text(problem == null ? "done" : "refused");
-    if (problem != null) {
-      out.name("error").object();
-      out.name("code").text(problem.code()).name("message").text(problem.detail()).endObject();
-    }
-    if (!warnings.isEmpty()) {
-      out.name("warnings").texts(warnings);
-    }
-    out.endObject();
   }
 }

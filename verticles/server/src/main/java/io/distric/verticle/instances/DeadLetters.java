@@ -10,7 +10,8 @@ import io.distric.protocol.CommandResult;
 import io.distric.verticle.gateway.Changed;
 import io.distric.verticle.gateway.PartitionGateway;
 import io.distric.verticle.refusal.RefusedException;
-import io.distric.verticle.repair.UnrecordedEffects;
+import io.distric.verticle.repair.Acceptance;
+import io.distric.verticle.repair.RepairAction;
 import io.distric.workflow.InstanceQueries;
 import io.distric.workflow.outcome.MoveEffect;
 import io.distric.workflow.state.views.DeadLetter;
@@ -29,14 +30,12 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Lists dead letters, and retries and discards many at once. Those of workflows that are not {@code
- * allowed} count as missing. The result has for each instance the reason why it was refused, or an
- * empty value. Thread-safe.
+ * allowed} count as missing. Thread-safe.
  */
 public final class DeadLetters {
   private static final int SEARCH_STEP = 1024;
@@ -49,11 +48,20 @@ public final class DeadLetters {
 
   private final PartitionGateway gateway;
   private final InstanceQueries queries;
+  private final InstanceRepairs repairs;
 
-  /** Creates the service. */
-  DeadLetters(PartitionGateway gateway, InstanceQueries queries) {
-    this.gateway = gateway;
-    this.queries = queries;
+  /**
+   * The results of an action on several dead letters.
+   *
+   * @param problems for each instance why it was refused, or an empty value
+   * @param effects those of the dry runs that were possible
+   */
+  record Results(Map<UUID, Optional<Problem>> problems, Map<UUID, List<MoveEffect>> effects) {}
+
+  DeadLetters(InstanceRepairs repairs) {
+    this.gateway = repairs.gateway();
+    this.queries = repairs.queries();
+    this.repairs = repairs;
   }
 
   /** Returns the dead letters by their causes, the last failure first. */
@@ -100,28 +108,53 @@ public final class DeadLetters {
   }
 
   /**
-   * Continues each instance at its failed step, in the {@link RetryOrder}.
+   * Retries dead letters in the {@link RetryOrder}, or discards them.
    *
-   * @param confirmed see {@link UnrecordedEffects}
+   * @param retries false: discards them
    */
-  public Changed<Map<UUID, Optional<Problem>>> retry(
-      Set<UUID> ids, NamePatterns allowed, boolean confirmed, Client client) {
-    Map<UUID, Optional<Problem>> outcomes = new LinkedHashMap<>();
-    ids.forEach(
-        id ->
-            outcomes.put(
-                id, partition(id, allowed).isPresent() ? obstacleOfRetry(id) : Optional.empty()));
+  Changed<Results> change(
+      Set<UUID> ids, boolean retries, Acceptance accepted, boolean dryRun, Client client)
+      throws IOException {
+    Results results = preview(ids, retries, accepted, client);
+    if (dryRun) {
+      return new Changed<>(results, gateway.latest());
+    }
     Set<UUID> rest = new LinkedHashSet<>(ids);
-    rest.removeIf(id -> Objects.requireNonNull(outcomes.get(id)).isPresent());
-    var retried =
-        each(
-            rest,
-            allowed,
-            () -> RetryOrder.groups(rest, queries),
-            id ->
-                new Command.RetryInstance(id, client.requester(), new Retry.Continue(), confirmed));
-    outcomes.putAll(retried.value());
-    return new Changed<>(outcomes, retried.position());
+    rest.removeIf(id -> Objects.requireNonNull(results.problems.get(id)).isPresent());
+    Function<UUID, Command> retry =
+        id ->
+            new Command.RetryInstance(
+                id,
+                client.requester(),
+                new Retry.Continue(),
+                InstanceRepairs.hasDoubts(results.effects.getOrDefault(id, List.of())));
+    results.problems.putAll(
+        retries
+            ? each(rest, RetryOrder.groups(rest, queries), retry)
+            : each(rest, rest.stream().map(List::of).toList(), Command.DiscardDeadLetter::new));
+    return new Changed<>(results, gateway.latest());
+  }
+
+  private Results preview(Set<UUID> ids, boolean retries, Acceptance accepted, Client client)
+      throws IOException {
+    RepairAction action =
+        retries ? new RepairAction.Continue(new Retry.Continue()) : new RepairAction.Discard();
+    Optional<Problem> unconfirmed = gateway.catchUp().join();
+    Results results = new Results(new LinkedHashMap<>(), new LinkedHashMap<>());
+    for (UUID id : ids) {
+      try {
+        if (partition(id, client.scope().workflows()).isEmpty()) {
+          throw new RefusedException(unconfirmed.orElseGet(() -> missing(id)));
+        }
+        RefusedException.ifPresent(retries ? obstacleOfRetry(id) : Optional.empty());
+        List<MoveEffect> effects = repairs.previewLocally(id, action, client);
+        results.effects.put(id, effects);
+        results.problems.put(id, repairs.refusal(id, effects, accepted));
+      } catch (RefusedException refused) {
+        results.problems.put(id, Optional.of(refused.problem()));
+      }
+    }
+    return results;
   }
 
   /** Returns why an instance cannot be retried together with others. */
@@ -132,69 +165,14 @@ public final class DeadLetters {
         .map(why -> ProblemCode.NOT_POSSIBLE.problem("instance " + id + " " + why));
   }
 
-  /**
-   * Returns for each dead letter what a {@link #retry} would accept or repeat, and its prospects.
-   */
-  Map<UUID, List<MoveEffect>> risks(
-      Set<UUID> ids, NamePatterns allowed, boolean confirmed, Client client) {
-    if (confirmed) {
-      // The retries report a failure of this call.
-      var _ = gateway.catchUp().join();
-    }
-    Map<UUID, List<MoveEffect>> risks = new LinkedHashMap<>();
-    for (UUID id : ids) {
-      var retry =
-          new Command.RetryInstance(id, client.requester(), new Retry.Continue(), confirmed);
-      partition(id, allowed)
-          .ifPresent(
-              partition ->
-                  risks.put(
-                      id,
-                      queries
-                          .previewRepair(partition, retry, gateway.clock().millis())
-                          .effects()
-                          .stream()
-                          .filter(
-                              it ->
-                                  it.kind() == MoveEffect.Kind.DOUBT
-                                      || it.kind() == MoveEffect.Kind.REPEAT
-                                      || it.kind() == MoveEffect.Kind.REFUSAL
-                                      || it.kind() == MoveEffect.Kind.FUTILE)
-                          .toList()));
-    }
-    return risks;
-  }
-
-  /** Removes instances from the dead letters. */
-  public Changed<Map<UUID, Optional<Problem>>> discard(Set<UUID> ids, NamePatterns allowed) {
-    return each(
-        ids, allowed, () -> ids.stream().map(List::of).toList(), Command.DiscardDeadLetter::new);
-  }
-
-  /** Removes one instance from the dead letters, and returns the position after this change. */
-  public String discard(UUID id) {
-    int partition =
-        queries
-            .deadLetterPartition(id)
-            .orElseThrow(() -> new RefusedException(missing(id).orElseThrow()));
-    return gateway.submit(partition, new Command.DiscardDeadLetter(id));
-  }
-
   /** Sends the commands of each of the {@code groups} one after the other. */
-  private Changed<Map<UUID, Optional<Problem>>> each(
-      Set<UUID> ids,
-      NamePatterns allowed,
-      Supplier<List<List<UUID>>> groups,
-      Function<UUID, Command> command) {
-    Optional<Problem> unconfirmed =
-        ids.stream().allMatch(id -> partition(id, allowed).isPresent())
-            ? Optional.empty()
-            : gateway.catchUp().join();
+  private Map<UUID, Optional<Problem>> each(
+      Set<UUID> ids, List<List<UUID>> groups, Function<UUID, Command> command) {
     // Finds all partitions first, because each command changes the state that this reads.
     Map<UUID, OptionalInt> partitions = new LinkedHashMap<>();
-    ids.forEach(id -> partitions.put(id, partition(id, allowed)));
+    ids.forEach(id -> partitions.put(id, queries.deadLetterPartition(id)));
     Map<UUID, CompletableFuture<CommandResult>> sent = new LinkedHashMap<>();
-    for (List<UUID> group : groups.get()) {
+    for (List<UUID> group : groups) {
       CompletableFuture<CommandResult> last = null;
       for (UUID id : group) {
         OptionalInt partition = Objects.requireNonNull(partitions.get(id));
@@ -207,9 +185,9 @@ public final class DeadLetters {
     Map<UUID, Optional<Problem>> outcomes = new LinkedHashMap<>();
     for (UUID id : ids) {
       CompletableFuture<CommandResult> result = sent.get(id);
-      outcomes.put(id, result == null ? unconfirmed.or(() -> missing(id)) : problem(result.join()));
+      outcomes.put(id, result == null ? Optional.of(missing(id)) : problem(result.join()));
     }
-    return new Changed<>(outcomes, gateway.latest());
+    return outcomes;
   }
 
   /** A command must not overtake an earlier one that the client will repeat. */
@@ -240,9 +218,8 @@ public final class DeadLetters {
     }
   }
 
-  private static Optional<Problem> missing(UUID id) {
-    return Optional.of(
-        ProblemCode.INSTANCE_NOT_FOUND.problem("there is no dead letter with the id " + id));
+  static Problem missing(UUID id) {
+    return ProblemCode.INSTANCE_NOT_FOUND.problem("there is no dead letter with the id " + id);
   }
 
   static Optional<Problem> problem(CommandResult result) {

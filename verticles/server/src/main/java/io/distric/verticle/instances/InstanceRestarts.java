@@ -14,11 +14,14 @@ import io.distric.command.TaggedFields;
 import io.distric.command.TaggedFields.Field;
 import io.distric.verticle.gateway.Changed;
 import io.distric.verticle.gateway.PartitionGateway;
+import io.distric.verticle.instances.InstanceRepairs.Done;
 import io.distric.verticle.refusal.RefusedException;
+import io.distric.verticle.repair.RepairAction;
 import io.distric.verticle.repair.RestartEffects;
 import io.distric.workflow.InstanceQueries;
 import io.distric.workflow.outcome.MoveEffect;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -26,10 +29,11 @@ import java.util.OptionalInt;
 import java.util.UUID;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Starts a new instance with a changed input, for a dead letter or an instance that was undone or
- * cancelled. Used for one request; its methods block.
+ * Starts a new instance for a dead letter, or for an instance that has ended otherwise. Used for
+ * one request; its methods block.
  *
  * <p>Each step follows from the state of the old instance, and the start has an id that follows
  * from that instance. So any node can continue a repeated request, and nothing happens twice.
@@ -43,58 +47,60 @@ final class InstanceRestarts {
 
   private static final String NOT_STARTED = "the new instance has not started";
 
+  private final InstanceRepairs repairs;
   private final Instances instances;
   private final PartitionGateway gateway;
   private final InstanceQueries queries;
-  private final byte[] input;
-  private final boolean keepsDetached;
+  private final RepairAction.@Nullable Restart order;
+  private final boolean undo;
   private final boolean resendsSignals;
   private final Client client;
   private final Consumer<String> warnings;
 
   /**
-   * The wishes of the operator.
-   *
-   * @param input the whole input, a JSON object
-   * @param keepsDetached whether detached instances may stay although they depend on changed input
-   * @param resendsSignals whether the new instance takes repeated signals whose effects stand
-   */
-  record Order(byte[] input, boolean keepsDetached, boolean resendsSignals) {}
-
-  /**
    * Creates the restart.
    *
-   * @param warnings is told which effects can happen twice
+   * @param order null for a retry, which needs no right to start the workflow
+   * @param warnings is told if the dead letter stays
    */
   InstanceRestarts(
-      Instances instances,
-      PartitionGateway gateway,
-      InstanceQueries queries,
-      Order order,
+      InstanceRepairs repairs,
+      RepairAction.@Nullable Restart order,
       Client client,
       Consumer<String> warnings) {
-    this.instances = instances;
-    this.gateway = gateway;
-    this.queries = queries;
-    this.input = order.input();
-    this.keepsDetached = order.keepsDetached();
-    this.resendsSignals = order.resendsSignals();
+    this.repairs = repairs;
+    this.instances = repairs.instances();
+    this.gateway = repairs.gateway();
+    this.queries = repairs.queries();
+    this.order = order;
+    this.undo = order != null && order.undo();
+    this.resendsSignals = order != null && order.resendsSignals();
     this.client = client;
     this.warnings = warnings;
   }
 
-  /** Starts the new instance without undoing anything. A dead letter is discarded. */
-  Changed<InstanceRecord> atOnce(UUID id) throws IOException {
-    return gateway.confirmed(() -> atOnce(instances.outermost(id, "restart")));
+  /**
+   * Starts the new instance.
+   *
+   * @param check gets the effects before anything changes, and can refuse them
+   */
+  Done run(UUID id, Consumer<List<MoveEffect>> check) throws IOException {
+    return undo ? afterUndo(id, check) : gateway.confirmed(() -> atOnce(ended(id), check));
   }
 
-  private Changed<InstanceRecord> atOnce(InstanceRecord ended) throws IOException {
-    if (isUndoneOrCancelled(ended)) {
-      return start(ended, ended);
+  private InstanceRecord ended(UUID id) throws IOException {
+    return instances.outermost(id, order == null ? "retry" : "restart");
+  }
+
+  /** Starts the new instance without undoing anything. A dead letter is discarded. */
+  private Done atOnce(InstanceRecord ended, Consumer<List<MoveEffect>> check) throws IOException {
+    if (isClosed(ended)
+        || (queries.deadLetterPartition(ended.id()).isEmpty() && isReplaced(ended))) {
+      return start(ended, ended, check);
     }
     DeadLetter failed = deadLetter(ended);
     // In this order, a refused start leaves the dead letter. A repeated request starts nothing.
-    Changed<InstanceRecord> started = start(failed.forNewStart, ended);
+    Done started = start(failed.forNewStart, ended, check);
     try {
       gateway.submit(failed.partition, new Command.DiscardDeadLetter(ended.id()));
     } catch (RefusedException e) {
@@ -103,20 +109,25 @@ final class InstanceRestarts {
           "instance %s may not have been discarded, and can run beside the new one; check it: %s"
               .formatted(ended.id(), e.getMessage()));
     }
-    return new Changed<>(started.value(), gateway.position());
+    Changed<InstanceRecord> changed = new Changed<>(started.changed().value(), gateway.position());
+    return new Done(changed, started.effects(), started.alreadyStarted());
+  }
+
+  private boolean isReplaced(InstanceRecord ended) {
+    return queries.restartOf(ended.id()).isPresent();
   }
 
   /** Undoes the effects of a dead letter, and starts the new instance if that succeeds in time. */
-  Changed<InstanceRecord> afterUndo(UUID id) throws IOException {
+  private Done afterUndo(UUID id, Consumer<List<MoveEffect>> check) throws IOException {
     // This node must not take the failure before an undo for the result of that undo.
     RefusedException.ifPresent(gateway.catchUp().join().orElse(null));
-    gateway.confirmed(() -> beginUndo(instances.outermost(id, "restart")));
+    gateway.confirmed(() -> beginUndo(ended(id), check));
     InstanceRecord ended = awaitEnd(id);
     requireUndone(ended);
     try {
-      return start(ended, ended);
+      return start(ended, ended, check);
     } catch (RefusedException e) {
-      throw e.problem().outcomeUnknown() || isReused(e)
+      throw e.problem().outcomeUnknown() || isReused(e) || ended.status() == Status.COMPLETED
           ? e
           : explained(e, "instance " + id + " is undone, but " + NOT_STARTED);
     }
@@ -127,22 +138,16 @@ final class InstanceRestarts {
    *
    * @throws RefusedException if the restart would be refused
    */
-  List<MoveEffect> preview(UUID id, boolean undo) throws IOException {
-    return gateway.confirmed(() -> preview(instances.outermost(id, "restart"), undo));
-  }
-
-  private List<MoveEffect> preview(InstanceRecord ended, boolean undo) throws IOException {
-    boolean isUndone = isUndoneOrCancelled(ended);
-    InstanceRecord source = isUndone ? ended : deadLetter(ended).forNewStart;
-    RestartEffects effects = confirmedEffects(source, ended);
+  List<MoveEffect> preview(UUID id) throws IOException {
+    InstanceRecord ended = ended(id);
+    InstanceRecord source = isClosed(ended) ? ended : deadLetter(ended).forNewStart;
+    RestartEffects effects = effects(source, ended);
     Instances.requireFirst(send(source, Instances.TRIAL), ended, "cannot start again");
-    if (undo && isUndone) {
+    if (undo && isClosed(ended)) {
       requireUndone(ended);
     } else if (undo) {
-      requireUndoable(
-          ended,
-          effects,
-          instances.previewOfDeadLetter(ended.id(), new Retry.UndoOnly(), false, client));
+      RepairAction undoing = new RepairAction.Continue(new Retry.UndoOnly());
+      requireUndoable(ended, effects, repairs.previewLocally(id, undoing, client));
     }
     return effects.list(undo, resendsSignals);
   }
@@ -158,12 +163,12 @@ final class InstanceRestarts {
     }
   }
 
-  private InstanceRecord beginUndo(InstanceRecord instance) {
-    if (instance.status() == Status.COMPENSATING || isUndoneOrCancelled(instance)) {
+  private InstanceRecord beginUndo(InstanceRecord instance, Consumer<List<MoveEffect>> check) {
+    if (instance.status() == Status.COMPENSATING || isClosed(instance)) {
       return instance;
     }
     DeadLetter failed = deadLetter(instance);
-    var _ = confirmedEffects(failed.forNewStart, instance);
+    check.accept(effects(failed.forNewStart, instance).list(true, resendsSignals));
     Instances.requireFirst(send(failed.forNewStart, Instances.TRIAL), instance, "was not undone");
     try {
       gateway.submit(
@@ -199,7 +204,7 @@ final class InstanceRestarts {
           "began before an upgrade, and has no record of its effects, so %s; check them, and restart it without 'undo'"
               .formatted(NOT_STARTED));
     }
-    if (!isUndoneOrCancelled(instance)) {
+    if (!isClosed(instance)) {
       throw Instances.refused(
           instance,
           "was not undone, so %s; these effects stand: %s. Remove the cause and repeat this request, or undo them by hand and skip their undo tasks"
@@ -213,8 +218,8 @@ final class InstanceRestarts {
     }
   }
 
-  private static boolean isUndoneOrCancelled(InstanceRecord instance) {
-    return instance.status() == Status.COMPENSATED || instance.status() == Status.CANCELLED;
+  private static boolean isClosed(InstanceRecord instance) {
+    return instance.status() == Status.COMPLETED || InstanceRepairs.isUndone(instance);
   }
 
   private record DeadLetter(int partition, InstanceRecord forNewStart) {}
@@ -223,9 +228,12 @@ final class InstanceRestarts {
     OptionalInt partition = queries.deadLetterPartition(ended.id());
     Optional<InstanceRecord> failed = queries.forNewStart(ended.id());
     if (partition.isEmpty() || failed.isEmpty()) {
-      throw Instances.refused(
-          ended,
-          "cannot start again, because it is no dead letter, and was not cancelled or compensated");
+      String why =
+          queries
+              .restartOf(ended.id())
+              .map(it -> "instance " + it + " has already taken its place")
+              .orElse(ended.completedAt() == 0 ? "it is open" : "it is no dead letter any more");
+      throw Instances.refused(ended, "cannot start again, because " + why);
     }
     return new DeadLetter(partition.getAsInt(), failed.get());
   }
@@ -236,10 +244,14 @@ final class InstanceRestarts {
    * @param source has the fields that a new start needs
    * @param shown the same instance as users see it
    */
-  private Changed<InstanceRecord> start(InstanceRecord source, InstanceRecord shown)
+  private Done start(InstanceRecord source, InstanceRecord shown, Consumer<List<MoveEffect>> check)
       throws IOException {
-    RestartEffects effects = confirmedEffects(source, shown);
-    Changed<InstanceRecord> started = instances.started(send(source, TaggedFields.NONE));
+    // A repeated request starts nothing, and so has no effects.
+    List<MoveEffect> effects =
+        isReplaced(shown) ? List.of() : effects(source, shown).list(undo, resendsSignals);
+    check.accept(effects);
+    Receipt receipt = send(source, TaggedFields.NONE);
+    Changed<InstanceRecord> started = instances.started(receipt);
     if (!started.value().messageId().equals(Instances.retryId(source))) {
       throw new RefusedException(
           ProblemCode.NOT_POSSIBLE.problem(
@@ -253,28 +265,26 @@ final class InstanceRestarts {
           "was already started again without --resend-signals; cancel instance %s, and restart that one"
               .formatted(started.value().id()));
     }
-    effects.warnings(resends).forEach(warnings);
-    return started;
+    return new Done(started, effects, receipt.duplicate());
   }
 
-  /** Returns the effects of the new start, or refuses it because it lacks a confirmation. */
-  private RestartEffects confirmedEffects(InstanceRecord source, InstanceRecord shown) {
-    RestartEffects effects = instances.effectsOfNewStart(source, shown, input, client);
-    String outdated = effects.outdated().orElse(null);
-    if (outdated != null && !keepsDetached) {
-      throw Instances.refused(
-          shown,
-          "cannot start again without a confirmation, because these detached instances depend on the changed input, but stay as they are: %s. Add --keep-detached (\"keep_detached\": true), and correct or cancel them yourself"
-              .formatted(outdated));
-    }
-    return effects;
+  private RestartEffects effects(InstanceRecord source, InstanceRecord shown) {
+    return instances.effectsOfNewStart(source, shown, input(source), client);
+  }
+
+  private byte[] input(InstanceRecord ended) {
+    String given = order == null ? null : order.input();
+    return given == null ? ended.input() : given.getBytes(StandardCharsets.UTF_8);
   }
 
   private Receipt send(InstanceRecord ended, TaggedFields more) {
     TaggedFields fields = more.with(Field.RESEND_SIGNALS, resendsSignals ? "" : null);
     try {
       return instances.startAgain(
-          ended, input, fields.withBytes(Field.EARLIER_INPUT, ended.input()), client);
+          ended,
+          input(ended),
+          order == null ? fields : fields.withBytes(Field.EARLIER_INPUT, ended.input()),
+          client);
     } catch (RefusedException e) {
       throw e.problem().code().equals(ProblemCode.KEY_REUSED.code())
           ? new RefusedException(

@@ -1,6 +1,8 @@
 package io.distric.verticle.instances;
 
 import io.distric.api.InstanceJson;
+import io.distric.command.EngineFeature;
+import io.distric.verticle.repair.RepairWarnings;
 import io.distric.verticle.route.BlockingReads;
 import io.distric.verticle.route.Routes;
 import io.distric.verticle.running.LateLogExpiry;
@@ -17,12 +19,21 @@ public final class InstanceSubject implements Subject {
   private final RunningNamespace namespace;
   private final ConnectedWorkers workers;
   private final Instances instances;
+  private final InstanceRepairs repairs;
   private final InstanceRoutes reading;
 
   public InstanceSubject(RunningNamespace namespace, ConnectedWorkers workers) {
     this.namespace = namespace;
     this.workers = workers;
     instances = new Instances(namespace.gateway, namespace.queries, this::latest);
+    repairs =
+        new InstanceRepairs(
+            instances,
+            namespace.gateway,
+            namespace.queries,
+            this::latest,
+            new RepairWarnings(() -> namespace.model().workflows()),
+            () -> EngineFeature.SAFE_PLANS.isIn(namespace.upgrade.highestLevel()));
     reading =
         new InstanceRoutes(
             namespace.queries,
@@ -44,11 +55,9 @@ public final class InstanceSubject implements Subject {
     return List.of(
         reading,
         new InstanceRoute(instances, reading, reads, namespace.config.ingest()),
-        new MoveAllRoute(
-            new WorkflowMoves(namespace.gateway, namespace.queries, this::latest), reads),
+        new MoveAllRoute(new WorkflowMoves(repairs), reads),
         new WorkflowOverviewRoutes(namespace.catalog.reference(), namespace.queries, reads),
-        new OperatorRoutes(
-            instances, reading, new RepairWarnings(() -> namespace.model().workflows()), reads),
+        new OperatorRoutes(repairs, reading, reads),
         new SignalRoutes(
             signals(),
             states(),
@@ -62,6 +71,10 @@ public final class InstanceSubject implements Subject {
 
   public Instances instances() {
     return instances;
+  }
+
+  public InstanceRepairs repairs() {
+    return repairs;
   }
 
   /** Returns the routes that write an instance as the answer to a request. */
@@ -84,7 +97,7 @@ public final class InstanceSubject implements Subject {
   }
 
   public DeadLetters deadLetters() {
-    return new DeadLetters(namespace.gateway, namespace.queries);
+    return new DeadLetters(repairs);
   }
 
   public FilterNames filterNames() {

@@ -11,10 +11,7 @@ import io.distric.api.Receipt;
 import io.distric.api.Status;
 import io.distric.command.Batch;
 import io.distric.command.Command;
-import io.distric.command.MoveOptions;
 import io.distric.command.Pause;
-import io.distric.command.Retry;
-import io.distric.command.Retry.Repair;
 import io.distric.command.Starter;
 import io.distric.command.TaggedFields;
 import io.distric.command.TaggedFields.Field;
@@ -24,28 +21,24 @@ import io.distric.verticle.gateway.Changed;
 import io.distric.verticle.gateway.PartitionGateway;
 import io.distric.verticle.refusal.RefusedException;
 import io.distric.verticle.repair.RestartEffects;
-import io.distric.verticle.repair.UnrecordedEffects;
 import io.distric.workflow.DetachedInstances;
 import io.distric.workflow.InstanceQueries;
+import io.distric.workflow.RestartChain;
 import io.distric.workflow.RestartLosses;
 import io.distric.workflow.outcome.MoveEffect;
-import io.distric.workflow.outcome.MovePreview;
 import io.distric.workflow.state.instance.InstanceIds;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.UUID;
-import java.util.function.Consumer;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Finds, cancels, retries, repairs and moves workflow instances. An instance that any coordinator
- * has acknowledged is never reported as missing. Thread-safe.
+ * Finds, cancels, pauses and starts workflow instances. An instance that any coordinator has
+ * acknowledged is never reported as missing. Thread-safe.
  */
 public final class Instances {
 
@@ -197,7 +190,7 @@ public final class Instances {
         });
   }
 
-  private static RefusedException ended(InstanceRecord instance) {
+  static RefusedException ended(InstanceRecord instance) {
     return ended(instance, "cancelled");
   }
 
@@ -206,101 +199,6 @@ public final class Instances {
         ProblemCode.INSTANCE_ENDED.problem(
             "instance %s cannot be %s, because it has ended with the status '%s'"
                 .formatted(instance.id(), verb, instance.status().word())));
-  }
-
-  /**
-   * Continues a dead letter, or starts a new instance for one that was undone or cancelled.
-   *
-   * @param from the step at which a dead letter continues; null: the failed step
-   * @param confirmed see {@link UnrecordedEffects}
-   */
-  public Changed<InstanceRecord> retry(
-      UUID id, @Nullable String from, boolean confirmed, Client client) throws IOException {
-    return gateway.confirmed(() -> retry(outermost(id, "retry"), from, confirmed, client));
-  }
-
-  private Changed<InstanceRecord> retry(
-      InstanceRecord failed, @Nullable String from, boolean confirmed, Client client)
-      throws IOException {
-    if (isUndone(failed) && from == null) {
-      return started(startAgain(failed, failed.input(), TaggedFields.NONE, client));
-    }
-    Command retry = command(failed.id(), Retry.from(from), confirmed, client);
-    return submit(retriable(failed), retry, failed.id());
-  }
-
-  private Command.RetryInstance command(UUID id, Retry way, boolean confirmed, Client client) {
-    return new Command.RetryInstance(id, client.requester(), way, confirmed);
-  }
-
-  /**
-   * Returns the effects that {@link #retry} would have, and changes nothing.
-   *
-   * @throws RefusedException if the retry would be refused
-   */
-  List<MoveEffect> previewRetry(UUID id, @Nullable String from, boolean confirmed, Client client)
-      throws IOException {
-    InstanceRecord failed = gateway.confirmed(() -> outermost(id, "retry"));
-    if (!isUndone(failed) || from != null) {
-      return previewOfDeadLetter(id, Retry.from(from), confirmed, client);
-    }
-    requireFirst(startAgain(failed, failed.input(), TRIAL, client), failed, "cannot start again");
-    return effectsOfNewStart(failed, failed, failed.input(), client).list(false, false);
-  }
-
-  private static boolean isUndone(InstanceRecord instance) {
-    return instance.status() == Status.COMPENSATED || instance.status() == Status.CANCELLED;
-  }
-
-  /** Returns the partition of a dead letter. */
-  private int retriable(InstanceRecord failed) {
-    String why =
-        isUndone(failed)
-            ? "can only be retried from its beginning; leave out 'from'"
-            : "cannot be retried, because it is not in the list of dead letters";
-    return queries.deadLetterPartition(failed.id()).orElseThrow(() -> refused(failed, why));
-  }
-
-  /** Skips a failed step of a dead letter, supplies its result, or undoes the instance. */
-  public Changed<InstanceRecord> repair(UUID id, Retry repair, boolean confirmed, Client client)
-      throws IOException {
-    return gateway.confirmed(
-        () -> submit(repairable(id), command(id, repair, confirmed, client), id));
-  }
-
-  /**
-   * Returns the effects that a retry or a repair of a dead letter would have, and changes nothing.
-   *
-   * @throws RefusedException if it would be refused
-   */
-  public List<MoveEffect> previewOfDeadLetter(UUID id, Retry way, boolean confirmed, Client client)
-      throws IOException {
-    Command.RetryInstance retry = command(id, way, confirmed, client);
-    return gateway.confirmed(
-        () -> {
-          int partition =
-              way instanceof Repair || way instanceof Retry.UndoOnly
-                  ? repairable(id)
-                  : retriable(outermost(id, "retry"));
-          return effects(queries.previewRepair(partition, retry, gateway.clock().millis()));
-        });
-  }
-
-  /** Returns the partition of a dead letter. */
-  private int repairable(UUID id) throws IOException {
-    InstanceRecord failed = outermost(id, "repair");
-    return queries
-        .deadLetterPartition(id)
-        .orElseThrow(
-            () ->
-                refused(
-                    failed, "cannot be repaired, because it is not in the list of dead letters"));
-  }
-
-  /** Returns the restart with a changed input, see {@link InstanceRestarts}. */
-  InstanceRestarts restarts(
-      InstanceRestarts.Order order, Client client, Consumer<String> warnings) {
-    return new InstanceRestarts(this, gateway, queries, order, client, warnings);
   }
 
   /**
@@ -350,12 +248,11 @@ public final class Instances {
 
   InstanceRecord outermost(UUID id, String verb) throws IOException {
     InstanceRecord instance = local(id);
-    InstanceRecord.Parent parent = instance.parent();
-    if (parent != null) {
+    if (instance.parent() != null) {
       throw new RefusedException(
           ProblemCode.NOT_POSSIBLE.problem(
               "instance %1$s belongs to instance %2$s; %3$s instance %2$s"
-                  .formatted(id, parent.instance(), verb)));
+                  .formatted(id, RestartChain.outermost(queries, instance), verb)));
     }
     return instance;
   }
@@ -405,66 +302,7 @@ public final class Instances {
     return new Changed<>(local(receipt.instances().getFirst()), receipt.position());
   }
 
-  /**
-   * Moves an open instance or a dead letter to another version of its workflow.
-   *
-   * @param to the version; empty: the latest one
-   */
-  public Changed<InstanceRecord> move(UUID id, OptionalLong to, MoveOptions options, Client client)
-      throws IOException {
-    return gateway.confirmed(
-        () -> {
-          Move move = prepare(local(id), to, options, client);
-          return submit(move.partition, move.command, id);
-        });
-  }
-
-  /**
-   * Returns the effects that {@link #move} would have, and changes nothing.
-   *
-   * @throws RefusedException if the move would be refused
-   */
-  public List<MoveEffect> previewMove(UUID id, OptionalLong to, MoveOptions options, Client client)
-      throws IOException {
-    return gateway.confirmed(
-        () -> {
-          Move move = prepare(local(id), to, options, client);
-          return effects(
-              queries
-                  .previewMoves(move.partition, List.of(move.command), gateway.clock().millis())
-                  .getFirst());
-        });
-  }
-
-  private static List<MoveEffect> effects(MovePreview preview) {
-    RefusedException.ifPresent(WorkflowMoves.problem(preview.outcome()).orElse(null));
-    return preview.effects();
-  }
-
-  private record Move(int partition, Command.MoveInstance command) {}
-
-  private Move prepare(
-      InstanceRecord instance, OptionalLong to, MoveOptions options, Client client) {
-    UUID id = instance.id();
-    WorkflowMoves.Target target = workflows.apply(instance.workflow()).at(instance.workflow(), to);
-    OptionalInt partition =
-        instance.completedAt() == 0 ? queries.partition(id) : queries.deadLetterPartition(id);
-    if (partition.isEmpty()) {
-      throw refused(
-          instance, "cannot be moved, because it is neither open nor in the list of dead letters");
-    }
-    return new Move(
-        partition.getAsInt(),
-        new Command.MoveInstance(
-            id,
-            target.version(),
-            target.definitions(),
-            client.requester(),
-            options.marked(target.upgraded())));
-  }
-
-  private Changed<InstanceRecord> submit(int partition, Command command, UUID id)
-      throws IOException {
+  Changed<InstanceRecord> submit(int partition, Command command, UUID id) throws IOException {
     String position = gateway.submit(partition, command);
     return new Changed<>(local(id), position);
   }

@@ -6,16 +6,18 @@ import io.distric.verticle.gateway.Changed;
 import io.distric.verticle.instances.WorkflowMoves.Effect;
 import io.distric.verticle.repair.GivenValues;
 import io.distric.verticle.repair.Losses;
-import io.distric.verticle.repair.UnrecordedEffects;
+import io.distric.verticle.repair.MoveEffectJson;
 import io.distric.verticle.route.AuditedActions;
 import io.distric.verticle.route.BlockingReads;
 import io.distric.verticle.route.Call;
 import io.distric.verticle.route.Handlers;
 import io.distric.verticle.route.Parameters;
 import io.distric.verticle.route.Routes;
+import io.distric.workflow.outcome.MoveEffect;
 import io.vertx.core.http.HttpServerRequest;
 import java.io.IOException;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
@@ -37,6 +39,7 @@ record MoveAllRoute(WorkflowMoves moves, BlockingReads threads) implements Route
             call.pathParam("id"),
             WorkflowMoves.parseVersion(http.getParam("to")),
             OperatorRoutes.moveOptions(http, false),
+            OperatorRoutes.acceptance(http),
             Parameters.flag(http, "dry_run"),
             Objects.requireNonNullElse(http.getParam("cursor"), ""),
             Parameters.pageLimit(http));
@@ -48,8 +51,12 @@ record MoveAllRoute(WorkflowMoves moves, BlockingReads threads) implements Route
     WorkflowMoves.Page page = changed.value();
     if (!request.dryRun()) {
       audit(call, request, page);
-      Losses.warnings(page.results().stream().flatMap(it -> it.effects().stream()).toList())
-          .forEach(call.warnings()::add);
+      List<MoveEffect> effects =
+          page.results().stream()
+              .filter(it -> it.effect() == Effect.DONE)
+              .flatMap(it -> it.effects().stream())
+              .toList();
+      Losses.warnings(effects, request.accepted()).forEach(call.warnings()::add);
     }
     JsonText out = new JsonText(4096).object();
     out.name("workflow_id").text(request.workflow());
@@ -73,7 +80,7 @@ record MoveAllRoute(WorkflowMoves moves, BlockingReads threads) implements Route
                   request.workflow(),
                   page.version(),
                   GivenValues.forAudit(request.options()),
-                  UnrecordedEffects.forAudit(request.options().acceptsUnrecorded()));
+                  request.accepted().forAudit());
       AuditedActions.describe(call, action, outcomes);
     }
   }

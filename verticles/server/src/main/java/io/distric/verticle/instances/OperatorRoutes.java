@@ -1,17 +1,17 @@
 package io.distric.verticle.instances;
 
-import io.distric.api.InstanceRecord;
 import io.distric.codec.JsonText;
 import io.distric.command.MoveOptions;
 import io.distric.command.Retry;
 import io.distric.command.Retry.Repair;
 import io.distric.dsl.value.Value;
-import io.distric.verticle.gateway.Changed;
+import io.distric.verticle.instances.InstanceRepairs.Done;
 import io.distric.verticle.refusal.RefusedException;
+import io.distric.verticle.repair.Acceptance;
 import io.distric.verticle.repair.GivenValues;
 import io.distric.verticle.repair.Losses;
-import io.distric.verticle.repair.RestartEffects;
-import io.distric.verticle.repair.UnrecordedEffects;
+import io.distric.verticle.repair.MoveEffectJson;
+import io.distric.verticle.repair.RepairAction;
 import io.distric.verticle.route.AuditedActions;
 import io.distric.verticle.route.BlockingReads;
 import io.distric.verticle.route.Call;
@@ -19,6 +19,7 @@ import io.distric.verticle.route.Handlers;
 import io.distric.verticle.route.JsonBody;
 import io.distric.verticle.route.Parameters;
 import io.distric.verticle.route.PathIds;
+import io.distric.verticle.route.PositionJson;
 import io.distric.verticle.route.Routes;
 import io.distric.workflow.outcome.MoveEffect;
 import io.vertx.core.http.HttpServerRequest;
@@ -28,11 +29,10 @@ import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.UUID;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Routes that cancel a workflow instance, retry, repair or restart it, or move it to another
@@ -40,8 +40,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param answers writes instances as JSON
  */
-record OperatorRoutes(
-    Instances instances, InstanceRoutes answers, RepairWarnings warnings, BlockingReads threads)
+record OperatorRoutes(InstanceRepairs repairs, InstanceRoutes answers, BlockingReads threads)
     implements Routes {
 
   /** Maximum size of a body with a result or an input, in bytes. */
@@ -57,8 +56,8 @@ record OperatorRoutes(
   @Override
   public void bind(Handlers handlers) {
     handlers.on("cancelInstance", this::cancel);
-    handlers.on("retryInstance", this::retry);
-    handlers.on("previewRetry", this::previewRetry);
+    handlers.on("retryInstance", call -> retry(call, false));
+    handlers.on("previewRetry", call -> retry(call, true));
     handlers.on("moveInstance", this::move);
     handlers.on("repairInstance", this::repair);
     handlers.on("restartInstance", this::restart);
@@ -69,145 +68,124 @@ record OperatorRoutes(
     String reason =
         Objects.requireNonNullElse(call.request().getParam("reason"), "an operator cancelled it");
     boolean now = Parameters.flag(call.request(), "now");
+    RepairAction cancel = new RepairAction.Cancel(reason, now);
+    Acceptance accepted = acceptance(call.request());
+    if (Parameters.flag(call.request(), DRY_RUN)) {
+      threads.json(call, () -> preview(call, id, cancel, "a cancellation"));
+    } else if (now) {
+      threads.json(call, () -> apply(call, id, cancel, accepted, "cancel instance " + id, ""));
+    } else {
+      // With its undos, a cancellation abandons nothing.
+      threads.json(
+          call,
+          () ->
+              answers.json(
+                  call,
+                  repairs.instances().cancel(within(call, id), reason, false, call.client())));
+    }
+  }
+
+  private void retry(Call call, boolean dryRun) {
+    UUID id = PathIds.parse(call.pathParam("id"));
+    RepairAction retry = new RepairAction.Continue(Retry.from(call.request().getParam("from")));
+    Acceptance accepted = acceptance(call.request());
     threads.json(
         call,
-        () -> answers.json(call, instances.cancel(within(call, id), reason, now, call.client())));
-  }
-
-  private void retry(Call call) {
-    UUID id = PathIds.parse(call.pathParam("id"));
-    String from = call.request().getParam("from");
-    boolean confirmed = isConfirmed(call.request());
-    threads.json(call, () -> retry(call, within(call, id), from, confirmed));
-  }
-
-  private JsonText retry(Call call, UUID id, @Nullable String from, boolean confirmed)
-      throws IOException {
-    List<MoveEffect> effects =
-        Losses.expected(
-            () -> instances.previewOfDeadLetter(id, Retry.from(from), confirmed, call.client()));
-    Changed<InstanceRecord> retried = instances.retry(id, from, confirmed, call.client());
-    if (confirmed) {
-      AuditedActions.describe(
-          call, List.of("done: retry instance " + id + UnrecordedEffects.forAudit(true)));
-    }
-    if (!retried.value().id().equals(id)) {
-      InstanceRecord ended = instances.local(id);
-      instances
-          .effectsOfNewStart(ended, ended, ended.input(), call.client())
-          .warnings(false)
-          .forEach(call.warnings()::add);
-    }
-    Losses.warnings(effects).forEach(call.warnings()::add);
-    return answers.json(call, retried);
-  }
-
-  private void previewRetry(Call call) {
-    UUID id = PathIds.parse(call.pathParam("id"));
-    String from = call.request().getParam("from");
-    boolean confirmed = isConfirmed(call.request());
-    threads.json(
-        call,
-        () -> {
-          List<MoveEffect> effects =
-              instances.previewRetry(within(call, id), from, confirmed, call.client());
-          return MoveEffectJson.add(answers.json(call, instances.find(id)), effects);
-        });
+        () ->
+            dryRun
+                ? preview(call, id, retry, "a retry")
+                : apply(call, id, retry, accepted, "retry instance " + id, ""));
   }
 
   private void move(Call call) {
     UUID id = PathIds.parse(call.pathParam("id"));
     OptionalLong to = WorkflowMoves.parseVersion(call.request().getParam("to"));
     MoveOptions options = moveOptions(call.request(), Parameters.flag(call.request(), "retry"));
+    RepairAction move = new RepairAction.Move(to, options);
+    Acceptance accepted = acceptance(call.request());
+    String what = "move instance " + id + " to another workflow version";
     if (Parameters.flag(call.request(), DRY_RUN)) {
-      threads.json(call, () -> preview(call, within(call, id), to, options));
+      threads.json(call, () -> preview(call, id, move, "a move"));
     } else {
-      threads.json(call, () -> move(call, within(call, id), to, options));
+      threads.json(
+          call, () -> apply(call, id, move, accepted, what, GivenValues.forAudit(options)));
     }
   }
 
-  /** Warns of a business key that stays, because the moved instance does not show this effect. */
-  private JsonText move(Call call, UUID id, OptionalLong to, MoveOptions options)
+  private JsonText preview(Call call, UUID id, RepairAction action, String name)
       throws IOException {
-    List<MoveEffect> effects =
-        Losses.expected(() -> instances.previewMove(id, to, options, call.client()));
-    JsonText moved = answers.json(call, instances.move(id, to, options, call.client()));
-    String choices =
-        GivenValues.forAudit(options) + UnrecordedEffects.forAudit(options.acceptsUnrecorded());
-    if (!choices.isEmpty()) {
-      String what = "done: move instance " + id + " to another workflow version";
-      AuditedActions.describe(call, List.of(what + choices));
-    }
-    Losses.warnings(effects).forEach(call.warnings()::add);
-    for (MoveEffect effect : effects) {
-      if (effect.kind() == MoveEffect.Kind.KEY) {
-        String subject = effect.step().isEmpty() ? "the instance" : "'" + effect.step() + "'";
-        call.warnings()
-            .add(subject + " " + effect.detail() + "; rules that use the new key do not find it");
-      }
-    }
-    return moved;
+    repairs.catchUp();
+    List<MoveEffect> effects = repairs.preview(within(call, id), action, call.client());
+    AuditedActions.describe(call, List.of("done: dry run of " + name + " of instance " + id));
+    return MoveEffectJson.add(answers.json(call, repairs.instances().find(id)), effects);
   }
 
-  private JsonText preview(Call call, UUID id, OptionalLong to, MoveOptions options)
+  /**
+   * Runs an action that keeps the audit record of its route, unless the sender has made choices.
+   */
+  private JsonText apply(
+      Call call, UUID id, RepairAction action, Acceptance accepted, String what, String choices)
       throws IOException {
-    List<MoveEffect> effects = instances.previewMove(id, to, options, call.client());
-    return MoveEffectJson.add(answers.json(call, instances.find(id)), effects);
+    Done done = run(call, id, action, accepted);
+    if (!(choices + accepted.forAudit()).isEmpty()) {
+      AuditedActions.describe(call, List.of("done: " + what + choices + accepted.forAudit()));
+    }
+    return json(call, done);
+  }
+
+  private Done run(Call call, UUID id, RepairAction action, Acceptance accepted)
+      throws IOException {
+    repairs.catchUp();
+    Done done =
+        repairs.apply(within(call, id), action, accepted, call.client(), call.warnings()::add);
+    Losses.warnings(done.effects(), accepted).forEach(call.warnings()::add);
+    return done;
+  }
+
+  private JsonText json(Call call, Done done) throws IOException {
+    JsonText instance = answers.json(call, done.changed());
+    return done.alreadyStarted()
+        ? PositionJson.join(
+            instance, new JsonText(32).object().name("already_started").bool(true).endObject())
+        : instance;
   }
 
   private void repair(Call call) {
     UUID id = PathIds.parse(call.pathParam("id"));
     boolean dryRun = Parameters.flag(call.request(), DRY_RUN);
-    boolean confirmed = isConfirmed(call.request());
+    Acceptance accepted = acceptance(call.request());
     JsonBody.read(
         call,
         BYTES_MAX,
         Set.of("skip", "complete", "result", "undo", DRY_RUN),
         threads,
         body -> {
-          if (flag(body, "undo")) {
-            return undo(call, within(call, id), body, flag(body, DRY_RUN) || dryRun);
-          }
-          Repair repair = repair(body);
+          Retry way = flag(body, "undo") ? undo(body) : repair(body);
+          RepairAction action = new RepairAction.Continue(way);
           if (flag(body, DRY_RUN) || dryRun) {
-            return preview(call, within(call, id), repair, confirmed);
+            return preview(call, id, action, way instanceof Repair ? "a repair" : "an undo");
           }
-          UUID allowed = within(call, id);
-          List<MoveEffect> effects =
-              Losses.expected(
-                  () -> instances.previewOfDeadLetter(allowed, repair, confirmed, call.client()));
-          Changed<InstanceRecord> changed =
-              instances.repair(allowed, repair, confirmed, call.client());
-          Losses.warnings(effects).forEach(call.warnings()::add);
-          warnings.ofRepair(changed.value(), repair).ifPresent(call.warningsWithoutData()::add);
-          String what = repair.result() == null ? "skip" : "supply the result of";
+          Done done = run(call, id, action, accepted);
+          String what = way instanceof Repair repair ? words(repair) : "undo";
           AuditedActions.describe(
-              call,
-              List.of(
-                  "done: %s step %s of instance %s%s"
-                      .formatted(what, repair.step(), id, UnrecordedEffects.forAudit(confirmed))));
-          return answers.json(call, changed);
+              call, List.of("done: %s instance %s%s".formatted(what, id, accepted.forAudit())));
+          return json(call, done);
         });
   }
 
-  private JsonText undo(Call call, UUID id, JsonBody body, boolean dryRun) throws IOException {
+  private static String words(Repair repair) {
+    return (repair.result() == null ? "skip" : "supply the result of")
+        + " step "
+        + repair.step()
+        + " of";
+  }
+
+  private static Retry undo(JsonBody body) {
     if (!Set.of("undo", DRY_RUN).containsAll(body.fields().fields().keySet())) {
       throw RefusedException.badParameter(
           "\"undo\" undoes the whole instance; leave out the step and its result", "undo");
     }
-    Retry undo = new Retry.UndoOnly(false);
-    if (dryRun) {
-      List<MoveEffect> effects = instances.previewOfDeadLetter(id, undo, false, call.client());
-      AuditedActions.describe(call, List.of("done: dry run of an undo of instance " + id));
-      InstanceRecord failed = instances.find(id);
-      List<MoveEffect> undos =
-          RestartEffects.undos(InstanceRoutes.visibleTo(call.client(), failed));
-      return MoveEffectJson.add(
-          answers.json(call, failed), Stream.concat(undos.stream(), effects.stream()).toList());
-    }
-    Changed<InstanceRecord> changed = instances.repair(id, undo, false, call.client());
-    AuditedActions.describe(call, List.of("done: undo instance " + id));
-    return answers.json(call, changed);
+    return new Retry.UndoOnly(false);
   }
 
   private static boolean flag(JsonBody body, String name) {
@@ -216,15 +194,6 @@ record OperatorRoutes(
       return set;
     }
     throw RefusedException.badParameter("\"" + name + "\" must be true or false", name);
-  }
-
-  private JsonText preview(Call call, UUID id, Repair repair, boolean confirmed)
-      throws IOException {
-    List<MoveEffect> effects = instances.previewOfDeadLetter(id, repair, confirmed, call.client());
-    InstanceRecord failed = instances.find(id);
-    warnings.ofRepair(failed, repair).ifPresent(call.warningsWithoutData()::add);
-    AuditedActions.describe(call, List.of("done: dry run of a repair of instance " + id));
-    return MoveEffectJson.add(answers.json(call, failed), effects);
   }
 
   private static Repair repair(JsonBody body) {
@@ -248,45 +217,48 @@ record OperatorRoutes(
   }
 
   private JsonText restart(Call call, UUID id, JsonBody body) throws IOException {
-    if (!(body.fields().fields().get("input") instanceof Value.Fields)) {
+    Value given = body.fields().fields().get("input");
+    if (given != null && !(given instanceof Value.Fields)) {
       throw RefusedException.badParameter(
-          "the body needs \"input\", an object with the whole new input", "input");
+          "\"input\" must be an object with the whole new input; leave it out to keep the old one",
+          "input");
     }
-    InstanceRecord ended = instances.find(within(call, id));
-    boolean undo = flag(body, "undo");
-    InstanceRestarts.Order order =
-        new InstanceRestarts.Order(
-            body.json("input"), flag(body, KEEP_DETACHED), flag(body, RESEND_SIGNALS));
-    InstanceRestarts restart = instances.restarts(order, call.client(), call.warnings()::add);
+    String input = given == null ? null : new String(body.json("input"), StandardCharsets.UTF_8);
+    var restart = new RepairAction.Restart(input, flag(body, "undo"), flag(body, RESEND_SIGNALS));
+    boolean keepsDetached = flag(body, KEEP_DETACHED);
+    Optional<String> signals =
+        repairs.lacks().ofRestart(repairs.instances().find(within(call, id)));
     if (flag(body, DRY_RUN)) {
-      List<MoveEffect> effects = restart.preview(id, undo);
-      warnings.ofRestart(ended).ifPresent(call.warningsWithoutData()::add);
-      AuditedActions.describe(call, List.of("done: dry run of a restart of instance " + id));
-      return MoveEffectJson.add(answers.json(call, ended), effects);
+      JsonText effects = preview(call, id, restart, "a restart");
+      signals.ifPresent(call.warningsWithoutData()::add);
+      return effects;
     }
-    Changed<InstanceRecord> started = undo ? restart.afterUndo(id) : restart.atOnce(id);
-    warnings.ofRestart(ended).ifPresent(call.warningsWithoutData()::add);
+    Acceptance accepted = acceptance(call.request());
+    Done done =
+        run(call, id, restart, keepsDetached ? accepted.with(MoveEffect.Kind.OUTDATED) : accepted);
+    signals.ifPresent(call.warningsWithoutData()::add);
     String what =
-        "done: %s instance %s with a changed input as %s"
-                .formatted(undo ? "undo and restart" : "restart", id, started.value().id())
-            + (order.resendsSignals() ? ", with all repeated signals" : "");
-    AuditedActions.describe(
-        call, List.of(what + (order.keepsDetached() ? ", and keep its detached instances" : "")));
-    return answers.json(call, started);
+        "done: %s instance %s%s as %s"
+                .formatted(
+                    restart.undo() ? "undo and restart" : "restart",
+                    id,
+                    input == null ? "" : " with a changed input",
+                    done.changed().value().id())
+            + (restart.resendsSignals() ? ", with all repeated signals" : "")
+            + (keepsDetached ? ", and keep its detached instances" : "");
+    AuditedActions.describe(call, List.of(what + accepted.forAudit()));
+    return json(call, done);
   }
 
   /** Reads the options of a move. */
   static MoveOptions moveOptions(HttpServerRequest request, boolean retry) {
     return new MoveOptions(
-        stepsToRun(request),
-        retry,
-        GivenValues.parse(request.params().getAll(GivenValues.CARRY)),
-        isConfirmed(request));
+        stepsToRun(request), retry, GivenValues.parse(request.params().getAll(GivenValues.CARRY)));
   }
 
-  /** Reads whether the sender accepts {@link UnrecordedEffects}. */
-  static boolean isConfirmed(HttpServerRequest request) {
-    return Parameters.flag(request, UnrecordedEffects.ACCEPT);
+  /** Reads which effects the sender accepts. */
+  static Acceptance acceptance(HttpServerRequest request) {
+    return Acceptance.of(name -> Parameters.flag(request, name));
   }
 
   /** Reads the inserted steps that a move runs. */
@@ -304,6 +276,6 @@ record OperatorRoutes(
   }
 
   private UUID within(Call call, UUID id) throws IOException {
-    return instances.within(call.workflows(), id);
+    return repairs.instances().within(call.workflows(), id);
   }
 }

@@ -11,10 +11,12 @@ import io.distric.command.ChildWorkflows;
 import io.distric.command.Command.MoveInstance;
 import io.distric.command.Entry;
 import io.distric.command.MoveOptions;
+import io.distric.command.Requester;
 import io.distric.protocol.CommandResult;
 import io.distric.verticle.gateway.Changed;
 import io.distric.verticle.gateway.PartitionGateway;
 import io.distric.verticle.refusal.RefusedException;
+import io.distric.verticle.repair.Acceptance;
 import io.distric.verticle.route.Parameters;
 import io.distric.workflow.InstanceQueries;
 import io.distric.workflow.outcome.MoveEffect;
@@ -25,6 +27,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
@@ -47,17 +50,13 @@ public final class WorkflowMoves {
   private final PartitionGateway gateway;
   private final InstanceQueries queries;
   private final Function<String, Target> workflows;
+  private final InstanceRepairs repairs;
 
-  /**
-   * Creates the service.
-   *
-   * @param workflows returns the latest version of a workflow
-   */
-  WorkflowMoves(
-      PartitionGateway gateway, InstanceQueries queries, Function<String, Target> workflows) {
-    this.gateway = gateway;
-    this.queries = queries;
-    this.workflows = workflows;
+  WorkflowMoves(InstanceRepairs repairs) {
+    this.gateway = repairs.gateway();
+    this.queries = repairs.queries();
+    this.workflows = repairs.workflows();
+    this.repairs = repairs;
   }
 
   /**
@@ -73,6 +72,7 @@ public final class WorkflowMoves {
       String workflow,
       OptionalLong to,
       MoveOptions options,
+      Acceptance accepted,
       boolean dryRun,
       String cursor,
       int limit) {}
@@ -154,6 +154,16 @@ public final class WorkflowMoves {
                   .allMatch(it -> children.getOrDefault(it.workflow(), -1L) == it.version()));
     }
 
+    /**
+     * Returns the command that moves an instance to this version.
+     *
+     * @param confirmed whether the engine accepts the doubts about effects without a record
+     */
+    MoveInstance command(UUID instance, MoveOptions given, boolean confirmed, Requester sender) {
+      MoveOptions options = new MoveOptions(given.run(), given.retry(), given.carry(), confirmed);
+      return new MoveInstance(instance, version, definitions, sender, options.marked(upgraded));
+    }
+
     public int pageSize(int limit) {
       long bytes = definitions.stream().mapToLong(it -> it.source().length).sum();
       return Math.clamp(PAGE_BYTES_MAX / Math.max(1, bytes), 1, limit);
@@ -177,17 +187,24 @@ public final class WorkflowMoves {
       if (partition.isPresent() && !target.isReachedBy(instance)) {
         moves
             .computeIfAbsent(partition.getAsInt(), _ -> new ArrayList<>())
-            .add(
-                new MoveInstance(
-                    instance.id(),
-                    target.version(),
-                    target.definitions(),
-                    client.requester(),
-                    request.options().marked(target.upgraded())));
+            .add(target.command(instance.id(), request.options(), true, client.requester()));
       }
     }
     Map<UUID, MovePreview> previews = preview(moves);
-    Map<UUID, Optional<Problem>> outcomes = request.dryRun() ? problems(previews) : sendAll(moves);
+    Map<UUID, Optional<Problem>> outcomes = problems(previews, request.accepted());
+    if (!request.dryRun()) {
+      for (List<MoveInstance> some : moves.values()) {
+        some.removeIf(it -> Objects.requireNonNull(outcomes.get(it.instance())).isPresent());
+        some.replaceAll(
+            it -> {
+              MovePreview preview = Objects.requireNonNull(previews.get(it.instance()));
+              boolean confirmed = InstanceRepairs.hasDoubts(preview.effects());
+              return target.command(
+                  it.instance(), request.options(), confirmed, client.requester());
+            });
+      }
+      outcomes.putAll(sendAll(moves));
+    }
     Effect success = request.dryRun() ? Effect.POSSIBLE : Effect.DONE;
     List<Result> results = new ArrayList<>();
     for (InstanceRecord instance : page.instances()) {
@@ -227,9 +244,15 @@ public final class WorkflowMoves {
     return previews;
   }
 
-  private static Map<UUID, Optional<Problem>> problems(Map<UUID, MovePreview> previews) {
+  private Map<UUID, Optional<Problem>> problems(
+      Map<UUID, MovePreview> previews, Acceptance accepted) {
     Map<UUID, Optional<Problem>> problems = new HashMap<>();
-    previews.forEach((instance, preview) -> problems.put(instance, problem(preview.outcome())));
+    previews.forEach(
+        (instance, preview) ->
+            problems.put(
+                instance,
+                problem(preview.outcome())
+                    .or(() -> repairs.refusal(instance, preview.effects(), accepted))));
     return problems;
   }
 
@@ -277,7 +300,7 @@ public final class WorkflowMoves {
         instance.version(),
         effect,
         problem.orElse(null),
-        preview == null || problem.isPresent() ? List.of() : preview.effects());
+        preview == null ? List.of() : preview.effects());
   }
 
   /** Reads the version to which an instance moves. Returns empty for the latest one. */

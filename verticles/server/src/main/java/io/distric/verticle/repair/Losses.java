@@ -1,138 +1,109 @@
 package io.distric.verticle.repair;
 
-import io.distric.api.InstanceRecord;
-import io.distric.verticle.refusal.RefusedException;
 import io.distric.workflow.outcome.MoveEffect;
 import io.distric.workflow.outcome.MoveEffect.Kind;
-import java.io.IOException;
 import java.util.ArrayList;
-import java.util.EnumSet;
+import java.util.EnumMap;
 import java.util.List;
-import java.util.Optional;
-import java.util.Set;
+import java.util.Map;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
-/** The effects of a dry run of which the real move, repair or retry warns too. */
+/** Describes the effects of a dry run in refusals and warnings. */
 public final class Losses {
 
   /** Leaves room for the other words within the length of a warning. */
   private static final int LIST_LENGTH_MAX = 250;
 
-  /** The types of the steps that are or can contain a loop. */
-  private static final Set<String> NESTING = Set.of("repeat", "foreach", "while", "workflow");
+  /** The sentence for each kind that it names, with a place for the list of its effects. */
+  private static final Map<Kind, String> TEXTS =
+      new EnumMap<>(
+          Map.ofEntries(
+              Map.entry(Kind.REPEAT, "these effects can happen a second time: %s"),
+              Map.entry(Kind.ABANDON, "nothing will undo or settle these effects: %s"),
+              Map.entry(
+                  Kind.REFUSAL,
+                  "if these tasks are refused, their 'on refusal' runs, although an earlier attempt"
+                      + " may have had its effect: %s"),
+              Map.entry(Kind.DOUBT, "its effects have no record, so %s"),
+              Map.entry(
+                  Kind.OUTDATED,
+                  "these detached instances stay, and do not get the changed input: %s"),
+              Map.entry(
+                  Kind.MISSING,
+                  "the next round misses these values of the last one, and ?? gives their fallbacks"
+                      + " as in the first round: %s"),
+              Map.entry(Kind.RESET, "%s"),
+              Map.entry(Kind.UNFIT, "%s"),
+              Map.entry(Kind.FUTILE, "%s"),
+              Map.entry(
+                  Kind.FORGET,
+                  "in this retry, %s. Forgotten signals need new keys or ids if you send them"
+                      + " again"),
+              Map.entry(
+                  Kind.UNCOUNTED,
+                  "these effects stand, but the carried values of one loop do not include their"
+                      + " rounds: %s. An inner loop may have counted them, so check the state"
+                      + " before you correct a balance"),
+              Map.entry(Kind.KEY, "%s; rules that use the new key do not find it"),
+              Map.entry(Kind.KEEP, "these detached instances stay as they are: %s"),
+              Map.entry(
+                  Kind.WITHHELD,
+                  "without --resend-signals, the new instance gets no repetitions of these signals"
+                      + " if their effects stand; their senders get check_effects: %s")));
 
   private Losses() {}
 
-  /** Finds effects. */
-  @FunctionalInterface
-  public interface DryRun {
-    /** Returns the effects, or throws the refusal. */
-    List<MoveEffect> effects() throws IOException;
-  }
-
-  /** Returns the effects of an operation that is about to be sent; none if it seems impossible. */
-  public static List<MoveEffect> expected(DryRun dryRun) throws IOException {
-    try {
-      return dryRun.effects();
-    } catch (RefusedException _) {
-      // This node may lag behind. The leader decides whether the operation is possible.
-      return List.of();
-    }
-  }
-
   /**
-   * Returns whether a move or a retry can find anything to lose in an instance. This is much
-   * cheaper than a dry run.
+   * Returns the warnings for the answer to an action: one for each kind, since an answer has only
+   * room for a few. It leaves out the effects that the sender has accepted.
    */
-  public static boolean arePossible(InstanceRecord instance, boolean retries) {
-    return retries
-        || instance.tasks().stream()
-            .map(InstanceRecord.TaskRecord::type)
-            .anyMatch(NESTING::contains);
+  public static List<String> warnings(List<MoveEffect> effects, Acceptance accepted) {
+    return risks(
+        Stream.concat(
+                accepted.lacking(effects).stream(),
+                effects.stream().filter(it -> !it.kind().needsAcceptance()))
+            .toList());
   }
 
-  /**
-   * Returns the effects that add, drop or forget values of loops or signals, the doubts, the
-   * repeats, and the prospects of a retry.
-   */
-  public static List<MoveEffect> among(List<MoveEffect> effects) {
-    Set<Kind> kinds =
-        EnumSet.of(
-            Kind.CARRY,
-            Kind.MISSING,
-            Kind.FORGET,
-            Kind.DOUBT,
-            Kind.UNCOUNTED,
-            Kind.REPEAT,
-            Kind.REFUSAL,
-            Kind.FUTILE);
-    return effects.stream().filter(it -> kinds.contains(it.kind())).toList();
+  /** Returns whether an effect is worth a count after the action has happened. */
+  public static boolean isNamed(MoveEffect effect) {
+    return TEXTS.containsKey(effect.kind());
   }
 
-  /** Returns one warning for each kind, since an answer has only room for a few. */
-  public static List<String> warnings(List<MoveEffect> effects) {
-    List<String> warnings = new ArrayList<>();
-    List<String> futile =
-        texts(effects, Kind.FUTILE, it -> "at '" + it.step() + "', " + it.detail());
-    if (!futile.isEmpty()) {
-      warnings.add(joined(futile, "; "));
-    }
-    warningOfRepeats(effects).ifPresent(warnings::add);
-    List<String> refusals = texts(effects, Kind.REFUSAL, MoveEffect::step);
-    if (!refusals.isEmpty()) {
-      warnings.add(
-          "if these tasks are refused, their 'on refusal' runs, although an earlier attempt may"
-              + " have had its effect: "
-              + joined(refusals, ", "));
-    }
-    List<String> doubts = texts(effects, Kind.DOUBT, MoveEffect::detail);
-    if (!doubts.isEmpty()) {
-      warnings.add(
-          "the effects have no record, and you have accepted that " + joined(doubts, "; "));
-    }
-    List<String> missing = texts(effects, Kind.MISSING, MoveEffect::subject);
-    if (!missing.isEmpty()) {
-      warnings.add(
-          "the next round misses these values of the last one, and ?? gives their fallbacks as in"
-              + " the first round: "
-              + joined(missing, ", "));
-    }
-    List<String> forgotten =
-        texts(effects, Kind.FORGET, it -> "'" + it.step() + "' forgets " + it.detail());
-    if (!forgotten.isEmpty()) {
-      warnings.add(
-          "in this retry, "
-              + joined(forgotten, "; ")
-              + ". Forgotten signals need new keys or ids if you send them again");
-    }
-    warningOfUncounted(effects).ifPresent(warnings::add);
-    return warnings;
+  /** Returns one sentence for each kind of effects that an operator must know of. */
+  static List<String> risks(List<MoveEffect> effects) {
+    List<String> sentences = new ArrayList<>();
+    TEXTS.forEach(
+        (kind, sentence) -> {
+          List<String> names = texts(effects, kind, Losses::name);
+          if (!names.isEmpty()) {
+            sentences.add(sentence.replace("%s", joined(names, ", ")));
+          }
+        });
+    return sentences;
   }
 
-  static Optional<String> warningOfRepeats(List<MoveEffect> effects) {
-    List<String> places =
-        texts(
-            effects,
-            Kind.REPEAT,
-            it -> it.detail().isEmpty() ? it.step() : it.step() + " (" + it.detail() + ")");
-    return places.isEmpty()
-        ? Optional.empty()
-        : Optional.of(
-            "these effects were not undone, and their tasks can run again: "
-                + joined(places, ", ")
-                + ". Each happens twice if its idempotency key changes or is ignored");
+  /** Refusals reach clients that may not read data, so they name no idempotency key. */
+  private static String name(MoveEffect effect) {
+    String step = effect.step();
+    String detail = effect.detail();
+    return switch (effect.kind()) {
+      case DOUBT, UNFIT -> detail;
+      case MISSING -> effect.subject();
+      case FUTILE -> "at '" + step + "', " + detail;
+      case FORGET, RESET -> (step.isEmpty() ? "it" : "'" + step + "'") + " forgets " + detail;
+      case KEY -> (step.isEmpty() ? "the instance" : "'" + step + "'") + " " + detail;
+      case KEEP, OUTDATED -> step.isEmpty() ? detail : detail + " (" + step + ")";
+      case WITHHELD -> "'" + detail + "'" + (step.isEmpty() ? "" : " (task " + step + ")");
+      default -> step.isEmpty() ? detail : step + (isPossible(effect) ? " (possible)" : "");
+    };
   }
 
-  static Optional<String> warningOfUncounted(List<MoveEffect> effects) {
-    List<String> places =
-        texts(effects, Kind.UNCOUNTED, it -> it.step().isEmpty() ? it.detail() : it.step());
-    return places.isEmpty()
-        ? Optional.empty()
-        : Optional.of(
-            "these effects stand, but the carried values of one loop do not include their rounds: "
-                + joined(places, ", ")
-                + ". An inner loop may have counted them, so check the state before you correct a"
-                + " balance");
+  private static boolean isPossible(MoveEffect effect) {
+    return effect.kind() == Kind.REPEAT
+        ? !effect.detail().isEmpty()
+        : Boolean.FALSE.equals(effect.certain());
   }
 
   private static List<String> texts(

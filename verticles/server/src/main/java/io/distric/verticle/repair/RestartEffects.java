@@ -124,7 +124,8 @@ public final class RestartEffects {
     } else {
       standing.listed().forEach(effect -> effects.add(effect(effect, undo)));
       if (standing.more() > 0) {
-        effects.add(more(standing.more() + " more effects stand"));
+        String text = standing.more() + " more effects";
+        effects.add(undo ? more(text + " stand") : new MoveEffect(Kind.REPEAT, "", text));
       }
     }
     losses.stream()
@@ -149,33 +150,6 @@ public final class RestartEffects {
     return undo && !effect.undo().isEmpty()
         ? new MoveEffect(Kind.COMPENSATE, effect.step(), effect.undo())
         : Repeats.of(effect.step(), effect.certain());
-  }
-
-  /** Lists the undos of an instance, the last step first, and then the effects that remain. */
-  public static List<MoveEffect> undos(InstanceRecord visible) {
-    StandingEffects all = StandingEffects.of(visible);
-    List<MoveEffect> undos = new ArrayList<>();
-    listed(all)
-        .filter(it -> !it.undo().isEmpty())
-        .sorted(Comparator.comparingLong(it -> endOfStep(visible, it.step())))
-        .forEachOrdered(it -> undos.addFirst(effect(it, true)));
-    listed(all)
-        .filter(it -> it.undo().isEmpty())
-        .forEach(it -> undos.add(MoveEffect.remaining(it)));
-    if (all != null && all.more() > 0) {
-      undos.add(more(all.more() + " more effects stand"));
-    }
-    return undos;
-  }
-
-  /** Returns when the step ended that is or contains a place; 0 if this is not known. */
-  private static long endOfStep(InstanceRecord instance, String place) {
-    String ids = stepIds(place) + ".";
-    return instance.tasks().stream()
-        .filter(it -> ids.startsWith(it.step() + "."))
-        .mapToLong(it -> it.completedAt())
-        .max()
-        .orElse(0);
   }
 
   private static MoveEffect more(String text) {
@@ -203,88 +177,6 @@ public final class RestartEffects {
     return undoing.contains(new MoveEffect(Kind.END, "", Status.FAILED.word()))
         ? Optional.of("some of its effects cannot be undone")
         : Optional.empty();
-  }
-
-  /** Names the detached instances that depend on the changed input; empty if there is none. */
-  public Optional<String> outdated() {
-    return listOf(Kind.OUTDATED);
-  }
-
-  /** Returns the warnings for the answer to the new start. */
-  public List<String> warnings(boolean resends) {
-    return Stream.of(
-            outdated()
-                .map(
-                    list ->
-                        "these detached instances stay, and do not get the changed input: " + list),
-            listOf(Kind.KEEP).map(list -> "these detached instances stay as they are: " + list),
-            warningOfEffects(),
-            warningOfSignals(resends),
-            Losses.warningOfRepeats(losses),
-            Losses.warningOfUncounted(losses),
-            warningOfValues())
-        .flatMap(Optional::stream)
-        .toList();
-  }
-
-  private Optional<String> warningOfSignals(boolean resends) {
-    List<String> names =
-        losses.stream()
-            .filter(it -> it.kind() == Kind.WITHHELD)
-            .map(
-                it ->
-                    "'"
-                        + it.detail()
-                        + "'"
-                        + (it.step().isEmpty() ? "" : " (task " + it.step() + ")"))
-            .distinct()
-            .toList();
-    String text =
-        resends
-            ? "repetitions of these signals reach the new instance, although their effects stand: "
-            : "without --resend-signals, the new instance gets no repetitions of these signals if"
-                + " their effects stand; their senders get check_effects: ";
-    return names.isEmpty() ? Optional.empty() : Optional.of(text + Losses.joined(names, ", "));
-  }
-
-  private Optional<String> warningOfValues() {
-    List<String> values =
-        losses.stream()
-            .filter(it -> it.kind() == Kind.FORGET)
-            .map(it -> "'" + it.step() + "' forgets " + it.detail())
-            .toList();
-    return values.isEmpty()
-        ? Optional.empty()
-        : Optional.of(
-            "the loops of the new instance begin with their first values: "
-                + Losses.joined(values, "; "));
-  }
-
-  private Optional<String> listOf(Kind kind) {
-    List<String> names =
-        kept.stream()
-            .filter(it -> it.kind() == kind)
-            .map(it -> it.step().isEmpty() ? it.detail() : it.detail() + " (" + it.step() + ")")
-            .toList();
-    return names.isEmpty() ? Optional.empty() : Optional.of(Losses.joined(names, ", "));
-  }
-
-  private Optional<String> warningOfEffects() {
-    String tasks = kept.isEmpty() ? "all tasks" : "the tasks outside the detached instances";
-    String again = tasks + " run again (with new idempotency keys, unless they set their own)";
-    if (standing != null) {
-      return standing.listed().isEmpty() && standing.more() == 0
-          ? Optional.empty()
-          : Optional.of(
-              "%s, and these effects of instance %s were not undone: %s"
-                  .formatted(again, ended.id(), named(standing)));
-    }
-    List<String> started = startedSteps();
-    return started.isEmpty()
-        ? Optional.empty()
-        : Optional.of(
-            "a restart undoes nothing, and %s; check whether these steps of instance %s have left effects: %s"
-                .formatted(again, ended.id(), String.join(", ", started)));
   }
 
   /** Returns the steps that can have left effects, for an instance without a record of them. */

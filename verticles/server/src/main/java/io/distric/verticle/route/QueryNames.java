@@ -21,7 +21,8 @@ public final class QueryNames {
    * Releases without these parameters accept similar names, so a misspelling only causes a warning.
    * Without them, a move or a retry is refused, or warns of what it lacks.
    */
-  private static final Set<String> ADDED = Set.of("carry", "accept_unrecorded_effects");
+  private static final Set<String> ADDED =
+      Set.of("carry", "accept_unrecorded_effects", "accept_effects");
 
   /** The same for signals, where these parameters only delay the answer. */
   private static final Set<String> ADDED_TO_SIGNALS = Set.of("wait", "timeout");

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.distric.workflow.state.views.DeadLetter;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
@@ -46,7 +47,10 @@ final class BulkValuesTest {
     UUID one = new UUID(1, 1);
     UUID two = new UUID(2, 2);
     BulkProgress progress = new BulkProgress(new UUID(3, 3));
-    progress.counted(2, oldestFirst);
+    progress.counted(
+        2,
+        new BulkPosition(
+            progress.reached().before(), oldestFirst ? DeadLetter.Creation.START : null));
     progress.matched(List.of(one));
 
     progress.matched(List.of(two));

@@ -68,7 +68,7 @@ final class StoredBulkActionsTest {
     BulkSender sender = new BulkSender("ops", "ops", List.of(), NamePatterns.ALL, "", "");
     BulkOrder order = new BulkOrder(id, body, sender, 0, new UUID(3, 3), "", BulkLimit.NONE);
     BulkProgress progress = order.progress(values);
-    progress.counted(10, false);
+    progress.counted(10, progress.reached());
     progress.matched(List.of(selected));
     values.put(order.key(), order.toBytes());
     values.put(order.progressKey(), progress.toBytes());

@@ -5,6 +5,7 @@ import io.distric.api.InstanceJson;
 import io.distric.config.NodeConfig;
 import io.distric.verticle.gateway.PartitionGateway;
 import io.distric.verticle.http.RateLimits;
+import io.distric.verticle.repair.RepairWarnings;
 import io.distric.verticle.route.BlockingReads;
 import io.distric.verticle.route.Routes;
 import io.distric.verticle.workers.ConnectedWorkers;
@@ -25,12 +26,19 @@ public final class InstanceFixture {
       BlockingReads reads,
       InstanceRoutes reading) {
     Instances instances = instances(gateway, queries);
+    InstanceRepairs repairs =
+        new InstanceRepairs(
+            instances,
+            gateway,
+            queries,
+            _ -> WorkflowMoves.Target.NONE,
+            new RepairWarnings(List::of),
+            () -> true);
     return List.of(
         reading,
         new InstanceRoute(instances, reading, reads, NodeConfig.defaults().ingest()),
-        new MoveAllRoute(
-            new WorkflowMoves(gateway, queries, _ -> WorkflowMoves.Target.NONE), reads),
-        new OperatorRoutes(instances, reading, new RepairWarnings(List::of), reads),
+        new MoveAllRoute(new WorkflowMoves(repairs), reads),
+        new OperatorRoutes(repairs, reading, reads),
         new SignalRoutes(
             new Signals(gateway, queries, instances),
             new States(gateway, queries, List::of),
@@ -39,7 +47,7 @@ public final class InstanceFixture {
             new RateLimits(0, 1),
             reads,
             NodeConfig.defaults().ingest()),
-        new DeadLetterRoutes(new DeadLetters(gateway, queries), reads, new FilterNames(List::of)));
+        new DeadLetterRoutes(new DeadLetters(repairs), reads, new FilterNames(List::of)));
   }
 
   public static Instances instances(PartitionGateway gateway, InstanceQueries queries) {

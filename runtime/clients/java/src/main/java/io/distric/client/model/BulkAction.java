@@ -60,6 +60,11 @@ public record BulkAction(JsonMap json) implements View {
     return json.number("done");
   }
 
+  /** The number of instances that a cancellation makes dead letters. They are not {@link #done}. */
+  public long deadLetters() {
+    return json.containsKey("dead_letters") ? json.number("dead_letters") : 0;
+  }
+
   /** The number of instances that needed no change. */
   public long unchanged() {
     return json.number("unchanged");

@@ -207,6 +207,11 @@ public record Instance(JsonMap json) implements View {
     return json.findObject("signal_reply");
   }
 
+  /** After a retry or a restart: whether an earlier request has started this instance. */
+  public boolean isAlreadyStarted() {
+    return json.containsKey("already_started") && json.flag("already_started");
+  }
+
   /**
    * Why an instance has ended.
    *

@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * Something that happens to an instance at a move, a repair, a retry or a restart.
+ * Something that happens to an instance at a cancellation, a move or a repair.
  *
  * @param json the object as the node sent it
  */
@@ -16,8 +16,8 @@ public record MoveEffect(JsonMap json) implements View {
    * fire}, {@code skip}, {@code start}, {@code complete}, {@code fail}, {@code cancel}, {@code
    * undo}, {@code remain}, {@code carry}, {@code missing}, {@code forget}, {@code doubt}, {@code
    * repeat}, {@code compensate}, {@code keep}, {@code outdated}, {@code uncounted}, {@code
-   * withheld}, {@code refusal}, {@code futile}, {@code end} and {@code more}. Newer nodes can send
-   * other kinds.
+   * withheld}, {@code refusal}, {@code futile}, {@code abandon}, {@code resend}, {@code reset},
+   * {@code unfit}, {@code trouble}, {@code end} and {@code more}. Newer nodes can send other kinds.
    */
   public String kind() {
     return json.text("kind");
@@ -36,7 +36,12 @@ public record MoveEffect(JsonMap json) implements View {
     return json.findText("detail");
   }
 
-  /** Whether an effect that remains after an undo has happened for sure, or is only possible. */
+  /** Whether the action is refused unless its sender accepts effects. */
+  public boolean needsAcceptance() {
+    return json.containsKey("needs_acceptance") && json.flag("needs_acceptance");
+  }
+
+  /** Whether an effect that remains or is abandoned has happened for sure, or is only possible. */
   public Optional<Boolean> certain() {
     return json.containsKey("certain") ? Optional.of(json.flag("certain")) : Optional.empty();
   }

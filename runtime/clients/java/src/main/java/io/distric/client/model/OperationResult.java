@@ -1,6 +1,7 @@
 package io.distric.client.model;
 
 import io.distric.client.json.JsonMap;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -14,9 +15,14 @@ public record OperationResult(JsonMap json) implements View {
     return json.text("workflow_instance_id");
   }
 
-  /** {@code done} or {@code refused}. */
+  /** {@code done} or {@code refused}. A dry run has {@code possible} in place of {@code done}. */
   public String status() {
     return json.text("status");
+  }
+
+  /** The effects that the dry run has found. */
+  public List<MoveEffect> effects() {
+    return json.objects("effects", MoveEffect::new);
   }
 
   /** The reason for a refusal. */

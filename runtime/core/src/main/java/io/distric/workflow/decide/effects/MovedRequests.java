@@ -76,7 +76,7 @@ final class MovedRequests {
           "its request with the key '"
               + sent.key()
               + "' may have had its effect, and the new key makes a second one";
-      repeated.add(new MoveEffect(MoveEffect.Kind.REMAIN, pair.prefix() + node.id(), detail));
+      repeated.add(new MoveEffect(MoveEffect.Kind.REPEAT, pair.prefix() + node.id(), detail));
     }
     return null;
   }

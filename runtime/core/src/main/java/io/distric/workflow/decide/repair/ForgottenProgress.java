@@ -156,8 +156,10 @@ final class ForgottenProgress {
 
   private void addCarried(PlanNode node, PlanNode loop) {
     ((PlanNode.Repeat) loop.work())
-        .first()
-        .forEach(it -> add(node, "the value " + loop.id() + "." + it.name()));
+        .first().stream()
+            .map(it -> "the value " + loop.id() + "." + it.name())
+            .forEach(
+                it -> effects.add(new MoveEffect(MoveEffect.Kind.RESET, prefix + node.id(), it)));
   }
 
   private List<String> signalsInside(PlanNode node) {

@@ -276,9 +276,11 @@ public final class MoveComparison {
             .toList());
     after.values().stream().sorted(Comparator.comparing(this::prefix)).forEach(this::steps);
     if (end != null) {
-      effects.add(new MoveEffect(Kind.END, "", end.status().word()));
+      effects.add(MoveEffect.end(end.status()));
     }
     if (effects.size() > EFFECTS_MAX) {
+      // The limit must not hide an effect that needs acceptance.
+      effects.sort(Comparator.comparing(it -> !it.kind().needsAcceptance()));
       String more = (effects.size() - EFFECTS_MAX) + " more effects are not listed";
       effects.subList(EFFECTS_MAX, effects.size()).clear();
       effects.add(new MoveEffect(Kind.MORE, "", more));

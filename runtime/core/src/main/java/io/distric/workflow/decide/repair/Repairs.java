@@ -114,6 +114,11 @@ final class Repairs {
     return record == null ? changed : changed.with(record);
   }
 
+  /** Returns the places of the steps and undos that {@link #apply} has repaired. */
+  Set<String> places() {
+    return repaired;
+  }
+
   /** Marks a stopped round inside the repaired step. It can have failed at a lower engine level. */
   private void noteDroppedRound(StepSet round) {
     if (record == null || round.outer == null || !UncountedRounds.carries(round.plan)) {

@@ -2,8 +2,10 @@ package io.distric.workflow.decide.repair;
 
 import io.distric.api.ErrorFields;
 import io.distric.api.Event;
+import io.distric.dsl.ast.Options;
 import io.distric.dsl.task.TaskTraits;
 import io.distric.workflow.decide.draft.StepSet;
+import io.distric.workflow.decide.effects.Resets;
 import io.distric.workflow.outcome.MoveEffect;
 import io.distric.workflow.outcome.Repeats;
 import io.distric.workflow.plan.ChildPlans;
@@ -16,13 +18,18 @@ import io.distric.workflow.state.instance.InstanceState;
 import io.distric.workflow.state.steps.AttemptHistory;
 import io.distric.workflow.state.steps.NestedRuns;
 import io.distric.workflow.state.steps.TaskState;
+import java.util.Arrays;
+import java.util.BitSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the standing effects of the steps that a retry or a repair runs again. Used once. */
+/**
+ * Finds the standing effects of the steps that a retry or a repair runs again, and tells those that
+ * can happen twice from those that their idempotency key protects. Used once.
+ */
 final class RepeatedEffects {
 
   /** Leaves room for the other entries of a dry run. */
@@ -51,7 +58,8 @@ final class RepeatedEffects {
         continue;
       }
       if (node.work() instanceof PlanNode.RunTask) {
-        addTask(steps.prefix, node, record, errors(node, task, attempts));
+        boolean keepsKey = hasSameInput(steps, node, reset) && isKeyKnown(node.task());
+        addTask(steps.prefix, node, record, errors(node, task, attempts), keepsKey);
       } else {
         addNested(steps.prefix, node, NestedRuns.of(task), record);
       }
@@ -74,14 +82,39 @@ final class RepeatedEffects {
         attempts.past().stream().filter(it -> it.step().equals(node.id())).map(it -> it.error()));
   }
 
+  /** A step before this one can get another result, and so change its parameters and its key. */
+  private static boolean hasSameInput(StepSet steps, PlanNode node, InstanceState reset) {
+    StepSet.Outer outer = steps.outer;
+    if (outer == null) {
+      return Arrays.stream(node.before()).allMatch(it -> RetryProspects.isFinished(steps, it));
+    }
+    EffectRecord record = ForgottenProgress.record(steps, reset.effects);
+    BitSet anew = Resets.undoneSteps(steps.plan, steps.tasks, record);
+    return Arrays.stream(node.before()).noneMatch(anew::get)
+        && (outer.node().work() instanceof PlanNode.Block
+            || hasSameInput(outer.steps(), outer.node(), reset));
+  }
+
+  /** Databases, mail servers and brokers know no idempotency key. */
+  private static boolean isKeyKnown(PlanNode.RunTask task) {
+    return !task.options().isSet(Options.AT_MOST_ONCE)
+        && !TaskTraits.commits(task.type(), task.options())
+        && (TaskTraits.effect(task.type()) != TaskTraits.Effect.SENDS
+            || task.type().equals("message.send"));
+  }
+
   private void addTask(
-      String prefix, PlanNode node, EffectRecord record, Stream<Event.Failure> errors) {
+      String prefix,
+      PlanNode node,
+      EffectRecord record,
+      Stream<Event.Failure> errors,
+      boolean keepsKey) {
     List<Effect> own = record.own().stream().filter(it -> it.step().equals(node.id())).toList();
-    own.forEach(it -> add(prefix, it));
+    own.forEach(it -> add(prefix, it, keepsKey && it.equals(record.last(node.id()))));
     if (!TaskTraits.onlyReads(node.task().type(), node.task().options())
         && own.stream().noneMatch(it -> it.stands() || it.isUndone())) {
       Repeats.ofStatuses(prefix + node.id(), node.task().type(), errors.map(ErrorFields::status))
-          .ifPresent(this::add);
+          .ifPresent(it -> add(it, keepsKey));
     }
   }
 
@@ -109,7 +142,7 @@ final class RepeatedEffects {
 
   private void addRun(String outer, EndedRun run) {
     String prefix = outer + run.place().name() + ".";
-    run.record().own().forEach(it -> add(prefix, it));
+    run.record().own().forEach(it -> add(prefix, it, false));
     run.record().ended().list().forEach(it -> addRun(prefix, it));
     addCounted(prefix, run.record(), "");
   }
@@ -120,22 +153,27 @@ final class RepeatedEffects {
         .forEach(
             (path, counted) -> {
               if (counted.count() > 0 && !counted.onFailure() && path.startsWith(pathStart)) {
-                add(Repeats.of(prefix + path, true));
+                add(Repeats.of(prefix + path, true), false);
               }
             });
   }
 
   /** A detached instance does not start a second time. */
-  private void add(String prefix, Effect effect) {
+  private void add(String prefix, Effect effect, boolean keepsKey) {
     if (effect.stands() && !effect.is(Effect.START | Effect.ON_FAILURE)) {
-      add(Repeats.of(prefix + effect.step(), effect.request().isCertain()));
+      boolean certain = effect.request().isCertain();
+      add(
+          Repeats.of(prefix + effect.step(), certain),
+          keepsKey && !certain && !effect.is(Effect.SUPERSEDED));
     }
   }
 
   /** Above the limit, one entry represents all further elements and rounds of a task. */
-  private void add(MoveEffect effect) {
+  private void add(MoveEffect effect, boolean onlyResends) {
     String step =
         effects.size() < LISTED_MAX ? effect.step() : effect.step().replaceAll("\\[[0-9]+]", "[*]");
-    effects.add(new MoveEffect(effect.kind(), step, effect.detail()));
+    effects.add(
+        new MoveEffect(
+            onlyResends ? MoveEffect.Kind.RESEND : effect.kind(), step, effect.detail()));
   }
 }

@@ -154,7 +154,12 @@ public final class Retries {
       next = next.with(Refusals.retried(next.effects, retry.way()));
     }
     if (retry.way() instanceof Retry.Repair repair) {
-      next = new Repairs(decision, rules, repair, retry.requester()).apply(next, state.values);
+      Repairs repairs = new Repairs(decision, rules, repair, retry.requester());
+      next = repairs.apply(next, state.values);
+      if (state.isTrial()) {
+        decision.consequences.addAll(
+            left(decision, failed).ofRepair(repairs.places(), repair.result() == null));
+      }
     }
     if (next != null) {
       HeldAnswers.report(decision, failed, next);
@@ -166,10 +171,15 @@ public final class Retries {
       decision.consequences.addAll(ForgottenProgress.of(next, reset, decision.view(next).scope()));
       if (state.isTrial() && !rules.retriesOnlyUndos(failed)) {
         decision.consequences.addAll(RepeatedEffects.of(reset, decision.view(next).scope()));
+        decision.consequences.addAll(left(decision, reset).ofRetry(decision.consequences));
         decision.consequences.addAll(RetryProspects.of(next, decision.view(reset)));
       }
       Starts.retry(decision.draft(SignalWork.retried(decision, failed, reset, anew)), state.keys);
     }
+  }
+
+  private static LeftEffects left(Decision decision, InstanceState failed) {
+    return new LeftEffects(failed.effects, failed.header.plan, decision.view(failed).scope());
   }
 
   /**

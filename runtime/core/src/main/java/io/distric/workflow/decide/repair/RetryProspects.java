@@ -88,7 +88,7 @@ final class RetryProspects {
             || (steps.outer == null && reset.scope().isTrue(node.condition())));
   }
 
-  private static boolean isFinished(StepSet steps, int ordinal) {
+  static boolean isFinished(StepSet steps, int ordinal) {
     TaskState task = steps.tasks[ordinal];
     return task != null && task.isFinished(steps.plan.node(ordinal));
   }

@@ -4,6 +4,7 @@ import io.distric.api.ConditionFault;
 import io.distric.api.InstanceRecord;
 import io.distric.api.InstanceRecord.TaskRecord;
 import io.distric.api.Status;
+import io.distric.command.EngineFeature;
 import io.distric.command.TaggedFields;
 import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.state.instance.Finishing;
@@ -41,7 +42,7 @@ public final class InstanceRecords {
       UUID id,
       Function<UUID, @Nullable InstanceState> instances,
       @Nullable InstanceState failed,
-      LimitReasons limits) {
+      @Nullable LimitReasons limits) {
     InstanceState open = instances.apply(id);
     if (open != null) {
       return Optional.of(open)
@@ -119,10 +120,13 @@ public final class InstanceRecords {
                 completedAt == 0 ? WaitingFor.instance(state) : WaitingFor.start(state)));
   }
 
-  /** Returns the message of an instance whose retry is a new instance, unless it is the input. */
+  /** Returns the message of an instance that can only start again, unless it is the input. */
   private static @Nullable String messageForRetry(InstanceHeader header, Status status) {
     boolean startsAgain =
-        header.nesting == null && (status == Status.COMPENSATED || status == Status.CANCELLED);
+        header.nesting == null
+            && (status == Status.COMPENSATED
+                || status == Status.CANCELLED
+                || (status == Status.COMPLETED && header.plan.has(EngineFeature.SAFE_PLANS)));
     return startsAgain && header.message != null && !Arrays.equals(header.message, header.input)
         ? new String(header.message, StandardCharsets.UTF_8)
         : null;

@@ -30,7 +30,7 @@ final class MovedRequestsTest {
           """
           5 } | 5 } with { idempotency_key: "a" } | NOT_POSSIBLE: .* would be repeated .*
           5 } | 9 } | NOT_POSSIBLE: .* another key makes a second effect
-          5 } | 9 } with { idempotency_key: "a" } | remain charge .* makes a second one
+          5 } | 9 } with { idempotency_key: "a" } | repeat charge .* makes a second one
           5 } with { idempotency_key: "a" } | 9 } with { idempotency_key: "a" } | NOT_POSSIBLE: .*
           5 } with { idempotency_key: "a" } | 5 } | ''
           """)

@@ -37,10 +37,11 @@ final class RepeatedEffectsTest {
       textBlock =
           """
           mail   | declined |       | ''
-          mail   | timeout  |       | mail possible
+          mail   | timeout  |       | resend mail possible
           mail   | declined | quote | each[0].note, each[0].pay, each[1].note, each[1].pay
           note 2 | declined |       | ''
-          note 2 | timeout  |       | each[1].note possible
+          note 2 | timeout  |       | resend each[1].note possible
+          mail   | timeout  | mail  | resend mail possible
           note 1 | declined | open  | each[0].pay, open
           """)
   void shouldNameOnlyTheEffectsOfTasksThatRunAgain(
@@ -69,6 +70,18 @@ final class RepeatedEffectsTest {
 
     // when, then
     assertEquals(List.of("pay"), repeats(world, Retry.from("a")));
+  }
+
+  @Test
+  void shouldNotTrustTheKeyOfATaskThatMayStartOnlyOnce() {
+    // given
+    TestWorld world =
+        new TestWorld("workflow main { task pay: bank.pay with { at_most_once: true } }");
+    world.failing.put("pay", "timeout");
+    world.start("{}");
+
+    // when, then
+    assertEquals(List.of("pay possible"), repeats(world, new Retry.Continue()));
   }
 
   @Test
@@ -103,8 +116,14 @@ final class RepeatedEffectsTest {
             new Command.RetryInstance(world.instance(), way), world.rig.now);
     assertEquals(Outcome.Done.DONE, preview.outcome());
     return preview.effects().stream()
-        .filter(it -> it.kind() == MoveEffect.Kind.REPEAT)
-        .map(it -> (it.step() + " " + it.detail()).strip())
+        .filter(it -> it.kind() == MoveEffect.Kind.REPEAT || it.kind() == MoveEffect.Kind.RESEND)
+        .map(
+            it ->
+                (it.kind() == MoveEffect.Kind.RESEND ? "resend " : "")
+                    + it.step()
+                    + " "
+                    + it.detail())
+        .map(String::strip)
         .sorted()
         .toList();
   }

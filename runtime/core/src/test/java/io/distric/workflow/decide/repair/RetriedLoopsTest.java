@@ -104,7 +104,7 @@ final class RetriedLoopsTest {
 
     // then
     assertEquals(
-        "forget open each signal 'opened' that it has taken; forget r its 3 rounds; forget r the"
+        "forget open each signal 'opened' that it has taken; forget r its 3 rounds; reset r the"
             + " value r.total; forget r each signal 'paid' that its steps have taken; "
             + "repeat r[0].post; repeat r[1].post; start open",
         effects);
@@ -141,6 +141,6 @@ final class RetriedLoopsTest {
     String effects = rig.preview(Retry.from(null));
 
     // then
-    assertTrue(effects.contains("forget each[0].life the value r.total"), effects);
+    assertTrue(effects.contains("reset each[0].life the value r.total"), effects);
   }
 }

@@ -30,7 +30,7 @@ public final class BulkCommand implements CliCommand {
   enum Verb {
     @VerbSpec(
         description = "Cancels open instances.",
-        options = START + " --reason --now",
+        options = START + " --reason --now --accept-effects",
         example = "--workflow dunning --label customer:c-7 --ask")
     cancel,
 
@@ -46,22 +46,33 @@ public final class BulkCommand implements CliCommand {
     signal,
 
     @VerbSpec(
-        description = "Retries dead letters.",
-        options = START + " --from --accept-unrecorded-effects",
-        optionTexts = "--dry-run Only count the instances, and what a retry forgets.",
+        description = {
+          "Retries dead letters.",
+          "With --status, it also starts compensated and cancelled instances again."
+        },
+        options = START + " --from --accept-effects --accept-unrecorded-effects",
         example = "--workflow order --error-code timeout --ask")
     retry,
 
     @VerbSpec(
+        description = {
+          "Starts ended instances again, each with its own input.",
+          "The filter has to say how they have ended."
+        },
+        options = START + " --accept-effects",
+        example = "--workflow order --status completed --ask")
+    restart,
+
+    @VerbSpec(
         description = "Discards dead letters.",
-        options = START,
+        options = START + " --accept-effects",
         example = "--workflow order --step charge --ask")
     discard,
 
     @VerbSpec(
         description = "Moves open instances and dead letters to another version of their workflow.",
-        options = START + " --to --run --carry --retry --accept-unrecorded-effects",
-        optionTexts = "--dry-run Only count the instances, refusals and effects.",
+        options =
+            START + " --to --run --carry --retry --accept-effects --accept-unrecorded-effects",
         example = "--workflow order --dry-run")
     move,
 
@@ -114,7 +125,7 @@ public final class BulkCommand implements CliCommand {
   @Option(names = "--all", description = "Select all instances; needed without a filter.")
   private boolean all;
 
-  @Option(names = "--dry-run", description = "Only count the instances.")
+  @Option(names = "--dry-run", description = "Only count the instances, refusals and effects.")
   private boolean dryRun;
 
   @Option(names = "--ask", description = "Show the dry run, and start only after the answer yes.")
@@ -168,6 +179,9 @@ public final class BulkCommand implements CliCommand {
   @Option(names = "--retry", description = "Select only dead letters, and also retry them.")
   private boolean retry;
 
+  @Option(names = RepairOptions.ACCEPT, description = RepairOptions.ACCEPT_TEXT)
+  private boolean accept;
+
   @Option(names = RepairOptions.ACCEPT_UNRECORDED, description = RepairOptions.ACCEPT_DESCRIPTION)
   private boolean acceptUnrecorded;
 
@@ -200,6 +214,7 @@ public final class BulkCommand implements CliCommand {
                   new Signal(name("NAME"), Json.raw(data.read(terminal)))
                       .step(failure.takeStep())));
       case retry -> start(report, BulkRequest.retry(from));
+      case restart -> start(report, BulkRequest.restart());
       case discard -> start(report, BulkRequest.discard());
       case move -> start(report, BulkRequest.move(RepairOptions.move(to, run, carry, retry)));
       case pause -> start(report, BulkRequest.pause(reason));
@@ -235,6 +250,7 @@ public final class BulkCommand implements CliCommand {
     BulkRequest request = action.where(selected).id(idempotencyKey);
     request = all ? request.all() : request;
     request = dryRun ? request.dryRun() : request;
+    request = accept ? request.acceptEffects() : request;
     request = acceptUnrecorded ? request.acceptUnrecordedEffects() : request;
     request = rate == null ? request : request.rate(rate);
     return ask ? report.askAndStart(request, detach) : report.start(request, detach);

@@ -50,7 +50,7 @@ final class BulkReport {
     BulkAction trial = actions.await(started.id(), this::progress);
     Terminal errors = new Terminal(terminal.in(), terminal.err(), terminal.err(), false);
     var _ = new BulkReport(errors, output, actions).show(trial);
-    if (!trial.status().equals("completed") || trial.done() == 0) {
+    if (!trial.status().equals("completed") || trial.done() + trial.deadLetters() == 0) {
       terminal.printError("nothing was changed");
       return exitCode(trial);
     }
@@ -66,7 +66,10 @@ final class BulkReport {
     terminal
         .err()
         .printf(
-            "%s %s?%s [y/N] ", trial.action().replace('_', ' '), instances(trial.done()), warning);
+            "%s %s?%s [y/N] ",
+            trial.action().replace('_', ' '),
+            instances(trial.done() + trial.deadLetters()),
+            warning);
     terminal.err().flush();
     String answer =
         new BufferedReader(new InputStreamReader(terminal.in(), StandardCharsets.UTF_8)).readLine();
@@ -182,7 +185,7 @@ final class BulkReport {
     if (action.erasure().isPresent()) {
       return ErasureText.summary(action, action.erasure().get());
     }
-    return "%s%s, %s: %d%s %s, %d unchanged, %d refused%s"
+    return "%s%s, %s: %d%s %s%s, %d unchanged, %d refused%s"
         .formatted(
             action.isDryRun() ? "dry run of " : "",
             action.action(),
@@ -190,6 +193,9 @@ final class BulkReport {
             action.done(),
             action.total().isPresent() ? " of " + action.total().getAsLong() : "",
             action.isDryRun() ? "to change" : "done",
+            action.deadLetters() == 0
+                ? ""
+                : ", " + action.deadLetters() + " ending as dead letters",
             action.unchanged(),
             action.refused(),
             action.message().map(why -> "; " + why).orElse(""));

@@ -47,7 +47,7 @@ public final class DeadLetterCommand implements CliCommand {
           "Prints a result for each instance, and can be repeated after an interruption."
         },
         arguments = "[ID...]",
-        options = FILTERS + " --all --rate --accept-unrecorded-effects",
+        options = FILTERS + " --all --rate --dry-run --accept-effects --accept-unrecorded-effects",
         example = "--workflow order --error-code timeout")
     redrive,
 
@@ -57,7 +57,7 @@ public final class DeadLetterCommand implements CliCommand {
           "Prints a result for each instance, and can be repeated after an interruption."
         },
         arguments = "[ID...]",
-        options = FILTERS + " --all --rate",
+        options = FILTERS + " --all --rate --dry-run --accept-effects",
         example = "--workflow order --step charge")
     discard
   }
@@ -94,6 +94,12 @@ public final class DeadLetterCommand implements CliCommand {
 
   @Option(names = "--all", description = "Select all instances.")
   private boolean all;
+
+  @Option(names = "--dry-run", description = "Only print what would happen.")
+  private boolean dryRun;
+
+  @Option(names = RepairOptions.ACCEPT, description = RepairOptions.ACCEPT_TEXT)
+  private boolean accept;
 
   @Option(names = RepairOptions.ACCEPT_UNRECORDED, description = RepairOptions.ACCEPT_DESCRIPTION)
   private boolean acceptUnrecorded;
@@ -141,7 +147,7 @@ public final class DeadLetterCommand implements CliCommand {
             .print(terminal, output, letters.list(filter()).pageSize(1000));
         yield ExitCode.OK;
       }
-      case redrive, discard -> change(terminal, letters);
+      case redrive, discard -> change(terminal, accept ? letters.acceptEffects() : letters);
     };
   }
 
@@ -192,25 +198,33 @@ public final class DeadLetterCommand implements CliCommand {
   private boolean change(Terminal terminal, DeadLetters letters, List<String> some)
       throws InterruptedException {
     boolean refused = false;
-    for (OperationResult result :
-        verb == Verb.redrive ? retry(letters, some) : letters.discard(some)) {
+    for (OperationResult result : send(letters, some)) {
       refused |= result.error().isPresent();
       String why = result.error().map(error -> ": " + error.message()).orElse("");
       terminal.print(
           output.json()
               ? AnswerJson.of(result).encode()
               : result.instanceId() + " " + result.status() + why);
+      if (dryRun && !output.json()) {
+        result.effects().forEach(it -> terminal.print("  " + MoveEffectText.line(it)));
+      }
       result
           .warnings()
           .forEach(it -> terminal.printError("warning: " + result.instanceId() + ": " + it));
     }
-    if (rate < Integer.MAX_VALUE) {
+    if (rate < Integer.MAX_VALUE && !dryRun) {
       TimeUnit.MILLISECONDS.sleep(TimeUnit.SECONDS.toMillis(some.size()) / rate);
     }
     return refused;
   }
 
-  private List<OperationResult> retry(DeadLetters letters, List<String> some) {
+  private List<OperationResult> send(DeadLetters letters, List<String> some) {
+    if (verb == Verb.discard) {
+      return dryRun ? letters.previewDiscard(some) : letters.discard(some);
+    }
+    if (dryRun) {
+      return letters.previewRetry(some);
+    }
     return acceptUnrecorded ? letters.retryAcceptingUnrecordedEffects(some) : letters.retry(some);
   }
 }

@@ -8,6 +8,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.StringJoiner;
 import java.util.stream.Stream;
 
@@ -22,8 +23,12 @@ final class MoveEffectText {
               "key",
               "the instance keeps its business key, although the new version computes another one"),
           Map.entry("undo", "the undo of an effect is new or changes, or keeps an old value"),
-          Map.entry(
-              "remain", "an effect may remain, because it cannot be undone or gets a second one"),
+          Map.entry("remain", "this effect is not undone, or cannot be undone any more"),
+          Map.entry("abandon", "this effect may not stay, but nothing will undo or settle it"),
+          Map.entry("resend", "this task is in doubt, and is sent again with its idempotency key"),
+          Map.entry("reset", "this carried value begins with its first value again"),
+          Map.entry("unfit", "later steps read parts of a result that this step does not get"),
+          Map.entry("trouble", "for this reason the instance becomes a dead letter"),
           Map.entry("carry", "a loop gets or drops a value that it carries from round to round"),
           Map.entry(
               "missing",
@@ -31,7 +36,7 @@ final class MoveEffectText {
                   + " from its first value"),
           Map.entry(
               "forget",
-              "the step starts again without these rounds, values or signals; in the same instance,"
+              "the step starts again without these rounds or signals; in the same instance,"
                   + " send those signals that still apply with new keys or ids, because the old"
                   + " ones count as duplicates"),
           Map.entry(
@@ -48,7 +53,7 @@ final class MoveEffectText {
               "the new instance gets no repetition of a signal that has caused this effect, unless"
                   + " you restart with --resend-signals"),
           Map.entry("compensate", "the task in parentheses undoes the effect of this step"),
-          Map.entry("keep", "this detached instance stays as it is"),
+          Map.entry("keep", "this instance stays as it is"),
           Map.entry(
               "outdated",
               "this detached instance stays as it is, although it depends on the changed input"));
@@ -61,23 +66,39 @@ final class MoveEffectText {
         effect ->
             terminal.print(
                 output.json() ? VisibleText.of(effect.json().toString()) : line(effect)));
-    terminal
-        .err()
-        .println(
-            effects.isEmpty()
-                ? "the instance can be "
-                    + done
-                    + "; no step would start or end, and no timer would change"
-                : "the instance can be " + done + "; nothing was changed");
+    terminal.err().println(summary(effects, done));
     explain(terminal, effects.stream().filter(it -> it.certain().isEmpty()).map(MoveEffect::kind));
+    printRemaining(terminal, effects, true, "these effects have happened, and remain: ");
+    printRemaining(terminal, effects, false, "these effects may have happened, and then remain: ");
+  }
+
+  private static String summary(List<MoveEffect> effects, String done) {
+    String can = "the instance can be " + done;
+    if (effects.isEmpty()) {
+      return can + "; no step would start or end, and no timer would change";
+    }
+    List<String> risks =
+        effects.stream()
+            .filter(MoveEffect::needsAcceptance)
+            .map(MoveEffect::kind)
+            .distinct()
+            .toList();
+    boolean fails =
+        effects.stream()
+            .anyMatch(it -> it.kind().equals("end") && it.detail().equals(Optional.of("failed")));
+    return can
+        + (risks.isEmpty()
+            ? ""
+            : ", but needs " + RepairOptions.ACCEPT + " for: " + String.join(", ", risks))
+        + (fails ? "; it would end as a dead letter" : "")
+        + "; nothing was changed";
   }
 
   /** Prints the answer to the dry run of an undo. */
   static void printUndo(Terminal terminal, OutputOption output, List<MoveEffect> effects) {
-    boolean remains = effects.stream().anyMatch(it -> it.kind().equals("remain"));
+    boolean remains =
+        effects.stream().anyMatch(it -> Set.of("remain", "abandon").contains(it.kind()));
     print(terminal, output, effects, remains ? "undone only in part" : "undone");
-    printRemaining(terminal, effects, true, "these effects have happened, and remain: ");
-    printRemaining(terminal, effects, false, "these effects may have happened, and then remain: ");
   }
 
   private static void printRemaining(

@@ -28,6 +28,9 @@ final class RepairOptions {
       "A value that the new version adds to a loop, computed in the old version; null"
           + " drops a value. Can be repeated.";
 
+  static final String ACCEPT = "--accept-effects";
+  static final String ACCEPT_TEXT =
+      "Go on although the dry run shows that an effect is repeated or abandoned.";
   static final String ACCEPT_UNRECORDED = "--accept-unrecorded-effects";
   static final String ACCEPT_DESCRIPTION =
       "Accept the doubts about an instance from before engine level 8, whose effects have no"
@@ -83,6 +86,9 @@ final class RepairOptions {
       description = "Also take the repeated signals whose effects stand.")
   private boolean resendSignals;
 
+  @Option(names = ACCEPT, description = ACCEPT_TEXT)
+  private boolean accept;
+
   @Option(names = ACCEPT_UNRECORDED, description = ACCEPT_DESCRIPTION)
   private boolean acceptUnrecorded;
 
@@ -100,6 +106,16 @@ final class RepairOptions {
   Move move() throws CliException {
     Move move = move(to, run, carry, retry);
     return acceptUnrecorded ? move.acceptUnrecordedEffects() : move;
+  }
+
+  /** Returns the move of several instances. */
+  Move moveOfAll() throws CliException {
+    return accept ? move().acceptEffects() : move();
+  }
+
+  /** Returns a handle that accepts what the options accept. */
+  InstanceHandle accepting(InstanceHandle handle) {
+    return accept ? handle.acceptEffects() : handle;
   }
 
   /** Returns the move for the options of a command. */
@@ -171,7 +187,6 @@ final class RepairOptions {
     if (from != null) {
       return instance.retryFrom(from);
     }
-    StandingEffectText.warnBeforeRetry(terminal, instance);
     return instance.retry();
   }
 
@@ -188,12 +203,9 @@ final class RepairOptions {
     MoveEffectText.print(terminal, output, effects, "restarted");
   }
 
-  private static Json.Raw input(DataOption data, Terminal terminal)
+  private static Json.@Nullable Raw input(DataOption data, Terminal terminal)
       throws CliException, IOException {
-    if (!data.isGiven()) {
-      throw CliException.usage("give the whole new input with --body or --file");
-    }
-    return Json.raw(data.read(terminal));
+    return data.isGiven() ? Json.raw(data.read(terminal)) : null;
   }
 
   private Set<RestartOption> restartOptions() {

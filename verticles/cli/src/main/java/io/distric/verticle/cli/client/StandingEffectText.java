@@ -1,16 +1,11 @@
 package io.distric.verticle.cli.client;
 
-import io.distric.access.VisibleText;
-import io.distric.client.InstanceHandle;
-import io.distric.client.ProblemException;
 import io.distric.client.model.Instance;
 import io.distric.client.model.StandingEffect;
 import io.distric.client.model.StandingEffects;
 import io.distric.client.model.Status;
 import io.distric.verticle.cli.session.Table;
 import io.distric.verticle.cli.session.Terminal;
-import java.util.ArrayList;
-import java.util.List;
 
 /** Prints the effects of an instance that were not undone. */
 final class StandingEffectText {
@@ -76,33 +71,6 @@ final class StandingEffectText {
     table.print(terminal);
     if (effects.more() > 0) {
       terminal.print("and " + effects.more() + " more");
-    }
-  }
-
-  /** Names the effects that stand, if the retry of an instance is going to start a new one. */
-  static void warnBeforeRetry(Terminal terminal, InstanceHandle handle) {
-    Instance instance;
-    try {
-      instance = handle.get();
-    } catch (ProblemException _) {
-      // The retry reports its own refusal, and warns afterwards.
-      return;
-    }
-    StandingEffects effects = instance.standingEffects().orElse(null);
-    if (effects == null
-        || (instance.status() != Status.CANCELLED && instance.status() != Status.COMPENSATED)) {
-      return;
-    }
-    List<String> names =
-        new ArrayList<>(effects.listed().stream().map(StandingEffect::step).toList());
-    if (effects.more() > 0) {
-      names.add(effects.more() + " that are not listed");
-    }
-    if (!names.isEmpty()) {
-      terminal.printError(
-          VisibleText.of(
-              "warning: the retry starts a new instance, although these effects stand: "
-                  + String.join(", ", names)));
     }
   }
 }

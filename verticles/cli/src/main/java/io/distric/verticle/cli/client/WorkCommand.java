@@ -10,6 +10,7 @@ import io.distric.client.ProblemException;
 import io.distric.client.Signal;
 import io.distric.client.json.Json;
 import io.distric.client.model.Instance;
+import io.distric.client.model.Status;
 import io.distric.client.model.Task;
 import io.distric.client.model.View;
 import io.distric.verticle.cli.session.AnswerJson;
@@ -171,6 +172,11 @@ public final class WorkCommand implements CliCommand {
       MoveEffectText.printUndo(terminal, output, instance(node.client()).previewUndo());
       return ExitCode.OK;
     }
+    if (dryRun && verb == OfInstance.cancel) {
+      MoveEffectText.print(
+          terminal, output, instance(node.client()).previewCancel(now), "cancelled");
+      return ExitCode.OK;
+    }
     if (all || (dryRun && id == null)) {
       return moveAll(terminal);
     }
@@ -184,7 +190,7 @@ public final class WorkCommand implements CliCommand {
       case OfInstance.why, OfTask.why -> why(terminal, node.client());
       case OfTask.logs -> logs(terminal);
       case OfTask.release -> release(terminal);
-      case OfInstance.cancel -> show(terminal, cancel(instance(node.client())));
+      case OfInstance.cancel -> show(terminal, cancel(terminal, instance(node.client())));
       case OfInstance.retry -> show(terminal, retry(terminal, node.client()));
       case OfInstance.undo -> show(terminal, instance(node.client()).undo());
       case OfInstance.state -> state(terminal, node.client());
@@ -270,7 +276,7 @@ public final class WorkCommand implements CliCommand {
     }
     WorkflowInstances instances =
         new WorkflowInstances(terminal, output, node.client().instances());
-    return instances.move(workflow, repair.move(), dryRun) ? ExitCode.OK : ExitCode.FAILED;
+    return instances.move(workflow, repair.moveOfAll(), dryRun) ? ExitCode.OK : ExitCode.FAILED;
   }
 
   private boolean isTask() {
@@ -325,8 +331,16 @@ public final class WorkCommand implements CliCommand {
         id, "give an id: distric %s %s ID".formatted(isTask() ? "task" : "instance", verb));
   }
 
-  private Instance cancel(InstanceHandle instance) {
-    return now ? instance.cancelNow(reason) : instance.cancel(reason);
+  private Instance cancel(Terminal terminal, InstanceHandle handle) {
+    Instance instance = now ? handle.cancelNow(reason) : handle.cancel(reason);
+    if (instance.status() == Status.FAILED) {
+      terminal.printError(
+          "warning: the instance has failed instead, and is a dead letter; see 'distric instance"
+              + " why "
+              + instance.id()
+              + "'");
+    }
+    return instance;
   }
 
   private Instance retry(Terminal terminal, Client client) throws CliException, IOException {
@@ -378,7 +392,7 @@ public final class WorkCommand implements CliCommand {
   }
 
   private InstanceHandle instance(Client client) throws CliException {
-    return client.instance(id());
+    return repair.accepting(client.instance(id()));
   }
 
   private void why(Terminal terminal, Client client) throws CliException {
@@ -397,6 +411,10 @@ public final class WorkCommand implements CliCommand {
 
   private void show(Terminal terminal, View answer) {
     answer.warnings().forEach(warning -> terminal.printError("warning: " + warning));
+    if (answer instanceof Instance instance && instance.isAlreadyStarted()) {
+      terminal.printError(
+          "nothing has started; an earlier request has started instance " + instance.id());
+    }
     JsonObject item = AnswerJson.of(answer);
     if (output.json()) {
       // The escapes are valid in JSON, and keep the remaining control characters from a terminal.

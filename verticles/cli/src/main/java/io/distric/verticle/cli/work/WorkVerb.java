@@ -34,27 +34,30 @@ public sealed interface WorkVerb {
               + " instances by a filter."
         },
         arguments = "ID",
-        options = "node output --reason --now",
+        options = "node output --reason --now --dry-run --accept-effects",
         example = "\"$id\" --reason 'ordered twice'")
     cancel,
 
     @VerbSpec(
         description = {"Continues a failed instance.", "It can skip or complete the failed step."},
         arguments = "ID",
-        options = "node output data --from --skip --complete --dry-run --accept-unrecorded-effects",
+        options =
+            "node output data --from --skip --complete --dry-run --accept-effects"
+                + " --accept-unrecorded-effects",
         optionTexts = "--body Result of the step in --complete.",
         example = "\"$id\" --skip notify")
     retry,
 
     @VerbSpec(
         description = {
-          "Starts an ended instance again with a new input.",
+          "Starts an ended instance again, with the same or a new input.",
           "Its tasks run again; only --undo undoes their effects first. Detached instances"
               + " stay."
         },
         arguments = "ID",
-        options = "node output data --undo --keep-detached --resend-signals --dry-run",
-        optionTexts = "--body The whole new input.",
+        options =
+            "node output data --undo --keep-detached --resend-signals --dry-run --accept-effects",
+        optionTexts = "--body The whole new input; default: the old one.",
         example = "\"$id\" -f input.json --undo")
     restart,
 
@@ -78,7 +81,7 @@ public sealed interface WorkVerb {
         arguments = "[ID]",
         options =
             "node output --workflow --all --to --run --carry --retry --dry-run"
-                + " --accept-unrecorded-effects",
+                + " --accept-effects --accept-unrecorded-effects",
         example = "--workflow order --all --dry-run")
     move,
     @VerbSpec(
@@ -87,7 +90,7 @@ public sealed interface WorkVerb {
           "It ignores the point of no return. The instance ends as cancelled."
         },
         arguments = "ID",
-        options = "node output --dry-run",
+        options = "node output --dry-run --accept-effects",
         example = "\"$id\" --dry-run")
     undo,
 

@@ -1,4 +1,4 @@
-package io.distric.verticle.instances;
+package io.distric.verticle.repair;
 
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Expr.Segment;

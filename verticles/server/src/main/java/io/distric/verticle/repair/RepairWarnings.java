@@ -1,10 +1,11 @@
-package io.distric.verticle.instances;
+package io.distric.verticle.repair;
 
 import io.distric.api.InstanceRecord;
 import io.distric.api.Status;
 import io.distric.command.Retry.Repair;
 import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.Workflow;
+import io.distric.workflow.outcome.MoveEffect;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -16,10 +17,10 @@ import java.util.stream.Stream;
  *
  * @param catalog returns the current workflows
  */
-record RepairWarnings(Supplier<List<Workflow>> catalog) {
+public record RepairWarnings(Supplier<List<Workflow>> catalog) {
 
-  /** Warns if expressions read parts of a result that a repaired step does not have. */
-  Optional<String> ofRepair(InstanceRecord instance, Repair repair) {
+  /** Finds the parts of a result that expressions read, and that a repaired step lacks. */
+  public Optional<MoveEffect> ofRepair(InstanceRecord instance, Repair repair) {
     // A place such as each[3].hotel.charge leads through loops and child workflows.
     List<String> ids = List.of(repair.step().replaceAll("\\[\\w+]", "").split("\\.", -1));
     Optional<Workflow> named = workflow(instance.workflow());
@@ -32,7 +33,8 @@ record RepairWarnings(Supplier<List<Workflow>> catalog) {
         .flatMap(it -> withChildren(it).stream())
         .filter(it -> step(it, ids.getLast()).isPresent())
         .findFirst()
-        .flatMap(owner -> missing(owner, ids.getLast(), repair));
+        .flatMap(owner -> missing(owner, ids.getLast(), repair))
+        .map(text -> new MoveEffect(MoveEffect.Kind.UNFIT, repair.step(), text));
   }
 
   private static Optional<String> missing(Workflow workflow, String step, Repair repair) {
@@ -49,7 +51,7 @@ record RepairWarnings(Supplier<List<Workflow>> catalog) {
   }
 
   /** Warns if signals have completed waits of an instance that starts again. */
-  Optional<String> ofRestart(InstanceRecord ended) {
+  public Optional<String> ofRestart(InstanceRecord ended) {
     List<String> signals =
         ended.tasks().stream()
             .filter(task -> task.type().equals("wait") && task.status() == Status.COMPLETED)
