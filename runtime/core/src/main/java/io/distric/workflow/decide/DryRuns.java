@@ -90,7 +90,9 @@ public final class DryRuns {
 
   /** Returns the result that each move would have at a time. */
   public List<MovePreview> moves(List<Command.MoveInstance> moves, long now) {
-    return moves.stream().map(new MovePreviews(context, language, state, now, this::ofCancel)::of).toList();
+    return moves.stream()
+        .map(new MovePreviews(context, language, state, now, this::ofCancel)::of)
+        .toList();
   }
 
   /** Returns the result that a cancellation, a repair or a discard would have at a time. */

@@ -57,8 +57,13 @@ final class MovePreviews {
   /** The definitions that the state does not have. */
   private final DefinitionTable sent;
 
-  MovePreviews(EntryContext context, WorkflowLanguage language, EngineState state, long now, Function<InstanceState, @Nullable EndVerdict> verdicts) {
- this.verdicts = verdicts;
+  MovePreviews(
+      EntryContext context,
+      WorkflowLanguage language,
+      EngineState state,
+      long now,
+      Function<InstanceState, @Nullable EndVerdict> verdicts) {
+    this.verdicts = verdicts;
     this.context = context;
     this.language = language;
     this.state = state;
@@ -161,10 +166,15 @@ final class MovePreviews {
 
   private static List<MoveEffect> effects(EndVerdict verdict) {
     List<MoveEffect> effects = new ArrayList<>();
-    verdict.undos().forEach(it -> effects.add(new MoveEffect(MoveEffect.Kind.COMPENSATE, it.step(), it.undo())));
+    verdict
+        .undos()
+        .forEach(
+            it -> effects.add(new MoveEffect(MoveEffect.Kind.COMPENSATE, it.step(), it.undo())));
     for (StandingEffects.Listed stays : verdict.stays()) {
-      String why = stays.undo().isEmpty() ? "no undo" : "its undo '" + stays.undo() + "' will not run";
-      effects.add(new MoveEffect(MoveEffect.Kind.REMAIN, stays.step(), why, 0, 0, "", stays.certain()));
+      String why =
+          stays.undo().isEmpty() ? "no undo" : "its undo '" + stays.undo() + "' will not run";
+      effects.add(
+          new MoveEffect(MoveEffect.Kind.REMAIN, stays.step(), why, 0, 0, "", stays.certain()));
     }
     verdict.troubles().forEach(it -> effects.add(MoveEffect.trouble(it)));
     effects.add(MoveEffect.end(verdict.troubles().isEmpty() ? Status.CANCELLED : Status.FAILED));

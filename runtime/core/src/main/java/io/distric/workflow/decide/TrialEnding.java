@@ -27,7 +27,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Plays a cancellation to its end in a {@link TrialState}, with a worker whose tasks all succeed.
- * Serves where no single verdict has the answer: for the rules of older releases, for a nested instance, and for one that is ending. Used once, on the apply thread.
+ * Serves where no single verdict has the answer: for the rules of older releases, for a nested
+ * instance, and for one that is ending. Used once, on the apply thread.
  */
 final class TrialEnding {
 
@@ -76,8 +77,7 @@ final class TrialEnding {
     List<MoveEffect> effects =
         new ArrayList<>(before.ofCancellation(stays(end == null ? open() : end)));
     if (end != null) {
-      Trouble.of(end.fields())
-          .forEach(it -> effects.add(MoveEffect.trouble(it)));
+      Trouble.of(end.fields()).forEach(it -> effects.add(MoveEffect.trouble(it)));
       effects.add(MoveEffect.end(end.status()));
     }
     return effects;

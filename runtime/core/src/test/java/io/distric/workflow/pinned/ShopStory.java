@@ -201,12 +201,18 @@ final class ShopStory {
         preview.outcome(),
         preview.effects().stream()
             .filter(it -> !warnings.contains(it.kind()) && it.certain() == null)
-            .map(
-                it ->
-                    it.kind() == MoveEffect.Kind.RESEND
-                        ? new MoveEffect(MoveEffect.Kind.REPEAT, it.step(), it.detail())
-                        : it)
+            .map(ShopStory::released)
             .toList());
+  }
+
+  /** The release had one kind for all tasks that run again, and another one for a new key. */
+  private static MoveEffect released(MoveEffect effect) {
+    if (effect.kind() == MoveEffect.Kind.RESEND) {
+      return new MoveEffect(MoveEffect.Kind.REPEAT, effect.step(), effect.detail());
+    }
+    return effect.detail().endsWith("the new key makes a second one")
+        ? new MoveEffect(MoveEffect.Kind.REMAIN, effect.step(), effect.detail())
+        : effect;
   }
 
   private void apply(Command command) {

@@ -89,7 +89,9 @@ public record InstanceRepairs(
   private static MoveEffect withoutChild(MoveEffect effect) {
     String outer = StandingEffects.outsideChildren(effect.step());
     boolean stands =
-        effect.kind() == Kind.COMPENSATE || effect.kind() == Kind.TROUBLE || effect.certain() != null;
+        effect.kind() == Kind.COMPENSATE
+            || effect.kind() == Kind.TROUBLE
+            || effect.certain() != null;
     return stands && !outer.equals(effect.step())
         ? new MoveEffect(effect.kind(), outer, "inside this step")
         : effect;

@@ -12,6 +12,7 @@ import io.distric.workflow.decide.GuardRig;
 import io.distric.workflow.outcome.MoveEffect;
 import io.distric.workflow.outcome.MovePreview;
 import io.distric.workflow.outcome.Outcome;
+import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -101,7 +102,7 @@ final class LeftEffectsTest {
             """
             workflow main {
               steps {
-                wait paid: signal("paid") with { timeout: 1s, optional: true } while {
+                wait paid: signal("paid") while {
                   task fee: bank.fee with { retry: { attempts: 2, backoff: fixed(1h) } }
                 }
                 task close: bank.close
@@ -109,9 +110,10 @@ final class LeftEffectsTest {
             }
             """);
     world.failing.put("fee", "timeout");
-    world.failing.put("close", "declined");
     world.start("{}");
-    world.advance(2000);
+    world.run(
+        new Command.SendSignal(
+            world.instance(), "paid", TestWorld.json("{}"), "otto", null, null, List.of()));
 
     // when
     String predicted = repair(world, new Retry.Continue());
