@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpServer;
+import io.distric.client.Client;
+import io.distric.client.model.Instance;
 import io.distric.qa.fixtures.LocalCluster;
 import io.distric.qa.fixtures.LocalNode;
 import io.distric.verticle.cli.Console;
@@ -123,6 +125,10 @@ final class EndReasonsTest {
     assertEquals(id, run("dead-letter show --end-reason step:money.book -o name").strip());
     assertEquals("", run("dead-letter show --end-reason fail -o name"));
     assertHas(run("bulk discard --end-reason accident --dry-run -o json"), "\"total\":1");
+    Client client = Client.builder().url(api.node.node().url()).key(api.admin).build();
+    Instance read = client.instance(id).get();
+    assertEquals(trouble.getString("step"), read.troubles().getFirst().step());
+    assertEquals("step:money.book", read.endReason().orElseThrow().text());
     String support = api.key("support --role viewer --hide-data");
     assertEquals(trouble.copy().put("text", "[hidden]"), trouble(support, id));
     assertHas(api.get(support, "/dead-letters/instances?end_reason=step").body(), "money.book");

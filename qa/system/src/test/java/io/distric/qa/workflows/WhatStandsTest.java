@@ -36,18 +36,22 @@ final class WhatStandsTest {
         if input.waits == true { wait end: signal("end") }
       } }
       workflow doubtful { steps {
-        foreach each: n in [1] {
-          task charge: http.post { url: "URL/504" } with { timeout: 1h, optional: true } undo {
-            task refund: http.post { url: "URL/200" }
+        parallel {
+          task hold: http.post { url: "URL/200" } undo { task free: http.post { url: "URL/402" } }
+          foreach each: n in [1] {
+            task charge: http.post { url: "URL/504" } with { timeout: 1h } undo {
+              task refund: http.post { url: "URL/200" }
+            }
           }
         }
-        task hold: http.post { url: "URL/200" } undo { task free: http.post { url: "URL/402" } }
-        task ship: core.fail {}
       } }
       """;
 
   private static HttpServer partner;
   private static LocalNode node;
+
+  /** Only instances that have started before engine level 13 have stranded effects. */
+  private static LocalNode older;
 
   @BeforeAll
   static void start(@TempDir Path dir) throws Exception {
@@ -62,36 +66,44 @@ final class WhatStandsTest {
     partner.start();
     node = LocalNode.start(dir, "rules: []");
     String url = "http://127.0.0.1:" + partner.getAddress().getPort();
-    var _ =
-        run("apply -f " + Files.writeString(dir.resolve("a.distric"), RULES.replace("URL", url)));
+    older = LocalNode.start(12, dir.resolve("older"), "rules: []");
+    Path file = Files.writeString(dir.resolve("a.distric"), RULES.replace("URL", url));
+    var _ = run(node, "apply -f " + file);
+    var _ = run(older, "apply -f " + file);
   }
 
   @AfterAll
   static void stop() {
     node.close();
+    older.close();
     partner.stop(0);
   }
 
   @Test
   void shouldListAndFilterTheEffectsOfAnOptionalChild() throws Exception {
     // when
-    String ended = begin("cart", "{\"waits\": false}", "?wait=result");
-    String open = begin("cart", "{\"waits\": true}", "");
-    LocalCluster.await("the child", () -> node.instance(open).containsKey("stranded_effects"));
+    String ended = begin(older, "cart", "{\"waits\": false}", "?wait=result");
+    String open = begin(older, "cart", "{\"waits\": true}", "");
+    LocalCluster.await("the child", () -> older.instance(open).containsKey("stranded_effects"));
 
     // then
-    assertEquals("completed", node.instance(ended).getString("status"));
-    assertHas(run("instance why " + ended), "left these effects behind", "extra.charge", "by hand");
-    assertHas(run("instance list --stranded-effects -o json"), ended, open, "extra.book");
-    assertEquals(2, run("instance list --stranded-effects -o json").lines().count());
-    assertFalse(run("instance list --stranded-effects=false --workflow cart").contains(ended));
-    assertHas(run("bulk pause --stranded-effects --dry-run -o json"), "\"total\":1");
+    assertEquals("completed", older.instance(ended).getString("status"));
+    assertHas(
+        run(older, "instance why " + ended),
+        "left these effects behind",
+        "extra.charge",
+        "by hand");
+    assertHas(run(older, "instance list --stranded-effects -o json"), ended, open, "extra.book");
+    assertEquals(2, run(older, "instance list --stranded-effects -o json").lines().count());
+    assertFalse(
+        run(older, "instance list --stranded-effects=false --workflow cart").contains(ended));
+    assertHas(run(older, "bulk pause --stranded-effects --dry-run -o json"), "\"total\":1");
   }
 
   @Test
   void shouldKeepTheAdviceApartAndTellCertainEffectsFromPossibleOnes() throws Exception {
     // when
-    String id = begin("sale", "{}", "?wait=result");
+    String id = begin(node, "sale", "{}", "?wait=result");
 
     // then
     JsonObject error = node.instance(id).getJsonObject("error");
@@ -115,8 +127,13 @@ final class WhatStandsTest {
   @Test
   void shouldNameANestedWaitBesideAFailedUndo() throws Exception {
     // when
-    String id = begin("doubtful", "{}", "");
-    LocalCluster.await("the undo", () -> node.instance(id).encode().contains("the time limit of"));
+    String id = begin(node, "doubtful", "{}", "");
+    LocalCluster.await(
+        "the undos",
+        () ->
+            node.instance(id)
+                .encode()
+                .contains("meanwhile, step 'each[0].refund' waits for the time limit"));
 
     // then
     JsonObject reason = node.instance(id).getJsonObject("reason");
@@ -129,15 +146,20 @@ final class WhatStandsTest {
         "wait until the instance has failed");
   }
 
-  private static String begin(String workflow, String input, String query) throws Exception {
+  private static String begin(LocalNode at, String workflow, String input, String query)
+      throws Exception {
     String path = "/api/v1/workflows/" + workflow + "/run" + query;
-    var receipt = node.post(path, "application/json", input.getBytes(UTF_8));
+    var receipt = at.post(path, "application/json", input.getBytes(UTF_8));
     return LocalNode.object(receipt).getJsonArray("instances").getString(0);
   }
 
   private static String run(String command) {
+    return run(node, command);
+  }
+
+  private static String run(LocalNode at, String command) {
     Console console = new Console();
-    int code = console.run(command + " --url " + node.node().url());
+    int code = console.run(command + " --url " + at.node().url());
     assertTrue(code == 0, () -> console.out() + console.err());
     return console.out() + console.err();
   }

@@ -92,8 +92,8 @@ final class FilterOptions {
   @Option(
       names = "--stranded-effects",
       description =
-          "Only instances in which a failed optional child or loop has left effects. With =false:"
-              + " the others.")
+          "Only instances from before 3.0.0 in which a failed optional child or loop has left"
+              + " effects. With =false: the others.")
   private @Nullable Boolean stranded;
 
   /** Returns the filter. The node checks the statuses, and explains their errors. */
