@@ -57,7 +57,7 @@ final class LanguagePageTest {
 
   @Test
   @Tag("slow")
-  void shouldCureTheWrongEndingWithACommit() throws IOException {
+  void shouldCureTheWrongEndingWithAnEscalation() throws IOException {
     // given
     String rental =
         EXAMPLE
@@ -67,14 +67,14 @@ final class LanguagePageTest {
             .findFirst()
             .orElseThrow()
             .group(2);
-    String cured = rental.replace("    wait back:", "    commit\n    wait back:");
+    String cured = rental.replace("fail lost:", "escalate lost:");
 
     // when
     assertPasses("test --explore -f " + Files.writeString(folder.resolve("a.distric"), cured));
 
     // then
-    assertTrue(console.out().contains("rental | needs an operator, half done"), console::out);
-    assertFalse(console.out().contains("called off | received: picked_up"), console::out);
+    assertTrue(console.out().contains("rental | failed | escalated at lost"), console::out);
+    assertFalse(console.out().contains("rental | compensated | at lost"), console::out);
   }
 
   private void assertPasses(String command) {

@@ -1,7 +1,6 @@
 package io.distric.verticle.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.dsl.ast.Dialects;
@@ -250,7 +249,7 @@ final class RuleGuideTest {
   }
 
   @Test
-  void shouldKeepTheChargeOfShippedGoodsAfterTheCureOfTheReadme() throws IOException {
+  void shouldKeepTheChargeOfShippedGoodsInTheReadme() throws IOException {
     // given
     String test =
         """
@@ -262,8 +261,7 @@ final class RuleGuideTest {
           expect workflow order failed with { not_run: ["refund"] }
         }
         """;
-    String order = readmeBlock("distric order.distric");
-    take("order.distric", order.replace("task invoice", "commit\n    task invoice") + test);
+    take("order.distric", readmeBlock("distric order.distric") + test);
 
     // when
     String output = run(readmeExploration());
@@ -271,7 +269,6 @@ final class RuleGuideTest {
     // then
     assertTrue(
         output.contains("2 tests, 0 failed\n") && output.contains("\n0 findings in "), output);
-    assertFalse(output.contains("called off | received: shipped"), output);
   }
 
   private static String readmeExploration() throws IOException {
