@@ -12,6 +12,8 @@ import org.jspecify.annotations.Nullable;
 /** Collects the effects and troubles of an {@link EndVerdict}. Used once. */
 final class Fates {
 
+  static final String CONTESTED = "was refused, but an earlier attempt may have had its effect";
+
   private final List<StandingEffects.Listed> undos = new ArrayList<>();
   private final List<StandingEffects.Listed> stays = new ArrayList<>();
   private final List<Trouble> troubles = new ArrayList<>();
@@ -45,6 +47,14 @@ final class Fates {
   void prevented(String place, String why) {
     point = point == null ? why : point;
     trouble(Trouble.Kind.PREVENTED_UNDO, place, "is not undone, because " + why);
+  }
+
+  void remains(String place, boolean isInDoubt) {
+    if (isInDoubt) {
+      trouble(Trouble.Kind.DOUBT, place, "may have had its effect, and is not undone");
+    } else {
+      trouble(Trouble.Kind.EFFECT_REMAINS, place, "has had its effect, and is not undone");
+    }
   }
 
   /** Adds a trouble. The predicate completes a sentence that begins with the place. */

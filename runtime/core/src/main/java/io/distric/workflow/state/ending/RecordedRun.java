@@ -9,6 +9,7 @@ import io.distric.workflow.state.effects.EffectRecord;
 import io.distric.workflow.state.effects.EndCause;
 import io.distric.workflow.state.effects.EndedRun;
 import io.distric.workflow.state.effects.Point;
+import io.distric.workflow.state.effects.Undoing;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -37,6 +38,14 @@ public record RecordedRun(@Nullable WorkflowPlan plan, EffectRecord record, Chil
   boolean isCut() {
     EndCause cause = record.cause();
     return cause != null && !cause.isDecided();
+  }
+
+  /** Returns whether only its {@code on_failure} is unfinished. */
+  boolean hasFailedHandler() {
+    return record.undoing() == Undoing.UNFINISHED
+        && record.isHandled()
+        && !record.hasFailedUndo()
+        && record.ended().allMatch(it -> it.counts().unfinished() == 0);
   }
 
   /** Returns whether an effect without an undo may stay. That of a removed step may not. */
