@@ -28,7 +28,9 @@ public record OutcomeTable(
       List.of(
           "Each row is one way in which a workflow can end. Could your business live with each"
               + " one?",
-          "  completed        the case is closed; so it is after 'compensated' and 'cancelled'",
+          "  completed        the case is closed, and no operator looks at it",
+          "  compensated      the same, after a failure and its undos",
+          "  cancelled        the same, after a cancellation",
           "  failed           the case is a dead letter: an operator sees its effects, and decides",
           "  at, by           the step, the rule or the client that has ended it on purpose",
           "  because          the accident that has ended it",
