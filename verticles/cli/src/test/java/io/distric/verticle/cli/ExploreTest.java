@@ -256,8 +256,6 @@ final class ExploreTest {
       quoteCharacter = '`',
       textBlock =
           """
-          order  | undo { task refund: bank.refund { order: input.id } } | `` | leftover | give the task an undo
-          order  | undo { task free: bank.refund } | `` | leftover | write 'commit' behind it
           order  | allow { start: [] } | defaults { auto_retry: false } | fragile | retry
           order  | allow { start: [] } | defaults { strict_effects: false } | leftover | strict_effects
           claim  | with { once: 30d } | // intended: R490 | repeated | once: 30d
@@ -269,7 +267,6 @@ final class ExploreTest {
           alarm  | { key: room } } | { key: room, keep: 1h } } // intended: R492 | repeated | remove 'keep'
           coupon | with { on_running: "wait" } | `` | race | on_running
           stages | when seen.count == 1 | `` | repeated | window seen { on Stage
-          hire   | undo { task take: bank.refund } | `` | leftover | lease.grant
           wallet | event.result.ref in life.refs ? 0 : | `` | repeated | takes both signals
           visit  | when seen.count == 1 | `` | repeated | window seen { on Booked
           return | message Back | schema Back | invalid | The correction does not help
@@ -297,11 +294,7 @@ final class ExploreTest {
     String test = finding.getString("test");
     assertEquals(1, run(unsafe + test, ""));
     assertTrue(console.out().contains("2 tests, 1 failed"), this::printed);
-    String mocked =
-        safeguard.startsWith("undo")
-            ? test.replace("  expect", "  mock bank.refund => {}\n  expect")
-            : test;
-    assertEquals(0, run(safe + mocked, SINGLES), () -> test + printed());
+    assertEquals(0, run(safe + test, SINGLES), () -> test + printed());
   }
 
   @Test
@@ -314,8 +307,8 @@ final class ExploreTest {
             task charge: bank.charge
             task hold: depot.hold undo { task free: depot.free }
             wait paid: signal("paid") with { timeout: 1d }
-            commit
           }
+          on failure { compensate }
         }
         rule cart { when type == "cart"  run cart { items: items } }
         workflow cart { task pay: bank.pay { items: input.items } }

@@ -53,7 +53,11 @@ final class FlowAdviceTest {
   static final String SENT = "mock sent => {}";
 
   /** A closed case has left an effect, or the money has moved on only one side. */
-  static final String HALF_CLOSED = "called_off .*(debit|credit)|completed (?!.*debit, credit)";
+  static final String HALF_CLOSED =
+      "(compensated|cancelled) .*(debit|credit)|completed (?!.*debit, credit)";
+
+  /** The reason of a row names steps, whether or not they are in effect. */
+  private static final String REASON = "\\| (at|by|because:) [^|]*";
 
   /** Their advice changes a value, a message, a table or the place of a task, or nothing. */
   private static final List<String> NOT_ABOUT_FLOW =
@@ -159,13 +163,13 @@ final class FlowAdviceTest {
             "R881.*commit",
             steps(charge + stop + WAIT, SENT),
             steps(charge + "commit " + stop + WAIT, SENT),
-            "(called_off|completed) (?!.*(debit, credit|nothing))"),
+            "(compensated|cancelled|completed) (?!.*(debit, credit|nothing))"),
         new Case(
             EXPLORE,
             "FOUND leftover .*cure: give the task an undo",
-            steps("task hold: x.act " + DEBIT + WAIT, SENT),
-            steps("task hold: x.act " + undo + DEBIT + WAIT, SENT),
-            "called_off .*(hold|debit)"));
+            compensating("task hold: x.act " + DEBIT + WAIT),
+            compensating("task hold: x.act " + undo + DEBIT + WAIT),
+            "(compensated|cancelled) .*(hold|debit)"));
   }
 
   static Stream<Case> ofSchedules() {
@@ -272,13 +276,17 @@ final class FlowAdviceTest {
     assertTrue(rows.size() > 1, this::printed);
     for (int i = 0; i < rows.size(); i++) {
       JsonObject row = rows.getJsonObject(i);
-      String text = row.getString("ending") + " " + row.getString("row");
+      String text = row.getString("ending") + " " + row.getString("row").replaceFirst(REASON, "");
       assertFalse(finds("^(unknown|" + advised.harm + ")", text), text);
     }
   }
 
   static String steps(String steps, String clauses) {
     return APPLICATION.formatted(KEY + "steps { " + steps + " }", clauses);
+  }
+
+  private static String compensating(String steps) {
+    return APPLICATION.formatted(KEY + "steps { " + steps + " } on failure { compensate }", SENT);
   }
 
   private static boolean finds(String pattern, String text) {

@@ -38,9 +38,12 @@ final class OutcomeFileTest {
         expect workflow sale completed
       }
       """;
-  private static final String CARELESS = SALE.replace("commit", "");
+  private static final String CARELESS =
+      SALE.replace("commit", "")
+          .replace(
+              "bill: mail.bill", "bill: mail.bill undo {} on refusal { fail unbilled: \"no\" }");
   private static final String REFUNDED =
-      "sale | called off | received: shipped | in effect: nothing";
+      "sale | compensated | at unbilled | received: shipped | in effect: nothing";
 
   private final Console console = new Console();
 
@@ -103,7 +106,9 @@ final class OutcomeFileTest {
     assertEquals(REFUNDED, gone.getString("row"));
     assertEquals(REFUNDED, Files.readAllLines(table).get(gone.getInteger("line") - 1));
     assertEquals(
-        "sale | needs an operator, half done | undone: nothing", gone.getString("leads_to"));
+        "sale | failed | because: bill fails | trouble: escalated, prevented undo | undone:"
+            + " nothing",
+        gone.getString("leads_to"));
     assertEquals(0, run(SALE + gone.getString("test")), this::printed);
   }
 
@@ -144,18 +149,39 @@ final class OutcomeFileTest {
   @Test
   void shouldNoteAnExampleThatLeadsToAnotherRow() throws IOException {
     // given
-    String text = SALE.replace("wait parcel", "task pack: depot.pack  wait parcel");
-    text = text.replace("mock shipped", "mock depot.pack => {}  mock shipped");
-    text = text.replace("depot.pack  wait", "depot.pack undo { task unpack: depot.unpack }  wait");
-    assertEquals(0, compare(text, "--update"), this::printed);
+    String example = "    # Example: Nobody answers the wait 'sale.parcel'.\n";
+    Files.writeString(
+        table,
+        Files.readString(table)
+            .replaceFirst("(sale \\| completed.*\n).*\n.*\n", "$1" + example)
+            .replaceFirst("(parcel times out \\| in effect.*\n).*\n.*\n", "$1"));
 
     // when
-    int code = compare(text.replace("wait parcel", "commit  wait parcel"));
+    int code = compare(SALE);
 
     // then
     assertEquals(0, code, this::printed);
-    assertTrue(console.out().contains("NOTE  sale | called off"), this::printed);
-    assertTrue(console.out().contains("leads to: sale | needs an operator, half"), this::printed);
+    assertTrue(console.out().contains("NOTE  sale | completed"), this::printed);
+    assertTrue(
+        console.out().contains("leads to: sale | compensated | because: parcel"), this::printed);
+  }
+
+  @Test
+  void shouldUpdateTheRowsAndTheLegendOfAnOlderRelease() throws IOException {
+    // given
+    String current = Files.readString(table);
+    Files.writeString(
+        table,
+        current.replaceFirst("#   failed ", "#   needs an operator ")
+            + "sale | called off | in effect: nothing\n"
+            + "sale | needs an operator, half done | undone: nothing\n");
+
+    // when
+    int code = compare(SALE, "--update");
+
+    // then
+    assertEquals(0, code, this::printed);
+    assertEquals(current, Files.readString(table));
   }
 
   @Test
@@ -180,7 +206,10 @@ final class OutcomeFileTest {
         Files.readAllLines(table).reversed().stream()
             .filter(it -> !it.contains("#"))
             .map(
-                it -> "\t" + it.replace(" | ", "|").replace("called off", "Called  off") + "\u00a0")
+                it ->
+                    "\t"
+                        + it.replace(" | ", "|").replace("compensated", "Compen  sated")
+                        + "\u00a0")
             .collect(Collectors.joining(" # read\r\n")),
         UTF_16);
 
@@ -194,7 +223,7 @@ final class OutcomeFileTest {
   @Test
   void shouldKeepCommentsAndTheRowsOfOtherWorkflows() throws IOException {
     // given
-    String own = "sale | called off | in effect: nothing";
+    String own = "sale | compensated | because: parcel times out | in effect: nothing";
     Files.writeString(table, "# Ours\nold | completed # stays\n" + own + " # agreed\n");
 
     // when
@@ -281,7 +310,7 @@ final class OutcomeFileTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"3", REFUNDED})
+  @ValueSource(strings = {"2", REFUNDED})
   void shouldPrintOnlyTheTestOfARow(String row) throws IOException {
     // when
     int code = run(CARELESS, "--row", row);

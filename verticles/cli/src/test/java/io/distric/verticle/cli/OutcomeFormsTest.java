@@ -77,7 +77,7 @@ final class OutcomeFormsTest {
     assertTrue(has(rows, "completed", "hold, second"), rows::toString);
     assertFalse(has(rows, "completed", "first, second"), rows::toString);
     // Each other failure undoes the hold, so only a refusal behind a doubt leaves it.
-    assertTrue(has(rows, "half_done", ""), rows::toString);
+    assertTrue(has(rows, "failed", "undone: nothing"), rows::toString);
     assertTestsPass(rows, CARDS.formatted(""));
   }
 
@@ -113,8 +113,9 @@ final class OutcomeFormsTest {
 
     // then
     assertTrue(has(rows, "completed", "pay (some), tell (some)"), rows::toString);
-    assertTrue(has(rows, "half_done", ""), rows::toString);
-    assertFalse(has(rows, "called_off", "pay"), rows::toString);
+    assertTrue(has(rows, "failed", "undone: "), rows::toString);
+    assertFalse(has(rows, "compensated", "in effect: pay"), rows::toString);
+    assertFalse(has(rows, "cancelled", "in effect: pay"), rows::toString);
     assertEquals(0, run(text, "--explore --disturbances 1"), console::out);
   }
 

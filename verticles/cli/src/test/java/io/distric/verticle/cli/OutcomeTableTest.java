@@ -50,7 +50,7 @@ final class OutcomeTableTest {
         mock bank.hold => {}  mock bank.charge => {}  mock mail.thank => {}
         expect workflow hire completed
       }
-      test "a hire is called off" {
+      test "a hire is given up" {
         given { type: "booked", id: "h", tool: "saw" }
         after 1d given { type: "off", id: "h" }
         mock bank.hold => {}  mock bank.release => {}
@@ -108,17 +108,99 @@ final class OutcomeTableTest {
 
     // then
     assertEquals(
-        List.of(
-            "hire | completed | received: taken, back | in effect: hold, charge, thank",
-            "hire | completed | received: taken, back | in effect: hold, charge | went on without:"
-                + " thank",
-            "hire | called off | in effect: nothing",
-            "hire | called off | received: off | in effect: nothing",
-            "hire | needs an operator | in effect: nothing",
-            "hire | needs an operator, half done | undone: nothing",
-            "hire | needs an operator, because an undo has failed",
-            "hire | ignores a different request with the same key"),
+        """
+        hire | completed | received: taken, back | in effect: hold, charge | perhaps: thank
+        hire | compensated | at gone | received: off | in effect: nothing
+        hire | compensated | because: hold fails | in effect: nothing
+        hire | compensated | because: start times out | in effect: nothing
+        hire | cancelled | by a client | in effect: nothing
+        hire | failed | because: hold fails | in effect: nothing
+        hire | failed | at gone | trouble: failed undo
+        hire | failed | by a client | trouble: failed undo
+        hire | failed | by a client | trouble: prevented undo | undone: nothing
+        hire | failed | because: hold fails | trouble: failed undo
+        hire | failed | because: start times out | trouble: failed undo
+        hire | failed | because: charge fails | trouble: escalated, prevented undo | undone: nothing
+        hire | failed | because: end times out | trouble: escalated, prevented undo | undone: nothing
+        hire | failed | because: charge fails | trouble: doubt, escalated, prevented undo | undone: nothing
+        hire | ignores a different request with the same key
+        """
+            .lines()
+            .toList(),
         rows);
+  }
+
+  @Test
+  void shouldKeepAFailureApartFromACancellationWithTheSameEffects() throws IOException {
+    // given
+    String text =
+        """
+        message Withdrawn match type == "withdrawn" { id: string }
+        rule withdrawn { on Withdrawn  cancel leave with { key: id } }
+        workflow leave {
+          key input.id with { once: 30d }
+          steps {
+            wait last: 30d
+            task accounts: idp.disable undo { task enable: idp.enable }
+            task badge: doors.block undo { task unblock: doors.unblock }
+            task log: audit.write undo {}
+          }
+        }
+        test "leaves" {
+          given workflow leave { id: "p" }
+          mock idp.disable => {}  mock doors.block => {}  mock audit.write => {}
+          expect workflow leave completed
+        }
+        test "withdrawn" {
+          given workflow leave { id: "p" }
+          after 5d given { type: "withdrawn", id: "p" }
+          expect workflow leave cancelled with { reason: "rule:withdrawn" }
+        }
+        """;
+
+    // when
+    List<String> rows = texts(text);
+
+    // then
+    assertTrue(
+        rows.containsAll(
+            List.of(
+                "leave | compensated | because: accounts, badge or log fails | in effect: nothing |"
+                    + " perhaps: log",
+                "leave | cancelled | by rule withdrawn | in effect: nothing")),
+        () -> String.join("\n", rows));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = ';',
+      textBlock =
+          """
+          failed with { reason: "timeout:end" }; 0; 0 failed
+          failed with { reason: "timeout" }; 0; 0 failed
+          failed with { reason: "timeout:start" }; 1; reason: timeout:end
+          compensated; 1; trouble:
+          failed with { reason: "late" }; 1; R110
+          """)
+  void shouldCompareAndPrintTheReason(String expected, int code, String words) throws IOException {
+    // given
+    String test =
+        """
+        test "never back" {
+          given { type: "booked", id: "h", tool: "saw" }
+          after 1d given { type: "taken", id: "h" }
+          mock bank.hold => {}
+          expect workflow hire %s
+        }
+        """;
+
+    // when
+    int found = run(HIRE + test.formatted(expected), "--coverage 0");
+
+    // then
+    String printed = console.out() + console.err();
+    assertEquals(code, Math.min(found, 1), printed);
+    assertTrue(printed.contains(words), printed);
   }
 
   @ParameterizedTest
@@ -127,11 +209,11 @@ final class OutcomeTableTest {
       quoteCharacter = '`',
       textBlock =
           """
-          hire; commit; ``; hire | called off | received: taken, back | in effect: nothing
+          hire; commit; ``; hire | cancelled | by a client | received: taken | in effect: nothing
           hire; once: 30d; on_running: "skip"; hire | acts on a repeated request | done twice: hold
           hire; with { timeout: 9d }; ``; hire | waits for ever | received: taken | in effect: hold | waiting for: back
-          hire; undo { task release: bank.release }; ``; hire | called off | in effect: hold
-          hire; steps {; defaults { strict_effects: false } steps {; hire | needs an operator, half done | in effect: hold | undone: nothing | engine is unaware of: hold
+          hire; undo { task release: bank.release }; ``; hire | cancelled | by a client | in effect: hold
+          hire; steps {; defaults { strict_effects: false } steps {; hire | failed | because: hold fails | in effect: hold | undone: nothing | engine is unaware of: hold
           """)
   void shouldHaveARowOnlyWithoutTheSafeguard(
       String name, String safeguard, String instead, String row) throws IOException {
@@ -154,8 +236,7 @@ final class OutcomeTableTest {
       delimiter = ';',
       textBlock =
           """
-          batch; batch | completed | in effect: entry.post, later
-          batch; batch | completed | in effect: entry.post (some), later | went on without: entry.post
+          batch; batch | completed | in effect: later | perhaps: entry.post
           batch; batch | acts on a repeated request | done twice: entry.post
           batch; audit | waits for ever | in effect: nothing | waiting for: seen
           batch; audit | completed | received: seen | in effect: a\\u007cb\\u0020\\u0023
@@ -199,8 +280,8 @@ final class OutcomeTableTest {
     assertTrue(
         rows.containsAll(
             List.of(
-                "move | called off | in effect: debit.inner.post",
-                "move | called off | received: checked | in effect: debit.inner.post,"
+                "move | cancelled | by a client | in effect: debit.inner.post",
+                "move | cancelled | by a client | received: checked | in effect: debit.inner.post,"
                     + " credit.inner.post")),
         () -> String.join("\n", rows));
   }

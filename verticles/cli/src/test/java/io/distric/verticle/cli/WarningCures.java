@@ -69,7 +69,7 @@ final class WarningCures {
                     + " == 'completed' {» task note: x.act { found: find.result } with { optional:"
                     + " true } «¦}»",
                 ""),
-            "called_off .*debit"),
+            "(compensated|cancelled) .*debit"),
         cure(
             CHECK,
             "R481.*remove 'optional'",
@@ -227,7 +227,7 @@ final class WarningCures {
                     + DEBIT
                     + "}",
                 "after 1m given signal w.done { id: 2 }  after 1m given signal w.done { id: 1 }"),
-            "called_off .*debit|completed .*some"),
+            "(compensated|cancelled) .*debit|completed .*some"),
         cure(
             CHECK,
             "R842.*compare it in 'where'",
@@ -314,7 +314,7 @@ final class WarningCures {
                 "key input.id with { on_running: 'replace' } steps { task credit: x.act"
                     + " «¦undo { task recall: x.act }» wait rest: 1m }",
                 "accept repeated w 'a later request counts'"),
-            "called_off .*credit|completed .*twice"),
+            "(compensated|cancelled) .*credit|completed .*twice"),
         cure(
             CHECK,
             "R490.*once: 30d",

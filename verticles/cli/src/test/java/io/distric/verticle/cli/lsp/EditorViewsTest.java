@@ -116,7 +116,7 @@ final class EditorViewsTest {
     assertEquals(
         List.of(
             "1  sale | completed | in effect: pay",
-            "2  sale | needs an operator | in effect: nothing"),
+            "2  sale | failed | because: pay fails | in effect: nothing"),
         table.rows().stream().limit(2).map(it -> lines.get(it.line()).strip()).toList());
     assertTrue(table.rows().get(1).test().contains("expect workflow sale failed"), table::toString);
   }
