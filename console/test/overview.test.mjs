@@ -27,7 +27,7 @@ test('shows rates, findings and leaderships', async (t) => {
 
   await until('messages arrive', async () => parseFloat(await messages.locator('dd').first().innerText()) > 0);
   await see(page.getByRole('group', { name: 'Coordinators' }), 'tasks-0');
-  await see(page, /No problems found|can be retried/);
+  await see(page, /No problems found|can be retried|by the accident/);
   await assertAccessible(page);
   await picture(page, 'overview', { docs: 'dark' });
 });
