@@ -495,7 +495,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Starts a new instance with a changed input for a failed, compensated or cancelled one */
+        /** Starts a new instance for an ended one, with the same or another input */
         post: operations["restartInstance"];
         delete?: never;
         options?: never;
@@ -3173,8 +3173,10 @@ export interface components {
             explain: components["schemas"]["Explanations"];
         };
         Instance: {
-            /** @description only in the answer to the dry run of a move, repair, retry or restart: what it would do at once */
+            /** @description only in the answer to a dry run: what the action would do */
             effects?: components["schemas"]["MoveEffect"][];
+            /** @description only in the answer to a retry or restart: true if an earlier request has started this instance */
+            already_started?: boolean;
             /** @description only in answers to commands: place of the change in the log */
             position?: string;
             /** Format: uuid */
@@ -3428,7 +3430,7 @@ export interface components {
         };
         BulkRequest: {
             /** @enum {string} */
-            action: "cancel" | "signal" | "retry" | "discard" | "move" | "move_and_retry" | "pause" | "resume";
+            action: "cancel" | "signal" | "retry" | "restart" | "discard" | "move" | "move_and_retry" | "pause" | "resume";
             filter?: components["schemas"]["BulkFilter"];
             /** @description must be true if the filter has no condition */
             all?: boolean;
@@ -3437,7 +3439,7 @@ export interface components {
              * @description instances per second; default: 100
              */
             rate?: number;
-            /** @description true: only counts the instances; a move is also tried, and a retry lists what it forgets */
+            /** @description true: changes nothing, and counts the instances, their effects and their refusals */
             dry_run?: boolean;
             /** @description id of a completed dry run with the same action and filter; the action leaves out newer instances, and fails before it exceeds its counts */
             confirms?: string;
@@ -3453,6 +3455,8 @@ export interface components {
             step?: string;
             /** @description for retry: also run this task again, and all tasks after it */
             from?: string;
+            /** @description for all actions except signal, pause and resume: accepts the effects that have needs_acceptance. Without it, each instance with such an effect is refused */
+            accept_effects?: boolean;
             /** @description for retry and moves: accepts the doubts about instances from before engine level 8, whose effects have no record */
             accept_unrecorded_effects?: boolean;
             /** @description for moves: version of the workflow; default: latest */
@@ -3508,7 +3512,7 @@ export interface components {
             position?: string;
             bulk_action_id: string;
             /** @enum {string} */
-            action: "cancel" | "signal" | "retry" | "discard" | "move" | "move_and_retry" | "pause" | "resume" | "erase";
+            action: "cancel" | "signal" | "retry" | "restart" | "discard" | "move" | "move_and_retry" | "pause" | "resume" | "erase";
             /** @description as in the request; empty for an erasure */
             filter: {
                 [key: string]: unknown;
@@ -3543,6 +3547,11 @@ export interface components {
             done: number;
             /**
              * Format: int64
+             * @description only for cancel: instances that the cancellation makes dead letters; done does not include them
+             */
+            dead_letters?: number;
+            /**
+             * Format: int64
              * @description instances that needed no change
              */
             unchanged: number;
@@ -3552,7 +3561,7 @@ export interface components {
             unknown: string[];
             /** @description the most frequent cause first */
             refusals: components["schemas"]["BulkRefusal"][];
-            /** @description all effects of the dry run of a move; for other moves and for retries, only the kinds carry, missing and forget */
+            /** @description all effects of a dry run; for a real action, only those that need acceptance or cause a warning */
             effects: components["schemas"]["BulkEffect"][];
             warnings?: components["schemas"]["Warnings"];
         };
@@ -3619,6 +3628,8 @@ export interface components {
             /** @description without the numbers of elements and rounds */
             step?: string;
             detail?: string;
+            /** @description true: instances with this effect are refused without accept_effects */
+            needs_acceptance?: boolean;
             /**
              * Format: int64
              * @description number of instances
@@ -3789,9 +3800,14 @@ export interface components {
         OperationResult: {
             /** Format: uuid */
             workflow_instance_id: string;
-            /** @enum {string} */
-            status: "done" | "refused";
-            /** @description the doubts that accept_unrecorded_effects has accepted for this instance */
+            /**
+             * @description possible replaces done in a dry run
+             * @enum {string}
+             */
+            status: "done" | "possible" | "refused";
+            /** @description those of the dry run, also if they lack an acceptance */
+            effects?: components["schemas"]["MoveEffect"][];
+            /** @description what the retry of this instance forgets, or why it fails again */
             warnings?: string[];
             error?: components["schemas"]["Failure"];
         };
@@ -3823,8 +3839,8 @@ export interface components {
             dry_run?: boolean;
         };
         Restart: {
-            /** @description the whole input of the new instance */
-            input: Record<string, unknown>;
+            /** @description the whole input of the new instance; default: that of the old one */
+            input?: Record<string, unknown>;
             /** @description true: first undoes the effects of a failed instance, and starts the new one only if that succeeds. If undo tasks still run after 10 seconds, the answer is DC-3008; repeat the request to start the new instance */
             undo?: boolean;
             /** @description true: confirms that detached instances stay as they are, although they depend on the changed input. Without it, such a restart is refused */
@@ -3836,15 +3852,17 @@ export interface components {
         };
         MoveEffect: {
             /**
-             * @description parameters: a task behind an answered approval gets other parameters; key: the instance keeps a business key that the new version would not compute; undo: the undo of an effect is new or gets other parameters; remain: an effect cannot be undone any more, or cannot get its new undo; carry: a loop gets or drops a carried value; missing: the next round lacks a value of the last one; forget: a retry forgets rounds, values or signals; doubt: a risk that accept_unrecorded_effects accepts; repeat: an effect stands or is possible, and its task can run again; compensate: a restart first undoes an effect; keep: a detached instance stays; outdated: it stays, although it depends on the changed input; uncounted: an effect stands, but the carried values of one loop do not include its round, although those of an inner loop may; withheld: the new instance gets no repetition of this signal, because it would repeat this task; refusal: if this task is refused, its on refusal runs, although its effect is possible; futile: the retry reaches this fail again. Expect further kinds
+             * @description abandon: an effect may not stay, but nothing will undo or settle it; resend: a task in doubt is sent again with its idempotency key; reset: a carried value begins with its first value again; unfit: the result of a repaired step lacks parts that other steps read; trouble: why the instance becomes a dead letter; parameters: a task behind an answered approval gets other parameters; key: the instance keeps a business key that the new version would not compute; undo: the undo of an effect is new or gets other parameters; remain: an effect cannot be undone any more, or cannot get its new undo; carry: a loop gets or drops a carried value; missing: the next round lacks a value of the last one; forget: a retry forgets rounds, values or signals; doubt: a risk that accept_unrecorded_effects accepts; repeat: an effect stands or is possible, and its task can run again; compensate: a restart first undoes an effect; keep: a detached instance stays; outdated: it stays, although it depends on the changed input; uncounted: an effect stands, but the carried values of one loop do not include its round, although those of an inner loop may; withheld: the new instance gets no repetition of this signal, because it would repeat this task; refusal: if this task is refused, its on refusal runs, although its effect is possible; futile: the retry reaches this fail again. Expect further kinds
              * @enum {string}
              */
-            kind: "input" | "parameters" | "violation" | "key" | "timer" | "fire" | "skip" | "start" | "complete" | "fail" | "cancel" | "undo" | "remain" | "carry" | "missing" | "forget" | "doubt" | "repeat" | "compensate" | "keep" | "outdated" | "end" | "more" | "uncounted" | "withheld" | "refusal" | "futile";
+            kind: "input" | "parameters" | "violation" | "key" | "timer" | "fire" | "skip" | "start" | "complete" | "fail" | "cancel" | "undo" | "remain" | "carry" | "missing" | "forget" | "doubt" | "repeat" | "compensate" | "keep" | "outdated" | "end" | "more" | "uncounted" | "withheld" | "refusal" | "futile" | "abandon" | "resend" | "reset" | "unfit" | "trouble";
             /** @description such as reminders[1].pause; absent for the instance itself */
             step?: string;
             /** @description name of the input or timer, changed parameters with their approvals, violation, kept business key, task type, error, change of an undo, why an effect remains, value of a loop, id of a detached instance, or status at the end */
             detail?: string;
-            /** @description for an effect without an undo in the dry run of an undo: whether it has happened for sure, or is only possible */
+            /** @description true: the action is refused without accept_effects */
+            needs_acceptance?: boolean;
+            /** @description for an effect that remains or is abandoned: whether it has happened for sure, or is only possible */
             certain?: boolean;
             /**
              * Format: date-time
@@ -5013,7 +5031,7 @@ export interface components {
             retry_after?: number;
             /** @description unknown, if the request may have been accepted */
             outcome?: string;
-            /** @description accept_unrecorded_effects, if the request needs this parameter */
+            /** @description accept_effects or accept_unrecorded_effects, if the request needs this parameter */
             confirm_with?: string;
             diagnostics?: components["schemas"]["Diagnostic"][];
             /** Format: int32 */
@@ -5284,6 +5302,8 @@ export interface components {
         FailedCode: string;
         /** @description without effect: the answer comes when this coordinator uses the new rules */
         CatalogWait: "this" | "all";
+        /** @description true: accepts the effects that have needs_acceptance in the dry run. Without it, such a request is refused with DC-3009 */
+        AcceptEffects: boolean;
         /** @description true: accepts the doubts about an instance from before engine level 8, whose effects have no record. The refusal without it names them */
         AcceptUnrecordedEffects: boolean;
         /** @description check the change and return its outcome, but do not apply it */
@@ -6183,6 +6203,10 @@ export interface operations {
                 reason?: string;
                 /** @description true: end the instance without undoing its tasks */
                 now?: boolean;
+                /** @description check the change and return its outcome, but do not apply it */
+                dry_run?: components["parameters"]["DryRun"];
+                /** @description true: accepts the effects that have needs_acceptance in the dry run. Without it, such a request is refused with DC-3009 */
+                accept_effects?: components["parameters"]["AcceptEffects"];
             };
             header?: never;
             path: {
@@ -6193,7 +6217,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description The instance after the change */
+            /** @description The instance after the change; after a dry run the unchanged one, with the effects */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -6246,6 +6270,8 @@ export interface operations {
             query?: {
                 /** @description id of a task that runs again with all tasks after it */
                 from?: string;
+                /** @description true: accepts the effects that have needs_acceptance in the dry run. Without it, such a request is refused with DC-3009 */
+                accept_effects?: components["parameters"]["AcceptEffects"];
                 /** @description true: accepts the doubts about an instance from before engine level 8, whose effects have no record. The refusal without it names them */
                 accept_unrecorded_effects?: components["parameters"]["AcceptUnrecordedEffects"];
             };
@@ -6275,6 +6301,8 @@ export interface operations {
             query?: {
                 /** @description id of a task that runs again with all tasks after it */
                 from?: string;
+                /** @description true: accepts the effects that have needs_acceptance in the dry run. Without it, such a request is refused with DC-3009 */
+                accept_effects?: components["parameters"]["AcceptEffects"];
                 /** @description true: accepts the doubts about an instance from before engine level 8, whose effects have no record. The refusal without it names them */
                 accept_unrecorded_effects?: components["parameters"]["AcceptUnrecordedEffects"];
             };
@@ -6302,6 +6330,8 @@ export interface operations {
     repairInstance: {
         parameters: {
             query?: {
+                /** @description true: accepts the effects that have needs_acceptance in the dry run. Without it, such a request is refused with DC-3009 */
+                accept_effects?: components["parameters"]["AcceptEffects"];
                 /** @description true: accepts the doubts about an instance from before engine level 8, whose effects have no record. The refusal without it names them */
                 accept_unrecorded_effects?: components["parameters"]["AcceptUnrecordedEffects"];
                 /** @description check the change and return its outcome, but do not apply it */
@@ -6334,7 +6364,10 @@ export interface operations {
     };
     restartInstance: {
         parameters: {
-            query?: never;
+            query?: {
+                /** @description true: accepts the effects that have needs_acceptance in the dry run. Without it, such a request is refused with DC-3009 */
+                accept_effects?: components["parameters"]["AcceptEffects"];
+            };
             header?: never;
             path: {
                 /** @description workflow_instance_id */
@@ -6371,6 +6404,8 @@ export interface operations {
                 carry?: string[];
                 /** @description true: also retries the failed instance; if that is refused, the instance is not moved */
                 retry?: boolean;
+                /** @description true: accepts the effects that have needs_acceptance in the dry run. Without it, such a request is refused with DC-3009 */
+                accept_effects?: components["parameters"]["AcceptEffects"];
                 /** @description true: accepts the doubts about an instance from before engine level 8, whose effects have no record. The refusal without it names them */
                 accept_unrecorded_effects?: components["parameters"]["AcceptUnrecordedEffects"];
                 /** @description check the change and return its outcome, but do not apply it */
@@ -6627,6 +6662,10 @@ export interface operations {
     retryDeadLetters: {
         parameters: {
             query?: {
+                /** @description check the change and return its outcome, but do not apply it */
+                dry_run?: components["parameters"]["DryRun"];
+                /** @description true: accepts the effects that have needs_acceptance in the dry run. Without it, such a request is refused with DC-3009 */
+                accept_effects?: components["parameters"]["AcceptEffects"];
                 /** @description true: accepts the doubts about an instance from before engine level 8, whose effects have no record. The refusal without it names them */
                 accept_unrecorded_effects?: components["parameters"]["AcceptUnrecordedEffects"];
             };
@@ -6654,7 +6693,12 @@ export interface operations {
     };
     discardDeadLetters: {
         parameters: {
-            query?: never;
+            query?: {
+                /** @description check the change and return its outcome, but do not apply it */
+                dry_run?: components["parameters"]["DryRun"];
+                /** @description true: accepts the effects that have needs_acceptance in the dry run. Without it, such a request is refused with DC-3009 */
+                accept_effects?: components["parameters"]["AcceptEffects"];
+            };
             header?: never;
             path?: never;
             cookie?: never;
@@ -7833,6 +7877,8 @@ export interface operations {
                 run?: string;
                 /** @description LOOP.NAME=EXPRESSION, once for each value that the new version adds to a loop that has begun. The expression is computed in the old version; null drops a value. At most 20, with 1000 bytes in all. Needs the right to read data */
                 carry?: string[];
+                /** @description true: accepts the effects that have needs_acceptance in the dry run. Without it, such a request is refused with DC-3009 */
+                accept_effects?: components["parameters"]["AcceptEffects"];
                 /** @description true: accepts the doubts about an instance from before engine level 8, whose effects have no record. The refusal without it names them */
                 accept_unrecorded_effects?: components["parameters"]["AcceptUnrecordedEffects"];
                 /** @description check the change and return its outcome, but do not apply it */

@@ -43,7 +43,7 @@ class BatchItem(TypedDict):
 class BulkAction(TypedDict):
     position: NotRequired[str]
     bulk_action_id: str
-    action: Literal['cancel', 'signal', 'retry', 'discard', 'move', 'move_and_retry', 'pause', 'resume', 'erase']
+    action: Literal['cancel', 'signal', 'retry', 'restart', 'discard', 'move', 'move_and_retry', 'pause', 'resume', 'erase']
     filter: dict[str, Any]
     erasure: NotRequired[Erasure]
     dry_run: bool
@@ -56,6 +56,7 @@ class BulkAction(TypedDict):
     ended_at: str | None
     total: NotRequired[int]
     done: int
+    dead_letters: NotRequired[int]
     unchanged: int
     refused: int
     unknown: list[str]
@@ -68,6 +69,7 @@ class BulkEffect(TypedDict):
     kind: str
     step: NotRequired[str]
     detail: NotRequired[str]
+    needs_acceptance: NotRequired[bool]
     count: int
     examples: list[str]
 
@@ -217,6 +219,7 @@ class GraphStep(TypedDict):
 
 class Instance(TypedDict):
     effects: NotRequired[list[MoveEffect]]
+    already_started: NotRequired[bool]
     position: NotRequired[str]
     workflow_instance_id: str
     workflow_id: str
@@ -320,9 +323,10 @@ class LogLine(TypedDict):
 
 
 MoveEffect = TypedDict("MoveEffect", {
-    "kind": "Literal['input', 'parameters', 'violation', 'key', 'timer', 'fire', 'skip', 'start', 'complete', 'fail', 'cancel', 'undo', 'remain', 'carry', 'missing', 'forget', 'doubt', 'repeat', 'compensate', 'keep', 'outdated', 'end', 'more', 'uncounted', 'withheld', 'refusal', 'futile']",
+    "kind": "Literal['input', 'parameters', 'violation', 'key', 'timer', 'fire', 'skip', 'start', 'complete', 'fail', 'cancel', 'undo', 'remain', 'carry', 'missing', 'forget', 'doubt', 'repeat', 'compensate', 'keep', 'outdated', 'end', 'more', 'uncounted', 'withheld', 'refusal', 'futile', 'abandon', 'resend', 'reset', 'unfit', 'trouble']",
     "step": "NotRequired[str]",
     "detail": "NotRequired[str]",
+    "needs_acceptance": "NotRequired[bool]",
     "certain": "NotRequired[bool]",
     "from": "NotRequired[str]",
     "to": "NotRequired[str]",
@@ -351,7 +355,8 @@ class NestedWaits(TypedDict):
 
 class OperationResult(TypedDict):
     workflow_instance_id: str
-    status: Literal['done', 'refused']
+    status: Literal['done', 'possible', 'refused']
+    effects: NotRequired[list[MoveEffect]]
     warnings: NotRequired[list[str]]
     error: NotRequired[Failure]
 
