@@ -19,6 +19,9 @@ final class Course {
 
   Status status = Status.PENDING;
 
+  /** Whether a task with an undo has run. */
+  boolean hasUndo;
+
   /** The first law that the play has broken until then. */
   @Nullable Law broken;
 
@@ -51,6 +54,7 @@ final class Course {
     facts.effects.stream()
         .filter(it -> it.undo != Effect.Undo.NONE)
         .forEach(it -> undone.add(it.place.name));
+    hasUndo = facts.effects.stream().anyMatch(it -> facts.hasUndo(it.place));
     status = last;
     broken = journal.broken;
   }

@@ -33,6 +33,9 @@ final class Effect {
   /** An operator has then retried it, and thus said that the next answer counts. */
   boolean isAskedAgain;
 
+  /** An earlier end or an operator has accepted its doubt. */
+  boolean isAccepted;
+
   Undo undo = Undo.NONE;
 
   Effect(Place place, String key) {

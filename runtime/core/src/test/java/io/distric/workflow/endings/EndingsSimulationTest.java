@@ -24,13 +24,12 @@ final class EndingsSimulationTest {
   }
 
   private static void play(List<Story> batch, Faults faults) {
-    Trial trial = new Trial(batch.getFirst().main(), true);
+    Trial trial = new Trial(batch.getFirst().main(), faults);
     int wrapping = batch.getFirst().toString().hashCode();
     for (Story story : batch) {
-      Play play = trial.play(story.cues());
-      trial.compareInTime(play, story.cues());
-      trial.compareWrapped(play, story.cues(), wrapping);
-      faults.add(story, play.journal);
+      Play play = trial.play(story);
+      trial.compareInTime(story, play);
+      trial.compareWrapped(story, play, wrapping);
     }
   }
 }

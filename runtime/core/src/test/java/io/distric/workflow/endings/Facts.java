@@ -25,6 +25,9 @@ final class Facts {
   /** The steps that have completed before an end reached them. */
   final Set<Place> passed = new HashSet<>();
 
+  /** The steps that have caught an end, so that not all steps inside have run. */
+  final Set<Place> caught = new HashSet<>();
+
   /** The steps that an operator has skipped, or given a result. */
   final Set<Place> replaced = new HashSet<>();
 

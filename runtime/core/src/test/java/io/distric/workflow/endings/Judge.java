@@ -10,9 +10,7 @@ import io.distric.workflow.endings.Step.Kind;
 import io.distric.workflow.endings.Step.Trait;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Follows the ends of a play to their scopes, and holds the engine to their {@link Verdict}. */
@@ -20,9 +18,6 @@ final class Judge {
 
   /** The ends behind whose scopes the workflow has not gone on. */
   final List<End> ends = new ArrayList<>();
-
-  /** The steps that have caught an end, so that not all steps inside have run. */
-  private final Set<Place> cutShort = new HashSet<>();
 
   private final Place main;
   private final Facts facts;
@@ -37,6 +32,9 @@ final class Judge {
   /** Notes an event of a step. */
   void changed(Place place, Status status, String signal, boolean isRefused) {
     facts.statuses.put(place, status);
+    if (status == Status.RUNNING) {
+      ends.removeIf(it -> it.is(Cause.OPTIONAL_TASK) && it.scope.equals(place));
+    }
     if (status == Status.RUNNING || !hasEnd(place)) {
       reached(place, status);
     }
@@ -53,7 +51,7 @@ final class Judge {
     }
     for (End end : List.copyOf(ends)) {
       Place step = end.scope.isElement() ? end.scope.parent() : end.scope;
-      if (step.isBefore(place) && !hasEnd(place)) {
+      if (step.isBefore(place) && !hasEnd(place) && !step.fork(place).has(Trait.KEEP_GOING)) {
         wentOnBehind(end);
       }
     }
@@ -72,7 +70,7 @@ final class Judge {
   }
 
   private void completed(Place place, String signal) {
-    if (hasEnd(place)) {
+    if (hasEnd(place.is(Kind.WORKFLOW) ? place.parent() : place)) {
       return;
     }
     Place next = place.next();
@@ -81,6 +79,9 @@ final class Judge {
     }
     if (!signal.isEmpty() && !place.is(Kind.APPROVAL)) {
       facts.marks.put(place, YES);
+    }
+    if (place.is(Kind.WORKFLOW)) {
+      ends.stream().filter(it -> it.scope.equals(place)).toList().forEach(this::wentOnBehind);
     }
     if (place.is(Kind.WHILE)) {
       add(place, place, signal.endsWith(WorkflowText.UNDOES) ? Cause.UNDO_ON : Cause.WAIT_ENDED);
@@ -94,6 +95,9 @@ final class Judge {
 
   private void failed(Place place, boolean isRefused) {
     boolean isOptional = place.has(Trait.OPTIONAL);
+    if (isOptional && !place.is(Kind.WHILE) && !hasEnd(place.parent())) {
+      facts.passed.add(place);
+    }
     if (place.isHandler()) {
       if (!isOptional) {
         facts.failedHandlers.add(place);
@@ -132,9 +136,8 @@ final class Judge {
         raise(task, Cause.ESCALATION);
       }
     } else if (task.has(Trait.OPTIONAL)) {
-      if (!hasEnd(task)) {
-        add(task, task, Cause.OPTIONAL_TASK);
-      }
+      boolean isStopped = hasEnd(task);
+      add(task, task, Cause.OPTIONAL_TASK).isRepaired = isStopped;
     } else if (!isHandled) {
       raise(task, Cause.ACCIDENT);
     }
@@ -145,50 +148,67 @@ final class Judge {
   }
 
   private void loopFailed(Place loop) {
-    if (!loop.has(Trait.KEEP_GOING)
-        || loop.inner.stream().noneMatch(facts.failedElements::contains)) {
+    if (!loop.has(Trait.KEEP_GOING)) {
       return;
     }
+    boolean hasFailedElement = loop.inner.stream().anyMatch(facts.failedElements::contains);
     if (hasEnd(loop)) {
-      facts.marks.putIfAbsent(loop, MAYBE);
+      if (hasFailedElement) {
+        facts.marks.putIfAbsent(loop, MAYBE);
+      }
       return;
     }
     facts.marks.put(loop, YES);
-    End end = add(loop, catcher(loop), Cause.ACCIDENT);
+    if (ends.stream()
+        .anyMatch(it -> loop.contains(it.scope) && !it.isRepaired && it.is(Cause.ESCALATION))) {
+      raise(loop, Cause.ESCALATION);
+      return;
+    }
+    End end = add(loop, catcher(loop, Cause.ACCIDENT), Cause.ACCIDENT);
     end.causes.add(Cause.FAIL);
+    // An element also fails by a trouble in a scope inside it.
+    if (!hasFailedElement) {
+      mayEscalate(end);
+    }
   }
 
   /** Sends an end outwards from a step that has failed, or a workflow that is cancelled. */
   void raise(Place origin, Cause cause) {
     if (!hasEnd(origin)) {
-      add(origin, cause == Cause.ESCALATION ? main : catcher(origin), cause);
+      add(origin, catcher(origin, cause), cause);
     } else if (origin.is(Kind.WORKFLOW)) {
       List<End> own =
           ends.stream().filter(it -> !it.isRepaired && it.scope.contains(origin)).toList();
       own.forEach(it -> it.causes.add(cause));
-      if (own.stream().noneMatch(it -> it.scope.equals(catcher(origin)))) {
-        add(origin, catcher(origin), cause).isRepaired = true;
+      if (own.stream().noneMatch(it -> it.scope.equals(catcher(origin, cause)))) {
+        add(origin, catcher(origin, cause), cause).isRepaired = true;
       }
     }
   }
 
-  private static Place catcher(Place origin) {
-    return origin
-        .outwards()
-        .filter(
-            it ->
-                it.outer == null
-                    || (it.is(Kind.WORKFLOW) && it.has(Trait.OPTIONAL))
-                    || (it.isElement()
-                        && (it.outer.has(Trait.OPTIONAL) || it.outer.has(Trait.KEEP_GOING))))
-        .findFirst()
-        .orElseThrow();
+  private static Place catcher(Place origin, Cause cause) {
+    if (origin.outer == null) {
+      return origin;
+    }
+    Place step = origin.isElement() ? origin.outer : origin;
+    boolean isOptional =
+        (origin.isElement() || origin.is(Kind.WORKFLOW)) && step.has(Trait.OPTIONAL);
+    boolean catches =
+        (origin.isElement() && step.has(Trait.KEEP_GOING))
+            || (isOptional && cause != Cause.ESCALATION);
+    return catches ? origin : catcher(origin.outer, cause);
   }
 
   End add(Place origin, Place scope, Cause cause) {
     End end = new End(origin, scope, cause);
     ends.add(end);
-    cutShort.add(scope.isElement() ? scope.parent() : scope);
+    // The end that an inner scope has caught decides about the doubts in it.
+    for (End inner : ends) {
+      if (covers(end, inner) && !inner.is(Cause.OPTIONAL_TASK)) {
+        facts.standingIn(inner.scope).forEach(it -> it.isAccepted = true);
+      }
+    }
+    facts.caught.add(scope.isElement() ? scope.parent() : scope);
     if (scope.isElement() && scope.parent().has(Trait.KEEP_GOING)) {
       facts.failedElements.add(scope);
     }
@@ -220,7 +240,7 @@ final class Judge {
         journal.broke(Law.DOUBT_FORGOTTEN, refused);
       }
       for (Place earlier : part.outer.inner) {
-        if (earlier.isBefore(part) && !(earlier.isElement() && cutShort.contains(part.outer))) {
+        if (earlier.isBefore(part) && !(earlier.isElement() && facts.caught.contains(part.outer))) {
           expectOnce(earlier);
         }
       }
@@ -241,7 +261,7 @@ final class Judge {
           && ((isNeeded && count == 0) || (count > 1 && facts.hasUndo(place)))) {
         journal.broke(Law.NOT_EXACTLY_ONCE, place + " exists " + count + " times");
       }
-    } else if (!cutShort.contains(place) || place.has(Trait.KEEP_GOING)) {
+    } else if (!facts.caught.contains(place) || place.has(Trait.KEEP_GOING)) {
       place.inner.forEach(this::expectOnce);
     }
   }
@@ -275,6 +295,7 @@ final class Judge {
   private boolean awaitsLaterUndo(End end, Effect effect) {
     return facts.standingIn(end.scope).stream()
         .filter(it -> it.undo != Effect.Undo.FAILED && effect.place.isBefore(it.place))
+        .filter(it -> !facts.wasRepaired || !effect.place.fork(it.place).is(Kind.FOREACH))
         .anyMatch(it -> undoes(end, it) == YES);
   }
 
@@ -289,6 +310,7 @@ final class Judge {
       boolean hidesElement = facts.failedElements.stream().anyMatch(end.scope::contains);
       journal.broke(hidesElement ? Law.FAILED_ELEMENT_HIDDEN : Law.TROUBLE_HIDDEN, end);
     }
+    facts.standingIn(end.scope).forEach(it -> it.isAccepted = true);
     facts.failedElements.removeIf(end.scope::contains);
     facts.failedHandlers.removeIf(end.scope::contains);
   }
@@ -317,7 +339,7 @@ final class Judge {
         journal.broke(Law.UNTRUE_ENDING, "completed after " + last);
       }
       List.copyOf(ends).forEach(this::wentOnBehind);
-      if (last == null && !cutShort.contains(main)) {
+      if (last == null && !facts.caught.contains(main)) {
         expectOnce(main);
       }
     } else if (last == null) {
@@ -390,7 +412,7 @@ final class Judge {
       boolean childCompensates = main.step.all().anyMatch(it -> it.has(Trait.COMPENSATE));
       return childCompensates ? MAYBE : YES;
     }
-    return cutShort.size() > 1 ? MAYBE : NO;
+    return facts.caught.size() > 1 ? MAYBE : NO;
   }
 
   /** Blames a refusal behind a doubt if there is one, because it explains each wrong decision. */
@@ -402,14 +424,15 @@ final class Judge {
   /** Notes a repair or a move that the engine has accepted. */
   void repaired() {
     facts.wasRepaired = true;
+    facts.effects.forEach(it -> it.isAccepted = true);
     facts.failedHandlers.clear();
     facts.marks.replaceAll((place, was) -> place.is(Kind.COMMIT) ? was : MAYBE);
-    ends.forEach(it -> it.isRepaired = true);
+    ends.forEach(it -> it.isRepaired |= !it.is(Cause.OPTIONAL_TASK));
   }
 
   /** Notes that the instance runs on after a repair, so that its old end explains nothing more. */
   void continued() {
     ends.removeIf(it -> it.isRepaired && it.scope.equals(main));
-    cutShort.remove(main);
+    facts.caught.remove(main);
   }
 }

@@ -27,6 +27,8 @@ final class Node {
   PartitionEngine engine;
   long now = EngineRig.START;
 
+  boolean hasRestarted;
+
   private int session;
   private long index;
 
@@ -71,6 +73,7 @@ final class Node {
 
   /** Replaces the engine by one that has read its snapshot. */
   void restart() {
+    hasRestarted = true;
     byte[] snapshot = EngineRig.snapshot(engine);
     engine = new PartitionEngine(0, workflows);
     try {

@@ -116,6 +116,9 @@ final class Operator {
         () -> {
           play.course.add("move");
           play.facts.version = 2;
+          play.facts.effects.forEach(it -> it.isAccepted = true);
+          play.judge.ends.removeIf(
+              it -> it.is(Cause.OPTIONAL_TASK) && it.scope.has(Trait.LATER_UNDO));
         };
     var _ = play.apply("move", move, accepted);
   }
@@ -143,6 +146,13 @@ final class Operator {
   /** Skips the step that has failed first, or supplies its result. */
   private boolean replace(boolean supplies) {
     for (String id : play.failedSteps.stream().distinct().toList()) {
+      if (supplies
+          && play.facts.statuses.entrySet().stream()
+                  .filter(it -> it.getKey().step.id().equals(id) && it.getValue() == Status.FAILED)
+                  .count()
+              > 1) {
+        continue;
+      }
       String name = (supplies ? "retry --complete " : "retry --skip ") + id;
       if (retry(name, new Retry.Repair(id, supplies ? "{}" : null), () -> replaced(id, supplies))) {
         return true;

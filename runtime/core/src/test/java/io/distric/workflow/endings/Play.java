@@ -188,7 +188,7 @@ final class Play {
     applied.cancellations().stream()
         .map(running::get)
         .filter(Objects::nonNull)
-        .forEach(this::endsUnclear);
+        .forEach(this::interrupted);
     for (Event event : applied.events()) {
       if (event instanceof Event.TaskChanged task) {
         read(task, applied);
@@ -394,11 +394,21 @@ final class Play {
     var _ = apply("the worker is lost", node.loseWorker(), () -> {});
   }
 
+  /** The worker has stopped the attempt, so that its undo need not wait. */
+  private void interrupted(Attempt attempt) {
+    long until = attempt.effect == null ? 0 : attempt.effect.unclearUntil;
+    endsUnclear(attempt);
+    if (attempt.effect != null) {
+      attempt.effect.unclearUntil = until;
+    }
+  }
+
   private void endsUnclear(Attempt attempt) {
     running.remove(attempt.task.task());
     if (attempt.effect != null && !attempt.undoes) {
       attempt.effect.wasUnclear = true;
       attempt.effect.isAskedAgain = false;
+      attempt.effect.isAccepted = false;
       attempt.effect.unclearUntil = attempt.task.deadline();
     }
   }

@@ -53,9 +53,9 @@ final class SmallStoriesTest {
     // when
     for (int i = 0; i < workflows.size(); i += Cases.of(23, 1)) {
       Step main = workflows.get(i);
-      Trial trial = new Trial(main, true);
+      Trial trial = new Trial(main, faults);
       for (List<Cue> cues : allCues(main)) {
-        faults.add(new Story(main, cues), trial.play(cues).journal);
+        var _ = trial.play(new Story(main, cues));
       }
     }
 

@@ -1,7 +1,6 @@
 package io.distric.workflow.endings;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNull;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -30,10 +29,10 @@ final class StoredStoriesTest {
     Story story = Story.read(Files.readString(FOLDER.resolve(name)));
 
     // when
-    Journal journal = Trial.of(story, true);
+    Faults faults = Trial.of(story);
 
     // then
-    assertNull(journal.broken, () -> WorkflowText.of(story.main(), 1) + journal);
+    faults.expectNone();
   }
 
   @ParameterizedTest
@@ -47,7 +46,7 @@ final class StoredStoriesTest {
     Story story = Story.read(Files.readString(FOLDER.resolve(name)));
 
     // when
-    Journal journal = Trial.of(story, false);
+    Journal journal = Play.of(new Workflows(story.main()), story.cues(), false).journal;
 
     // then
     assertEquals(law, journal.broken, journal::toString);

@@ -1,76 +1,78 @@
 package io.distric.workflow.endings;
 
+import io.distric.api.Status;
 import io.distric.workflow.endings.Story.Cue;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Plays stories of one workflow, each with its twins. */
+/** Plays stories of one workflow, and compares them with their {@link Twins}. */
 final class Trial {
 
-  private final Workflows workflows;
-  private final boolean isMarked;
+  private final Step main;
+  private final Faults faults;
   private final List<Step> wrapped;
   private final Map<Step, Workflows> parsed = new HashMap<>();
 
-  Trial(Step main, boolean isMarked) {
-    this.workflows = new Workflows(main);
-    this.isMarked = isMarked;
+  Trial(Step main, Faults faults) {
+    this.main = main;
+    this.faults = faults;
     this.wrapped = Twins.wrapped(main);
   }
 
   /** Plays a story with all its twins. */
-  static Journal of(Story story, boolean isMarked) {
-    Trial trial = new Trial(story.main(), isMarked);
-    Play play = trial.play(story.cues());
-    trial.compareWithAll(play, story.cues());
-    return play.journal;
-  }
-
-  Play play(List<Cue> cues) {
-    return Play.of(workflows, cues, isMarked);
-  }
-
-  void compareWithAll(Play play, List<Cue> cues) {
-    compareInTime(play, cues);
-    for (int i = 0; i < wrapped.size(); i++) {
-      compareWrapped(play, cues, i);
+  static Faults of(Story story) {
+    Faults faults = new Faults();
+    Trial trial = new Trial(story.main(), faults);
+    Play play = trial.play(story);
+    trial.compareInTime(story, play);
+    for (int i = 0; i < trial.wrapped.size(); i++) {
+      trial.compareWrapped(story, play, i);
     }
+    return faults;
   }
 
-  void compareInTime(Play play, List<Cue> cues) {
-    List<Cue> steady = Twins.withoutRestarts(cues);
-    if (play.journal.broken == null && !steady.equals(cues)) {
-      Journal other = play(steady).journal;
+  Play play(Story story) {
+    Play play = Play.of(parsed.computeIfAbsent(story.main(), Workflows::new), story.cues(), true);
+    faults.add(story, play.journal);
+    return play;
+  }
+
+  void compareInTime(Story story, Play play) {
+    List<Cue> steady = Twins.withoutRestarts(story.cues());
+    if (play.journal.broken == null && play.node.hasRestarted) {
+      Journal other = play(new Story(main, steady)).journal;
       if (!other.lines.equals(play.journal.lines)) {
         play.journal.broke(Law.RESTART_MATTERS, "without the restart:\n" + other);
+        faults.add(story, play.journal);
       }
     }
     for (int seconds : List.of(1, 1100)) {
-      List<Cue> delayed = Twins.delayed(new Story(workflows.main, cues), seconds);
-      if (play.journal.broken == null && !delayed.equals(cues)) {
-        compare(play, play(delayed), Law.DELAY_MATTERS, "if reads take " + seconds + " s");
+      Story twin = new Story(main, Twins.delayed(story, seconds));
+      if (!twin.equals(story)) {
+        compare(story, play, twin, Law.DELAY_MATTERS);
       }
     }
   }
 
-  /** Compares a play with one of the wrapped workflows, which any number selects. */
-  void compareWrapped(Play play, List<Cue> cues, int number) {
-    if (play.journal.broken == null && !wrapped.isEmpty()) {
-      Step twin = wrapped.get(Math.floorMod(number, wrapped.size()));
-      Play other = Play.of(parsed.computeIfAbsent(twin, Workflows::new), cues, isMarked);
-      compare(play, other, Law.WRAPPING_MATTERS, "with\n" + twin.outline());
+  /** Compares a play with that of one wrapped workflow, which any number selects. */
+  void compareWrapped(Story story, Play play, int number) {
+    if (!wrapped.isEmpty()) {
+      Step other = wrapped.get(Math.floorMod(number, wrapped.size()));
+      compare(story, play, new Story(other, story.cues()), Law.WRAPPING_MATTERS);
     }
   }
 
-  private static void compare(Play play, Play twin, Law law, String change) {
-    Course mine = play.course;
-    Course theirs = twin.course;
-    if (twin.journal.broken != null) {
-      play.journal.broke(twin.journal.broken, change + "\n" + twin.journal);
-    } else if (mine.contradicts(theirs)) {
-      String undos = mine.undone + " are undone, but " + theirs.undone + " ";
-      play.journal.broke(law, undos + change + "\n" + twin.journal);
+  private void compare(Story story, Play play, Story twin, Law law) {
+    boolean canDiffer = play.course.status != Status.COMPLETED || !play.course.undone.isEmpty();
+    if (play.journal.broken != null || !canDiffer || !play.course.hasUndo) {
+      return;
+    }
+    Play other = play(twin);
+    if (play.course.contradicts(other.course)) {
+      String undos = play.course.undone + " are undone, but " + other.course.undone + " in\n";
+      play.journal.broke(law, undos + twin + other.journal);
+      faults.add(story, play.journal);
     }
   }
 }

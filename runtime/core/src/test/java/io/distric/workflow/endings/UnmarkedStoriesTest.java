@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 
@@ -32,23 +33,23 @@ final class UnmarkedStoriesTest {
   void shouldFindThatARaceDecidesAboutARefund() {
     expectFound(
         main -> isInside(main, it -> it.kind() == Kind.PARALLEL, Trait.READ_ONLY),
-        (trial, story) ->
-            trial
-                .play(Twins.delayed(story, 1))
+        (unmarked, story) ->
+            unmarked
+                .apply(Twins.delayed(story, 1))
                 .course
-                .contradicts(trial.play(Twins.delayed(story, 1100)).course));
+                .contradicts(unmarked.apply(Twins.delayed(story, 1100)).course));
   }
 
   @Test
   void shouldFindThatTheCodeOfAPartnerHidesAFailedElement() {
     expectFound(
         main -> isInside(main, it -> it.kind() == Kind.WHILE, Trait.KEEP_GOING),
-        (trial, story) -> {
+        (unmarked, story) -> {
           List<Cue> plain =
               Story.read(story.toString().replace("code_cancelled", "refused")).cues();
           return !plain.equals(story.cues())
-              && trial.play(story.cues()).course.broken == Law.FAILED_ELEMENT_HIDDEN
-              && trial.play(plain).course.status == Status.FAILED;
+              && unmarked.apply(story.cues()).course.broken == Law.FAILED_ELEMENT_HIDDEN
+              && unmarked.apply(plain).course.status == Status.FAILED;
         });
   }
 
@@ -56,8 +57,8 @@ final class UnmarkedStoriesTest {
   void shouldFindThatARefusalSettlesADoubt() {
     expectFound(
         main -> isInside(main, main::equals, Trait.UNDO),
-        (trial, story) -> {
-          Play play = trial.play(story.cues());
+        (unmarked, story) -> {
+          Play play = unmarked.apply(story.cues());
           return play.course.broken == Law.DOUBT_FORGOTTEN
               && play.course.status == Status.COMPENSATED
               && play.facts.effects.stream().anyMatch(it -> it.isContested && it.exists());
@@ -129,7 +130,8 @@ final class UnmarkedStoriesTest {
    *
    * @param canShow selects the workflows that are worth playing
    */
-  private static void expectFound(Predicate<Step> canShow, BiPredicate<Trial, Story> shows) {
+  private static void expectFound(
+      Predicate<Step> canShow, BiPredicate<Function<List<Cue>, Play>, Story> shows) {
     Iterator<List<Story>> batches = RandomStories.batches(new SplittableRandom(1)).iterator();
     int searched = 0;
     boolean isFound = false;
@@ -137,8 +139,9 @@ final class UnmarkedStoriesTest {
       List<Story> batch = batches.next();
       searched += batch.size();
       if (canShow.test(batch.getFirst().main())) {
-        Trial trial = new Trial(batch.getFirst().main(), false);
-        isFound = batch.stream().anyMatch(it -> shows.test(trial, it));
+        Workflows workflows = new Workflows(batch.getFirst().main());
+        isFound =
+            batch.stream().anyMatch(it -> shows.test(cues -> Play.of(workflows, cues, false), it));
       }
     }
     assertTrue(isFound, "none of " + searched + " stories shows the fault");

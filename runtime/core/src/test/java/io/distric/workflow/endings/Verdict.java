@@ -4,15 +4,28 @@ import static io.distric.workflow.endings.Truth.MAYBE;
 import static io.distric.workflow.endings.Truth.NO;
 import static io.distric.workflow.endings.Truth.YES;
 
+import io.distric.api.Status;
 import io.distric.workflow.endings.End.Cause;
 import io.distric.workflow.endings.Step.Kind;
 import io.distric.workflow.endings.Step.Trait;
-import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
 /** The rules of endings: what one cause undoes in its scope, and whether it leaves a trouble. */
 record Verdict(Facts facts, Place scope, Cause cause) {
+
+  /** What the author has said. Inside several workflows, the later constant counts. */
+  private enum Policy {
+    UNDO_NOTHING,
+    AUTO_UNDO,
+    COMPENSATE;
+
+    Policy inside(Place workflow) {
+      Policy unlessCompensated = workflow.has(Trait.NO_AUTO_UNDO) ? UNDO_NOTHING : AUTO_UNDO;
+      Policy own = workflow.has(Trait.COMPENSATE) ? COMPENSATE : unlessCompensated;
+      return own.compareTo(this) > 0 ? own : this;
+    }
+  }
 
   /** Returns the answer that holds for all causes of an end. */
   static Truth of(Facts facts, End end, Function<Verdict, Truth> question) {
@@ -31,44 +44,33 @@ record Verdict(Facts facts, Place scope, Cause cause) {
       case ESCALATION, FINISH -> NO;
       case OPERATOR -> YES;
       case OPTIONAL_TASK -> Truth.of(effect.isInDoubt());
-      case WAIT_ENDED -> Truth.of(effect.isInDoubt()).and(isCutOff(task)).or(byChild(task));
-      case UNDO_ON -> isKept(task).not();
-      case ACCIDENT, FAIL, CANCELLATION ->
-          undoesByItself(scope.workflow()) ? isKept(task).not() : byChild(task).or(byParent(task));
+      case WAIT_ENDED ->
+          policy(task) == Policy.UNDO_NOTHING
+              ? isCutOff(effect)
+              : isKept(task).not().and(hasFailedElement() ? MAYBE : YES);
+      case ACCIDENT, FAIL, CANCELLATION, UNDO_ON ->
+          policy(task) == Policy.UNDO_NOTHING ? NO : isKept(task).not();
     };
   }
 
-  private Truth isCutOff(Place task) {
-    return task.isIn(it -> scope.contains(it) && !it.equals(scope) && facts.passed.contains(it))
-        ? MAYBE
-        : YES;
-  }
-
-  /** An unfinished child that compensates by itself does so in a scope that undoes nothing. */
-  private Truth byChild(Place task) {
-    List<Place> children =
-        task.outwards()
-            .takeWhile(it -> !it.equals(scope))
-            .filter(it -> it.is(Kind.WORKFLOW) && undoesByItself(it) && !facts.passed.contains(it))
-            .toList();
-    if (children.isEmpty()) {
-      return NO;
+  /** In a scope that undoes nothing, only an unfinished child follows its own options. */
+  private Policy policy(Place place) {
+    if (place.equals(scope) && (cause == Cause.WAIT_ENDED || cause == Cause.UNDO_ON)) {
+      return cause == Cause.UNDO_ON ? Policy.COMPENSATE : Policy.UNDO_NOTHING;
     }
-    Cause inner = cause == Cause.WAIT_ENDED ? Cause.CANCELLATION : cause;
-    Truth inChild = new Verdict(facts, children.getLast(), inner).isKept(task).not();
-    Truth inScope = new Verdict(facts, scope, inner).isKept(task).not();
-    boolean hasFailedElements = facts.failedElements.stream().anyMatch(scope::contains);
-    return inChild.either(inScope).and(hasFailedElements ? MAYBE : YES);
+    Policy outer = place.outer == null ? Policy.UNDO_NOTHING : policy(place.outer);
+    boolean counts = outer != Policy.UNDO_NOTHING || !isOver(place);
+    return place.is(Kind.WORKFLOW) && counts ? outer.inside(place) : outer;
   }
 
-  private Truth byParent(Place task) {
-    return scope.isIn(it -> it.is(Kind.WORKFLOW) && undoesByItself(it))
-        ? isKept(task).not().and(MAYBE)
-        : NO;
+  /** Returns whether a place is in a part of the scope that had ended before. */
+  private boolean isOver(Place place) {
+    return place.isIn(it -> facts.passed.contains(it) && !it.contains(scope));
   }
 
-  private static boolean undoesByItself(Place workflow) {
-    return workflow.has(Trait.COMPENSATE) || !workflow.has(Trait.NO_AUTO_UNDO);
+  private Truth isCutOff(Effect effect) {
+    boolean isEarlier = effect.isAccepted || isOver(effect.place);
+    return Truth.of(effect.isInDoubt()).and(isEarlier ? MAYBE : YES);
   }
 
   private Truth isKept(Place task) {
@@ -76,7 +78,7 @@ record Verdict(Facts facts, Place scope, Cause cause) {
     for (Effect other : facts.standingIn(scope)) {
       Place point = other.place;
       if (!facts.hasUndo(point) && !facts.mayStay(point) && !point.isHandler()) {
-        kept = kept.or(countsAsPoint(point).and(keepsLikeEffect(point, task)));
+        kept = kept.or(keepsLikeEffect(point, task));
       }
     }
     for (Map.Entry<Place, Truth> mark : facts.marks.entrySet()) {
@@ -90,54 +92,56 @@ record Verdict(Facts facts, Place scope, Cause cause) {
 
   private Truth keeps(Place mark, Place task) {
     if (mark.is(Kind.SIGNAL) || mark.is(Kind.WHILE)) {
-      return cause == Cause.ACCIDENT ? countsAsPoint(mark).and(keepsLikeEffect(mark, task)) : NO;
+      return cause == Cause.ACCIDENT ? keepsLikeEffect(mark, task) : NO;
+    }
+    if (policy(mark.fork(task)) == Policy.UNDO_NOTHING) {
+      return NO;
     }
     if (mark.contains(task)) {
       return task.isIn(it -> facts.failedElements.contains(it) && mark.equals(it.outer))
           ? MAYBE
           : YES;
     }
-    Truth sibling = mark.fork(task).has(Trait.PARALLEL) ? MAYBE : NO;
-    return Truth.of(task.isBefore(mark)).or(sibling).or(staysWhole(mark, task));
+    return Truth.of(task.isBefore(mark)).or(staysWhole(mark, task, Policy.COMPENSATE));
   }
 
   private Truth keepsLikeEffect(Place point, Place task) {
-    if (!point.isBefore(task)) {
-      return YES;
-    }
-    return point.fork(task).is(Kind.FOREACH) ? MAYBE : staysWhole(point, task);
+    boolean keeps = !point.isBefore(task) && policy(point.fork(task)) == Policy.AUTO_UNDO;
+    return Truth.of(keeps).or(staysWhole(point, task, Policy.AUTO_UNDO));
   }
 
-  /** A retry cannot go back into a completed round or an ended block. */
-  private Truth staysWhole(Place point, Place task) {
+  /** A retry cannot go back into a completed round or an ended block that has a point. */
+  private Truth staysWhole(Place point, Place task, Policy last) {
     Truth whole = NO;
     for (Place part = point.fork(task); !part.equals(scope); part = part.parent()) {
       boolean isRound = part.isElement() && part.parent().is(Kind.REPEAT);
-      if (isRound || (part.is(Kind.WHILE) && !part.equals(point))) {
-        whole = whole.or(facts.passed.contains(part) ? YES : hasJustEnded(part));
+      Policy policy = policy(part);
+      if ((isRound || (part.is(Kind.WHILE) && !part.equals(point)))
+          && (policy == Policy.AUTO_UNDO || policy == last)) {
+        whole = whole.or(hasEnded(part));
       }
     }
     return whole;
   }
 
   /** No event shows the end of a round or a block, until the next step begins. */
-  private Truth hasJustEnded(Place part) {
-    return part.is(Kind.WHILE) || facts.wasRepaired || facts.marks.isEmpty() || part.isElement()
-        ? MAYBE
-        : NO;
-  }
-
-  /** Returns whether an effect without an undo, or a signal, is a point at its place. */
-  private Truth countsAsPoint(Place point) {
-    if (cause == Cause.UNDO_ON) {
-      return point.workflow().equals(scope.workflow()) ? NO : MAYBE;
+  private Truth hasEnded(Place part) {
+    if (facts.wasRepaired || part.isIn(it -> facts.caught.contains(it) && !it.contains(scope))) {
+      return isOver(part) && !facts.wasRepaired && part.is(Kind.WHILE) ? YES : MAYBE;
     }
-    if (!point.isIn(it -> it.has(Trait.COMPENSATE))) {
+    if (isOver(part)) {
       return YES;
     }
-    return point.workflow().has(Trait.COMPENSATE) && scope.workflow().has(Trait.COMPENSATE)
-        ? NO
-        : MAYBE;
+    return part.is(Kind.WHILE) || isOpen(part) ? NO : MAYBE;
+  }
+
+  private boolean isOpen(Place place) {
+    Status status = facts.statuses.get(place);
+    if (status == null) {
+      return place.inner.stream().anyMatch(this::isOpen);
+    }
+    return !facts.passed.contains(place)
+        && (!status.terminal() || (!place.has(Trait.OPTIONAL) && place.inner.isEmpty()));
   }
 
   /** Returns whether something is wrong, after the undos have run. */
@@ -146,60 +150,50 @@ record Verdict(Facts facts, Place scope, Cause cause) {
     for (Effect effect : facts.standingIn(scope)) {
       troubled = troubled.or(effect.undo == Effect.Undo.FAILED ? YES : isTrouble(effect));
     }
-    boolean hasFailedElements = facts.failedElements.stream().anyMatch(scope::contains);
     return troubled.or(
         switch (cause) {
           case ESCALATION -> YES;
-          case FINISH, WAIT_ENDED -> Truth.of(hasFailedElements);
-          case ACCIDENT, FAIL ->
-              isBehindCommit().and(scope.outer == null ? isStrict(scope) : MAYBE);
-          case CANCELLATION, UNDO_ON -> isBehindCommit().and(MAYBE);
-          case OPTIONAL_TASK, OPERATOR -> NO;
+          case FINISH, WAIT_ENDED -> Truth.of(hasFailedElement());
+          case ACCIDENT, FAIL -> isBehindCommit();
+          case CANCELLATION, UNDO_ON, OPTIONAL_TASK, OPERATOR -> NO;
         });
   }
 
+  private boolean hasFailedElement() {
+    return facts.failedElements.stream().anyMatch(it -> scope.contains(it) && !it.equals(scope));
+  }
+
   private Truth isBehindCommit() {
+    Truth counts = scope.outer == null && policy(scope) != Policy.UNDO_NOTHING ? YES : MAYBE;
     return facts.marks.entrySet().stream()
         .filter(it -> it.getKey().is(Kind.COMMIT) || it.getKey().is(Kind.FOREACH))
         .filter(it -> scope.contains(it.getKey()))
         .map(Map.Entry::getValue)
-        .reduce(NO, Truth::or);
+        .reduce(NO, Truth::or)
+        .and(counts);
   }
 
   private Truth isTrouble(Effect effect) {
     Place task = effect.place;
-    if (facts.mayStay(task)) {
+    if (facts.mayStay(task) || task.isHandler()) {
       return NO;
     }
-    if (task.isHandler()) {
-      return effect.isInDoubt() ? MAYBE : NO;
-    }
+    Policy policy = policy(task);
+    boolean isPrevented = facts.hasUndo(task) && policy != Policy.UNDO_NOTHING;
     return switch (cause) {
-      case ESCALATION, FINISH, OPTIONAL_TASK -> NO;
+      case ESCALATION, FINISH, OPTIONAL_TASK, UNDO_ON -> NO;
       case OPERATOR -> Truth.of(facts.hasUndo(task));
-      case UNDO_ON -> facts.hasUndo(task) || !task.workflow().contains(scope) ? MAYBE : NO;
       case WAIT_ENDED -> {
-        boolean isInChild = !task.workflow().contains(scope);
-        Truth strict = task.isIn(it -> it.has(Trait.COMPENSATE)) ? MAYBE : isCutOff(task);
-        yield Truth.of(effect.isInDoubt()).and(strict).or(isInChild ? MAYBE : NO);
+        if (isPrevented) {
+          yield facts.marks.keySet().stream().anyMatch(it -> it.is(Kind.COMMIT)) ? MAYBE : YES;
+        }
+        yield policy == Policy.COMPENSATE ? NO : isCutOff(effect);
       }
       case ACCIDENT, FAIL, CANCELLATION -> {
-        boolean isHalfDone = scope.outer != null;
-        boolean isWrong =
-            effect.isInDoubt() || facts.hasUndo(task) || cause == Cause.ACCIDENT || isHalfDone;
-        Truth prevented = facts.hasUndo(task) ? isBehindCommit().and(MAYBE) : NO;
-        yield Truth.of(isWrong).and(isStrict(task)).or(prevented);
+        boolean isHalfDone = scope.outer != null && policy != Policy.COMPENSATE;
+        boolean isWrong = effect.isInDoubt() || cause == Cause.ACCIDENT;
+        yield Truth.of(isPrevented || isHalfDone || (isWrong && policy == Policy.AUTO_UNDO));
       }
     };
-  }
-
-  /** Returns whether no author has said what stays at a place. */
-  private static Truth isStrict(Place place) {
-    return place
-        .outwards()
-        .filter(it -> it.is(Kind.WORKFLOW))
-        .map(it -> Truth.of(!it.has(Trait.COMPENSATE) && !it.has(Trait.NO_AUTO_UNDO)))
-        .reduce(Truth::either)
-        .orElseThrow();
   }
 }

@@ -29,6 +29,9 @@ final class Catalog implements Plot {
   /** Whether the outermost workflow has a key with {@code other_input: "fail"}. */
   boolean failsOtherInput;
 
+  /** Whether instances have the mark of an upgraded catalog, and thus its endings. */
+  boolean isMarked;
+
   /** Number of the rounds of a loop that no lookup ends. */
   private final int rounds;
 

@@ -139,6 +139,12 @@ final class Endings {
     if (now && upgraded) {
       ledger.forget(place.text());
     }
+    if (catalog.isMarked
+        && instance.status() != Status.COMPLETED
+        && (instance.parent() != null || instance.status() == Status.FAILED)) {
+      // The scope decides later, or the troubles say what is left.
+      return;
+    }
     if (instance.status() == Status.COMPENSATED
         || (cancelled && compensates && !now && !namesEffects && !stopsAtPoint)
         || givesNoReason) {

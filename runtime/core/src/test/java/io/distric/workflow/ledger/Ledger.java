@@ -39,7 +39,11 @@ final class Ledger {
 
   private final Set<String> supplied = new HashSet<>();
 
-  Ledger(Journal journal) {
+  /** Whether the instance has the mark of an upgraded catalog. */
+  private final boolean isMarked;
+
+  Ledger(Journal journal, boolean isMarked) {
+    this.isMarked = isMarked;
     this.journal = journal;
   }
 
@@ -52,8 +56,8 @@ final class Ledger {
   }
 
   /** The provider is lenient with such a key, because the engine must not change it. */
-  private static boolean isOwnKeyAfterUndo(Effect effect) {
-    return effect.undone && effect.place.step().ownKey;
+  private boolean isOwnKeyAfterUndo(Effect effect) {
+    return !isMarked && effect.undone && effect.place.step().ownKey;
   }
 
   /**
@@ -72,7 +76,7 @@ final class Ledger {
       effect.failure = failure;
       effects.add(effect);
       byKey.put(request.key(), effect);
-    } else if (!request.place().step().ownKey) {
+    } else if (!request.place().step().ownKey || (isMarked && effect.undone)) {
       checkOldKey(effect, failure);
     }
     for (Effect other : effects) {
@@ -97,7 +101,8 @@ final class Ledger {
     String earlier = bodies.putIfAbsent(request.key(), request.body());
     if (!request.undoes() && request.place().step().ownKey) {
       String form = Request.field(request.body(), "form");
-      if (!request.key().equals(Request.ownKey(request.place().text(), request.values(), form))) {
+      String key = isMarked ? request.key().replaceFirst(":again\\d+$", "") : request.key();
+      if (!key.equals(Request.ownKey(request.place().text(), request.values(), form))) {
         journal.broke(Rule.OWN_KEY_CHANGED, request.key());
       }
     } else if (earlier != null && !earlier.equals(request.body())) {
@@ -117,8 +122,9 @@ final class Ledger {
     }
   }
 
-  private static boolean wasTakenBack(Effect effect) {
-    return effect.made && !effect.doubtful && (effect.undone || effect.undoOpen);
+  private boolean wasTakenBack(Effect effect) {
+    boolean undoesItself = isMarked && effect.place.step().optional && !effect.isAnswered();
+    return !undoesItself && effect.made && !effect.doubtful && (effect.undone || effect.undoOpen);
   }
 
   private void checkNewKey(Request request, String failure) {

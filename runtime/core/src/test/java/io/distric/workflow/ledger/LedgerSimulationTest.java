@@ -20,6 +20,11 @@ final class LedgerSimulationTest {
   }
 
   @Test
+  void shouldKeepTheRulesOfMarkedInstances() {
+    Stories.ofMarkedStarts(EngineFeature.LEVEL_MAX).expectNoFault(first, Cases.of(600, 10_000));
+  }
+
+  @Test
   void shouldKeepTheRulesOfCountedEffects() {
     Stories.ofCountedEffects(EngineFeature.LEVEL_MAX).expectNoFault(first, Cases.of(400, 10_000));
   }

@@ -150,7 +150,7 @@ final class Operator {
       return false;
     }
     int version = random.nextInt(world.endings.version, Catalog.VERSIONS) + 1;
-    MoveOptions options = new MoveOptions(List.of(), retry);
+    MoveOptions options = new MoveOptions(List.of(), retry).marked(catalog.isMarked);
     Command.MoveInstance move =
         new Command.MoveInstance(
             world.instance(), version, catalog.definitions(version), OTTO, options);

@@ -98,6 +98,24 @@ final class Stories {
         });
   }
 
+  /** Returns stories of all forms whose instances have the mark of an upgraded catalog. */
+  static Stories ofMarkedStarts(int level) {
+    Set<Repairing> all = EnumSet.allOf(Repairing.class);
+    return new Stories(
+        level,
+        level,
+        random -> {
+          Catalog catalog =
+              switch (random.nextInt(4)) {
+                case 0 -> new Catalog(random, some(all, random), level);
+                case 1 -> Catalog.counted(random, some(all, random), level);
+                default -> ordered(random, level).withFallbacks(random);
+              };
+          catalog.isMarked = true;
+          return random.nextInt(3) == 0 ? catalog.keepingGoing(random) : catalog;
+        });
+  }
+
   static Stories ofAccounts(int level) {
     return new Stories(level, level, random -> new Account(random, level));
   }

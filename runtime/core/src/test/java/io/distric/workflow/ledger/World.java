@@ -74,7 +74,7 @@ final class World {
     this.catalog = catalog;
     this.random = random;
     this.journal = journal;
-    this.ledger = new Ledger(journal);
+    this.ledger = new Ledger(journal, catalog.isMarked);
     this.endings = new Endings(catalog, ledger, journal);
     this.boundaries = new Boundaries(catalog, journal);
     this.fallbacks = new Fallbacks(journal);
@@ -114,7 +114,8 @@ final class World {
     String key = catalog.failsOtherInput ? ",\"id\":\"" + messageId + "\"" : "";
     byte[] input = EngineRig.bytes("{\"at\":\"main\",\"v\":\"" + value + "\"" + key + "}");
     Command.Run run = new Command.Run("rule", Catalog.MAIN, 1, input, Options.NONE, fields);
-    Command message = EngineRig.message("client", id, List.of(run), List.of());
+    Command message =
+        EngineRig.message("client", id, List.of(run.marked(catalog.isMarked)), List.of());
     return partition.apply(message, definitions, random.nextLong());
   }
 

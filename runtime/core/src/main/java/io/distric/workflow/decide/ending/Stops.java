@@ -79,9 +79,12 @@ final class Stops {
     Event.Failure cancelled = new Event.Failure(Causes.CANCELLED, NestedSteps.ends(outer));
     if (end == null) {
       // Only the loop has failed so far.
-      EndReason reason = Failings.of(outer, step.ordinal(), cancelled).reason();
-      return nested ->
-          new Inwards(nested, cancelled, new End.Cancelled(Objects.requireNonNull(reason)));
+      End own = Failings.of(outer, step.ordinal(), cancelled);
+      End passedOn =
+          own instanceof End.Escalated
+              ? own
+              : new End.Cancelled(Objects.requireNonNull(own.reason()));
+      return nested -> new Inwards(nested, cancelled, passedOn);
     }
     if (!end.isStop()) {
       return nested -> new Inwards(nested, cancelled, new End.Stopped(End.By.FAILURE));

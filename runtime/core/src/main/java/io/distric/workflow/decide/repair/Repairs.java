@@ -27,6 +27,7 @@ import io.distric.workflow.state.ClusterValues;
 import io.distric.workflow.state.effects.EffectRecord;
 import io.distric.workflow.state.effects.EndedRun;
 import io.distric.workflow.state.effects.RunPlace;
+import io.distric.workflow.state.effects.UndoLimit;
 import io.distric.workflow.state.instance.InstanceState;
 import io.distric.workflow.state.steps.NestedRuns;
 import io.distric.workflow.state.steps.TakenSignals;
@@ -239,11 +240,24 @@ final class Repairs {
     if (record != null && json != null && isTask && node.part() == Part.MAIN) {
       record = supplied(decision.context(), record, steps, node, json);
     }
+    if (record != null && record.decidesOnce() && steps.outer != null && isTask) {
+      record = inRun(record, steps.outer.run().id(), it -> notAnew(it, node.id()));
+    }
     interventions.skip(steps.plan, node);
 
     for (StepSet.Outer outer = steps.outer; outer != null; outer = outer.steps().outer) {
       interventions.change(outer.steps().plan, outer.node());
     }
+  }
+
+  /** A task that has failed in doubt and was undone must not run again in spite of its repair. */
+  private static EffectRecord notAnew(EffectRecord run, String task) {
+    UndoLimit limit = run.limit();
+    if (limit == null) {
+      return run;
+    }
+    List<String> steps = limit.steps().stream().filter(it -> !it.equals(task)).toList();
+    return run.with(new UndoLimit(limit.point(), steps, limit.continued(), limit.isForDoubt()));
   }
 
   /** Returns whether the retry runs a step from its beginning, and so would drop its repair. */
