@@ -110,15 +110,17 @@ final class Closings {
       return;
     }
     End end = end(instance);
-    if (end.isStop()) {
-      boolean isDoubt = troubles.getFirst().kind() == Trouble.Kind.DOUBT;
+    if (!end.isStop()
+        && limit != null
+        && instance.plan().body == null
+        && !verdict.point().isEmpty()) {
+      Compensation.notePoint(instance, verdict.point(), cause);
+    } else if (!end.isFailure()) {
+      // Bulk retries leave out a dead letter with this code, so they resume no cancelled instance.
+      boolean isDoubt = end.isStop() && troubles.getFirst().kind() == Trouble.Kind.DOUBT;
       String code = isDoubt ? TaskError.EFFECT_UNKNOWN.code() : Causes.POINT_OF_NO_RETURN;
       instance.restateFailure(
-          new Event.Failure(code, cause.message() + ", and " + troubles.getFirst().text()));
-    } else if (instance.plan().body == null
-        && !verdict.point().isEmpty()
-        && (limit != null || end.isCancellation())) {
-      Compensation.notePoint(instance, verdict.point(), cause);
+          new Event.Failure(code, cause.message() + "; " + troubles.getFirst().text()));
     }
   }
 
