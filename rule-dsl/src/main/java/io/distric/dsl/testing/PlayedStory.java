@@ -130,6 +130,10 @@ record PlayedStory(TestScript script, TestExpressions expressions, WorkflowTrial
   /** Returns advice for each task that has kept an instance from running its undos. */
   List<String> pointsOfNoReturn() {
     return runs().stream()
+        .filter(
+            run ->
+                run.recorded().troubles().stream()
+                    .anyMatch(WorkflowTrials.Trouble::isPreventedUndo))
         .flatMap(
             run ->
                 run.trial() instanceof Trial.Ended ended ? ended.error().stream() : Stream.empty())

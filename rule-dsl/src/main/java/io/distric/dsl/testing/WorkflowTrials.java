@@ -266,6 +266,10 @@ public interface WorkflowTrials {
     public boolean isFailedUndo() {
       return kind.equals("failed_undo");
     }
+
+    boolean isPreventedUndo() {
+      return kind.equals("prevented_undo");
+    }
   }
 
   /**

@@ -95,7 +95,7 @@ final class TimedStoriesTest {
       FULL mock host.cleanup => {} with { takes: 5m } expect workflow clean failed with { error: "timeout", at: 9m }
       FULL mock host.cleanup => {} with { takes: 6m } CLEAN expect workflow clean completed with { at: 8m }
       given { loose: 1 } mock host.run => {} with { takes: 6m } expect workflow loose failed with { error: "timeout", at: 5m }
-      FULL after 1m given { stop: "a" } CLEAN expect workflow clean cancelled with { at: 1m }
+      FULL after 1m given { stop: "a" } CLEAN expect workflow clean failed with { reason: "rule:stop", at: 1m }
       FULL OLD after 1m given { stop: "a" } CLEAN PATCH expect task patch.apply with { at: [1m] }
       OLD FULL CLEAN PATCH expect task clean.free with { at: [8m] }
       OLD FULL CLEAN PATCH expect no task clean.free with { during: "patch.apply" }
