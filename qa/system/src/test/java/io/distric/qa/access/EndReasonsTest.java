@@ -124,7 +124,9 @@ final class EndReasonsTest {
     assertHas(run("instance why " + id), "step:money.book", trouble.getString("text"));
     assertEquals(id, run("dead-letter show --end-reason step:money.book -o name").strip());
     assertEquals("", run("dead-letter show --end-reason fail -o name"));
-    assertHas(run("bulk discard --end-reason accident --dry-run -o json"), "\"total\":1");
+    assertHas(
+        run("bulk discard --end-reason accident --accept-effects --dry-run -o json"),
+        "\"total\":1");
     Client client = Client.builder().url(api.node.node().url()).key(api.admin).build();
     Instance read = client.instance(id).get();
     assertEquals(trouble.getString("step"), read.troubles().getFirst().step());

@@ -120,7 +120,7 @@ final class WhatStandsTest {
         "have happened, and remain: ship",
         "may have happened, and then remain: book");
     assertHas(run("instance why " + id), "\ngo on with 'distric instance retry'");
-    var _ = run("dead-letter discard " + id);
+    var _ = run("dead-letter discard --accept-effects " + id);
     assertFalse(run("instance why " + id).contains("distric instance retry"));
   }
 
