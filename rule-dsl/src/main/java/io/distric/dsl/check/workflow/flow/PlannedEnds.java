@@ -38,25 +38,27 @@ final class PlannedEnds {
   void find() {
     boolean isCancelled = deciding.stream().anyMatch(surroundings::isCancelledByRule);
     List<FlowStep> fails = main.stream().filter(this::compensates).toList();
-    List<FlowStep> waits = main.stream().filter(it -> isCancelled && waits(it)).toList();
-    if (fails.isEmpty() && waits.isEmpty()) {
+    List<FlowStep> pauses = main.stream().filter(it -> isCancelled && takesTime(it)).toList();
+    if (fails.isEmpty() && pauses.isEmpty()) {
       return;
     }
     for (FlowStep step : main) {
       effectOf(step, new HashSet<>())
           .ifPresent(
-              effect ->
-                  first(fails, step, "'%s' fails")
-                      .or(() -> first(waits, step, "a rule cancels the instance during '%s'"))
-                      .ifPresent(end -> report(step, effect, end)));
+              effect -> endBehind(step, fails, pauses).ifPresent(end -> report(step, effect, end)));
     }
   }
 
-  private Optional<String> first(List<FlowStep> ends, FlowStep effect, String words) {
-    return ends.stream()
-        .filter(end -> comesBehind(end, effect) || comesInNextRound(end, effect))
-        .findFirst()
-        .map(end -> words.formatted(end.id()));
+  private Optional<String> endBehind(FlowStep effect, List<FlowStep> fails, List<FlowStep> pauses) {
+    Stream<String> failures =
+        fails.stream()
+            .filter(end -> comesAfter(end, effect, scope -> isInReach(end, scope)))
+            .map(end -> "'%s' fails".formatted(end.id()));
+    Stream<String> cancellations =
+        pauses.stream()
+            .filter(end -> comesAfter(end, effect, _ -> true))
+            .map(end -> "a rule cancels the instance during '%s'".formatted(end.id()));
+    return Stream.concat(failures, cancellations).findFirst();
   }
 
   private void report(FlowStep step, String effect, String end) {
@@ -136,17 +138,36 @@ final class PlannedEnds {
         .map(it -> surroundings.order(it).sorted.stream().filter(one -> !one.onFailure).toList());
   }
 
-  private boolean waits(FlowStep step) {
-    return step.source instanceof Step.Repeat loop
-        ? loop.pause().isPositive() || loop.computedEvery().isPresent()
-        : surroundings.delays(step);
+  private boolean takesTime(FlowStep step) {
+    return step.source instanceof Step.Child
+        ? surroundings.firstIn(step.source, PlannedEnds::isSlow).isPresent()
+        : isSlow(step.source);
+  }
+
+  /** The core tasks call nothing, so a cancellation hardly meets them. */
+  private static boolean isSlow(Step step) {
+    return switch (step) {
+      case Step.Task task -> !task.type().startsWith("core.");
+      case Step.Repeat loop -> loop.pause().isPositive() || loop.computedEvery().isPresent();
+      default -> step instanceof Step.Wait;
+    };
+  }
+
+  /** Takes the test whether an end reaches the effect, or a loop with earlier rounds of it. */
+  private boolean comesAfter(FlowStep end, FlowStep effect, Predicate<FlowStep> reaches) {
+    return (reaches.test(effect) && comesBehind(end, effect))
+        || sharedLoops(end, effect)
+            .filter(reaches)
+            .anyMatch(
+                loop ->
+                    !isFollowedBy(
+                        effect, flow.order.inside(loop), it -> isCommit(it) || it.endsWorkflow()));
   }
 
   /** Returns whether an end can come behind or beside an effect, within one round. */
   private boolean comesBehind(FlowStep end, FlowStep effect) {
     if (end.equals(effect)
         || effect.follows(end)
-        || !isInReach(end, effect)
         || !LastingEffects.canBothRun(flow, effect, end)) {
       return false;
     }
@@ -155,19 +176,9 @@ final class PlannedEnds {
         : !isFollowedBy(effect, main, it -> isCommit(it) && !it.follows(end));
   }
 
-  private boolean comesInNextRound(FlowStep end, FlowStep effect) {
-    return sharedLoops(end, effect)
-        .anyMatch(
-            loop ->
-                isInReach(end, loop)
-                    && !isFollowedBy(
-                        effect, flow.order.inside(loop), it -> isCommit(it) || it.endsWorkflow()));
-  }
-
   /** A failure in an optional loop undoes only its own element or round. */
-  private boolean isInReach(FlowStep end, FlowStep step) {
-    return waits(end)
-        || end.owners().stream().filter(PlannedEnds::catches).allMatch(it -> it.contains(step));
+  private static boolean isInReach(FlowStep end, FlowStep step) {
+    return end.owners().stream().filter(PlannedEnds::catches).allMatch(it -> it.contains(step));
   }
 
   private static Stream<FlowStep> sharedLoops(FlowStep one, FlowStep other) {

@@ -55,12 +55,13 @@ final class PlannedEndsTest {
           """
           task m: x.y %s WAIT | '' | undo {}
           task m: x.y %s WAIT | '' | commit
+          task m: x.y %s | UNDOABLE | task e: core.noop
           %s { WAIT task m: x.y } | parallel | steps
           wait e: 1h while { task m: x.y %s } | '' | undo {}
           repeat l: until false with { max: 9 } { wait p: 1h task m: x.y %s } | '' | finish e: {}
           repeat l: until false with { max: 9, every: 1h } { task m: x.y %s } | '' | undo {}
           """)
-  void shouldDemandAChoiceBeforeAWaitThatARuleCancels(String steps, String wrong, String right) {
+  void shouldDemandAChoiceBeforeAStepThatARuleCancels(String steps, String wrong, String right) {
     // given
     String keyed = steps + " } key input.n with { once: 1d";
 
