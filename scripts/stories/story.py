@@ -89,7 +89,7 @@ class Story:
 
     def cancel(self) -> None:
         request = self.instance("running") + self.random.choice(
-            ["/cancel"] * 3 + ["/cancel?now=true"]
+            ["/cancel"] * 3 + ["/cancel?now=true&accept_effects=true"]
         )
         for _ in range(self.random.choice([1, 1, 2])):
             self.post(request)
@@ -111,7 +111,8 @@ class Story:
             (f"{failed}/restart", {"undo": True}),
             ("dead-letters/discard", {"instances": [failed.split("/")[1]]}),
         ]
-        self.post(*self.random.choice(requests))
+        path, body = self.random.choice(requests)
+        self.post(f"{path}{'&' if '?' in path else '?'}accept_effects=true", body)
 
     def move(self) -> None:
         name = self.catalog.change_workflow()

@@ -271,7 +271,10 @@ export class InstanceHandle<Output = Json> {
     return this.#effects({ method: "POST", path: `${this.#path}/restart`, body, signal: options.signal });
   }
 
-  async #restart(input: object | undefined, options: RestartOptions & { undo?: boolean }): Promise<InstanceHandle<Output>> {
+  async #restart(
+    input: object | undefined,
+    options: RestartOptions & { undo?: boolean },
+  ): Promise<InstanceHandle<Output>> {
     const body = json(restartFields(input, options), "restart");
     const request: Request = { method: "POST", path: `${this.#path}/restart`, query: acceptance(options), body };
     const started = await this.#change({ ...request, signal: options.signal });

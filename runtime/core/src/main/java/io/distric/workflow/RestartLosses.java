@@ -16,6 +16,7 @@ import io.distric.workflow.outcome.MoveEffect;
 import io.distric.workflow.outcome.MoveEffect.Kind;
 import io.distric.workflow.outcome.Repeats;
 import io.distric.workflow.plan.BadDefinitionException;
+import io.distric.workflow.plan.StepReads;
 import io.distric.workflow.plan.WorkflowLanguage;
 import io.distric.workflow.state.DeepStack;
 import io.distric.workflow.state.effects.SignalEffects;
@@ -118,6 +119,14 @@ public final class RestartLosses {
     List<String> started =
         ended.tasks().stream().filter(it -> it.startedAt() != 0).map(it -> it.step()).toList();
     List<MoveEffect> effects = new ArrayList<>();
+    // Before it had a reason for its end, a completed instance did not keep its message.
+    if (ended.status() == Status.COMPLETED
+        && ended.fields().bytes(Field.END_REASON) == null
+        && ended.fields().bytes(Field.MESSAGE) == null
+        && root != null
+        && StepReads.readsMessage(root)) {
+      effects.add(new MoveEffect(Kind.RESET, "", "its message, and reads the input instead"));
+    }
     for (Step step : root == null ? List.<Step>of() : root.allSteps()) {
       if (started.contains(step.id())) {
         carriedIn(step)

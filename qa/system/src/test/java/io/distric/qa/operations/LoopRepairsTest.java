@@ -100,11 +100,11 @@ final class LoopRepairsTest {
 
   @ParameterizedTest
   @CsvSource({
-    "one, instance move ID, warning: the next round misses",
-    "all, instance move --workflow NAME --all, missing: the next round",
-    "bulk, bulk move --workflow NAME, missing: the next round"
+    "one, instance move ID, 5",
+    "all, instance move --workflow NAME --all, 1",
+    "bulk, bulk move --workflow NAME, 1"
   })
-  void shouldNameTheValueThatAMoveLoses(String way, String words, String explanation)
+  void shouldRefuseAMoveThatLosesAValueUntilThisIsAccepted(String way, String words, int code)
       throws Exception {
     // given
     String name = "lost_" + way;
@@ -112,10 +112,14 @@ final class LoopRepairsTest {
     apply(WITH_FALLBACK, name, "owed");
 
     // when
-    Console moved = run(0, words.replace("ID", loan.id()).replace("NAME", name));
+    String move = words.replace("ID", loan.id()).replace("NAME", name);
+    Console refused = run(code, move);
 
     // then
-    assertHas(moved.out() + moved.err(), "rounds.result.book.owed", explanation);
+    assertHas(refused.out() + refused.err(), "rounds.result.book.owed", "--accept-effects");
+    assertEquals(1, loan.get().workflowVersion());
+    run(0, move + " --accept-effects");
+    assertEquals(2, loan.get().workflowVersion());
   }
 
   @ParameterizedTest
@@ -129,7 +133,7 @@ final class LoopRepairsTest {
     assertEquals(Status.FAILED, loan.await(LONG).status());
 
     // when
-    String warned = run(0, "instance retry " + loan.id() + " " + repair).err();
+    String warned = run(5, "instance retry " + loan.id() + " " + repair).err();
 
     // then
     assertHas(warned, "as in the first round: rounds.result.book.balance");

@@ -98,7 +98,7 @@ final class RepairTest {
 
     // when
     String listed = run(0, repair + " --dry-run").out();
-    run(2, "instance cancel " + id + " --dry-run");
+    run(2, "instance signal " + id + " approved --dry-run");
     Status unchanged = client.instance(id).get().status();
     run(0, repair);
 
@@ -196,11 +196,13 @@ final class RepairTest {
     // when
     assertThrows(ProblemException.class, () -> first.restart(Map.of("ibna", "DE1")));
     int kept = client.instances().count("pay").workflows().size();
-    Console restart = run(0, "instance restart " + id + " --body {\"iban\":\"DE1\"} -o json");
+    String command = "instance restart " + id + " --body {\"iban\":\"DE1\"} -o json";
+    String refused = run(5, command).err();
+    Console restart = run(0, command + " --accept-effects");
 
     // then
     JsonObject again = new JsonObject(restart.out());
-    assertTrue(restart.err().contains("were not undone: charge"), restart::err);
+    assertTrue(refused.contains("a second time: charge"), refused);
     assertEquals(1, kept);
     assertEquals("DE1", again.getString("business_key"));
     assertEquals(
@@ -214,7 +216,7 @@ final class RepairTest {
   }
 
   @Test
-  void shouldWarnOfMissingPartsOfAResultThatAreRead() throws Exception {
+  void shouldRefuseAResultWithoutThePartsThatAreRead() throws Exception {
     // given
     apply(
         """
@@ -228,7 +230,7 @@ final class RepairTest {
 
     // when
     String partial =
-        run(0, "instance retry " + failed("back", Map.of()) + complete + "{\"ref\":1}").err();
+        run(5, "instance retry " + failed("back", Map.of()) + complete + "{\"ref\":1}").err();
     String whole =
         run(
                 0,
@@ -238,7 +240,7 @@ final class RepairTest {
                     + "{\"ref\":1,\"body\":{\"ref\":1}}")
             .err();
     String skipped =
-        run(0, "instance retry " + failed("back", Map.of()) + " --skip c.refund").err();
+        run(5, "instance retry " + failed("back", Map.of()) + " --skip c.refund").err();
 
     // then
     assertTrue(

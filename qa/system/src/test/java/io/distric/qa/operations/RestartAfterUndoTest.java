@@ -87,7 +87,7 @@ final class RestartAfterUndoTest {
             "compensate charge (refund)",
             "compensate seats[0].book (leave)",
             "compensate hold (free)",
-            "remain transfer (no undo)",
+            "abandon transfer (no undo)",
             "start refund (core.echo)"),
         preview.out().lines().toList());
     assertTrue(preview.err().contains("undone only in part"), preview::err);
@@ -103,7 +103,9 @@ final class RestartAfterUndoTest {
     // when
     assertThrows(ProblemException.class, () -> old.undoAndRestart(Map.of("ibna", "DE1")));
     List<String> afterRefusal = standing(old);
-    Console first = run(0, restart + "{\"iban\":\"DE1\"}");
+    String unaccepted = run(5, restart + "{\"iban\":\"DE1\"}").err();
+    assertEquals(afterRefusal, standing(old));
+    Console first = run(0, restart + "{\"iban\":\"DE1\"} --accept-effects");
     Console second = run(0, restart + "{\"iban\":\"DE1\"}");
 
     // then
@@ -112,7 +114,7 @@ final class RestartAfterUndoTest {
     assertEquals(List.of("mail", "charge"), afterRefusal);
     assertEquals(Status.CANCELLED, old.get().status());
     assertEquals(List.of("mail"), standing(old));
-    assertTrue(first.err().contains("were not undone: mail"), first::err);
+    assertTrue(unaccepted.strip().endsWith("a second time: mail"), unaccepted);
     assertEquals(idOf(first), idOf(second));
     assertEquals(Status.COMPLETED, client.instance(idOf(first)).await(LONG).status());
     assertTrue(run(0, "instance show " + idOf(first)).out().contains("2; -o json lists them"));
@@ -152,28 +154,28 @@ final class RestartAfterUndoTest {
         refused);
     assertEquals("compensation_failed", old.get().error().orElseThrow().code());
     assertEquals(0, restartsOf(old));
-    old.skip("free");
+    old.acceptEffects().skip("free");
     run(0, restart);
     assertEquals(1, restartsOf(old));
   }
 
   @Test
-  void shouldRefuseTheUndoOfACancelledInstanceAndWarnAtItsRetry() throws Exception {
+  void shouldRefuseTheUndoOfACancelledInstanceAndItsUnacceptedRetry() throws Exception {
     // given
     InstanceHandle old = started("pay", Map.of("iban", "slow"));
     LocalCluster.await("it waits", () -> node.instance(old.id()).containsKey("awaited_signals"));
-    old.cancelNow("test");
+    old.acceptEffects().cancelNow("test");
 
     // when
     String refused =
         run(5, "instance restart " + old.id() + " --undo --body {\"iban\":\"A\"}").err();
     int started = restartsOf(old);
-    String warned = run(0, "instance retry " + old.id()).err();
+    String warned = run(5, "instance retry " + old.id()).err();
 
     // then
     assertTrue(refused.contains("these effects stand: mail, charge"), refused);
     assertEquals(0, started);
-    assertTrue(warned.contains("were not undone: mail, charge"), warned);
+    assertTrue(warned.contains("a second time: mail, charge"), warned);
     run(2, "instance retry " + old.id() + " --undo");
   }
 

@@ -25,10 +25,12 @@ final class Corrections {
     String example = "";
     for (int i = 0; i < lines.size(); i++) {
       example = lines.get(i).getString("example", example);
-      String body = lines.get(i).getString("body", "");
-      if (example.equals(parts[0]) && body.contains(parts[1])) {
-        lines.set(i, lines.get(i).copy().put("body", body.replace(parts[1], parts[2])));
-        used = true;
+      for (String field : List.of("request", "body")) {
+        String text = lines.get(i).getString(field, "");
+        if (example.equals(parts[0]) && text.contains(parts[1])) {
+          lines.set(i, lines.get(i).copy().put(field, text.replace(parts[1], parts[2])));
+          used = true;
+        }
       }
     }
     if (!used) {

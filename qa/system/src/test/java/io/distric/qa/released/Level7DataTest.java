@@ -75,23 +75,18 @@ final class Level7DataTest {
       String id = "01a2e723-67d7-8666-bf88-8b83e5340000";
 
       // when, then
-      assertHas(run(5, "instance retry " + id, node), "tasks of 'leg' need new keys", ACCEPT);
-      assertHas(run(1, "dead-letter redrive " + id, node), ACCEPT);
-      assertHas(run(0, "instance retry " + id + " --dry-run" + ACCEPT, node), "doubt leg");
-      assertHas(run(0, "instance retry " + id + ACCEPT, node), "you have accepted that");
+      assertHas(run(5, "instance retry " + id, node), "tasks of 'leg' need new keys", "DC-3009");
+      assertHas(run(1, "dead-letter redrive " + id, node), "--accept-effects");
+      assertHas(run(0, "instance retry " + id + " --dry-run", node), "doubt leg");
+      run(0, "instance retry " + id + ACCEPT, node);
       awaitDeadLetters(node);
       String redrive = "/api/v1/dead-letters/retry?accept_unrecorded_effects=true";
       HttpResponse<String> redriven = post(node, redrive, "{\"instances\":[\"" + id + "\"]}");
-      assertHas(LocalNode.object(redriven).getJsonArray("warnings").encode(), "need new keys");
+      assertHas(LocalNode.object(redriven).getJsonArray("results").encode(), "need new keys");
       awaitDeadLetters(node);
-      assertHas(
-          run(0, "dead-letter redrive " + id + ACCEPT, node),
-          "done",
-          "warning: " + id,
-          "tasks of 'leg' need new keys");
+      assertHas(run(0, "dead-letter redrive " + id + ACCEPT, node), "done");
       awaitDeadLetters(node);
-      assertHas(
-          run(0, "instance move " + id + " --retry" + ACCEPT, node), "you have accepted that");
+      run(0, "instance move " + id + " --retry" + ACCEPT, node);
       awaitDeadLetters(node);
       assertHas(run(0, "bulk retry --workflow trip" + ACCEPT, node), "doubt");
       awaitDeadLetters(node);

@@ -358,7 +358,8 @@ final class BulkActionsTest {
           {"action": "cancel", "all": true, "workflow": "a"}             | has no key 'workflow'
           {"action": "cancel", "all": true, "dry_run": "yes"}            | true or false
           {"action": "retry", "all": true, "now": true}                  | has no key 'now'
-          {"action": "retry", "filter": {"status": "compensated"}}       | applies to dead letters
+          {"action": "retry", "filter": {"status": "completed"}}         | use the action 'restart'
+          {"action": "restart", "filter": {"workflow": "order"}}         | needs the filter 'status'
           {"action": "cancel", "filter": {"error_text": "a"}}            | applies to open instances
           {"action": "move", "all": true}                                | needs the filter 'workflow'
           {"action": "pause", "all": true, "rate": 0.5}                  | whole number

@@ -184,6 +184,11 @@ record BulkCommands(
   List<MoveEffect> preview(BulkOrder order, BulkOperation operation, UUID id) throws IOException {
     checkRetry(operation, id);
     RepairAction action = operation.action();
-    return action == null ? List.of() : repairs.preview(id, action, order.sender().client());
+    // A node of 2.2.0 can continue the action, and only counts the instances of a cancellation.
+    boolean onlyCounts =
+        operation instanceof BulkOperation.Cancel && !repairs.isUpgraded().getAsBoolean();
+    return action == null || onlyCounts
+        ? List.of()
+        : repairs.preview(id, action, order.sender().client());
   }
 }

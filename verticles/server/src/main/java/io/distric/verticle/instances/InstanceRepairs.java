@@ -80,9 +80,25 @@ public record InstanceRepairs(
       lacks.ofRepair(instances.local(id), repair).ifPresent(effects::add);
     }
     effects.addAll(preview.effects());
+    if (!isUpgraded.getAsBoolean()) {
+      effects.replaceAll(InstanceRepairs::beforeUpgrade);
+    }
     return client.scope().workflows().isLimited()
         ? effects.stream().map(InstanceRepairs::withoutChild).distinct().toList()
         : effects;
+  }
+
+  /** Until the upgrade is finished, a client can get its answer from a node of either release. */
+  private static MoveEffect beforeUpgrade(MoveEffect it) {
+    Kind kind =
+        switch (it.kind()) {
+          case ABANDON -> Kind.REMAIN;
+          case RESEND -> Kind.REPEAT;
+          case RESET -> Kind.FORGET;
+          default -> it.kind();
+        };
+    return new MoveEffect(
+        kind, it.step(), it.detail(), it.from(), it.to(), it.subject(), it.certain());
   }
 
   /** A key that is limited to some workflows may not read the effects of child workflows. */

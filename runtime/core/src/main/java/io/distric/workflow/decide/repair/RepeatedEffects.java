@@ -48,13 +48,13 @@ final class RepeatedEffects {
 
   private void addSteps(StepSet steps, InstanceState reset) {
     EffectRecord record = ForgottenProgress.record(steps, reset.effects);
-    if (record == null || !ForgottenProgress.continues(steps)) {
+    if (record == null || !ForgottenProgress.continues(steps) || isCutOff(steps.outer)) {
       return;
     }
     AttemptHistory attempts = steps.outer == null ? reset.attempts : steps.outer.run().attempts();
     for (PlanNode node : steps.plan.nodes) {
       TaskState task = steps.tasks[node.ordinal()];
-      if (!runsAgain(steps, node, task)) {
+      if (!runsAgain(steps, node, task) || hasEndedWait(steps, node)) {
         continue;
       }
       if (node.work() instanceof PlanNode.RunTask) {
@@ -64,6 +64,17 @@ final class RepeatedEffects {
         addNested(steps.prefix, node, NestedRuns.of(task), record);
       }
     }
+  }
+
+  /** The retry only closes the block of a wait that has ended, and runs none of its steps. */
+  private static boolean isCutOff(StepSet.@Nullable Outer outer) {
+    return outer != null
+        && (hasEndedWait(outer.steps(), outer.node()) || isCutOff(outer.steps().outer));
+  }
+
+  private static boolean hasEndedWait(StepSet steps, PlanNode node) {
+    return node.work() instanceof PlanNode.Block block
+        && RetryProspects.isFinished(steps, block.owner());
   }
 
   /** The steps of a stopped run are only reset when it continues. */

@@ -44,8 +44,13 @@ final class LeftEffectsTest {
           ''                   | true  | abandon pay; abandon each[0].hold; remain note; end cancelled
           """)
   void shouldPredictTheEndOfACancellation(String step, boolean now, String expected) {
+    String workflow = ORDER.formatted(step);
+    assertPredicts(new TestWorld(workflow), now, expected);
+    assertPredicts(TestWorld.upgraded(workflow), now, expected);
+  }
+
+  private static void assertPredicts(TestWorld world, boolean now, String expected) {
     // given
-    TestWorld world = new TestWorld(ORDER.formatted(step));
     world.start("{}");
     Command cancel = new Command.CancelInstance(world.instance(), "no", now, GuardRig.OTTO);
 
@@ -98,18 +103,18 @@ final class LeftEffectsTest {
   void shouldAbandonADoubtThatTheEndOfAWaitHasCutOff() {
     // given
     TestWorld world =
-        new TestWorld(
+        TestWorld.upgraded(
             """
             workflow main {
               steps {
                 wait paid: signal("paid") while {
-                  task fee: bank.fee with { retry: { attempts: 2, backoff: fixed(1h) } }
+                  task fee: bank.fee
                 }
                 task close: bank.close
               }
             }
             """);
-    world.failing.put("fee", "timeout");
+    world.unanswered = "fee";
     world.start("{}");
     world.run(
         new Command.SendSignal(
@@ -123,7 +128,7 @@ final class LeftEffectsTest {
   }
 
   private static TestWorld failed(String workflows, String request, String error) {
-    TestWorld world = new TestWorld(workflows);
+    TestWorld world = TestWorld.upgraded(workflows);
     world.failing.put(request, error);
     world.start("{}");
     return world;
