@@ -138,7 +138,12 @@ def test_should_find_and_repair_dead_letters(client):
 
     assert skipped.result(timeout=SECONDS_MAX) == {"given": "nothing"}
     assert completed.result(timeout=SECONDS_MAX) == {"given": "all"}
-    assert [result["status"] for result in letters.discard([discarded.id])] == ["done"]
+    assert [it["status"] for it in letters.discard([discarded.id], dry_run=True)] == ["possible"]
+    results = letters.discard([discarded.id], accept_effects=True)
+    assert [result["status"] for result in results] == ["done"]
+    again = completed.accept_effects().restart()
+    assert again.wait(timeout=SECONDS_MAX)["input"] == completed.get()["input"]
+    letters.discard([again.id])
 
 
 def test_should_pause_and_start_again_with_asyncio(node, client):

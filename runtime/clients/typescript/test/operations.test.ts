@@ -167,7 +167,8 @@ test("dead letters are found, repaired, started again and discarded", async () =
   assert.deepEqual(await skipped.result(WAIT), { given: "nothing" });
   assert.deepEqual(await completed.result(WAIT), { given: "all" });
   assert.deepEqual((await again.get()).input, { people: 2 });
-  assert.equal((await deadLetters.discard([discarded.id]))[0]?.status, "done");
+  assert.equal((await deadLetters.previewDiscard([discarded.id]))[0]?.status, "possible");
+  assert.equal((await deadLetters.discard([discarded.id], { acceptEffects: true }))[0]?.status, "done");
 
   const undone = await failed("share-5");
   assert.deepEqual((await (await undone.undoAndRestart({ people: 2 })).get()).input, { people: 2 });

@@ -211,7 +211,7 @@ final class ErasureFaultsTest {
     await("waits for the end of open instances");
     restartLeader();
     assertEquals("compensating", status(trip));
-    cluster.json("POST", "/instances/" + trip + "/cancel?now=true", "");
+    cluster.json("POST", "/instances/" + trip + "/cancel?now=true&accept_effects=true", "");
     await("\"stage\":\"purging\"");
     for (int n : cluster.running()) {
       assertHidden(n);

@@ -236,7 +236,7 @@ final class LostSiteIT {
   }
 
   private void cancelAndOpenBank(String instance) {
-    client(SURVIVOR).instance(instance).cancelNow("not wanted");
+    client(SURVIVOR).instance(instance).acceptEffects().cancelNow("not wanted");
     probe(SURVIVOR);
     bankIsOpen = true;
     LocalCluster.await("the wanted payout", () -> paid.contains("wanted"));

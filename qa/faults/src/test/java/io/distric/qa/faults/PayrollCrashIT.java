@@ -101,7 +101,7 @@ final class PayrollCrashIT {
 
     // when
     killAndStart();
-    post("instances/" + payroll + "/retry", new JsonObject());
+    post("instances/" + payroll + "/retry?accept_effects=true", new JsonObject());
 
     // then
     assertEquals("completed", ended(payroll).getString("status"));

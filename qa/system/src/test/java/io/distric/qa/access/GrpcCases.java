@@ -95,7 +95,7 @@ record GrpcCases(GrpcClient grpc, Team caller, Team other) {
     }
     assertTrue(message.toString().contains(caller.mark), message::toString);
     assertFalse(other.call("GET /workers").body().contains(hello.getWorker()));
-    caller.json("POST /instances/" + own + "/cancel?now=true");
+    caller.json("POST /instances/" + own + "/cancel?now=true&accept_effects=true");
     var _ = out.end();
   }
 

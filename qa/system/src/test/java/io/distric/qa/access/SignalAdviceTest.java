@@ -233,10 +233,10 @@ final class SignalAdviceTest {
     Payer payer = new Payer("id", "g", first);
     assertEquals("used done 10", payer.pay(10));
     assertEquals("interrupted wait 10", send("charged", "g", 13, "g13"));
-    String restart = "instance restart %s -d {\"id\":\"g\"} ";
+    String restart = "instance restart %s -d {\"id\":\"g\"} --accept-effects ";
     String preview = api.run(0, api.admin, restart.formatted(first) + "--dry-run").out();
     assertTrue(preview.contains("withheld rounds[*].post (paid)"), preview);
-    assertTrue(preview.contains("forget rounds (the value rounds.paid)"), preview);
+    assertTrue(preview.contains("reset rounds (the value rounds.paid)"), preview);
     assertTrue(preview.contains("uncounted rounds[1].post"), preview);
     assertFalse(
         api.run(0, api.admin, restart.formatted(first) + "--undo --dry-run")
@@ -271,7 +271,7 @@ final class SignalAdviceTest {
             .contains("uncounted rounds[0].post"));
 
     // when
-    String warnings = api.run(0, api.admin, skip + "rounds").err();
+    String warnings = api.run(0, api.admin, skip + "rounds --accept-effects").err();
 
     // then
     assertTrue(warnings.contains("their rounds: rounds[0].post"), warnings);
@@ -337,7 +337,7 @@ final class SignalAdviceTest {
     HttpResponse<String> answer =
         api.post(
             api.admin,
-            "/instances/" + instance + "/restart",
+            "/instances/" + instance + "/restart?accept_effects=true",
             "{\"input\":{\"id\":\"" + loan + "\"" + more + "}}");
     assertEquals(200, answer.statusCode(), answer.body());
     return LocalNode.object(answer).getString("workflow_instance_id");

@@ -233,7 +233,7 @@ final class FreeTextsTest {
         node,
         "instances/"
             + id
-            + "/cancel?now=true&reason="
+            + "/cancel?now=true&accept_effects=true&reason="
             + URLEncoder.encode(mark + "\n'cancel", UTF_8),
         "");
     bulk(

@@ -77,7 +77,7 @@ final class AssignmentCases {
   private static void cancel(Trial trial) {
     Run kept = trial.start(Workflow.WAIT, Trial.FOREVER_MILLIS).awaitStart();
     Run cancelled = trial.start(Workflow.WAIT, Trial.FOREVER_MILLIS).awaitStart();
-    cancelled.instance().cancelNow("not needed");
+    cancelled.instance().acceptEffects().cancelNow("not needed");
     cancelled.awaitMark("cancelled 1");
     kept.expectMarks("started 1");
   }

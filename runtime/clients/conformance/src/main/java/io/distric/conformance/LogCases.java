@@ -77,7 +77,7 @@ final class LogCases {
 
   private static void cancelled(Trial trial) {
     Run run = trial.start(Workflow.WAIT, Trial.FOREVER_MILLIS).awaitStart();
-    run.instance().cancelNow("not needed");
+    run.instance().acceptEffects().cancelNow("not needed");
     Report report = run.report();
     Expect.that(report.hasFailed() || report.hasEnded(), "the report 'failed' or 'ended'", report);
     Expect.contains("the log", "waiting", report.getLog().toString());
@@ -101,7 +101,7 @@ final class LogCases {
     trial.cutAndAwaitStreams();
     Expect.equal("the lines on the new stream", lines, awaitLive(order, expected.size(), cutAt));
 
-    run.instance().cancelNow("not needed");
+    run.instance().acceptEffects().cancelNow("not needed");
     Expect.equal("the lines in the report", lines, run.report().getLog().getLinesList());
   }
 

@@ -192,7 +192,7 @@ final class Trial {
   private void cancel(InstanceHandle instance) {
     try {
       if (instance.get().completedAt().isEmpty()) {
-        instance.cancelNow("the case has ended");
+        instance.acceptEffects().cancelNow("the case has ended");
       }
     } catch (ProblemException refused) {
       if (instance.get().completedAt().isEmpty()) {

@@ -152,7 +152,7 @@ final class WorkerIT {
     take(STARTED);
 
     // when
-    instance.cancelNow("test");
+    instance.acceptEffects().cancelNow("test");
 
     // then
     take(INTERRUPTED);

@@ -188,7 +188,7 @@ final class TaskVerticleIT {
     Object context = started.future().await();
 
     // when
-    instance.cancelNow("test");
+    instance.acceptEffects().cancelNow("test");
 
     // then
     assertEquals(List.of(context, true, false), cancelled.future().await());

@@ -143,7 +143,7 @@ final class TelemetryIT {
     assertEquals(1, attempts("conformance.fail", "failed"));
     until(() -> gauge("running") == 1 && gauge("slots") == 7);
     assertEquals(1, registry.get("distric.worker.coordinators").gauge().value());
-    waiting.cancelNow("test");
+    waiting.acceptEffects().cancelNow("test");
     until(() -> attempts("conformance.chatter", "cancelled") == 1 && gauge("running") == 0);
     vertx.undeploy(id).await();
     assertNull(registry.find("distric.worker.slots").gauge());
