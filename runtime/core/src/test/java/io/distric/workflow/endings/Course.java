@@ -22,6 +22,8 @@ final class Course {
   /** Whether a task with an undo has run. */
   boolean hasUndo;
 
+  boolean hasSeveralEnds;
+
   /** The first law that the play has broken until then. */
   @Nullable Law broken;
 
@@ -55,6 +57,7 @@ final class Course {
         .filter(it -> it.undo != Effect.Undo.NONE)
         .forEach(it -> undone.add(it.place.name));
     hasUndo = facts.effects.stream().anyMatch(it -> facts.hasUndo(it.place));
+    hasSeveralEnds = facts.ends > 1;
     status = last;
     broken = journal.broken;
   }

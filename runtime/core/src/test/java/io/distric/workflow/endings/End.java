@@ -1,5 +1,6 @@
 package io.distric.workflow.endings;
 
+import io.distric.api.ends.EndReason;
 import java.util.EnumSet;
 import java.util.Set;
 
@@ -20,6 +21,18 @@ final class End {
     OPTIONAL_TASK,
     /** The command {@code instance undo}. */
     OPERATOR;
+
+    boolean fits(EndReason reason) {
+      EndReason.Kind kind = reason.kind();
+      return switch (this) {
+        case ACCIDENT -> kind.isAccident();
+        case FAIL -> kind == EndReason.Kind.FAIL;
+        case CANCELLATION, OPERATOR -> kind == EndReason.Kind.CLIENT;
+        case ESCALATION -> kind == EndReason.Kind.ESCALATE || kind.isAccident();
+        case FINISH -> kind == EndReason.Kind.FINISH;
+        case WAIT_ENDED, UNDO_ON, OPTIONAL_TASK -> false;
+      };
+    }
 
     boolean isFailure() {
       return this == ACCIDENT || this == FAIL;

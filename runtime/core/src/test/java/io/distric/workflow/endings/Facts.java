@@ -37,6 +37,9 @@ final class Facts {
   /** The steps in {@code on failure} that have failed since the last repair. */
   final Set<Place> failedHandlers = new HashSet<>();
 
+  /** The number of ends so far. */
+  int ends;
+
   int version = 1;
   boolean wasRepaired;
 

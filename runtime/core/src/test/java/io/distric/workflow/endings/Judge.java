@@ -5,6 +5,7 @@ import static io.distric.workflow.endings.Truth.NO;
 import static io.distric.workflow.endings.Truth.YES;
 
 import io.distric.api.Status;
+import io.distric.api.ends.EndReason;
 import io.distric.workflow.endings.End.Cause;
 import io.distric.workflow.endings.Step.Kind;
 import io.distric.workflow.endings.Step.Trait;
@@ -159,15 +160,13 @@ final class Judge {
       return;
     }
     facts.marks.put(loop, YES);
-    if (ends.stream()
-        .anyMatch(it -> loop.contains(it.scope) && !it.isRepaired && it.is(Cause.ESCALATION))) {
-      raise(loop, Cause.ESCALATION);
-      return;
-    }
+    boolean escalates =
+        ends.stream()
+            .anyMatch(it -> loop.contains(it.scope) && it.causes.contains(Cause.ESCALATION));
     End end = add(loop, catcher(loop, Cause.ACCIDENT), Cause.ACCIDENT);
     end.causes.add(Cause.FAIL);
     // An element also fails by a trouble in a scope inside it.
-    if (!hasFailedElement) {
+    if (escalates || !hasFailedElement) {
       mayEscalate(end);
     }
   }
@@ -202,6 +201,7 @@ final class Judge {
   End add(Place origin, Place scope, Cause cause) {
     End end = new End(origin, scope, cause);
     ends.add(end);
+    facts.ends++;
     // The end that an inner scope has caught decides about the doubts in it.
     for (End inner : ends) {
       if (covers(end, inner) && !inner.is(Cause.OPTIONAL_TASK)) {
@@ -301,7 +301,10 @@ final class Judge {
 
   private void wentOnBehind(End end) {
     ends.remove(end);
-    if (end.isRepaired || ends.stream().anyMatch(it -> covers(it, end))) {
+    // No optional step catches an escalation.
+    boolean escalates = end.is(Cause.ESCALATION);
+    if (end.isRepaired
+        || ends.stream().anyMatch(it -> covers(it, end) && (!escalates || it.is(Cause.UNDO_ON)))) {
       return;
     }
     expectUndos(end);
@@ -332,8 +335,11 @@ final class Judge {
   }
 
   /** Checks the status with which the outermost instance ends. */
-  void ended(Status status) {
+  void ended(Status status, @Nullable EndReason reason) {
     End last = outermost();
+    if (status != Status.FAILED && hasFailedUndo(main)) {
+      journal.broke(Law.TROUBLE_HIDDEN, "an undo has failed");
+    }
     if (status == Status.COMPLETED) {
       if (last != null && !last.causes.contains(Cause.FINISH)) {
         journal.broke(Law.UNTRUE_ENDING, "completed after " + last);
@@ -347,9 +353,15 @@ final class Judge {
     } else {
       endedBy(last, status);
     }
+    if (last != null
+        && reason != null
+        && innerTrouble() == NO
+        && last.causes.stream().noneMatch(it -> it.fits(reason))) {
+      journal.broke(Law.UNTRUE_ENDING, reason + " after " + last);
+    }
   }
 
-  @Nullable End outermost() {
+  private @Nullable End outermost() {
     return ends.stream()
         .filter(it -> !it.isRepaired && it.scope.equals(main))
         .findFirst()
@@ -427,7 +439,11 @@ final class Judge {
     facts.effects.forEach(it -> it.isAccepted = true);
     facts.failedHandlers.clear();
     facts.marks.replaceAll((place, was) -> place.is(Kind.COMMIT) ? was : MAYBE);
-    ends.forEach(it -> it.isRepaired |= !it.is(Cause.OPTIONAL_TASK));
+    ends.forEach(it -> it.isRepaired |= !it.is(Cause.OPTIONAL_TASK) || hasFailedUndo(it.scope));
+  }
+
+  private boolean hasFailedUndo(Place scope) {
+    return facts.standingIn(scope).stream().anyMatch(it -> it.undo == Effect.Undo.FAILED);
   }
 
   /** Notes that the instance runs on after a repair, so that its old end explains nothing more. */

@@ -24,7 +24,7 @@ enum Law {
   DOUBT_NOT_UNDONE(4),
   /** An instance is a dead letter although its end has left nothing wrong. */
   NEEDLESS_DEAD_LETTER(4),
-  /** The status, the reason or the troubles do not describe the end. */
+  /** The status or the reason does not describe the end. */
   UNTRUE_ENDING(4),
   /** A task or an undo has a key that was used before the undo. */
   OLD_KEY_AFTER_UNDO(5),

@@ -65,7 +65,10 @@ final class Operator {
   boolean bringToEnd() {
     lastRepairs++;
     if (lastRepairs > LAST_REPAIRS_MAX) {
-      return lastRepairs <= LAST_REPAIRS_MAX + 2 && (repair("undo") || repair("retry"));
+      // An undo that a move has added can lack its values, so that the operator does it by hand.
+      play.failedSteps.removeIf(it -> !it.startsWith(WorkflowText.UNDO));
+      return lastRepairs <= 3 * LAST_REPAIRS_MAX
+          && (repair("skip") || repair("undo") || repair("retry"));
     }
     return (lastRepairs % 2 == 0 && repair("skip")) || repair("retry") || repair("undo");
   }

@@ -60,7 +60,7 @@ final class Place {
 
   /** Returns this place and all around it, the innermost first. */
   Stream<Place> outwards() {
-    return Stream.iterate(this, Objects::nonNull, it -> it.outer);
+    return Stream.iterate(this, Place::parent).limit(depth + 1);
   }
 
   /** Returns whether this place or one around it passes a test. */

@@ -3,6 +3,7 @@ package io.distric.workflow.endings;
 import io.distric.api.Event;
 import io.distric.api.InstanceRecord;
 import io.distric.api.Status;
+import io.distric.api.ends.EndReason;
 import io.distric.command.Command;
 import io.distric.protocol.Assignment;
 import io.distric.workflow.EngineRig;
@@ -185,9 +186,9 @@ final class Play {
   }
 
   private void read(Applied applied) {
-    applied.cancellations().stream()
-        .map(running::get)
-        .filter(Objects::nonNull)
+    running.values().stream()
+        .filter(it -> applied.cancellations().contains(it.task.task()))
+        .toList()
         .forEach(this::interrupted);
     for (Event event : applied.events()) {
       if (event instanceof Event.TaskChanged task) {
@@ -212,7 +213,7 @@ final class Play {
       status = event.status();
       if (status.terminal()) {
         deadlines.clear();
-        judge.ended(status);
+        judge.ended(status, EndReason.of(event.fields()));
         course.end(status, facts, journal);
       }
     }
@@ -235,8 +236,9 @@ final class Play {
     }
     if (id.startsWith(WorkflowText.UNDO)) {
       if (event.status() == Status.FAILED) {
-        facts.standingIn(place(id.substring(WorkflowText.UNDO.length()) + at)).stream()
-            .filter(it -> it.undo == Undo.BEGUN)
+        Place task = place(id.substring(WorkflowText.UNDO.length()) + at);
+        facts.standingIn(task).stream()
+            .filter(it -> it.place.equals(task))
             .forEach(it -> it.undo = Undo.FAILED);
       }
     } else if (!event.step().endsWith("]")) {

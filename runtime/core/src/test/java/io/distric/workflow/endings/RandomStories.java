@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -40,12 +41,17 @@ final class RandomStories {
 
   /** Returns an endless stream of batches. The stories of a batch have the same workflow. */
   static Stream<List<Story>> batches(SplittableRandom random) {
+    return batches(random, _ -> true);
+  }
+
+  /** Returns such a stream in which the batches of unwanted workflows are empty. */
+  static Stream<List<Story>> batches(SplittableRandom random, Predicate<Step> isWanted) {
     return Stream.generate(
         () -> {
           Step main = new RandomStories(random.split()).workflow();
           return Stream.generate(
                   () -> new Story(main, new RandomStories(random.split()).cues(main)))
-              .limit(BATCH)
+              .limit(isWanted.test(main) ? BATCH : 0)
               .toList();
         });
   }
@@ -83,7 +89,10 @@ final class RandomStories {
 
   private Step step(int depth) {
     stepsLeft--;
-    boolean nests = depth < DEPTH_MAX && stepsLeft > 0 && random.nextInt(depth + 3) < 2;
+    boolean nests =
+        depth < DEPTH_MAX
+            && stepsLeft > 0
+            && (random.nextInt(depth + 3) < 2 || (depth > 0 && happens("depth", 0.6)));
     Kind kind = nests ? pick(BLOCKS) : leaf();
     return switch (kind) {
       case WORKFLOW -> workflow(id("child"), depth + 1);

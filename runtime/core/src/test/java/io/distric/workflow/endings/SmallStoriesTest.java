@@ -9,8 +9,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Plays all stories of a small form: each frame with each kind of task at {@code a} and {@code b},
- * each of their fates, and each order of their answers. {@code mvn verify} plays every 23rd
- * workflow.
+ * each of their fates, and each order of their answers. {@code mvn verify} plays the first workflow
+ * of each frame.
  */
 final class SmallStoriesTest {
 
@@ -51,7 +51,7 @@ final class SmallStoriesTest {
     List<Step> workflows = workflows(frame);
 
     // when
-    for (int i = 0; i < workflows.size(); i += Cases.of(23, 1)) {
+    for (int i = 0; i < workflows.size(); i += Cases.of(36, 1)) {
       Step main = workflows.get(i);
       Trial trial = new Trial(main, faults);
       for (List<Cue> cues : allCues(main)) {

@@ -19,6 +19,7 @@ import java.util.TreeMap;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -27,12 +28,15 @@ import org.junit.jupiter.api.Test;
  */
 final class UnmarkedStoriesTest {
 
-  private static final int SEARCHED_MAX = 200_000;
+  private static final int SEARCHED_MAX = 1_000_000;
 
   @Test
   void shouldFindThatARaceDecidesAboutARefund() {
     expectFound(
-        main -> isInside(main, it -> it.kind() == Kind.PARALLEL, Trait.READ_ONLY),
+        "the race",
+        main ->
+            isInside(
+                main, it -> it.kind() == Kind.PARALLEL || it.has(Trait.PARALLEL), Trait.READ_ONLY),
         (unmarked, story) ->
             unmarked
                 .apply(Twins.delayed(story, 1))
@@ -41,9 +45,15 @@ final class UnmarkedStoriesTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldFindThatTheCodeOfAPartnerHidesAFailedElement() {
     expectFound(
-        main -> isInside(main, it -> it.kind() == Kind.WHILE, Trait.KEEP_GOING),
+        "the code",
+        main ->
+            main.all()
+                .filter(it -> it.kind() == Kind.WHILE)
+                .anyMatch(
+                    wait -> isInside(wait, it -> it.kind() == Kind.WORKFLOW, Trait.KEEP_GOING)),
         (unmarked, story) -> {
           List<Cue> plain =
               Story.read(story.toString().replace("code_cancelled", "refused")).cues();
@@ -56,6 +66,7 @@ final class UnmarkedStoriesTest {
   @Test
   void shouldFindThatARefusalSettlesADoubt() {
     expectFound(
+        "the doubt",
         main -> isInside(main, main::equals, Trait.UNDO),
         (unmarked, story) -> {
           Play play = unmarked.apply(story.cues());
@@ -109,7 +120,10 @@ final class UnmarkedStoriesTest {
     if (law != null && law.rule > 0) {
       return "differ by rule " + law.rule + ", " + law;
     }
-    return marked.happened.equals(unmarked.happened) ? "" : "differ by rule 2, in other steps";
+    if (!marked.happened.equals(unmarked.happened)) {
+      return "differ by rule 2, which stops other steps";
+    }
+    return marked.hasSeveralEnds ? "differ by rule 2, where two ends meet" : "";
   }
 
   private static boolean isUnexplained(Story story) {
@@ -126,26 +140,27 @@ final class UnmarkedStoriesTest {
   }
 
   /**
-   * Searches the stories of a fixed seed, and prints the first that shows a fault.
+   * Searches the stories of a fixed seed, and prints how many it takes to show a fault.
    *
    * @param canShow selects the workflows that are worth playing
    */
   private static void expectFound(
-      Predicate<Step> canShow, BiPredicate<Function<List<Cue>, Play>, Story> shows) {
-    Iterator<List<Story>> batches = RandomStories.batches(new SplittableRandom(1)).iterator();
+      String fault, Predicate<Step> canShow, BiPredicate<Function<List<Cue>, Play>, Story> shows) {
+    Iterator<List<Story>> batches =
+        RandomStories.batches(new SplittableRandom(1), canShow).iterator();
     int searched = 0;
     boolean isFound = false;
     while (!isFound && searched < SEARCHED_MAX) {
       List<Story> batch = batches.next();
-      searched += batch.size();
-      if (canShow.test(batch.getFirst().main())) {
+      searched += RandomStories.BATCH;
+      if (!batch.isEmpty()) {
         Workflows workflows = new Workflows(batch.getFirst().main());
         isFound =
             batch.stream().anyMatch(it -> shows.test(cues -> Play.of(workflows, cues, false), it));
       }
     }
-    assertTrue(isFound, "none of " + searched + " stories shows the fault");
-    System.out.println("one of the first " + searched + " stories shows the fault");
+    assertTrue(isFound, "none of " + searched + " stories shows " + fault);
+    System.out.println("one of the first " + searched + " stories shows " + fault);
   }
 
   private static boolean isInside(Step main, Predicate<Step> outer, Trait trait) {

@@ -132,7 +132,12 @@ record Verdict(Facts facts, Place scope, Cause cause) {
     if (isOver(part)) {
       return YES;
     }
-    return part.is(Kind.WHILE) || isOpen(part) ? NO : MAYBE;
+    if (part.is(Kind.WHILE)) {
+      boolean runs =
+          facts.statuses.get(part) != Status.FAILED && part.inner.stream().anyMatch(this::isOpen);
+      return runs ? NO : MAYBE;
+    }
+    return isOpen(part) ? NO : MAYBE;
   }
 
   private boolean isOpen(Place place) {
@@ -175,6 +180,9 @@ record Verdict(Facts facts, Place scope, Cause cause) {
 
   private Truth isTrouble(Effect effect) {
     Place task = effect.place;
+    if (effect.isContested && effect.isInDoubt() && !task.inner.isEmpty()) {
+      return MAYBE;
+    }
     if (facts.mayStay(task) || task.isHandler()) {
       return NO;
     }

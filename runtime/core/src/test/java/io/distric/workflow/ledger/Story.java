@@ -167,6 +167,8 @@ final class Story {
     }
     boolean namesEffects = world.errorCode.equals(Endings.COMPENSATION_FAILED);
     boolean mayStayFailed = firstLevel < lastLevel || (world.endings.mayLackUndos && namesEffects);
+    // A step behind an undone one cannot be skipped, so that a fail comes again.
+    mayStayFailed |= catalog.isMarked && world.errorCode.equals(Fallbacks.DECLINED);
     if (!world.isOver() && !(world.status == Status.FAILED && mayStayFailed)) {
       journal.broke(Rule.NO_END, "the instance is " + world.status.word());
     }

@@ -153,6 +153,10 @@ public interface RecordRules extends EffectRules {
 
   @Override
   default @Nullable String retryObstacle(InstanceDraft failed, BitSet anew) {
+    if (!anew.isEmpty() && failed.decidesOnce() && failed.record().hasFailedUndo()) {
+      // The undo may have arrived, so that the task must not be sent with its key again.
+      return "an undo has failed; retry it without a step";
+    }
     return anew.isEmpty() || failed.record().counts().unfinished() == 0
         ? null
         : "the undo tasks of a wait have failed; retry it without a step";
