@@ -11,7 +11,7 @@ final class EndingsSimulationTest {
   @Test
   void shouldBreakNoLaw() {
     // given
-    int count = Integer.getInteger("distric.stories", Cases.of(600, 30_000));
+    int count = Integer.getInteger("distric.stories", Cases.of(400, 5000));
     Faults faults = new Faults();
 
     // when

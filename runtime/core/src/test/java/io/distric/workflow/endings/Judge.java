@@ -179,6 +179,7 @@ final class Judge {
       List<End> own =
           ends.stream().filter(it -> !it.isRepaired && it.scope.contains(origin)).toList();
       own.forEach(it -> it.causes.add(cause));
+      facts.ends++;
       if (own.stream().noneMatch(it -> it.scope.equals(catcher(origin, cause)))) {
         add(origin, catcher(origin, cause), cause).isRepaired = true;
       }
@@ -442,8 +443,10 @@ final class Judge {
     ends.forEach(it -> it.isRepaired |= !it.is(Cause.OPTIONAL_TASK) || hasFailedUndo(it.scope));
   }
 
+  /** An operator who skips a step accepts its failed undos. */
   private boolean hasFailedUndo(Place scope) {
-    return facts.standingIn(scope).stream().anyMatch(it -> it.undo == Effect.Undo.FAILED);
+    return facts.standingIn(scope).stream()
+        .anyMatch(it -> it.undo == Effect.Undo.FAILED && !it.place.isIn(facts.replaced::contains));
   }
 
   /** Notes that the instance runs on after a repair, so that its old end explains nothing more. */

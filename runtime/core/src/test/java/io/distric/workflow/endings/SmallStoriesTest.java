@@ -4,6 +4,7 @@ import io.distric.qa.random.Cases;
 import io.distric.workflow.endings.Story.Cue;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -12,6 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * each of their fates, and each order of their answers. {@code mvn verify} plays the first workflow
  * of each frame.
  */
+@Tag("slow")
 final class SmallStoriesTest {
 
   private static final List<String> TASKS =

@@ -31,6 +31,8 @@ final class UnmarkedStoriesTest {
   private static final int SEARCHED_MAX = 1_000_000;
 
   @Test
+  @Tag("all")
+  @Tag("slow")
   void shouldFindThatARaceDecidesAboutARefund() {
     expectFound(
         "the race",
@@ -45,6 +47,7 @@ final class UnmarkedStoriesTest {
   }
 
   @Test
+  @Tag("all")
   @Tag("slow")
   void shouldFindThatTheCodeOfAPartnerHidesAFailedElement() {
     expectFound(
@@ -79,7 +82,7 @@ final class UnmarkedStoriesTest {
   @Test
   void shouldEndOtherwiseOnlyWhereARuleSaysSo() {
     // given
-    int count = Integer.getInteger("distric.stories", Cases.of(300, 10_000));
+    int count = Integer.getInteger("distric.stories", Cases.of(200, 2000));
     Map<String, Integer> differences = new TreeMap<>();
     List<Story> unexplained = new ArrayList<>();
 

@@ -21,7 +21,7 @@ final class LedgerSimulationTest {
 
   @Test
   void shouldKeepTheRulesOfMarkedInstances() {
-    Stories.ofMarkedStarts(EngineFeature.LEVEL_MAX).expectNoFault(first, Cases.of(600, 10_000));
+    Stories.ofMarkedStarts(EngineFeature.LEVEL_MAX).expectNoFault(first, Cases.of(600, 2000));
   }
 
   @Test

@@ -60,7 +60,10 @@ public final class Failings {
     } else if (node.work() instanceof PlanNode.RunWorkflow) {
       reason = reason.inChild(node.id());
     }
-    boolean isPutOff = node.work() instanceof PlanNode.Foreach loop && loop.keepGoing() > 0;
+    boolean isPutOff =
+        node.work() instanceof PlanNode.Foreach loop
+            && loop.keepGoing() > 0
+            && reason.kind() != EndReason.Kind.ESCALATE;
     return !isPutOff && (end instanceof End.Escalated || nested.isTroubled())
         ? new End.Escalated(reason)
         : new End.Failed(reason);
