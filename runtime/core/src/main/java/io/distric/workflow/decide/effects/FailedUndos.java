@@ -78,7 +78,12 @@ public final class FailedUndos {
   public static EffectRecord repeated(EffectRecord record) {
     EffectRecord again =
         ownRepeated(record)
-            .mapEnded(run -> run.counts().unfinished() > 0 ? run.with(repeated(run.record())) : run)
+            .mapEnded(
+                run ->
+                    run.counts().unfinished() > 0
+                            || (record.decidesOnce() && run.record().hasFailedUndo())
+                        ? run.with(repeated(run.record()))
+                        : run)
             .handled(false);
     return record.undoing().isUnfinished() ? again.with(Undoing.REPEATED) : again;
   }

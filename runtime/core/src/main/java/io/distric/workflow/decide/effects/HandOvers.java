@@ -8,6 +8,8 @@ import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.state.effects.Effect;
 import io.distric.workflow.state.effects.EffectCounts;
 import io.distric.workflow.state.effects.EffectRecord;
+import io.distric.workflow.state.effects.End;
+import io.distric.workflow.state.effects.EndCause;
 import io.distric.workflow.state.effects.EndedRun;
 import io.distric.workflow.state.effects.KeptValues;
 import io.distric.workflow.state.effects.RecordLimits;
@@ -223,8 +225,22 @@ public final class HandOvers {
   static EffectRecord ofEarlierRun(EffectRecord record) {
     return record.mapAll(
         each ->
-            each.mapOwn(Effect::ofEarlierRun)
+            withoutEnd(each)
+                .mapOwn(Effect::ofEarlierRun)
                 .withoutLimit()
                 .with(each.undoing() == Undoing.FINISHED ? Undoing.NONE : each.undoing()));
+  }
+
+  /** The end of an earlier run is no reason for the next failure of its step. */
+  private static EffectRecord withoutEnd(EffectRecord record) {
+    EndCause cause = record.cause();
+    return cause == null || cause.end() == null
+        ? record
+        : record.withCause(
+            new EndCause(
+                cause.failure(),
+                cause.step(),
+                new End.Stopped(End.By.FAILURE),
+                EndCause.Decided.YES));
   }
 }

@@ -97,7 +97,7 @@ public final class IdempotencyKeys {
 
   /** Returns the request of an effect that the record of its instance does not have. */
   static Request of(InstanceDraft instance, PlanNode node, @Nullable String own, long body) {
-    String ownKey = own == null ? null : OwnKeys.unused(instance, own, "");
+    String ownKey = own == null ? null : OwnKeys.unused(instance, node, own, "");
     if (isFirstRequest(instance, node)) {
       return new Request(ownKey == null ? key(instance, node, "") : ownKey, "", body);
     }
@@ -185,7 +185,7 @@ public final class IdempotencyKeys {
     String key =
         own == null
             ? key(instance, node, suffix)
-            : OwnKeys.unused(instance, own, effect.request().key());
+            : OwnKeys.unused(instance, node, own, effect.request().key());
     return new Request(key, suffix, body);
   }
 

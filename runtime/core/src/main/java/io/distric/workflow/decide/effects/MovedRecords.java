@@ -120,7 +120,7 @@ public final class MovedRecords {
         moved,
         outer == null || place == null ? "" : outer.prefix + place.name() + ".",
         outer != null && old.plan().body != null ? outer.changed : MovedUndos.changed(old, moved),
-        continues && record.undoing() == Undoing.NONE && (outer == null || outer.continues),
+        continues && !record.isUndoneWhole() && (outer == null || outer.continues),
         before.header.compensates()
             || before.header.isInBlock()
             || record.undoing().isUnfinished()

@@ -2,6 +2,7 @@ package io.distric.workflow.decide.effects;
 
 import io.distric.command.EngineFeature;
 import io.distric.workflow.decide.draft.InstanceDraft;
+import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.state.effects.EffectRecord;
 import io.distric.workflow.state.effects.UndoneKeys;
 import io.distric.workflow.state.instance.InstanceHeader;
@@ -10,8 +11,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Gives a key that an author has written the suffix {@code :again1}, {@code :again2} and so on,
- * once an effect with this key is undone. The suffix depends only on the key, and not on the place
- * of its task, which can differ in another round, list or restart.
+ * once an effect with this key is undone. The suffix depends on the key and the id of its task, and
+ * not on its place, which can differ in another round, list or restart.
  */
 public final class OwnKeys {
 
@@ -32,9 +33,11 @@ public final class OwnKeys {
    * @param effect for an undo, the key of its effect; else empty. Tasks that have sent one key have
    *     made one effect, so their undos share a key too
    */
-  static String unused(InstanceDraft instance, String own, String effect) {
+  static String unused(InstanceDraft instance, PlanNode task, String own, String effect) {
     String key = own;
-    for (int again = 1; applies(instance) && isUsed(instance, key, effect); again++) {
+    for (int again = 1;
+        applies(instance) && isUsed(instance, UndoneKeys.ofStep(task.id(), key), effect);
+        again++) {
       key = own + new KeySuffix(false, again, false).text(0);
     }
     return key;

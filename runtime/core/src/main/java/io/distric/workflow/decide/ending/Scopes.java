@@ -5,6 +5,7 @@ import io.distric.api.ends.EndReason;
 import io.distric.workflow.decide.draft.Causes;
 import io.distric.workflow.decide.draft.InstanceDraft;
 import io.distric.workflow.decide.effects.PassedPoints;
+import io.distric.workflow.decide.flow.Endings;
 import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.state.effects.EffectRecord;
 import io.distric.workflow.state.effects.End;
@@ -57,7 +58,10 @@ public final class Scopes {
   /** Returns the verdict of the scope that would catch the cancellation of an open instance. */
   public static EndVerdict ofCancel(InstanceDraft open) {
     EndReason reason = new EndReason(EndReason.Kind.CLIENT, "");
-    End end = new End.Cancelled(reason);
+    End end =
+        Endings.outlastsCancellation(open)
+            ? Objects.requireNonNull(Causes.end(open))
+            : new End.Cancelled(reason);
     InstanceDraft scope = open;
     while (!catches(scope, end)) {
       scope = open.decision().view(Objects.requireNonNull(outer(scope)));

@@ -18,9 +18,11 @@ import io.distric.workflow.state.effects.End;
 import io.distric.workflow.state.effects.EndCause;
 import io.distric.workflow.state.effects.EndedRun;
 import io.distric.workflow.state.ending.EndScope;
+import io.distric.workflow.state.ending.EndVerdict;
 import io.distric.workflow.state.ending.RecordedRun;
 import io.distric.workflow.state.ending.Verdicts;
 import io.distric.workflow.state.instance.InstanceState;
+import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.function.Function;
@@ -72,6 +74,30 @@ public final class VerdictRules implements RecordRules {
   public boolean undoBlock(InstanceDraft instance, PlanNode node) {
     EndedRun run = Blocks.hasUndoSignal(instance, node) ? RecordRules.block(instance, node) : null;
     return run != null && Settlements.undoBlock(instance, node, run);
+  }
+
+  /** A scope that ends at once has run no undos, so the outer instance must not just go on. */
+  @Override
+  public List<String> abort(InstanceDraft instance, Event.Failure cause) {
+    List<String> notUndone = RecordRules.super.abort(instance, cause);
+    EffectRecord record = instance.record();
+    EndCause known = Objects.requireNonNull(record.cause());
+    if (record.place() != null && Scopes.catches(instance, known.requireEnd())) {
+      EndVerdict verdict = Scopes.verdict(instance, record, known.requireEnd());
+      if (!verdict.troubles().isEmpty() || !verdict.undos().isEmpty()) {
+        instance.keep(record.withCause(known.with(EndCause.Decided.WITH_TROUBLE)));
+      }
+    }
+    return notUndone;
+  }
+
+  /** The undo of an optional task can fail after a cancellation, which no retry takes back. */
+  @Override
+  public boolean retriesOnlyUndos(InstanceState failed) {
+    EffectRecord record = Objects.requireNonNull(failed.effects);
+    EndCause cause = record.cause();
+    return RecordRules.super.retriesOnlyUndos(failed)
+        || (cause != null && cause.requireEnd().isCancellation() && record.hasFailedUndo());
   }
 
   @Override

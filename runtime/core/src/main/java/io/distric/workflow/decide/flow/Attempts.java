@@ -181,10 +181,13 @@ public final class Attempts {
   }
 
   private static boolean hasAttemptsLeft(InstanceDraft instance, int ordinal) {
-    // An instance in the phase SETTLING is ending, and only waits for its running tasks.
-    return (instance.phase() != Phase.SETTLING
-            || Compensation.undoesDoubt(instance, instance.node(ordinal)))
-        && allowsRetry(instance, ordinal);
+    return !isLastAttempt(instance, ordinal) && allowsRetry(instance, ordinal);
+  }
+
+  /** An instance that is ending only waits for its running tasks, and for undos that have begun. */
+  private static boolean isLastAttempt(InstanceDraft instance, int ordinal) {
+    return instance.phase() == Phase.SETTLING
+        && !Compensation.undoesDoubt(instance, instance.node(ordinal));
   }
 
   private static boolean allowsRetry(InstanceDraft instance, int ordinal) {
@@ -243,7 +246,7 @@ public final class Attempts {
           .step(ordinal)
           .schedule(Objects.requireNonNullElse(task.scheduling(), Scheduling.NONE).with(turn));
     }
-    if (instance.phase() == Phase.SETTLING) {
+    if (isLastAttempt(instance, ordinal)) {
       notePreventedAttempt(instance, ordinal, cause);
       lostTooOften(instance, ordinal, cause, leaseMillis);
       return;
@@ -298,7 +301,7 @@ public final class Attempts {
     }
     Requests.ended(
         instance, instance.node(ordinal), begun ? Request.End.UNKNOWN : Request.End.NO_EFFECT);
-    if (instance.phase() == Phase.SETTLING) {
+    if (isLastAttempt(instance, ordinal)) {
       Compensation.settled(instance, ordinal);
       return;
     }

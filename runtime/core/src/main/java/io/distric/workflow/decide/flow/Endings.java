@@ -110,10 +110,7 @@ public final class Endings {
 
   /** Cancels an instance on request. It undoes its tasks if it has {@code compensate}. */
   public static void cancel(InstanceDraft instance, String reason, EndReason by) {
-    EndCause known = instance.decidesOnce() ? instance.record().cause() : null;
-    if (known != null && (known.isTroubled() || known.end() instanceof End.WaitEnded)) {
-      // A dead letter must not turn into a cancellation, and no outer scope would decide for a
-      // block.
+    if (outlastsCancellation(instance)) {
       return;
     }
     End end = new End.Cancelled(by);
@@ -138,6 +135,21 @@ public final class Endings {
         settle(instance);
       }
     }
+  }
+
+  /**
+   * Returns whether an instance goes on with the end that it has. A dead letter must not turn into
+   * a cancellation, and no outer scope would decide for a block whose wait has ended.
+   */
+  public static boolean outlastsCancellation(InstanceDraft instance) {
+    EndCause known = instance.decidesOnce() ? instance.record().cause() : null;
+    return known != null
+        && (known.isTroubled()
+            || known.end() instanceof End.WaitEnded
+            || known.end() instanceof End.Escalated
+            || (known.isDecided()
+                && instance.record().limit() != null
+                && !Causes.isCancelled(instance)));
   }
 
   /** Cancels an instance without undoing its tasks. */

@@ -147,7 +147,7 @@ public final class NestedEnds {
     EndCause cause = instance.record().cause();
     if (cause == null
         ? !Blocks.isBlock(instance)
-        : instance.isAborted() || isUndoneWhole(instance.record())) {
+        : instance.isAborted() || instance.record().isUndoneWhole()) {
       return null;
     }
     int effects = Compensation.leavesEffects(instance) ? StoppedRun.EFFECTS : 0;
@@ -158,10 +158,6 @@ public final class NestedEnds {
     return instance.decision().growth.keepsStopped(instance) || !canStartAnew(instance, run)
         ? run
         : null;
-  }
-
-  private static boolean isUndoneWhole(EffectRecord record) {
-    return record.undoing() != Undoing.NONE && !(record.decidesOnce() && record.limit() != null);
   }
 
   /**

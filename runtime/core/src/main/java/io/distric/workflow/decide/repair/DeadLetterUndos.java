@@ -87,11 +87,14 @@ final class DeadLetterUndos {
     Flow.retry(undoing);
   }
 
-  /** The operator's decision replaces those of the scopes inside the instance. */
+  /**
+   * The operator's decision replaces those inside the instance. It repeats no {@code on_failure}.
+   */
   private static EffectRecord undecided(EffectRecord record) {
     EndCause cause = record.cause();
     return FailedUndos.ownRepeated(
-        cause == null ? record : record.withCause(cause.with(EndCause.Decided.NO)));
+        (cause == null ? record : record.withCause(cause.with(EndCause.Decided.NO)))
+            .with(record.undoing().isUnfinished() ? Undoing.FINISHED : record.undoing()));
   }
 
   private static EndCause cancellation(EffectRecord record, boolean restarts) {

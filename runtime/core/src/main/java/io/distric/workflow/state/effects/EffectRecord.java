@@ -156,6 +156,11 @@ public final class EffectRecord {
     return limit;
   }
 
+  /** Returns whether the undos have begun in a way that lets no retry continue the steps. */
+  public boolean isUndoneWhole() {
+    return undoing != Undoing.NONE && !(decidesOnce && limit != null);
+  }
+
   /** Returns whether an unfinished compensation of this instance includes a step. */
   public boolean undoes(String step) {
     return undoing.isUnfinished()

@@ -37,6 +37,11 @@ public final class UndoneKeys {
 
   private UndoneKeys() {}
 
+  /** Returns the text to search for. Other tasks can send the same key to other receivers. */
+  public static String ofStep(String step, String key) {
+    return step + " " + key;
+  }
+
   /** Hashes a key. The result is stored. */
   public static long hash(String key) {
     return Mix.mix(0, "undone " + key);
@@ -144,12 +149,12 @@ public final class UndoneKeys {
     String key = effect.request().key();
     // An effect whose result an operator has supplied can have no key.
     if (!key.isEmpty() && isOwn.test(effect.step(), effect.request())) {
-      uses.add(new Use(hash(key), key));
+      uses.add(new Use(hash(ofStep(effect.step(), key)), key));
     }
     Undo undo = effect.requireUndo();
     Request sent = undo.request();
     if (sent != null && isOwn.test(undo.step(), sent)) {
-      uses.add(new Use(hash(sent.key()), key));
+      uses.add(new Use(hash(ofStep(undo.step(), sent.key())), key));
     }
     return uses;
   }

@@ -38,7 +38,7 @@ public record EndScope(RecordedRun run, List<RecordedRun> around, boolean isOpti
       if (place == null || place.onFailure() || at(depth).record().ended().get(place) == null) {
         return null;
       }
-      Point point = new Points(at(depth), policy(depth), end).behind(place);
+      Point point = Points.behind(at(depth), place, policy(depth), end);
       if (point != null) {
         return point;
       }

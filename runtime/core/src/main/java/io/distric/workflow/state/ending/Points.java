@@ -3,14 +3,19 @@ package io.distric.workflow.state.ending;
 import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.plan.WorkflowPlan;
 import io.distric.workflow.state.effects.End;
+import io.distric.workflow.state.effects.EndedRun;
 import io.distric.workflow.state.effects.Point;
 import io.distric.workflow.state.effects.RunPlace;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,10 +30,14 @@ final class Points {
   private final Map<String, Optional<Point>> keepers = new TreeMap<>();
 
   Points(RecordedRun run, UndoPolicy policy, End end) {
+    this(run, policy, end, run::points);
+  }
+
+  private Points(RecordedRun run, UndoPolicy policy, End end, Supplier<List<Point>> all) {
     this.run = run;
     this.points =
         policy.undoes()
-            ? run.points().stream().filter(it -> policy.stopsAt(it, end)).toList()
+            ? all.get().stream().filter(it -> policy.stopsAt(it, end)).toList()
             : List.of();
   }
 
@@ -53,7 +62,34 @@ final class Points {
   }
 
   /** Returns a point in a later step or round than a place that runs again, or null. */
-  @Nullable Point behind(RunPlace place) {
+  static @Nullable Point behind(RecordedRun run, RunPlace place, UndoPolicy policy, End end) {
+    return new Points(run, policy, end, () -> run.points(laterRuns(run, place))).behind(place);
+  }
+
+  /** Each failed element of a loop asks, so this does not read the other elements. */
+  private static List<EndedRun> laterRuns(RecordedRun run, RunPlace place) {
+    WorkflowPlan plan = run.plan();
+    PlanNode step = run.node(place.step());
+    if (plan == null || step == null) {
+      return List.of();
+    }
+    Set<String> later =
+        plan.followers(step.ordinal()).stream()
+            .mapToObj(plan::node)
+            .filter(
+                it ->
+                    it.work() instanceof PlanNode.RunNested
+                        && (it.ordinal() != step.ordinal() || place.kind() == RunPlace.Kind.ROUND))
+            .map(PlanNode::id)
+            .collect(Collectors.toCollection(TreeSet::new));
+    return later.isEmpty()
+        ? List.of()
+        : run.record().ended().list().stream()
+            .filter(it -> later.contains(it.place().step()))
+            .toList();
+  }
+
+  private @Nullable Point behind(RunPlace place) {
     return find(it ->
             it.step().equals(place.step())
                 ? place.kind() == RunPlace.Kind.ROUND && it.last() > place.number()

@@ -66,6 +66,11 @@ public record RecordedRun(@Nullable WorkflowPlan plan, EffectRecord record, Chil
 
   /** Returns its points of no return at any depth, for each policy and each end. */
   List<Point> points() {
+    return points(record.ended().list());
+  }
+
+  /** Does the same, but looks only into some of its nested instances. */
+  List<Point> points(List<EndedRun> runs) {
     List<Point> points = new ArrayList<>(record.points());
     for (Effect effect : record.own()) {
       if (effect.stands()
@@ -91,7 +96,7 @@ public record RecordedRun(@Nullable WorkflowPlan plan, EffectRecord record, Chil
                     .mergeInto(points);
               }
             });
-    for (EndedRun run : record.ended().list()) {
+    for (EndedRun run : runs) {
       if (!run.place().onFailure()) {
         inner(run).points().forEach(it -> it.at(run.place()).mergeInto(points));
       }

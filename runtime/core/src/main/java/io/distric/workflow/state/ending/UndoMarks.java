@@ -33,7 +33,7 @@ final class UndoMarks {
 
   /** Returns a record with these marks, and with those of an earlier verdict. */
   EffectRecord limited(EffectRecord record, String why) {
-    if (isWhole(record)) {
+    if (record.isUndoneWhole()) {
       return whole(record);
     }
     UndoLimit earlier = record.limit();
@@ -50,7 +50,7 @@ final class UndoMarks {
   /** Returns a record that has a limit with a reason, also if it undoes nothing. */
   static EffectRecord stoppedAt(EffectRecord record, String why) {
     UndoLimit limit = Objects.requireNonNullElse(record.limit(), new UndoLimit(why, List.of()));
-    return isWhole(record)
+    return record.isUndoneWhole()
         ? record
         : record.with(new UndoLimit(why, limit.steps(), limit.continued(), false));
   }
@@ -61,10 +61,5 @@ final class UndoMarks {
     return limit != null && !limit.isEmpty() && record.undoing().isUnfinished()
         ? record.withoutLimit()
         : record;
-  }
-
-  /** An instance that has begun to undo all its steps cannot continue them any more. */
-  private static boolean isWhole(EffectRecord record) {
-    return record.undoing() != Undoing.NONE && record.limit() == null;
   }
 }

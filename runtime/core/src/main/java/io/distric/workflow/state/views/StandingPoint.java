@@ -6,6 +6,8 @@ import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.plan.WorkflowPlan;
 import io.distric.workflow.state.effects.Effect;
 import io.distric.workflow.state.effects.EffectRecord;
+import io.distric.workflow.state.effects.End;
+import io.distric.workflow.state.effects.EndCause;
 import io.distric.workflow.state.effects.EndedRun;
 import io.distric.workflow.state.instance.InstanceState;
 import org.jspecify.annotations.Nullable;
@@ -19,7 +21,14 @@ public final class StandingPoint {
 
   /** Returns whether a point, at any depth, has kept an effect that has an undo, or is in doubt. */
   public static boolean isIn(InstanceState failed, ChildPlans children) {
-    return failed.effects != null && isIn(failed.effects, failed.header.plan, children, false);
+    EffectRecord record = failed.effects;
+    EndCause cause = record == null ? null : record.cause();
+    // An operator has still to decide about the effects of an escalated instance.
+    return record != null
+        && ((cause != null
+                && cause.end() instanceof End.Escalated
+                && record.counts().standing() > 0)
+            || isIn(record, failed.header.plan, children, false));
   }
 
   /**

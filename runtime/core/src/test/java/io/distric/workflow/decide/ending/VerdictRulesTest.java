@@ -1,11 +1,14 @@
 package io.distric.workflow.decide.ending;
 
+import static io.distric.workflow.decide.ending.ShortWorkflows.assertEffects;
+import static io.distric.workflow.decide.ending.ShortWorkflows.ending;
+import static io.distric.workflow.decide.ending.ShortWorkflows.signal;
+import static io.distric.workflow.decide.ending.ShortWorkflows.world;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
 import io.distric.api.Event;
 import io.distric.api.ends.EndReason;
-import io.distric.api.ends.Trouble;
 import io.distric.command.Command;
 import io.distric.command.Retry;
 import io.distric.workflow.TestWorld;
@@ -17,40 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * In these workflows, {@code [a]} is a task without an undo, and {@code [a/b]} one with the undo b.
- */
 final class VerdictRulesTest {
-
-  private static TestWorld world(String steps, String others, String... failing) {
-    TestWorld world =
-        TestWorld.upgraded(
-            ("workflow main { steps { " + steps + " } } " + others)
-                .replaceAll(
-                    "\\[(\\w+)/(\\w+)]", "task $1: shop.call {} undo { task $2: shop.call {} }")
-                .replaceAll("\\[([a-z]+)]", "task $1: shop.call {}"));
-    for (String step : failing) {
-      world.failing.put(step, "refused");
-    }
-    return world;
-  }
-
-  private static String ending(TestWorld world) {
-    EndReason reason = EndReason.of(world.end().fields());
-    return world.end().status().word()
-        + (reason == null ? "" : " " + reason.toText())
-        + Trouble.of(world.end().fields()).stream()
-            .map(it -> ", " + it.kind().word() + " " + it.step())
-            .reduce("", String::concat);
-  }
-
-  private static void signal(TestWorld world, String name) {
-    world.run(new Command.SendSignal(world.instance(), name, TestWorld.json("{}"), "ann"));
-  }
-
-  private static void assertEffects(String expected, TestWorld world) {
-    assertEquals(expected, String.join(" ", world.effects));
-  }
 
   @ParameterizedTest
   @ValueSource(
