@@ -174,7 +174,7 @@ final class JavaClientTest {
       assertEquals(Map.of("version", 3L), fitting.result(LONG));
       for (String wrong :
           List.of(
-              "cancel " + misfit.id() + " --dry-run",
+              "signal " + misfit.id() + " go --dry-run",
               "move --all",
               "move --all --workflow w --rule r")) {
         assertEquals(2, console.run("instance " + wrong + url), wrong);

@@ -126,7 +126,7 @@ final class VerbsTest {
       value = {
         "instance cancel i1 | --status failed | ignores --status, which is only for list",
         "instance retry i1 | --reason late | ignores --reason, which is only for cancel",
-        "instance cancel i1 | --dry-run=false | ignores --dry-run",
+        "instance show i1 | --dry-run=false | ignores --dry-run",
         "instance cancel i1 | i2 | ignores arguments after ID",
         "instance move i1 | --workflow order | no effect without --all",
         "instance signal i1 paid | --workflow order | no effect without --business-key",
@@ -159,7 +159,7 @@ final class VerbsTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "instance cancel i1 --dry-run | only for retry, restart, move",
+        "instance show i1 --dry-run | only for cancel, retry, restart, move",
         "instance retry i1 --carry a.b=1 | see distric instance retry --help",
         "instance count --status failed | does not take --status",
         "bulk retry --all --to latest | only for move",

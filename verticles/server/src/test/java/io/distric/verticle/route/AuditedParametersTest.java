@@ -19,6 +19,7 @@ final class AuditedParametersTest {
       Set.of(
           "by",
           "timeout",
+          "accept_effects",
           "accept_unrecorded_effects",
           "confirm",
           "cursor",
