@@ -104,12 +104,13 @@ test('names uncounted effects, and lets a restart take a withheld signal', async
   await fetch(`${node.url}api/v1/instances/${id}/signals`, { method: 'POST', headers, body: '{"name": "paid"}' });
 
   await see(page, /do not include their rounds: life\[\d\]\.book/);
-  await button(page, 'Start again').click();
+  await button(page, 'Restart').click();
   await see(page.getByRole('dialog'), 'its signal is not sent again');
-  await page.getByLabel('Take these signals again').check();
+  await page.getByLabel('Take signals again').check();
   await picture(page, 'withheld');
-  const restart = page.waitForResponse((it) => it.request().postData()?.includes('"resend_signals":true') ?? false);
-  await button(page, 'Start').click();
+  await page.getByLabel('I accept the marked effects').check();
+  const restart = page.waitForResponse((it) => /"resend_signals":true.*"dry_run":false/.test(it.request().postData() ?? ''));
+  await button(page.getByRole('dialog'), 'Restart').click();
 
   assert.equal((await restart).status(), 200);
 });

@@ -87,7 +87,7 @@ const ACTIONS = [
   ['instances?workflow=idle', 'instances', /^Cancel 1/, 'select'],
   ['instances?workflow=idle', 'instances?status=running', /^Act on all/],
   ['instances/IDLE', 'instances/FAILED', /^Cancel/],
-  ['instances/FAILED', 'instances/FAILED?view=table', /^Start again/],
+  ['instances/FAILED', 'instances/FAILED?view=table', /^Restart/],
   ['workflows/idle', 'workflows/payout', /^Start/],
   ['tables/blocked?key=c1', 'tables/blocked?key=c2', /^Delete row/],
   ['rules/any', 'rules/any?tab=try', /^Delete/],

@@ -145,9 +145,8 @@ test('separates the dead letters of one error code, and acts only on the chosen 
   await link(page.getByRole('row', { name: /retired/ }), 'http_4xx').click();
   await see(page, /Latest message: .*use \/v2\/charges/);
   await button(page, 'Retry all').click();
-  await button(page, 'Dry run').click();
 
-  await see(page.getByRole('dialog'), 'The action applies to 50 instances.');
+  await see(page.getByRole('dialog'), '50 would be retried, 0 refused');
 });
 
 test('sorts the rules by their matches, and leads from a bar to its messages', async (t) => {
@@ -180,7 +179,7 @@ test('keeps statuses and counts on the screen of a phone', async (t) => {
   }
 });
 
-test('counts compensated instances, and retries them together', async (t) => {
+test('counts compensated instances, and restarts them together', async (t) => {
   const page = await open(t, 'workflows');
   await node.apply('workflow sale { task charge: core.echo {} }');
 
@@ -191,10 +190,11 @@ test('counts compensated instances, and retries them together', async (t) => {
   await causes(page).waitFor();
   await assertAccessible(page);
   await causes(page).getByRole('link').first().click();
-  await button(page, 'Retry 40 compensated').click();
-  await button(page.getByRole('dialog'), 'Retry').click();
+  await button(page, 'Act on all that match').click();
+  await button(page.getByRole('dialog'), 'Restart').click();
+  await button(page, 'Restart them').click();
 
-  await see(page, '40 retried, 0 refused');
+  await see(page, '40 restarted, 0 refused');
   await reach(40, 'workflow=sale&status=completed');
 });
 

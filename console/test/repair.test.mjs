@@ -56,6 +56,7 @@ const count = async (query) => (await node.call('GET', `instances?limit=1000&${q
 const shows = (page, status) => page.locator('.page-head .badge', { hasText: status }).waitFor();
 const dialog = (page) => page.getByRole('dialog');
 const press = (page, name) => button(dialog(page), name).click();
+const accept = (page) => dialog(page).getByLabel('I accept the marked effects').check();
 
 async function enter(page, label, text) {
   await page.getByLabel(label, { exact: true }).fill(text);
@@ -123,7 +124,6 @@ test('finds a running action again and stops it, and lets a viewer only watch', 
   await button(page, 'Act on all that match').click();
   await press(page, 'Cancel');
   await page.getByLabel('Instances per second').fill('1');
-  await press(page, 'Dry run');
   await press(page, 'Cancel them');
   await button(page, 'Stop').waitFor();
   await visit(viewer, 'instances');
@@ -150,7 +150,7 @@ test('pauses an instance, and previews the move of one and of many', async (t) =
 
   await see(page, '1, latest is 2');
   await button(page, 'Pause').click();
-  await page.getByLabel('Reason').fill('the customer has called');
+  await dialog(page).getByLabel('Reason').fill('the customer has called');
   await press(page, 'Pause');
   await shows(page, 'paused');
   await see(page.locator('.callout'), 'the customer has called');
@@ -168,7 +168,7 @@ test('pauses an instance, and previews the move of one and of many', async (t) =
   await assertAccessible(page);
   await picture(page, 'move');
   await page.getByLabel('New steps to run').fill('fee');
-  await press(page, 'Preview');
+  await press(page, 'Dry run');
   await page.getByRole('row', { name: 'fee starts' }).waitFor();
   assert.equal((await instance(id)).workflow_version, 1);
   await press(page, 'Move');
@@ -177,7 +177,6 @@ test('pauses an instance, and previews the move of one and of many', async (t) =
   await visit(page, 'instances?workflow=dunning&label=customer:di');
   await button(page, 'Act on all that match').click();
   await press(page, 'Move');
-  await press(page, 'Dry run');
   await see(page, /^2 would be moved, 1 unchanged, 0 refused$/);
   await page.getByRole('row', { name: /fee is skipped 2/ }).waitFor();
   await picture(page, 'move-all');
@@ -198,7 +197,7 @@ test('gives a loop its carried value, and shows what a retry from the loop forge
   await button(page, 'Move').click();
   await see(dialog(page), "adds the carried value 'a'");
   await page.getByLabel('Carried values').fill('r.a=max(1, 2)\nr.b=3');
-  await press(page, 'Preview');
+  await press(page, 'Dry run');
   await page.getByRole('row', { name: "r a carried value changes gets the value 'b'" }).waitFor();
   await press(page, 'Move');
   await dialog(page).waitFor({ state: 'detached' });
@@ -207,9 +206,10 @@ test('gives a loop its carried value, and shows what a retry from the loop forge
 
   await visit(page, `instances/${id}?step=r`);
   await button(page, 'Retry from here').click();
-  await page.getByRole('row', { name: 'r forgets its progress the value r.a' }).waitFor();
+  await page.getByRole('row', { name: /^r a carried value begins again.* r\.a/ }).waitFor();
   await assertAccessible(page);
   assert.equal((await instance(id)).status, 'failed');
+  await accept(page);
   await press(page, 'Retry');
   await shows(page, 'running');
 });
@@ -222,9 +222,10 @@ test('lists the effects that stand, and undoes them before a new start', async (
   await page.getByRole('row', { name: /room certain .* free/ }).waitFor();
   await assertAccessible(page);
 
-  await button(page, 'Start again').click();
+  await button(page, 'Restart').click();
   await dialog(page).getByLabel('First run the undo tasks').check();
-  await press(page, 'Start');
+  await page.getByRole('row', { name: 'room will be undone by free' }).waitFor();
+  await press(page, 'Restart');
 
   await until('the new instance is shown', () => !page.url().includes(id));
   const { status, standing_effects: effects } = await instance(id);
@@ -254,11 +255,13 @@ test('undoes a dead letter behind its point of no return, and tells of a skipped
   assert.deepEqual((await instance(id)).standing_effects.listed, []);
 });
 
-test('skips a step, supplies a result, and starts again with a changed input', async (t) => {
+test('skips a step, supplies a result, and restarts with a changed input', async (t) => {
   const [skipped, supplied, replaced] = await Promise.all([1, 2, 3].map(() => fail('pay', `{"amount": ${LONG}}`)));
   const page = await open(t, `instances/${skipped}`);
 
   await button(page, 'Skip the step').click();
+  await page.getByRole('row', { name: /^charge lacks values that later steps read/ }).waitFor();
+  await accept(page);
   await press(page, 'Skip');
   await shows(page, 'completed');
   await visit(page, `instances/${skipped}?step=note`);
@@ -267,15 +270,18 @@ test('skips a step, supplies a result, and starts again with a changed input', a
   await visit(page, `instances/${supplied}`);
   await button(page, 'Supply a result').click();
   await dialog(page).getByLabel('Result').fill(`{"id": ${LONG}}`);
+  await press(page, 'Dry run');
   await press(page, 'Continue');
   await shows(page, 'completed');
   assert.match(await node.text('GET', `instances/${supplied}`), new RegExp(`"charged": ?\\{"id": ?${LONG}`));
 
   await visit(page, `instances/${replaced}`);
-  await button(page, 'Start again').click();
+  await button(page, 'Restart').click();
+  await button(dialog(page), 'Restart').waitFor();
   const input = dialog(page).getByLabel('Input');
   await input.fill((await input.inputValue()).replace('{', '{"fee": 1.25,'));
-  await press(page, 'Start');
+  await press(page, 'Dry run');
+  await press(page, 'Restart');
   await until('the new instance is shown', () => !page.url().includes(replaced));
   const started = await node.text('GET', `instances/${page.url().split('/').at(-1)}`);
   assert.match(/"input":\{.*?\}/.exec(started)[0], new RegExp(`^(?=.*"fee": ?1.25)(?=.*"amount": ?${LONG})`));
@@ -285,7 +291,7 @@ test('skips a step, supplies a result, and starts again with a changed input', a
   assert.equal(
     await page
       .locator('.page')
-      .getByRole('button', { name: /retry|move|skip|again/i })
+      .getByRole('button', { name: /retry|move|skip|restart|discard/i })
       .count(),
     0,
   );
@@ -307,7 +313,6 @@ test('filters dead letters, and moves and retries those that match', async (t) =
   await see(page, 'No dead letter matches');
   await page.getByLabel('Failed before').fill('');
   await button(page, 'Move and retry all').click();
-  await press(page, 'Dry run');
   await press(page, 'Move and retry them');
   await see(page, /^2 moved and retried, 0 refused$/);
   await press(page, 'Close');
@@ -322,7 +327,6 @@ test('filters dead letters, and moves and retries those that match', async (t) =
 
   await visit(page, 'dead-letters?search=t-3');
   await button(page, 'Discard all').click();
-  await press(page, 'Dry run');
   await press(page, 'Discard them');
   await see(page, /^1 discarded, 0 refused$/);
 });

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { createServer } from 'node:http';
 import { after, before, test } from 'node:test';
-import { assertAccessible, button, link, openConsole, picture, see, startBrowser, startNode, until, visit } from './harness.mjs';
+import { assertAccessible, button, openConsole, picture, see, startBrowser, startNode, until, visit } from './harness.mjs';
 
 const CATALOG = `
   workflow sale { steps {
@@ -16,15 +16,13 @@ const CATALOG = `
     task hold: http.post { url: "URL/200" } undo { task free: http.post { url: "URL/402" } }
     task ship: core.fail {}
   } }
-  workflow doubtful { steps {
-    foreach each: n in [1] {
-      task charge: http.post { url: "URL/504" } with { timeout: 1h, optional: true } undo {
-        task refund: http.post { url: "URL/200" }
-      }
-    }
+  workflow doubtful {
     task hold: http.post { url: "URL/200" } undo { task free: http.post { url: "URL/402" } }
-    task ship: core.fail {}
-  } }`;
+    foreach each: n in [1] {
+      task charge: http.post { url: "URL/504" } with { timeout: 1h } undo { task refund: http.post { url: "URL/200" } }
+    }
+    on failure { compensate }
+  }`;
 
 const requests = [];
 const partner = createServer((request, response) => {
@@ -49,37 +47,41 @@ const run = async (workflow, input = {}, query = 'wait=result') =>
 const sent = (path) => requests.filter((it) => it === path).length;
 const dialog = (page) => page.getByRole('dialog');
 
-test('shows the dry run before a retry that can repeat an effect', async (t) => {
+test('shows the dry run before each retry, and names the task that is sent again', async (t) => {
   const [doubtful, refused] = await Promise.all([run('sale', { book: '502' }), run('sale', { book: '400' })]);
   const page = await open(t, `instances/${doubtful}`);
 
   await button(page, 'Retry').click();
-  await see(dialog(page), /may already have had their effect: book\./);
+  await page.getByRole('row', { name: 'book is sent again with the same key' }).waitFor();
   await assertAccessible(page);
   await picture(page, 'retry');
   assert.equal(sent('/502'), 1);
-  await button(page, 'Retry anyway').click();
+  await button(dialog(page), 'Retry').click();
   await until('the request is repeated', () => sent('/502') === 2);
   await dialog(page).waitFor({ state: 'detached' });
 
   await visit(page, `instances/${refused}`);
   await see(page, 'answered 400');
   await button(page, 'Retry').click();
-  await until('the refused request is repeated without a question', () => sent('/400') === 2);
+  await page.getByRole('row', { name: 'book starts' }).waitFor();
+  assert.doesNotMatch(await dialog(page).innerText(), /sent again/);
+  await button(dialog(page), 'Retry').click();
+  await until('the refused request is repeated', () => sent('/400') === 2);
 
   await visit(page, 'dead-letters?workflow=sale&error_code=http_5xx');
   await page.getByRole('checkbox').last().check();
   await button(page, 'Retry 1 selected').click();
-  await see(dialog(page), /may already have had their effect: book\./);
+  await page.getByRole('row', { name: 'book is sent again with the same key' }).waitFor();
   await picture(page, 'retry-selected');
 });
 
-test('warns before a retry from a step that may have had its effect', async (t) => {
-  const page = await open(t, `instances/${await run('sale', { book: '504' })}`);
+test('needs an acceptance for a retry from a step that has had its effect', async (t) => {
+  const page = await open(t, `instances/${await run('sale', { book: '504' })}?step=ship`);
 
   await button(page, 'Retry from here').click();
 
-  await see(dialog(page), /may already have had their effect: book\..*Ask the receiver first/);
+  await page.getByRole('row', { name: 'ship its effect can happen twice (needs acceptance)' }).waitFor();
+  assert.ok(await button(dialog(page), 'Retry').isDisabled());
 });
 
 test('keeps the advice apart, and tells certain effects from possible ones', async (t) => {
@@ -94,8 +96,8 @@ test('keeps the advice apart, and tells certain effects from possible ones', asy
 
   await button(page, 'Undo').click();
   await page.getByRole('row', { name: 'charge will be undone by refund' }).waitFor();
-  await page.getByRole('row', { name: 'ship has happened, and remains' }).waitFor();
-  await page.getByRole('row', { name: 'book may have happened; if so, it remains' }).waitFor();
+  await page.getByRole('row', { name: 'ship its effect is abandoned' }).waitFor();
+  await page.getByRole('row', { name: 'book may have happened; if so, its effect is abandoned' }).waitFor();
   await assertAccessible(page);
   await picture(page, 'undo');
 
@@ -104,22 +106,16 @@ test('keeps the advice apart, and tells certain effects from possible ones', asy
   await picture(page, 'kinds');
 });
 
-test('finds the effects that an optional child has left behind', async (t) => {
-  const id = await run('cart');
-  const page = await open(t, 'instances');
+test('shows the troubles of an optional child that is half done', async (t) => {
+  const page = await open(t, `instances/${await run('cart')}`);
 
-  await page.getByLabel('Effects left behind').check();
-  await see(page, /^1 instance$/);
-  await see(page, 'Left behind by a failed optional child or loop');
-  await picture(page, 'stranded-list');
-  await link(page, 'cart').click();
-
-  await see(page.locator('.callout'), /optional child or loop: extra.charge, extra.ship; also extra.book, which may/);
-  assert.ok(page.url().includes(id));
-  await picture(page, 'stranded');
+  const troubles = page.getByRole('region', { name: 'Troubles' });
+  await see(troubles, 'Effect in doubt at extra.book');
+  await see(troubles, 'Effect remains at extra.charge');
+  await picture(page, 'half-done');
 
   await page.getByRole('tab', { name: /^Effects/ }).click();
-  await page.getByRole('row', { name: /extra.charge .* refund will not run/ }).waitFor();
+  await page.getByRole('row', { name: /extra.charge certain .* refund/ }).waitFor();
 });
 
 test('names the wait beside a failed undo, and offers no repair yet', async (t) => {
@@ -138,7 +134,7 @@ test('offers to skip the failed undo, and not the step that has caused it', asyn
   await button(page, 'Skip the step').click();
 
   await see(dialog(page), 'Skip free');
-  await see(dialog(page), /the effect of its task counts as undone/);
+  await page.getByRole('row', { name: 'hold its effect is abandoned (needs acceptance)' }).waitFor();
 });
 
 test('explains the buttons to an operator who may not read data', async (t) => {

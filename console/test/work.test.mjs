@@ -38,7 +38,7 @@ const shows = (page, status) => page.locator('.page-head .badge', { hasText: sta
 const dialog = (page) => page.getByRole('dialog');
 const numbers = (count) => Array.from({ length: count }, (_, index) => index);
 
-test('leads from a failed payment to its cause and its repair in four clicks', async (t) => {
+test('leads from a failed payment to its cause and its repair in five clicks', async (t) => {
   const id = await send({ kind: 'order', id: 'order-1042', amount: 129.9, items: numbers(12) });
   await reaches(id, 'failed');
   const page = await open(t, 'overview');
@@ -54,6 +54,7 @@ test('leads from a failed payment to its cause and its repair in four clicks', a
   await assertAccessible(page);
   await picture(page, 'failed-step');
   await button(page, 'Retry').click();
+  await button(dialog(page), 'Retry').click();
 
   await shows(page, 'completed');
   await see(step(page, 'stock'), '12 of 12');
@@ -153,7 +154,7 @@ test('counts the elements of a loop, and is usable by keyboard', async (t) => {
   assert.match(page.url(), /step=pay&view=timeline$/);
 });
 
-test('signals, moves, cancels, starts again and retries from a task', async (t) => {
+test('signals, moves, cancels, restarts and retries from a task', async (t) => {
   const [signalled, moved, failed] = [await run('held'), await run('held'), await run('flaky')];
   await node.apply('workflow held { wait go: signal("go")  task added: core.noop after go }');
   const page = await open(t, `instances/${signalled}`);
@@ -174,11 +175,11 @@ test('signals, moves, cancels, starts again and retries from a task', async (t) 
   await button(dialog(page), 'Move').click();
   await step(page, 'added').waitFor();
   await button(page, 'Cancel').click();
-  await page.getByLabel('Reason').fill('ordered twice');
+  await dialog(page).getByLabel('Reason').fill('ordered twice');
   await button(page, 'Cancel the instance').click();
   await see(page.locator('.callout'), 'ordered twice');
-  await button(page, 'Start again').click();
-  await button(page, 'Start').click();
+  await button(page, 'Restart').click();
+  await button(dialog(page), 'Restart').click();
   await shows(page, 'running');
   assert.ok(!page.url().includes(moved));
 
@@ -191,7 +192,7 @@ test('signals, moves, cancels, starts again and retries from a task', async (t) 
 
 test('offers each role exactly its actions and pages', async (t) => {
   const [running, failed] = [await run('held'), await run('flaky')];
-  const repairs = ['Move', 'Start again', 'Retry', 'Retry from here', 'Discard all', 'Retry all'];
+  const repairs = ['Move', 'Discard', 'Restart', 'Retry', 'Retry from here', 'Discard all', 'Retry all'];
   const operator = ['Signal', 'Pause', 'Move', 'Cancel', ...repairs];
   const expected = {
     viewer: [],
@@ -368,6 +369,7 @@ test('retries dead letters at a limited rate, with a result for each', async (t)
   await picture(page, 'letters');
   await page.getByLabel('Select all loaded rows').check();
   await button(page, 'Retry 12 selected').click();
+  await see(page, /^12 would be retried, 0 refused$/);
   await page.getByLabel('Instances per second').fill('8');
   await node.call('POST', 'dead-letters/discard', { instances: ids.slice(0, 2) });
   const began = Date.now();

@@ -1,16 +1,12 @@
 // Starts an action on all instances that match a filter. A dry run with the same options comes first.
-import { useEffect, useRef, useState } from 'preact/hooks';
+import { useState } from 'preact/hooks';
 import { idempotencyKey, PayloadFields, readPayload } from '../instances/fields.tsx';
-import { AcceptUnrecorded, confirmation } from '../instances/unrecorded.tsx';
+import { RepairDialog, type Acceptance, type Trial, type Values } from '../repairs/dialog.tsx';
+import { CancelOptions, carryLines, MoveOptions, ReasonField } from '../repairs/options.tsx';
 import { api, type Schema } from '../shell/api.ts';
-import { dataHidden } from '../shell/session.ts';
 import { Choice, Field } from '../ui/controls.tsx';
-import { FormDialog } from '../ui/dialog.tsx';
-import { Problem } from '../ui/feedback.tsx';
-import { Outcome, ProgressDialog, stop, useProgress, type BulkAction } from './progress.tsx';
-import { ACTIONS, CARRY_HINT, carryLines, describeFilter, isMove, type Kind } from './words.ts';
-
-type Values = (name: string) => string;
+import { Outcome, POLL_MILLIS, ProgressDialog, readAgain, stop, type BulkAction } from './progress.tsx';
+import { ACTIONS, describeFilter, type Kind } from './words.ts';
 
 interface StartProps {
   /** The actions that the user can choose. */
@@ -44,6 +40,7 @@ function optionsOf(kind: Kind, value: Values) {
     case 'move':
     case 'move_and_retry':
       return { to: text('to'), run: value('run').match(/[^,\s]+/g) ?? undefined, carry: carryOf(value('carry')) };
+    case 'restart':
     case 'discard':
     case 'resume':
       return {};
@@ -51,20 +48,12 @@ function optionsOf(kind: Kind, value: Values) {
 }
 
 function Options({ kind }: { kind: Kind }) {
-  return (
-    <div class="filters">
-      {(kind === 'cancel' || kind === 'pause') && (
-        <Field label="Reason (optional)">
-          <input name="reason" maxLength={500} />
-        </Field>
-      )}
-      {kind === 'cancel' && (
-        <label class="row">
-          <input name="now" type="checkbox" /> End at once, without undoing tasks
-        </label>
-      )}
-      {kind === 'signal' && (
-        <>
+  switch (kind) {
+    case 'cancel':
+      return <CancelOptions />;
+    case 'signal':
+      return (
+        <div class="filters">
           <Field label="Name">
             <input name="name" required />
           </Field>
@@ -72,30 +61,23 @@ function Options({ kind }: { kind: Kind }) {
             <input name="step" />
           </Field>
           <PayloadFields declared={{}} />
-        </>
-      )}
-      {kind === 'retry' && (
+        </div>
+      );
+    case 'retry':
+      return (
         <Field label="From task (optional)" hint="It runs again, with all tasks after it.">
           <input name="from" />
         </Field>
-      )}
-      {isMove(kind) && (
-        <>
-          <Field label="Version">
-            <input name="to" type="number" min={1} placeholder="latest" />
-          </Field>
-          <Field label="New steps to run (optional)" hint="Ids with commas. They run although their place has passed.">
-            <input name="run" />
-          </Field>
-          {!dataHidden.value && (
-            <Field label="Carried values (optional)" hint={CARRY_HINT}>
-              <textarea name="carry" rows={2} spellcheck={false} />
-            </Field>
-          )}
-        </>
-      )}
-    </div>
-  );
+      );
+    case 'move':
+    case 'move_and_retry':
+      return <MoveOptions />;
+    case 'restart':
+    case 'discard':
+    case 'pause':
+    case 'resume':
+      return null;
+  }
 }
 
 export function FilterActionDialog(props: StartProps) {
@@ -107,94 +89,66 @@ export function FilterActionDialog(props: StartProps) {
   );
 }
 
-/** Holds the dry run for the current options. `key` identifies the one real action that may follow it. */
-function useDryRun() {
-  const [tried, setTried] = useState<{ action: BulkAction; key: string }>();
-  const { data, error } = useProgress(tried?.action);
-  const edits = useRef(0);
-  async function begin(request: () => Promise<BulkAction>): Promise<void> {
-    const before = edits.current;
-    const action = await request();
-    if (edits.current === before) setTried({ action, key: idempotencyKey() });
+/** Waits for the end of a dry run. Only a few actions can run at once, so one that nobody waits for is stopped. */
+async function endOf(started: BulkAction, signal: AbortSignal): Promise<BulkAction> {
+  let action = await readAgain(started);
+  while (action.status === 'running') {
+    if (signal.aborted) return stop(action);
+    await new Promise((resolve) => setTimeout(resolve, POLL_MILLIS));
+    action = await readAgain(started);
   }
-  function forget(): void {
-    edits.current++;
-    setTried(undefined);
+  return action;
+}
+
+function trialOf(kind: Kind, filter: Schema<'BulkFilter'>, onStart: (action: BulkAction) => void): Trial {
+  const all = Object.keys(filter).length === 0;
+  function bodyOf(value: Values, accept_effects: Acceptance) {
+    return { action: kind, filter, all, rate: Number(value('rate')), ...optionsOf(kind, value), accept_effects };
   }
-  const ready = data?.status === 'completed' && data.done > 0;
-  return { data, error, begin, forget, key: ready ? tried?.key : undefined };
+  return async (options, tried, signal) => {
+    const started = await api('post', '/api/v1/bulk-actions', { body: { ...bodyOf(options, tried), dry_run: true } });
+    const found = await endOf(started, signal);
+    // After a lost answer, the same key finds the action that has started.
+    const headers = { 'Idempotency-Key': idempotencyKey() };
+    return {
+      effects: found.effects,
+      count: found.status === 'completed' ? found.done + (found.dead_letters ?? 0) : 0,
+      report: <Outcome of={found} warnings={started.warnings} />,
+      async apply(acceptance, value) {
+        const body = { ...bodyOf(value, acceptance), confirms: found.bulk_action_id };
+        onStart(await api('post', '/api/v1/bulk-actions', { body, headers }));
+        return false;
+      },
+    };
+  };
 }
 
 function StartDialog({ kinds, filter, onStart, onClose }: StartProps & { onStart: (action: BulkAction) => void }) {
   const [kind, setKind] = useState(kinds[0]);
-  const dryRun = useDryRun();
-  const { verb, text, danger } = ACTIONS[kind];
+  const { verb, danger } = ACTIONS[kind];
   const all = Object.keys(filter).length === 0;
-  async function submit(value: Values): Promise<false> {
-    const given = confirmation(value('unrecorded') !== '');
-    const body = { action: kind, filter, all, rate: Number(value('rate')), ...optionsOf(kind, value), ...given };
-    if (dryRun.key) {
-      onStart(await api('post', '/api/v1/bulk-actions', { body, headers: { 'Idempotency-Key': dryRun.key } }));
-    } else if (dryRun.data?.status !== 'running') {
-      await dryRun.begin(() => api('post', '/api/v1/bulk-actions', { body: { ...body, dry_run: true } }));
-    }
-    return false;
-  }
-  function choose(chosen: Kind): void {
-    dryRun.forget();
-    setKind(chosen);
-  }
-  const title = `${kinds.length > 1 ? 'Act on' : verb} all that match`;
+  const words = { title: `${kinds.length > 1 ? 'Act on' : verb} all that match`, action: `${verb} them`, danger };
   const options = Object.fromEntries(kinds.map((it) => [it, ACTIONS[it].verb]));
-  const ready = dryRun.key !== undefined;
+  const settings = (
+    <div class="filters">
+      {(kind === 'cancel' || kind === 'pause') && <ReasonField />}
+      <Field label="Instances per second">
+        <input name="rate" type="number" min={1} max={10_000} defaultValue="100" required />
+      </Field>
+    </div>
+  );
   return (
-    <FormDialog
-      wide
-      title={title}
-      action={ready ? `${verb} them` : 'Dry run'}
-      danger={ready && danger}
-      onSubmit={submit}
-      onClose={onClose}
-    >
+    <RepairDialog {...words} dryRun={trialOf(kind, filter, onStart)} settings={settings} onClose={onClose}>
       <p class={all ? 'callout warn' : 'callout neutral'}>
         {all ? 'No filter is set, so this concerns all workflows.' : `Filter: ${describeFilter(filter)}`}
       </p>
       {kinds.length > 1 && (
         <div class="row">
-          <Choice label="Action" options={options} value={kind} onChange={choose} />
+          <Choice label="Action" options={options} value={kind} onChange={setKind} />
           {!filter.workflow && <span class="muted small">To move instances, filter by their workflow.</span>}
         </div>
       )}
-      <p>{text}</p>
-      <div key={kind} onInput={dryRun.forget}>
-        <Options kind={kind} />
-        {(kind === 'retry' || isMove(kind)) && <AcceptUnrecorded />}
-      </div>
-      <div class="filters">
-        <Field label="Instances per second">
-          <input name="rate" type="number" min={1} max={10_000} defaultValue="100" required />
-        </Field>
-      </div>
-      {dryRun.data && <DryRun of={dryRun.data} />}
-      <Problem error={dryRun.error} />
-    </FormDialog>
-  );
-}
-
-function DryRun({ of }: { of: BulkAction }) {
-  const latest = useRef(of);
-  latest.current = of;
-  // Only a few actions can run at once, so a dry run that nobody waits for must not go on.
-  useEffect(() => () => void (latest.current.status === 'running' && stop(latest.current).catch(() => null)), []);
-  return (
-    <div class="stack bulk">
-      <Outcome of={of} />
-      {of.status === 'completed' && (
-        <p class="muted">
-          Nothing has changed yet. The action takes the instances that match at its start.
-          {!isMove(of.action) && ' This dry run does not predict refusals.'}
-        </p>
-      )}
-    </div>
+      <Options key={kind} kind={kind} />
+    </RepairDialog>
   );
 }

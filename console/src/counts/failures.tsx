@@ -4,6 +4,7 @@ import { api } from '../shell/api.ts';
 import { useLoad } from '../shell/load.ts';
 import { href, parameter } from '../shell/router.ts';
 import { dataHidden, may } from '../shell/session.ts';
+import { describeEndReason } from '../ui/end-reason.tsx';
 import { Loaded } from '../ui/feedback.tsx';
 import { causeOf, partsOfKind } from '../ui/failure.tsx';
 import { formatCount, Time, withoutUrls } from '../ui/format.tsx';
@@ -21,15 +22,18 @@ function filterOf({ workflow_id: workflow, status, failed_step, error_code, erro
   return { workflow, status, failed_step, error_code, error_kind };
 }
 
-/** Counts keep no messages, so this reads one from the latest cases, at most once a minute. */
-function useMessage(cause: Series, wanted: boolean): string | undefined {
-  const readable = wanted && cause.workflow_id !== undefined && may('listInstances') && !dataHidden.value;
+/** Counts keep no messages and no reasons, so this reads them from one of the latest cases, at most once a minute. */
+function useRecentCase(cause: Series, wanted: boolean) {
+  const readable = wanted && cause.workflow_id !== undefined && may('listInstances');
   async function read() {
     if (!readable) return undefined;
     const query = { ...filterOf(cause), ended_from: cause.last_at, limit: 1 };
     const [found] = (await api('get', '/api/v1/instances', { query })).instances;
     const error = found && (found.error ?? optionalFailure(found, cause.failed_step)?.error);
-    return error ? causeOf(error) : undefined;
+    return {
+      message: error && !dataHidden.value ? causeOf(error) : undefined,
+      reason: found?.error && found.end_reason && describeEndReason(found.end_reason),
+    };
   }
   return useLoad(read, [readable, Math.floor(Date.parse(cause.last_at) / 60_000)]).data;
 }
@@ -37,7 +41,7 @@ function useMessage(cause: Series, wanted: boolean): string | undefined {
 function Cause({ of, cause, withMessage }: { of: Counts; cause: Series; withMessage: boolean }) {
   const { workflow_id: workflow, status, failed_step, error_code, error_kind, counts } = cause;
   const link = instancesOf(filterOf(cause));
-  const message = useMessage(cause, withMessage);
+  const { message, reason } = useRecentCase(cause, withMessage) ?? {};
   const optional = status === 'completed';
   const end = status === 'failed' ? 'bad' : 'violet';
   const layer = { title: optional ? 'failed' : status, tone: optional ? 'warn' : end, counts } as const;
@@ -53,9 +57,9 @@ function Cause({ of, cause, withMessage }: { of: Counts; cause: Series; withMess
           {title}
         </a>
         <p class="muted small">{[workflow, step, ...details].filter(Boolean).join(' · ')}</p>
-        {message && (
+        {(reason ?? message) && (
           <p class="failure-message small" title={message}>
-            Recently: {withoutUrls(message)}
+            Recently: {[reason, message && withoutUrls(message)].filter(Boolean).join(' · ')}
           </p>
         )}
       </div>

@@ -1,5 +1,5 @@
 // Failed instances, grouped by their cause.
-import { useState } from 'preact/hooks';
+import { useEffect, useState } from 'preact/hooks';
 import { RecentActions } from '../bulk/recent.tsx';
 import { SelectedDialog, type Selected } from '../bulk/selected.tsx';
 import { FilterActionDialog } from '../bulk/start.tsx';
@@ -10,13 +10,14 @@ import { useReloadOnEvents } from '../shell/events.ts';
 import { useLoad, usePages } from '../shell/load.ts';
 import { href, navigate, setParameters } from '../shell/router.ts';
 import { dataHidden, may } from '../shell/session.ts';
-import { useSelection } from '../ui/bulk.tsx';
 import { Button } from '../ui/controls.tsx';
+import { describeEndReason, EndReasonFilter } from '../ui/end-reason.tsx';
 import { causeOf, partsOfKind } from '../ui/failure.tsx';
 import { Empty, Loaded } from '../ui/feedback.tsx';
 import { ClearFilters, FilterFields, parametersOf } from '../ui/filters.tsx';
 import { formatCount, Time, withoutUrls } from '../ui/format.tsx';
 import { Page } from '../ui/page.tsx';
+import { useSelection } from '../ui/selection.tsx';
 import { Table, type Column } from '../ui/table.tsx';
 
 type Cause = Schema<'DeadLetterCause'>;
@@ -27,7 +28,10 @@ const MESSAGE_LENGTH_MAX = 400;
 const RECENT_HOURS = { 'Last hour': 1, 'Last 24 hours': 24 };
 const TEXTS = { search: 'Id, key or label', error_text: 'Message contains' };
 const TIMES = { failed_from: 'Failed from', failed_before: 'Failed before' };
-const NARROWING = Object.keys({ ...TEXTS, ...TIMES });
+const NARROWING = ['end_reason', ...Object.keys({ ...TEXTS, ...TIMES })];
+const PAGE_ROWS = 1000;
+/** A discard has no event, and an action on a filter can outlast its dialog. */
+const POLL_MILLIS = 3000;
 
 /** The link to a cause keeps the other filters. */
 const filterOf = (it: Cause): Filter => ({
@@ -73,6 +77,7 @@ const LETTER_COLUMNS: Column<Schema<'DeadLetter'>>[] = [
   },
   { title: 'Business key', width: 140, phone: 0, cell: (it) => it.business_key },
   { title: 'Version', width: 76, right: true, cell: (it) => it.workflow_version },
+  { title: 'Reason of the end', width: 170, cell: (it) => it.end_reason && describeEndReason(it.end_reason) },
   { title: 'Message', cell: (it) => <span title={it.error.message}>{withoutUrls(causeOf(it.error))}</span> },
   { title: 'Failed', width: 156, phone: 150, cell: (it) => <Time at={it.failed_at} /> },
 ];
@@ -91,6 +96,7 @@ function Filters({ causes }: { causes?: boolean }) {
   return (
     <div class="row letter-filters">
       <FilterFields texts={causes ? { workflow: 'Workflow', ...texts } : texts} times={TIMES} />
+      <EndReasonFilter />
       {Object.entries(RECENT_HOURS).map(([title, hours]) => (
         <Button key={title} onClick={() => showLast(hours)}>
           {title}
@@ -145,7 +151,7 @@ function Causes({ filter }: { filter: Filter }) {
 }
 
 async function pageOf(filter: Filter, cursor?: string) {
-  const page = await api('get', '/api/v1/dead-letters/instances', { query: { ...filter, cursor, limit: 1000 } });
+  const page = await api('get', '/api/v1/dead-letters/instances', { query: { ...filter, cursor, limit: PAGE_ROWS } });
   return { items: page.instances, next: page.next };
 }
 
@@ -158,6 +164,13 @@ function Letters({ filter }: { filter: Filter }) {
     selection.clear();
     list.reload();
   }
+  // A reload would drop further pages.
+  const live = (list.data?.length ?? 0) <= PAGE_ROWS;
+  useEffect(() => {
+    if (!live) return;
+    const timer = setInterval(() => document.hidden || list.reload(), POLL_MILLIS);
+    return () => clearInterval(timer);
+  }, [live, list.reload]);
   const { status, keywords } = partsOfKind(filter.error_kind);
   const narrowed = NARROWING.some((name) => name in filter);
   return (
@@ -194,7 +207,7 @@ function Changes(props: { filter: Filter; any: boolean; ids: readonly string[]; 
   const [change, setChange] = useState<Selected | Kind>();
   const some = ids.length > 0;
   const which = some ? `${formatCount(ids.length)} selected` : 'all';
-  const begin = (kind: Selected['kind']) => setChange(some ? { kind, ids } : kind);
+  const begin = (kind: 'retry' | 'discard') => setChange(some ? { kind, ids } : kind);
   function close(): void {
     setChange(undefined);
     onChange();

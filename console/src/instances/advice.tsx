@@ -6,6 +6,13 @@ import { isDeadLetter, isOpen, type Instance } from './model.ts';
 
 type Button = [name: string, effect: string];
 
+function retryOf({ end_reason: reason }: Instance): string {
+  const cancelled = reason !== undefined && ['rule', 'client', 'replaced'].includes(reason.kind);
+  return cancelled
+    ? 'takes back the cancellation, and goes on with the workflow.'
+    : 'goes on where the instance has stopped. Completed steps run again only if they were undone.';
+}
+
 function buttonsOf(instance: Instance): Button[] {
   if (!isDeadLetter(instance) || !may('retryInstance')) return [];
   if (instance.reason?.kind === 'undo_failed') {
@@ -25,7 +32,7 @@ function buttonsOf(instance: Instance): Button[] {
         ...undo,
       ];
     case 'retry_or_undo':
-      return [['Retry', 'goes on at the step that failed. Completed steps run again only if they were undone.'], ...undo];
+      return [['Retry', retryOf(instance)], ...undo];
     default:
       return [];
   }

@@ -23,6 +23,7 @@ import { useBlocks } from './blocks.ts';
 import { withHandledTimeouts, type Chart } from '../graph/chart.ts';
 import { ClockNotice } from './clock.tsx';
 import { EffectsNote, StandingEffects, StrandedNote, UncountedNote } from './effects.tsx';
+import { EndReasonLink, OuterRepair, Troubles } from './ending.tsx';
 import { Graph } from '../graph/graph.tsx';
 import { Labels } from './labels.tsx';
 import {
@@ -43,7 +44,7 @@ import { StepPanel } from './step-panel.tsx';
 import { StepTable } from './step-tables.tsx';
 
 const EVENT_PAUSE_MILLIS = 300;
-/** Reasons of waits and the states of child workflows change without an event of this instance. */
+/** Reasons of waits and the states of child workflows change without an event of this instance. So does a discard. */
 const POLL_MILLIS = 3000;
 
 async function loadInstance(id: string) {
@@ -61,13 +62,14 @@ export function InstancePage({ id }: { id: string }) {
   const nested = useLoad(async () => instance && (known.current = await loadNested(instance, known.current)), [id]);
   const tree = useMemo(() => new RunTree(nested.data), [nested.data]);
   const open = instance !== undefined && isOpen(instance);
+  const letter = instance !== undefined && isDeadLetter(instance);
   useReloadOnEvents({ workflow_instance_id: id }, load.reload, EVENT_PAUSE_MILLIS);
   useEffect(nested.reload, [instance && stageOf(instance), instance?.status]);
   useEffect(() => {
-    if (!open) return;
-    const timer = setInterval(() => document.hidden || [load, nested].forEach((it) => it.reload()), POLL_MILLIS);
+    if (!open && !letter) return;
+    const timer = setInterval(() => document.hidden || (open ? [load, nested] : [load]).forEach((it) => it.reload()), POLL_MILLIS);
     return () => clearInterval(timer);
-  }, [open, load.reload]);
+  }, [open, letter, load.reload]);
   const steps = useMemo(
     () => (load.data ? withHandledTimeouts(stepsOf(load.data.instance, load.data.graph, tree), load.data.chart) : []),
     [load.data, tree],
@@ -131,6 +133,7 @@ function Summary({ instance }: { instance: Instance }) {
         ) : (
           instance.workflow_version
         ),
+        'Reason of the end': instance.end_reason && <EndReasonLink instance={instance} />,
         Value: isPart(instance) && valueOf(instance.input),
         Labels: instance.labels && <Labels of={instance.labels} />,
         'Paused by': instance.paused?.who && <Who of={instance.paused.who} />,
@@ -152,6 +155,8 @@ function State({ instance, steps }: { instance: Instance; steps: readonly Step[]
   return (
     <>
       <Failure of={instance.error} />
+      <Troubles instance={instance} />
+      <OuterRepair instance={instance} />
       {!isOpen(instance) && <InnerCause instance={instance} />}
       <EffectsNote instance={instance} onShow={() => setParameters({ view: 'effects' })} />
       <StrandedNote instance={instance} />

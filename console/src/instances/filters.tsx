@@ -3,6 +3,7 @@ import { useState } from 'preact/hooks';
 import type { Schema } from '../shell/api.ts';
 import { parameter, route, setParameters } from '../shell/router.ts';
 import { Button, Choice, Field } from '../ui/controls.tsx';
+import { EndReasonFilter } from '../ui/end-reason.tsx';
 import { bound, ClearFilters, FilterFields, parametersOf } from '../ui/filters.tsx';
 
 const FLAGS = { needs_attention: 'Needs attention', paused: 'Paused', stranded_effects: 'Effects left behind' };
@@ -31,7 +32,7 @@ const TIMES = {
   ended_before: 'Ended before',
 };
 const FURTHER = Object.keys({ ...TEXTS, ...TIMES });
-const SINGLE = ['search', 'status', 'workflow', ...FURTHER];
+const SINGLE = ['search', 'status', 'workflow', 'end_reason', ...FURTHER];
 
 const labels = () => route.value.query.getAll('label').filter(Boolean);
 const isSet = (flag: string) => parameter(flag) === 'true';
@@ -62,6 +63,7 @@ export function Filters() {
           {...bound('search')}
         />
         <input aria-label="Workflow" placeholder="Workflow" list="workflows" {...bound('workflow')} />
+        <EndReasonFilter />
       </div>
       <div class="row">
         <Choice

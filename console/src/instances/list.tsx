@@ -8,13 +8,14 @@ import { interrupted, useReloadOnEvents } from '../shell/events.ts';
 import { ROWS_MAX, usePages } from '../shell/load.ts';
 import { href, navigate, parameter } from '../shell/router.ts';
 import { may } from '../shell/session.ts';
-import { useSelection } from '../ui/bulk.tsx';
 import { Button } from '../ui/controls.tsx';
+import { describeEndReason } from '../ui/end-reason.tsx';
 import { causeOf } from '../ui/failure.tsx';
 import { Empty, Loaded } from '../ui/feedback.tsx';
 import { formatCount, formatDuration, formatTimesIn, Time, withoutUrls } from '../ui/format.tsx';
 import { Icon } from '../ui/icon.tsx';
 import { Page } from '../ui/page.tsx';
+import { useSelection } from '../ui/selection.tsx';
 import { Status } from '../ui/status.tsx';
 import { Table, type Column } from '../ui/table.tsx';
 import { currentFilters, Filters } from './filters.tsx';
@@ -47,11 +48,12 @@ function rowOf(instance: Instance) {
     created_at,
     completed_at,
     labels: instance.labels,
-    state: stateOf(instance),
+    state: [instance.end_reason && describeEndReason(instance.end_reason), stateOf(instance)].filter(Boolean).join(' · '),
     attention: instance.reason?.needs_attention ?? false,
     paused: instance.paused?.stopped ?? false,
     open: isOpen(instance),
     deadLetter: isDeadLetter(instance),
+    closed: !instance.parent_instance_id && !isOpen(instance) && status !== 'failed',
   };
 }
 
@@ -129,7 +131,7 @@ export function InstanceList() {
       title="Instances"
       actions={
         <>
-          <Changes listed={rows} selected={selection.rows} onChange={changed} />
+          <Changes selected={selection.rows} onChange={changed} />
           {may('runWorkflow') && <Start />}
         </>
       }
@@ -138,6 +140,7 @@ export function InstanceList() {
       <WorkflowSuggestions />
       {filters.needs_attention && <CompensatedNotice workflow={filters.workflow} />}
       {may('getCounts') && !filters.failed_step && <OptionalNotice workflow={filters.workflow} />}
+      {isCause(filters) && <CauseNote workflow={filters.workflow} />}
       {missing && <p class="callout warn">The list is incomplete: {missing}</p>}
       <Loaded from={list}>
         {() => (
@@ -176,8 +179,7 @@ function Start() {
 }
 
 /** Offers changes of the selected rows, or without a selection those of all instances that match the filters. */
-function Changes(props: { listed: readonly Row[]; selected: readonly Row[]; onChange: () => void }) {
-  const { listed, selected, onChange } = props;
+function Changes({ selected, onChange }: { selected: readonly Row[]; onChange: () => void }) {
   const [change, setChange] = useState<Selected | 'filter'>();
   const filter = currentFilters();
   function close(): void {
@@ -187,9 +189,9 @@ function Changes(props: { listed: readonly Row[]; selected: readonly Row[]; onCh
   const idsOf = (rows: readonly Row[]) => rows.map((it) => it.workflow_instance_id);
   const open = idsOf(selected.filter((it) => it.open));
   const failed = idsOf(selected.filter((it) => it.deadLetter));
-  // Actions on a filter do not reach compensated instances.
-  const onlyUndone = selected.length === 0 && filter.status === 'compensated';
-  const undone = idsOf((onlyUndone ? listed : selected).filter((it) => it.status === 'compensated'));
+  // The oldest comes first, so that the instances of a business key keep their order.
+  const closed = idsOf(selected.filter((it) => it.closed)).toReversed();
+  const restarts = (filter.status ?? filter.end_reason) ? (['restart'] as const) : [];
   const moves = filter.workflow ? (['move', 'move_and_retry'] as const) : [];
   return (
     <>
@@ -203,17 +205,15 @@ function Changes(props: { listed: readonly Row[]; selected: readonly Row[]; onCh
           Retry {formatCount(failed.length)} selected
         </Button>
       )}
-      {undone.length > 0 && may('retryInstance') && (
-        <Button icon="retry" onClick={() => setChange({ kind: 'retry', ids: undone.toReversed(), compensated: true })}>
-          Retry {formatCount(undone.length)} compensated
-        </Button>
+      {closed.length > 0 && may('restartInstance') && (
+        <Button onClick={() => setChange({ kind: 'restart', ids: closed })}>Restart {formatCount(closed.length)} selected</Button>
       )}
-      {selected.length === 0 && !onlyUndone && may('startBulkAction') && (
+      {selected.length === 0 && may('startBulkAction') && (
         <Button onClick={() => setChange('filter')}>Act on all that match</Button>
       )}
       {change === 'filter' && (
         <FilterActionDialog
-          kinds={['retry', 'signal', 'pause', 'resume', ...moves, 'cancel']}
+          kinds={['retry', ...restarts, 'signal', 'pause', 'resume', ...moves, 'cancel']}
           filter={filter}
           onClose={close}
         />
@@ -223,20 +223,22 @@ function Changes(props: { listed: readonly Row[]; selected: readonly Row[]; onCh
   );
 }
 
+/** The links of a cause set these filters. */
+const isCause = ({ ended_from, failed_step, error_code }: Schema<'BulkFilter'>) => !!ended_from && !!(failed_step ?? error_code);
+
+function CauseNote({ workflow }: { workflow?: string }) {
+  return (
+    <p class="callout neutral">
+      Charts count each failure, but this list shows the present state of each instance. An instance leaves its cause when it is retried,
+      erased or deleted for its age.{' '}
+      <a class="underlined" href={href(['instances'], { workflow })}>
+        All instances{workflow && ` of ${workflow}`}
+      </a>
+    </p>
+  );
+}
+
 function NoInstances({ filters }: { filters: Schema<'BulkFilter'> }) {
-  const { workflow, ended_from, failed_step, error_code } = filters;
-  // The links of a cause set these filters.
-  if (ended_from && (failed_step ?? error_code)) {
-    return (
-      <Empty title="No instance matches">
-        <p>
-          Charts count each failure, but this list shows the present state of each instance. An instance leaves its cause when it is
-          retried, erased or deleted for its age.
-        </p>
-        <a href={href(['instances'], { workflow })}>All instances{workflow && ` of ${workflow}`}</a>
-      </Empty>
-    );
-  }
   return Object.keys(filters).length > 0 ? (
     <Empty title="No instance matches">Change or clear the filters.</Empty>
   ) : (

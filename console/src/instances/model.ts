@@ -1,6 +1,7 @@
 // An instance with everything that its page shows.
 import type { RunTree } from '../loops/runs.ts';
 import type { Schema } from '../shell/api.ts';
+import { isOpen } from './nested.ts';
 import { hidesFailure, type Run, type Step } from './steps.ts';
 
 export { isOpen, isPart } from './nested.ts';
@@ -13,6 +14,12 @@ type GraphStep = Schema<'GraphStep'>;
 /** Returns whether a failed instance can be retried. One that was discarded or has started again cannot. */
 export function isDeadLetter({ status, reason, parent_instance_id }: Instance): boolean {
   return status === 'failed' && !parent_instance_id && reason?.needs_attention === true;
+}
+
+/** Continues the words "the instance", as in `has ended as cancelled`. */
+export function describeStatus(instance: Instance): string {
+  if (isOpen(instance)) return `is ${instance.status}`;
+  return `has ended as ${instance.status}`;
 }
 
 /** Returns whether the workflow has a newer version than the instance. */

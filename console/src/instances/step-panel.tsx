@@ -2,6 +2,7 @@
 import type { ComponentChildren } from 'preact';
 import { LogTail, useLiveLog } from '../logs/lines.tsx';
 import { NestedList } from '../loops/elements.tsx';
+import { RetryFrom, StepRepairs } from '../repairs/step.tsx';
 import { api, ApiError } from '../shell/api.ts';
 import { useLoad } from '../shell/load.ts';
 import { dataHidden } from '../shell/session.ts';
@@ -12,10 +13,8 @@ import { Json } from '../ui/json.tsx';
 import { Facts } from '../ui/page.tsx';
 import { Status } from '../ui/status.tsx';
 import { Who } from '../ui/who.tsx';
-import { RetryFrom } from './actions.tsx';
 import { Conditions } from '../graph/graph.tsx';
 import { millisOf, runsNested, type Instance, type Step, type Task } from './model.ts';
-import { Repairs } from './repair.tsx';
 import { durationOf } from './step-tables.tsx';
 
 const PARTS = { main: '', undo: ' (undo)', on_failure: ' (on failure)' };
@@ -45,7 +44,7 @@ export function StepPanel({ instance, step, onChange }: { instance: Instance; st
         {task?.waiting_for && <p class="callout warn">Waits for {formatTimesIn(task.waiting_for)}.</p>}
         <Failure of={task?.error} />
         {noteSentence(task?.error) && <p class="muted">{noteSentence(task?.error)}</p>}
-        <Repairs instance={instance} step={step} onChange={onChange} />
+        <StepRepairs instance={instance} step={step} onChange={onChange} />
         <Facts
           of={{
             Type: step.type + PARTS[step.part],

@@ -51,12 +51,14 @@ interface FormDialogProps extends DialogProps {
   /** Text of the button that submits the form. */
   action: string;
   danger?: boolean;
+  /** Whether the form cannot be submitted yet. */
+  disabled?: boolean;
   onClose: () => void;
   /** Gets the inputs by their `name`. The dialog closes afterwards, unless the result is an error or `false`. */
   onSubmit: (value: (name: string) => string) => Promise<unknown>;
 }
 
-export function FormDialog({ action, danger, onSubmit, onClose, children, ...dialog }: FormDialogProps) {
+export function FormDialog({ action, danger, disabled, onSubmit, onClose, children, ...dialog }: FormDialogProps) {
   const { typed, ref, onInput } = useTypedForm();
   // The question is a part of this dialog, because one Escape can close two stacked dialogs.
   const [asking, setAsking] = useState(false);
@@ -93,7 +95,7 @@ export function FormDialog({ action, danger, onSubmit, onClose, children, ...dia
         )}
         <div class="row dialog-buttons">
           <Button onClick={close}>Close</Button>
-          <Button submit kind={danger ? 'danger' : 'primary'} disabled={submit.busy}>
+          <Button submit kind={danger ? 'danger' : 'primary'} disabled={submit.busy || disabled}>
             {action}
           </Button>
         </div>

@@ -1,1 +1,0 @@
-import{w as a,x as b,y as c,z as d}from"./chunk-VT4643BK.js";import"./chunk-S45CFCGC.js";import"./chunk-3XVUKZOW.js";import"./chunk-RBHVHTXP.js";import"./chunk-BTI23VKP.js";export{d as CompensatedNotice,a as Failures,b as FailuresPage,c as OptionalNotice};
