@@ -315,10 +315,7 @@ public final class PartitionEngine {
     return atLevel(() -> dryRuns().moves(moves, now));
   }
 
-  /**
-   * Returns the result that a cancellation, a repair or a discard would have, like {@link
-   * #previewMoves}.
-   */
+  /** Returns the result of a cancellation, a repair or a discard, like {@link #previewMoves}. */
   public MovePreview previewRepair(Command repair, long now) {
     return atLevel(() -> dryRuns().repair(repair, now));
   }

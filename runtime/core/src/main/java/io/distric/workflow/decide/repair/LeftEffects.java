@@ -196,7 +196,9 @@ public final class LeftEffects {
    */
   List<MoveEffect> ofRetry(List<MoveEffect> named) {
     Set<String> known =
-        named.stream().map(it -> withoutNumbers(it.step())).collect(Collectors.toSet());
+        named.stream()
+            .map(it -> withoutNumbers(it.step()))
+            .collect(Collectors.toCollection(LinkedHashSet::new));
     return list(
         all.stream()
             .filter(it -> it.inBlock && !it.certain && it.undo == null && !it.mayStay)

@@ -4,6 +4,7 @@ import io.distric.cause.Cause;
 import io.distric.command.Command;
 import io.distric.command.EngineFeature;
 import io.distric.command.KeyLimit;
+import io.distric.command.Requester;
 import io.distric.command.Retry;
 import io.distric.command.TaggedFields;
 import io.distric.workflow.decide.draft.Decider;
@@ -154,12 +155,7 @@ public final class Retries {
       next = next.with(Refusals.retried(next.effects, retry.way()));
     }
     if (retry.way() instanceof Retry.Repair repair) {
-      Repairs repairs = new Repairs(decision, rules, repair, retry.requester());
-      next = repairs.apply(next, state.values);
-      if (state.isTrial()) {
-        decision.consequences.addAll(
-            left(decision, failed).ofRepair(repairs.places(), repair.result() == null));
-      }
+      next = repaired(decision, failed, next, repair, retry.requester());
     }
     if (next != null) {
       HeldAnswers.report(decision, failed, next);
@@ -176,6 +172,22 @@ public final class Retries {
       }
       Starts.retry(decision.draft(SignalWork.retried(decision, failed, reset, anew)), state.keys);
     }
+  }
+
+  /** Returns null if the repair is rejected. */
+  private @Nullable InstanceState repaired(
+      Decision decision,
+      InstanceState failed,
+      InstanceState next,
+      Retry.Repair repair,
+      Requester sender) {
+    Repairs repairs = new Repairs(decision, decision.rules(failed), repair, sender);
+    InstanceState repaired = repairs.apply(next, state.values);
+    if (state.isTrial()) {
+      decision.consequences.addAll(
+          left(decision, failed).ofRepair(repairs.places(), repair.result() == null));
+    }
+    return repaired;
   }
 
   private static LeftEffects left(Decision decision, InstanceState failed) {
