@@ -26,7 +26,8 @@ final class End {
       EndReason.Kind kind = reason.kind();
       return switch (this) {
         case ACCIDENT -> kind.isAccident();
-        case FAIL -> kind == EndReason.Kind.FAIL;
+        // A child that a client has cancelled fails its parent on purpose.
+        case FAIL -> kind == EndReason.Kind.FAIL || kind == EndReason.Kind.CLIENT;
         case CANCELLATION, OPERATOR -> kind == EndReason.Kind.CLIENT;
         case ESCALATION -> kind == EndReason.Kind.ESCALATE || kind.isAccident();
         case FINISH -> kind == EndReason.Kind.FINISH;
@@ -45,8 +46,8 @@ final class End {
   /** Several causes if a second one came before the decision, so that either can count. */
   final Set<Cause> causes;
 
-  /** Whether a repair or a move came since, so that the end demands nothing more. */
-  boolean isRepaired;
+  /** Whether the end only allows undos and demands none, as after a repair. */
+  boolean isLenient;
 
   End(Place origin, Place scope, Cause cause) {
     this.origin = origin;

@@ -43,6 +43,9 @@ final class Facts {
   int version = 1;
   boolean wasRepaired;
 
+  /** Whether a move has added undos that can come too late for an end. */
+  boolean wasMovedInEnd;
+
   List<Effect> standingIn(Place scope) {
     return effects.stream().filter(it -> it.stands() && scope.contains(it.place)).toList();
   }

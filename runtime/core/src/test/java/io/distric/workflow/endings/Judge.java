@@ -131,14 +131,14 @@ final class Judge {
       if (hasEnd(task)) {
         ends.stream().filter(it -> it.scope.contains(task)).forEach(this::mayEscalate);
         if (!hasEnd(main)) {
-          add(task, main, Cause.ESCALATION).isRepaired = true;
+          add(task, main, Cause.ESCALATION).isLenient = true;
         }
       } else {
         raise(task, Cause.ESCALATION);
       }
     } else if (task.has(Trait.OPTIONAL)) {
       boolean isStopped = hasEnd(task);
-      add(task, task, Cause.OPTIONAL_TASK).isRepaired = isStopped;
+      add(task, task, Cause.OPTIONAL_TASK).isLenient = isStopped;
     } else if (!isHandled) {
       raise(task, Cause.ACCIDENT);
     }
@@ -177,11 +177,11 @@ final class Judge {
       add(origin, catcher(origin, cause), cause);
     } else if (origin.is(Kind.WORKFLOW)) {
       List<End> own =
-          ends.stream().filter(it -> !it.isRepaired && it.scope.contains(origin)).toList();
+          ends.stream().filter(it -> !it.isLenient && it.scope.contains(origin)).toList();
       own.forEach(it -> it.causes.add(cause));
       facts.ends++;
       if (own.stream().noneMatch(it -> it.scope.equals(catcher(origin, cause)))) {
-        add(origin, catcher(origin, cause), cause).isRepaired = true;
+        add(origin, catcher(origin, cause), cause).isLenient = true;
       }
     }
   }
@@ -213,14 +213,30 @@ final class Judge {
     if (scope.isElement() && scope.parent().has(Trait.KEEP_GOING)) {
       facts.failedElements.add(scope);
     }
+    if (scope.isElement()
+        && scope.parent().has(Trait.OPTIONAL)
+        && scope.parent().has(Trait.PARALLEL)) {
+      stopOtherElements(scope);
+    }
     journal.add("      end: " + end);
     return end;
+  }
+
+  /** The loop cancels them when the failed element has ended. Each decides for itself. */
+  private void stopOtherElements(Place failed) {
+    for (Place other : failed.parent().inner) {
+      if (!other.equals(failed)) {
+        End end = new End(failed, other, Cause.CANCELLATION);
+        end.isLenient = true;
+        ends.add(end);
+      }
+    }
   }
 
   /** Returns whether an end has stopped a place. */
   private boolean hasEnd(Place place) {
     for (End end : ends) {
-      if (!end.isRepaired && end.scope.contains(place)) {
+      if (!end.isLenient && end.scope.contains(place)) {
         return true;
       }
     }
@@ -232,7 +248,10 @@ final class Judge {
     if (task.isHandler()) {
       return;
     }
-    if (hasEnd(task)) {
+    // A retry runs the failed elements first, also if the wait around them has ended.
+    boolean catchesUp =
+        facts.wasRepaired && task.isIn(it -> it.has(Trait.KEEP_GOING)) && outermost() == null;
+    if (hasEnd(task) && !catchesUp) {
       journal.broke(Law.WENT_ON_AFTER_END, task);
     }
     for (Place part = task; part.outer != null; part = part.outer) {
@@ -285,11 +304,12 @@ final class Judge {
 
   private Truth undoes(End end, Effect effect) {
     Truth undoes = Verdict.of(facts, end, it -> it.undoes(effect));
-    return end.isRepaired ? undoes.and(MAYBE) : undoes;
+    boolean isLate = facts.wasMovedInEnd && effect.place.has(Trait.LATER_UNDO);
+    return end.isLenient || isLate ? undoes.and(MAYBE) : undoes;
   }
 
   private static boolean isBusy(End end, Collection<Place> running) {
-    return !end.isRepaired
+    return !end.isLenient
         && running.stream().anyMatch(it -> end.scope.contains(it) && !it.isHandler());
   }
 
@@ -304,7 +324,7 @@ final class Judge {
     ends.remove(end);
     // No optional step catches an escalation.
     boolean escalates = end.is(Cause.ESCALATION);
-    if (end.isRepaired
+    if (end.isLenient
         || ends.stream().anyMatch(it -> covers(it, end) && (!escalates || it.is(Cause.UNDO_ON)))) {
       return;
     }
@@ -320,7 +340,7 @@ final class Judge {
   }
 
   private static boolean covers(End outer, End inner) {
-    return !outer.equals(inner) && !outer.isRepaired && outer.scope.contains(inner.scope);
+    return !outer.equals(inner) && !outer.isLenient && outer.scope.contains(inner.scope);
   }
 
   private void expectUndos(End end) {
@@ -364,14 +384,14 @@ final class Judge {
 
   private @Nullable End outermost() {
     return ends.stream()
-        .filter(it -> !it.isRepaired && it.scope.equals(main))
+        .filter(it -> !it.isLenient && it.scope.equals(main))
         .findFirst()
         .orElse(null);
   }
 
   /** Only a trouble in an inner scope, or an end from before a repair, can explain this. */
   private void endedWithoutEnd(Status status) {
-    if (ends.stream().anyMatch(it -> it.isRepaired)) {
+    if (ends.stream().anyMatch(it -> it.isLenient)) {
       if (status != Status.FAILED) {
         expectNothingLeft(status);
       }
@@ -391,8 +411,8 @@ final class Judge {
 
   private Truth innerTrouble() {
     return ends.stream()
-        .filter(it -> !it.scope.equals(main) || it.isRepaired)
-        .map(it -> it.isRepaired ? MAYBE : Verdict.of(facts, it, Verdict::isTroubled))
+        .filter(it -> !it.scope.equals(main) || it.isLenient)
+        .map(it -> it.isLenient ? MAYBE : Verdict.of(facts, it, Verdict::isTroubled))
         .reduce(NO, Truth::or);
   }
 
@@ -434,13 +454,13 @@ final class Judge {
     journal.broke(isContested ? Law.DOUBT_FORGOTTEN : law, detail);
   }
 
-  /** Notes a repair or a move that the engine has accepted. */
+  /** Notes a repair that the engine has accepted. */
   void repaired() {
     facts.wasRepaired = true;
     facts.effects.forEach(it -> it.isAccepted = true);
     facts.failedHandlers.clear();
     facts.marks.replaceAll((place, was) -> place.is(Kind.COMMIT) ? was : MAYBE);
-    ends.forEach(it -> it.isRepaired |= !it.is(Cause.OPTIONAL_TASK) || hasFailedUndo(it.scope));
+    ends.forEach(it -> it.isLenient |= !it.is(Cause.OPTIONAL_TASK) || hasFailedUndo(it.scope));
   }
 
   /** An operator who skips a step accepts its failed undos. */
@@ -451,7 +471,7 @@ final class Judge {
 
   /** Notes that the instance runs on after a repair, so that its old end explains nothing more. */
   void continued() {
-    ends.removeIf(it -> it.isRepaired && it.scope.equals(main));
+    ends.removeIf(it -> it.isLenient && it.scope.equals(main));
     facts.caught.remove(main);
   }
 }

@@ -119,6 +119,7 @@ final class Operator {
         () -> {
           play.course.add("move");
           play.facts.version = 2;
+          play.facts.wasMovedInEnd = !play.judge.ends.isEmpty();
           play.facts.effects.forEach(it -> it.isAccepted = true);
           play.judge.ends.removeIf(
               it -> it.is(Cause.OPTIONAL_TASK) && it.scope.has(Trait.LATER_UNDO));

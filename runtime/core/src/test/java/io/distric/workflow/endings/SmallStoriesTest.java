@@ -10,8 +10,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Plays all stories of a small form: each frame with each kind of task at {@code a} and {@code b},
- * each of their fates, and each order of their answers. {@code mvn verify} plays the first workflow
- * of each frame.
+ * each of their fates, and each order of their answers. Without {@code -Ddistric.all=true}, only
+ * the first workflow of each frame is played.
  */
 @Tag("slow")
 final class SmallStoriesTest {
