@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.distric.qa.fixtures.LocalCluster;
 import io.distric.qa.fixtures.LocalNode;
@@ -15,6 +16,8 @@ import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -37,7 +40,7 @@ final class WhatStandsTest {
       } }
       workflow doubtful { steps {
         parallel {
-          task hold: http.post { url: "URL/200" } undo { task free: http.post { url: "URL/402" } }
+          task hold: http.post { url: "URL/late" } undo { task free: http.post { url: "URL/402" } }
           foreach each: n in [1] {
             task charge: http.post { url: "URL/504" } with { timeout: 1h } undo {
               task refund: http.post { url: "URL/200" }
@@ -46,6 +49,9 @@ final class WhatStandsTest {
         }
       } }
       """;
+
+  /** The request for {@code /late}, which a test answers. */
+  private static final CompletableFuture<HttpExchange> LATE = new CompletableFuture<>();
 
   private static HttpServer partner;
   private static LocalNode node;
@@ -63,6 +69,7 @@ final class WhatStandsTest {
           exchange.sendResponseHeaders(Integer.parseInt(status), -1);
           exchange.close();
         });
+    partner.createContext("/late", LATE::complete);
     partner.start();
     node = LocalNode.start(dir, "rules: []");
     String url = "http://127.0.0.1:" + partner.getAddress().getPort();
@@ -126,8 +133,14 @@ final class WhatStandsTest {
 
   @Test
   void shouldNameANestedWaitBesideAFailedUndo() throws Exception {
-    // when
+    // given
     String id = begin(node, "doubtful", "{}", "");
+    LocalCluster.await("the charge", () -> node.instance(id).encode().contains("answered 504"));
+
+    // when: the last result is undone first
+    try (HttpExchange hold = LATE.get(30, TimeUnit.SECONDS)) {
+      hold.sendResponseHeaders(200, -1);
+    }
     LocalCluster.await(
         "the undos",
         () ->
