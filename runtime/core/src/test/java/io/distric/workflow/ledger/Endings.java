@@ -139,10 +139,7 @@ final class Endings {
     if (now && upgraded) {
       ledger.forget(place.text());
     }
-    if (catalog.isMarked
-        && instance.status() != Status.COMPLETED
-        && (instance.parent() != null || instance.status() == Status.FAILED)) {
-      // The scope decides later, or the troubles say what is left.
+    if (mayLeaveEffects(instance)) {
       return;
     }
     if (instance.status() == Status.COMPENSATED
@@ -170,6 +167,13 @@ final class Endings {
       boolean finishes = error.message().contains("has finished the workflow");
       compensationFailed = compensates && !finishes && error.code().equals(COMPENSATION_FAILED);
     }
+  }
+
+  /** With the mark, the scope of a child decides later, and a dead letter lists its troubles. */
+  private boolean mayLeaveEffects(InstanceRecord instance) {
+    return catalog.isMarked
+        && instance.status() != Status.COMPLETED
+        && (instance.parent() != null || instance.status() == Status.FAILED);
   }
 
   private void expectNone(Rule rule, List<Effect> effects) {
