@@ -43,6 +43,9 @@ final class Facts {
   int version = 1;
   boolean wasRepaired;
 
+  /** Whether a step in {@code on failure} had failed before a repair, and can still be open. */
+  boolean hadFailedHandler;
+
   /** Whether a move has added undos that can come too late for an end. */
   boolean wasMovedInEnd;
 

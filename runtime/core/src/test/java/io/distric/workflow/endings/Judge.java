@@ -458,6 +458,7 @@ final class Judge {
   void repaired() {
     facts.wasRepaired = true;
     facts.effects.forEach(it -> it.isAccepted = true);
+    facts.hadFailedHandler |= !facts.failedHandlers.isEmpty();
     facts.failedHandlers.clear();
     facts.marks.replaceAll((place, was) -> place.is(Kind.COMMIT) ? was : MAYBE);
     ends.forEach(it -> it.isLenient |= !it.is(Cause.OPTIONAL_TASK) || hasFailedUndo(it.scope));

@@ -179,6 +179,7 @@ final class Operator {
         continue;
       }
       facts.replaced.add(place);
+      facts.passed.add(place);
       facts.failedElements.removeIf(it -> place.contains(it) || it.contains(place));
       Place next = place.next();
       if (next != null && next.is(Kind.COMMIT)) {

@@ -160,7 +160,8 @@ record Verdict(Facts facts, Place scope, Cause cause) {
           case ESCALATION -> YES;
           case FINISH, WAIT_ENDED -> Truth.of(hasFailedElement());
           case ACCIDENT, FAIL -> isBehindCommit();
-          case CANCELLATION, UNDO_ON, OPTIONAL_TASK, OPERATOR -> NO;
+          case OPERATOR -> facts.hadFailedHandler ? MAYBE : NO;
+          case CANCELLATION, UNDO_ON, OPTIONAL_TASK -> NO;
         });
   }
 
