@@ -194,7 +194,7 @@ record Verdict(Facts facts, Place scope, Cause cause) {
       case OPERATOR -> Truth.of(facts.hasUndo(task));
       case WAIT_ENDED -> {
         if (isPrevented) {
-          yield facts.marks.keySet().stream().anyMatch(it -> it.is(Kind.COMMIT)) ? MAYBE : YES;
+          yield isBehindCommit() == NO ? YES : MAYBE;
         }
         yield policy == Policy.COMPENSATE ? NO : isCutOff(effect);
       }
