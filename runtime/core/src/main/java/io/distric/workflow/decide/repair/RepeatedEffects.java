@@ -10,19 +10,24 @@ import io.distric.workflow.outcome.MoveEffect;
 import io.distric.workflow.outcome.Repeats;
 import io.distric.workflow.plan.ChildPlans;
 import io.distric.workflow.plan.PlanNode;
+import io.distric.workflow.plan.WorkflowPlan;
 import io.distric.workflow.state.effects.CountedEffects;
 import io.distric.workflow.state.effects.Effect;
 import io.distric.workflow.state.effects.EffectRecord;
 import io.distric.workflow.state.effects.EndedRun;
+import io.distric.workflow.state.effects.Request;
 import io.distric.workflow.state.instance.InstanceState;
 import io.distric.workflow.state.steps.AttemptHistory;
 import io.distric.workflow.state.steps.NestedRuns;
+import io.distric.workflow.state.steps.StoppedRun;
 import io.distric.workflow.state.steps.TaskState;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -37,13 +42,83 @@ final class RepeatedEffects {
 
   private final Set<MoveEffect> effects = new LinkedHashSet<>();
 
-  private RepeatedEffects() {}
+  private final ChildPlans children;
 
-  /** Reads the state from which a retry continues. */
-  static List<MoveEffect> of(InstanceState reset, ChildPlans children) {
-    RepeatedEffects found = new RepeatedEffects();
-    StepSet.of(reset).edit(children, steps -> found.addSteps(steps, reset));
-    return List.copyOf(found.effects);
+  /** The time since which the ids of messages are known. */
+  private final long remembered;
+
+  RepeatedEffects(ChildPlans children, long remembered) {
+    this.children = children;
+    this.remembered = remembered;
+  }
+
+  /**
+   * Reads the state from which a retry continues.
+   *
+   * @param onlyEnds whether the retry only repeats undos and {@code on_failure}
+   */
+  List<MoveEffect> of(InstanceState reset, boolean onlyEnds) {
+    if (!onlyEnds) {
+      StepSet.of(reset).edit(children, steps -> addSteps(steps, reset));
+    }
+    if (reset.effects != null) {
+      Ending outermost =
+          new Ending("", reset.header.plan, it -> reset.tasks.get(it.ordinal()), reset.attempts);
+      addEnding(outermost, reset.effects, onlyEnds);
+    }
+    return List.copyOf(effects);
+  }
+
+  /** An instance whose undos and {@code on_failure} can run again. */
+  private record Ending(
+      String prefix,
+      WorkflowPlan plan,
+      Function<PlanNode, @Nullable TaskState> tasks,
+      AttemptHistory attempts) {}
+
+  private void addEnding(Ending run, EffectRecord record, boolean runsHandlers) {
+    for (Effect effect : record.own()) {
+      Request sent = effect.awaitsUndo() ? effect.requireUndo().request() : null;
+      if (sent != null && sent.isInDoubt()) {
+        addUnprotected(run, effect.requireUndo().step(), _ -> true);
+      } else if (runsHandlers && effect.is(Effect.ON_FAILURE) && effect.isInDoubt()) {
+        addUnprotected(run, effect.step(), node -> isUnfinished(run.tasks.apply(node), node));
+      }
+    }
+    for (EndedRun inner : record.ended().list()) {
+      PlanNode step = inner.place().in(run.plan);
+      WorkflowPlan plan = step == null ? null : step.innerPlan(children);
+      StoppedRun stopped = inner.steps();
+      if (plan != null && stopped != null) {
+        String prefix = run.prefix + inner.place().name() + ".";
+        addEnding(
+            new Ending(prefix, plan, node -> taskIn(stopped, node), stopped.attempts()),
+            inner.record(),
+            inner.counts().unfinished() > 0);
+      }
+    }
+  }
+
+  private static boolean isUnfinished(@Nullable TaskState task, PlanNode node) {
+    return task != null && !task.isFinished(node);
+  }
+
+  private static @Nullable TaskState taskIn(StoppedRun run, PlanNode node) {
+    return run.steps().stream()
+        .filter(it -> it.id().equals(node.id()))
+        .findFirst()
+        .map(StoppedRun.Step::task)
+        .orElse(null);
+  }
+
+  private void addUnprotected(Ending run, String step, Predicate<PlanNode> runsAgain) {
+    PlanNode node = run.plan.withId(step);
+    if (node != null
+        && node.work() instanceof PlanNode.RunTask
+        && runsAgain.test(node)
+        && !isKeyKnown(node, run.tasks.apply(node), run.attempts)) {
+      add(Repeats.of(run.prefix + step, false), false);
+    }
   }
 
   private void addSteps(StepSet steps, InstanceState reset) {
@@ -58,7 +133,7 @@ final class RepeatedEffects {
         continue;
       }
       if (node.work() instanceof PlanNode.RunTask) {
-        boolean keepsKey = hasSameInput(steps, node, reset) && isKeyKnown(node.task());
+        boolean keepsKey = hasSameInput(steps, node, reset) && isKeyKnown(node, task, attempts);
         addTask(steps.prefix, node, record, errors(node, task, attempts), keepsKey);
       } else {
         addNested(steps.prefix, node, NestedRuns.of(task), record);
@@ -106,12 +181,23 @@ final class RepeatedEffects {
             || hasSameInput(outer.steps(), outer.node(), reset));
   }
 
-  /** Databases, mail servers and brokers know no idempotency key. */
-  private static boolean isKeyKnown(PlanNode.RunTask task) {
+  /** Databases, mail servers and brokers know no idempotency key, and nodes forget theirs. */
+  private boolean isKeyKnown(PlanNode node, @Nullable TaskState state, AttemptHistory attempts) {
+    PlanNode.RunTask task = node.task();
     return !task.options().isSet(Options.AT_MOST_ONCE)
         && !TaskTraits.commits(task.type(), task.options())
         && (TaskTraits.effect(task.type()) != TaskTraits.Effect.SENDS
-            || task.type().equals("message.send"));
+            || (task.type().equals("message.send")
+                && firstStart(node, state, attempts) > remembered));
+  }
+
+  /** Returns 0 if the time is unknown. */
+  private static long firstStart(PlanNode node, @Nullable TaskState task, AttemptHistory attempts) {
+    return attempts.past().stream()
+        .filter(it -> it.step().equals(node.id()))
+        .mapToLong(it -> it.startedAt())
+        .min()
+        .orElse(task == null ? 0 : task.startedAt());
   }
 
   private void addTask(

@@ -165,8 +165,13 @@ public final class Retries {
               ? rules.resetUndos(decision.context(), next)
               : rules.resetSteps(decision.context(), next, anew);
       decision.consequences.addAll(ForgottenProgress.of(next, reset, decision.view(next).scope()));
+      if (state.isTrial()) {
+        long remembered = decision.now() - state.limits.dedupWindowMillis();
+        decision.consequences.addAll(
+            new RepeatedEffects(decision.view(next).scope(), remembered)
+                .of(reset, rules.retriesOnlyUndos(failed)));
+      }
       if (state.isTrial() && !rules.retriesOnlyUndos(failed)) {
-        decision.consequences.addAll(RepeatedEffects.of(reset, decision.view(next).scope()));
         decision.consequences.addAll(left(decision, reset).ofRetry(decision.consequences));
         decision.consequences.addAll(RetryProspects.of(next, decision.view(reset)));
       }

@@ -71,7 +71,7 @@ final class RetryProspects {
     return last != null
         && last.with(last.request().ended(Request.End.UNKNOWN), last.order()).stands()
         && last.request().isInDoubt()
-        && !last.keepsDoubt()
+        && (record.decidesOnce() ? last.is(Effect.ASKED_AGAIN) : !last.keepsDoubt())
         && !isFinished(steps, node.ordinal());
   }
 

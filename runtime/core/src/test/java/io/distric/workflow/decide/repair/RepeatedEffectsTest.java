@@ -1,6 +1,7 @@
 package io.distric.workflow.decide.repair;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.command.Command;
@@ -110,12 +111,124 @@ final class RepeatedEffectsTest {
     assertTrue(named.containsAll(List.of("each[*].pay", "mail possible")), named::toString);
   }
 
-  private static List<String> repeats(TestWorld world, Retry way) {
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          with { at_most_once: true } | timeout  | back possible
+          with { at_most_once: true } | declined | ''
+          ''                          | timeout  | ''
+          """)
+  void shouldNameAnUndoInDoubtThatNoKeyProtects(String options, String error, String expected) {
+    // given
+    String steps =
+        "steps { task pay: bank.pay undo { task back: bank.back %s }  fail no: \"no\" }"
+            .formatted(options);
+    TestWorld own = TestWorld.upgraded("workflow main { " + steps + " }");
+    TestWorld inner =
+        TestWorld.upgraded(
+            "workflow main { steps { workflow sale: child {} } } workflow child { " + steps + " }");
+
+    for (TestWorld world : List.of(own, inner)) {
+      world.failing.put("back", error);
+      world.start("{}");
+
+      // when, then
+      assertEquals(
+          world == own || expected.isEmpty() ? expected : "sale." + expected,
+          String.join(", ", repeats(world, new Retry.Continue())));
+      assertEquals(List.of(), repeats(world, new Retry.Repair("back", null)));
+    }
+  }
+
+  @Test
+  void shouldNameATaskOfOnFailureInDoubtThatNoKeyProtects() {
+    // given
+    TestWorld world =
+        TestWorld.upgraded(
+            """
+            workflow main {
+              steps { task pay: bank.pay undo { task back: bank.back }  fail no: "no" }
+              on failure { task tell: bank.tell with { at_most_once: true } }
+            }
+            """);
+    world.failing.put("tell", "timeout");
+    world.start("{}");
+
+    // when, then
+    assertEquals(List.of("tell possible"), repeats(world, new Retry.Continue()));
+  }
+
+  @Test
+  void shouldRunTheHeldUndoOfACommitWithoutAcceptance() {
+    // given
+    TestWorld world =
+        TestWorld.upgraded(
+            "workflow main { steps { task add: sql.query undo { task drop: sql.query } } }");
+    world.failing.put("add", "timeout");
+    world.start("{}");
+    assertEquals("failed compensation_failed", world.status());
+    assertEquals(List.of("add"), world.requests);
+
+    // when
+    List<MoveEffect> effects = effects(world, new Retry.Continue());
+    world.retry(null);
+
+    // then
+    assertTrue(effects.stream().noneMatch(it -> it.kind().needsAcceptance()), effects::toString);
+    assertEquals(List.of("add", "drop"), world.requests);
+  }
+
+  @Test
+  void shouldTrustTheKeyOfAMessageOnlyWithinTheDedupWindow() {
+    // given
+    TestWorld world = new TestWorld("workflow main { task send: message.send }");
+    world.failing.put("send", "timeout");
+    world.start("{}");
+    assertEquals(List.of("resend send possible"), repeats(world, new Retry.Continue()));
+
+    // when
+    world.advance(world.rig.engine.gauges().limits().dedupWindowMillis());
+
+    // then
+    assertEquals(List.of("send possible"), repeats(world, new Retry.Continue()));
+  }
+
+  @Test
+  void shouldNameARefusalOnlyIfItWouldRunTheBlock() {
+    // given
+    TestWorld world =
+        TestWorld.upgraded(
+            "workflow main { steps { task pay: bank.pay on refusal { fail no: \"no\" } } }");
+    world.failing.put("pay", "timeout");
+    world.start("{}");
+    assertFalse(namesRefusal(world));
+
+    // when
+    world.failing.put("pay", "declined");
+    world.retry(null);
+
+    // then
+    assertTrue(world.error().contains("'on refusal' has not run"), world::error);
+    assertTrue(namesRefusal(world));
+  }
+
+  private static boolean namesRefusal(TestWorld world) {
+    return effects(world, new Retry.Continue()).stream()
+        .anyMatch(it -> it.kind() == MoveEffect.Kind.REFUSAL);
+  }
+
+  private static List<MoveEffect> effects(TestWorld world, Retry way) {
     MovePreview preview =
         world.rig.engine.previewRepair(
             new Command.RetryInstance(world.instance(), way), world.rig.now);
     assertEquals(Outcome.Done.DONE, preview.outcome());
-    return preview.effects().stream()
+    return preview.effects();
+  }
+
+  private static List<String> repeats(TestWorld world, Retry way) {
+    return effects(world, way).stream()
         .filter(it -> it.kind() == MoveEffect.Kind.REPEAT || it.kind() == MoveEffect.Kind.RESEND)
         .map(
             it ->
