@@ -130,7 +130,7 @@ public final class TaggedFields {
     REPAIRED_STEP(162, true),
     /** The result of a {@link Retry.Repair}, as JSON. */
     SUPPLIED_RESULT(163, true),
-    /** The input of the instance that a start repeats with a changed input. */
+    /** The input of the instance that a restart changes, or that has completed. */
     EARLIER_INPUT(164, true),
     /** Present if a start is only checked, see {@link EngineFeature#RESTARTS_AFTER_UNDO}. */
     TRIAL_START(185, true),

@@ -20,6 +20,12 @@ public final class ForgottenIds {
     last = new Forgotten(now, Math.max(1, now - storedAt));
   }
 
+  /** Returns the time at which the last such id was stored, or 0. */
+  public long lastStoredAt() {
+    Forgotten id = last;
+    return id == null ? 0 : id.at - id.ageMillis;
+  }
+
   /** Returns the age that the last such id had, or zero if there was none in the last hour. */
   public Duration lastAge(long now) {
     Forgotten id = last;

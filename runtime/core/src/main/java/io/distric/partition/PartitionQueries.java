@@ -210,6 +210,18 @@ public final class PartitionQueries implements InstanceQueries {
   }
 
   @Override
+  public long restartsKnownSince(long now) {
+    return machines.stream()
+        .mapToLong(
+            it ->
+                Math.max(
+                    now - it.gauges().limits().dedupWindowMillis(),
+                    it.engine().forgottenIds().lastStoredAt()))
+        .max()
+        .orElse(now);
+  }
+
+  @Override
   public SignalReceipt locate(int partition, SignalReceipt earlier, PassedSignals.Sought signal) {
     return machines.get(partition).read(lists -> lists.locate(earlier, signal));
   }

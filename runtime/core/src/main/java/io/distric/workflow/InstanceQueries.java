@@ -122,6 +122,11 @@ public interface InstanceQueries {
     return Optional.empty();
   }
 
+  /** Returns the time after which the engine knows all restarts, and does not repeat them. */
+  default long restartsKnownSince(long now) {
+    return now;
+  }
+
   /** Returns whether an open instance, or one that it contains, waits for an approval. */
   default boolean awaitsApproval(UUID instance) {
     return false;

@@ -7,6 +7,7 @@ import io.distric.api.Status;
 import io.distric.command.Entry;
 import io.distric.command.TaggedFields;
 import io.distric.command.TaggedFields.Field;
+import io.distric.dsl.ast.Options;
 import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.task.TaskTraits;
@@ -30,6 +31,10 @@ import java.util.stream.Stream;
 
 /** Says which values and signals of an ended instance its new start does not get. Immutable. */
 public final class RestartLosses {
+
+  private static final String REUSES_KEY =
+      "'%s' can send the idempotency_key of an undone effect again, and its receiver would ignore"
+          + " the request";
 
   private final InstanceRecord ended;
   private final WorkflowLanguage language;
@@ -198,20 +203,69 @@ public final class RestartLosses {
     return statuses.stream();
   }
 
+  /**
+   * Lists the steps of an instance from before 3.0.0 that can send the own key of an undone effect.
+   *
+   * @param undoes whether its undo tasks run before the new start
+   */
+  public List<MoveEffect> reusedKeys(boolean undoes) {
+    Workflow root = workflows.get(ended.workflow());
+    if (root == null
+        || ended.fields().bytes(Field.END_REASON) != null
+        || ended.fields().bytes(Field.UNDONE_KEYS) != null) {
+      return List.of();
+    }
+    List<String> started =
+        ended.tasks().stream().filter(it -> it.startedAt() != 0).map(it -> it.step()).toList();
+    return root.allSteps().stream()
+        .filter(it -> started.contains(it.id()) && (undoes || mayBeUndone(it)))
+        .filter(it -> inside(it).stream().anyMatch(RestartLosses::hasUndoAndOwnKey))
+        .map(it -> new MoveEffect(Kind.DOUBT, it.id(), REUSES_KEY.formatted(it.id())))
+        .toList();
+  }
+
+  /** The record does not have the undo tasks inside loops and children. */
+  private boolean mayBeUndone(Step step) {
+    return step instanceof Step.Task
+        ? isSettledByUndo(step.id())
+        : ended.status() != Status.COMPLETED;
+  }
+
+  private static boolean hasUndoAndOwnKey(Step step) {
+    return step instanceof Step.Task task
+        && task.undo()
+            .filter(undo -> hasOwnKey(task.options()) || hasOwnKey(undo.options()))
+            .isPresent();
+  }
+
+  private static boolean hasOwnKey(Options options) {
+    return options.idempotencyKey().isPresent();
+  }
+
   private List<String> carriedIn(Step step) {
     List<String> names = new ArrayList<>();
+    for (Step inner : inside(step)) {
+      if (inner instanceof Step.Repeat loop) {
+        loop.values().forEach(it -> names.add(loop.id() + "." + it.name()));
+      }
+    }
+    return names;
+  }
+
+  /** Returns a step and those inside it, also in child workflows. */
+  private List<Step> inside(Step step) {
+    List<Step> all = new ArrayList<>();
     Map<String, Workflow> unvisited = new TreeMap<>(workflows);
     ArrayDeque<Step> next = new ArrayDeque<>(Step.all(List.of(step)));
     while (!next.isEmpty()) {
       Step inner = next.remove();
-      if (inner instanceof Step.Repeat loop) {
-        loop.values().forEach(it -> names.add(loop.id() + "." + it.name()));
-      } else if (inner instanceof Step.Child child) {
+      all.add(inner);
+      if (inner instanceof Step.Child child) {
         Workflow called = unvisited.remove(child.workflow());
         next.addAll(called == null ? List.of() : called.allSteps());
       }
     }
-    return names;
+    return all;
   }
 
   /** Removes the names of steps and values that can belong to child workflows. */

@@ -136,6 +136,13 @@ final class EndReasonsTest {
     assertHas(api.get(support, "/dead-letters/instances?end_reason=step").body(), "money.book");
     String clerk = api.key("clerk --role viewer --workflows sale");
     assertEquals("money", trouble(clerk, id).getString("step"));
+    assertEquals("money", instance(clerk, id).getJsonObject("end_reason").getString("name"));
+    String operator = api.key("desk --role operator --workflows sale");
+    String discard = "bulk discard --workflow sale --accept-effects --dry-run -o json";
+    assertHas(run(discard), "money.hold");
+    String effects = api.run(0, operator, discard).out();
+    assertHas(effects, "\"step\":\"money\"");
+    assertFalse(effects.contains("money.hold"), effects);
     assertFalse(api.get(clerk, "/instances").body().contains(trouble.getString("text")));
     LocalCluster.await(
         "the gauge",

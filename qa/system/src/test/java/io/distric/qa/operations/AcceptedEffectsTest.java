@@ -2,6 +2,7 @@ package io.distric.qa.operations;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -23,6 +24,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -198,6 +200,84 @@ final class AcceptedEffectsTest {
     assertEquals(List.of(1L, 0L, 0L), counts(retried));
   }
 
+  @Test
+  void shouldNotStartAnInstanceASecondTimeAfterTheDedupWindow() throws Exception {
+    String[] window = {"coordinate.dedupWindow", "1s"};
+    try (LocalNode other = LocalNode.start(dir.resolve("short"), "rules: []", window)) {
+      // given
+      Client own = applied(other, WORKFLOWS);
+      List<InstanceHandle> all = List.of(own.run("undone", Map.of()), own.run("undone", Map.of()));
+      all.forEach(it -> assertEquals(Status.COMPENSATED, it.await(LONG).status()));
+      String successor = all.getFirst().retry().id();
+      LocalCluster.await(
+          "the node has forgotten the retry",
+          () -> {
+            // The engine forgets ids when it applies an entry.
+            var _ = own.run("leg", Map.of());
+            var refused =
+                assertThrows(
+                    ProblemException.class, () -> all.getFirst().previewRestart(null, Set.of()));
+            assertTrue(refused.getMessage().contains(successor), refused::getMessage);
+            return refused.getMessage().contains("restart that one");
+          });
+      assertEquals(Status.COMPENSATED, own.instance(successor).await(LONG).status());
+      InstanceFilter filter = InstanceFilter.ALL.workflow("undone").where("status", "compensated");
+
+      // when
+      BulkAction again = bulk(own, BulkRequest.retry(null).where(filter));
+
+      // then
+      assertEquals(List.of(2L, 1L, 0L), counts(again));
+      assertTrue(again.json().toString().contains(successor), again::toString);
+      assertThrows(ProblemException.class, () -> all.getFirst().retry());
+    }
+  }
+
+  @Test
+  void shouldRefuseTheFilterOfReasonsInBulkBeforeTheUpgradeIsFinished() throws Exception {
+    try (LocalNode old = LocalNode.start(12, dir.resolve("old"), "rules: []")) {
+      // given
+      Client own = Client.builder().url(old.node().url()).build();
+      BulkRequest request =
+          BulkRequest.discard().where(InstanceFilter.ALL.where("end_reason", "fail"));
+
+      // when
+      var refused = assertThrows(ProblemException.class, () -> bulk(own, request));
+
+      // then
+      assertTrue(
+          refused.getMessage().contains("'end_reason' until the upgrade"), refused::getMessage);
+    }
+  }
+
+  @Test
+  void shouldNeedTheRightToStartOnlyForAnotherInputOrACompletedInstance() throws Exception {
+    // given
+    String open =
+        "workflow guarded { input { fails: boolean } %s steps { if input.fails { task x: core.fail"
+            + " } } }";
+    var _ = applied(node, open.formatted(""));
+    InstanceHandle failed = ended("guarded", Map.of("fails", true));
+    InstanceHandle completed = ended("guarded", Map.of("fails", false));
+    var _ = applied(node, open.formatted("allow { start: [] }"));
+    assertThrows(ProblemException.class, () -> failed.restart(Map.of("fails", false)));
+    assertThrows(ProblemException.class, completed::restart);
+
+    // when
+    Instance successor = failed.restart();
+
+    // then
+    assertNotEquals(failed.id(), successor.id());
+  }
+
+  private static Client applied(LocalNode target, String workflows) throws Exception {
+    Path file = Files.writeString(dir.resolve("more.distric"), workflows);
+    Console console = new Console();
+    assertEquals(
+        0, console.run("apply -f " + file + " --url " + target.node().url()), console::err);
+    return Client.builder().url(target.node().url()).build();
+  }
+
   private static InstanceHandle ended(String workflow, Map<String, Object> input) {
     InstanceHandle instance = client.run(workflow, input);
     var _ = instance.await(LONG);
@@ -205,7 +285,11 @@ final class AcceptedEffectsTest {
   }
 
   private static BulkAction bulk(BulkRequest request) {
-    return client.bulkActions().await(client.bulkActions().start(request).id(), _ -> {});
+    return bulk(client, request);
+  }
+
+  private static BulkAction bulk(Client sender, BulkRequest request) {
+    return sender.bulkActions().await(sender.bulkActions().start(request).id(), _ -> {});
   }
 
   private static List<Long> counts(BulkAction action) {

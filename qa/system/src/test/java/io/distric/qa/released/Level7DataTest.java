@@ -84,6 +84,7 @@ final class Level7DataTest {
       HttpResponse<String> redriven = post(node, redrive, "{\"instances\":[\"" + id + "\"]}");
       assertHas(LocalNode.object(redriven).getJsonArray("results").encode(), "need new keys");
       awaitDeadLetters(node);
+      assertHas(run(0, "dead-letter redrive --dry-run " + id + ACCEPT, node), id + " possible");
       assertHas(run(0, "dead-letter redrive " + id + ACCEPT, node), "done");
       awaitDeadLetters(node);
       run(0, "instance move " + id + " --retry" + ACCEPT, node);

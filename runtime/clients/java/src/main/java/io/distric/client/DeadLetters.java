@@ -150,6 +150,12 @@ public final class DeadLetters {
         Request.post("/dead-letters/retry").query("dry_run", true).withoutEffect(), instanceIds);
   }
 
+  /** Does the same for {@link #retryAcceptingUnrecordedEffects}. */
+  public List<OperationResult> previewRetryAcceptingUnrecordedEffects(List<String> instanceIds) {
+    Request request = Request.post("/dead-letters/retry").query(Move.ACCEPT_UNRECORDED, true);
+    return change(request.query("dry_run", true).withoutEffect(), instanceIds);
+  }
+
   /** Returns the results and the effects that {@link #discard} would have, and changes nothing. */
   public List<OperationResult> previewDiscard(List<String> instanceIds) {
     return change(

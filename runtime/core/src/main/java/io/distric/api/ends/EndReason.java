@@ -75,6 +75,15 @@ public record EndReason(Kind kind, String name) {
     return fields.with(Field.END_REASON, toText());
   }
 
+  /** Returns the reason without the steps of child workflows. */
+  public EndReason outsideChildren() {
+    return switch (kind) {
+      case RULE, CLIENT, REPLACED -> this;
+      case FINISH, FAIL, ESCALATE, STEP, TIMEOUT, DEADLINE, ERROR ->
+          new EndReason(kind, name.split("\\.", 2)[0]);
+    };
+  }
+
   /** Returns the reason as the parent sees it, whose step with an id runs the child. */
   public EndReason inChild(String step) {
     return switch (kind) {

@@ -118,6 +118,12 @@ final class BulkActions {
               "a bulk action cannot start instances again until the upgrade is finished; run"
                   + " 'distric cluster finish-upgrade', or restart them one by one"));
     }
+    if (!isUpgraded() && request.filter().end().reason() != null) {
+      throw new RefusedException(
+          ProblemCode.NOT_POSSIBLE.problem(
+              "a bulk action cannot have the filter 'end_reason' until the upgrade is finished; run"
+                  + " 'distric cluster finish-upgrade', or use 'error_code' or 'failed_step'"));
+    }
     String unique =
         sender.name() + '\n' + sender.workflows() + '\n' + (key == null ? UUID.randomUUID() : key);
     String id = Sha256.hex(unique).substring(0, ID_LENGTH);

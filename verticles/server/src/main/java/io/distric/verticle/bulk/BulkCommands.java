@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Applies the operation of a bulk action to single instances, through the services that requests
@@ -80,10 +81,23 @@ record BulkCommands(
     };
   }
 
-  private static boolean isCancelled(InstanceRecord instance, BulkOperation.Cancel cancel) {
+  static boolean isCancelled(InstanceRecord instance, BulkOperation.Cancel cancel) {
     Event.Failure error = instance.error();
     return instance.status() == Status.CANCELLED
-        || (!cancel.now() && error != null && error.code().equals("cancelled"));
+        || (!cancel.now()
+            && isCancellation(error)
+            && (!hasStepWithSameCode(instance)
+                || (error != null && error.message().startsWith(cancel.reason()))));
+  }
+
+  private static boolean isCancellation(Event.@Nullable Failure error) {
+    return error != null && error.code().equals("cancelled");
+  }
+
+  /** An open instance has no reason of its end yet, and a partner can answer with any code. */
+  private static boolean hasStepWithSameCode(InstanceRecord instance) {
+    return instance.tasks().stream()
+        .anyMatch(it -> it.status() == Status.FAILED && isCancellation(it.error()));
   }
 
   /** A dead letter that its retry has compensated has ended at another time. */

@@ -1,6 +1,7 @@
 package io.distric.verticle.bulk;
 
 import io.distric.access.Client;
+import io.distric.access.KeyScope;
 import io.distric.access.NamePatterns;
 import io.distric.access.Sha256;
 import io.distric.access.Token;
@@ -43,9 +44,18 @@ public record BulkSender(
         .orElse("");
   }
 
-  /** Returns the client, without the scope. */
+  /** Returns the client. Of its scope, it has only the workflows. */
   public Client client() {
-    return Client.person(name, displayName, roles, "");
+    Client it = Client.person(name, displayName, roles, "");
+    return new Client(
+        it.name(),
+        it.roles(),
+        it.events(),
+        it.namedRoles(),
+        it.displayName(),
+        it.groupsNote(),
+        new KeyScope(workflows, NamePatterns.ALL, NamePatterns.ALL, null, false),
+        it.membership());
   }
 
   /** A key with a scope sees only its own actions, because others name other workflows. */

@@ -20,6 +20,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -90,13 +91,19 @@ record BulkStep(
         return false;
       }
       progress.matched(part.instances().stream().map(InstanceRecord::id).toList());
+      Map<UUID, UUID> restarted =
+          request.operation().retries()
+              ? commands.repairs().oldRestarts(part.instances())
+              : Map.of();
       for (InstanceRecord instance : part.instances()) {
-        if (commands.hasEffect(order, request.operation(), instance, instance.completedAt())) {
+        if (restarted.containsKey(instance.id())
+            || commands.hasEffect(order, request.operation(), instance, instance.completedAt())) {
           needless++;
           if (request.operation().retries()) {
             commands
                 .queries()
                 .restartOf(instance.id())
+                .or(() -> Optional.ofNullable(restarted.get(instance.id())))
                 .ifPresent(it -> progress.tally().addEffects(it, List.of(SUCCESSOR)));
           }
         } else {
@@ -111,11 +118,12 @@ record BulkStep(
   }
 
   private void act() throws InterruptedException {
-    if (request.operation().action() != null) {
-      commands.repairs().catchUp();
-    }
+    Function<UUID, Optional<Problem>> stale =
+        request.operation().action() == null ? _ -> Optional.empty() : commands.repairs().catchUp();
     Map<UUID, FutureTask<List<MoveEffect>>> results = new LinkedHashMap<>();
-    progress.inflight().forEach(target -> results.put(target.id(), new FutureTask<>(task(target))));
+    progress
+        .inflight()
+        .forEach(target -> results.put(target.id(), new FutureTask<>(task(target, stale))));
     List<List<UUID>> groups =
         request.operation().retries()
             ? RetryOrder.groups(results.keySet(), commands.queries())
@@ -171,11 +179,15 @@ record BulkStep(
     }
   }
 
-  private Callable<List<MoveEffect>> task(BulkProgress.Target target) {
+  private Callable<List<MoveEffect>> task(
+      BulkProgress.Target target, Function<UUID, Optional<Problem>> stale) {
     if (request.dryRun()) {
       return () -> commands.preview(order, request.operation(), target.id());
     }
-    return () -> commands.apply(order, request, target);
+    return () -> {
+      RefusedException.ifPresent(stale.apply(target.id()));
+      return commands.apply(order, request, target);
+    };
   }
 
   private static @Nullable Problem problem(Future<?> result) {

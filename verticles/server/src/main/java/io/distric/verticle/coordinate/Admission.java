@@ -307,8 +307,7 @@ final class Admission {
       }
       // An operator's restart takes the place of an ended instance, such as a dead letter.
       if (refusesStarts
-          && starts(message).stream()
-              .anyMatch(it -> it.fields().bytes(Field.EARLIER_INPUT) == null)) {
+          && starts(message).stream().anyMatch(it -> it.fields().text(Field.RETRIED_BY) == null)) {
         return MessageLimit.DEAD_LETTERS;
       }
       return exceedsPriority(message) && !mayFreeRoom(message) ? MessageLimit.PRIORITIES : null;

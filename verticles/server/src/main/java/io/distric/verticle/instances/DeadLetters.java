@@ -139,12 +139,13 @@ public final class DeadLetters {
       throws IOException {
     RepairAction action =
         retries ? new RepairAction.Continue(new Retry.Continue()) : new RepairAction.Discard();
-    Optional<Problem> unconfirmed = gateway.catchUp().join();
+    Function<UUID, Optional<Problem>> stale = repairs.catchUp();
     Results results = new Results(new LinkedHashMap<>(), new LinkedHashMap<>());
     for (UUID id : ids) {
       try {
+        RefusedException.ifPresent(stale.apply(id));
         if (partition(id, client.scope().workflows()).isEmpty()) {
-          throw new RefusedException(unconfirmed.orElseGet(() -> missing(id)));
+          throw new RefusedException(missing(id));
         }
         RefusedException.ifPresent(retries ? obstacleOfRetry(id) : Optional.empty());
         List<MoveEffect> effects = repairs.previewLocally(id, action, client);

@@ -12,6 +12,7 @@ import io.distric.verticle.gateway.Changed;
 import io.distric.verticle.gateway.PartitionGateway;
 import io.distric.verticle.refusal.RefusedException;
 import io.distric.verticle.repair.Acceptance;
+import io.distric.verticle.repair.OldRestarts;
 import io.distric.verticle.repair.RepairAction;
 import io.distric.verticle.repair.RepairWarnings;
 import io.distric.workflow.InstanceQueries;
@@ -21,12 +22,15 @@ import io.distric.workflow.outcome.MovePreview;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -114,15 +118,49 @@ public record InstanceRepairs(
   }
 
   /**
-   * Lets the next dry runs see all acknowledged changes. A partition without a leader refuses
-   * later.
+   * Lets the next dry runs see all acknowledged changes.
+   *
+   * @return says for an instance why this node can have an old state of it. A closed instance
+   *     depends on all partitions
    */
-  public void catchUp() {
-    var _ = gateway.catchUp().join();
+  public Function<UUID, Optional<Problem>> catchUp() {
+    List<Optional<Problem>> problems =
+        IntStream.range(0, gateway.partitions()).mapToObj(gateway::confirm).toList().stream()
+            .map(CompletableFuture::join)
+            .toList();
+    Optional<Problem> first = problems.stream().flatMap(Optional::stream).findFirst();
+    return id -> {
+      if (first.isEmpty()) {
+        return first;
+      }
+      OptionalInt open = queries.partition(id);
+      OptionalInt partition = open.isPresent() ? open : queries.deadLetterPartition(id);
+      return partition.isPresent() ? problems.get(partition.getAsInt()) : first;
+    };
+  }
+
+  /** See {@link OldRestarts#of}. */
+  public Map<UUID, UUID> oldRestarts(List<InstanceRecord> ended) throws IOException {
+    return OldRestarts.of(ended, queries, gateway.clock().millis());
+  }
+
+  /** Refuses a second new start that the engine would not notice any more. */
+  void requireNoOldRestart(UUID id, RepairAction action) throws IOException {
+    Optional<InstanceRecord> ended = queries.find(id);
+    boolean starts =
+        action instanceof RepairAction.Restart
+            || action instanceof RepairAction.Continue(Retry.Continue _);
+    UUID successor = starts ? oldRestarts(ended.stream().toList()).get(id) : null;
+    if (successor != null) {
+      throw Instances.refused(
+          ended.orElseThrow(),
+          "cannot start again, because instance %s has already taken its place; restart that one"
+              .formatted(successor));
+    }
   }
 
   /**
-   * Runs an action. Call {@link #catchUp} first.
+   * Runs an action. Call it only if {@link #catchUp} has no problem for the instance.
    *
    * @param warnings is told of a part of the action that has failed
    */

@@ -23,6 +23,7 @@ import io.distric.workflow.outcome.MoveEffect;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -149,7 +150,7 @@ final class InstanceRestarts {
       RepairAction undoing = new RepairAction.Continue(new Retry.UndoOnly());
       requireUndoable(ended, effects, repairs.previewLocally(id, undoing, client));
     }
-    return effects.list(undo, resendsSignals);
+    return list(effects, ended);
   }
 
   private static void requireUndoable(
@@ -168,7 +169,7 @@ final class InstanceRestarts {
       return instance;
     }
     DeadLetter failed = deadLetter(instance);
-    check.accept(effects(failed.forNewStart, instance).list(true, resendsSignals));
+    check.accept(list(effects(failed.forNewStart, instance), instance));
     Instances.requireFirst(send(failed.forNewStart, Instances.TRIAL), instance, "was not undone");
     try {
       gateway.submit(
@@ -247,8 +248,7 @@ final class InstanceRestarts {
   private Done start(InstanceRecord source, InstanceRecord shown, Consumer<List<MoveEffect>> check)
       throws IOException {
     // A repeated request starts nothing, and so has no effects.
-    List<MoveEffect> effects =
-        isReplaced(shown) ? List.of() : effects(source, shown).list(undo, resendsSignals);
+    List<MoveEffect> effects = isReplaced(shown) ? List.of() : list(effects(source, shown), shown);
     check.accept(effects);
     Receipt receipt = send(source, TaggedFields.NONE);
     Changed<InstanceRecord> started = instances.started(receipt);
@@ -272,6 +272,20 @@ final class InstanceRestarts {
     return instances.effectsOfNewStart(source, shown, input(source), client);
   }
 
+  private List<MoveEffect> list(RestartEffects effects, InstanceRecord shown) {
+    List<MoveEffect> all = new ArrayList<>();
+    if (repairs.isUpgraded().getAsBoolean()) {
+      all.addAll(instances.losses(shown).reusedKeys(undo));
+    }
+    all.addAll(effects.list(undo, resendsSignals));
+    return all;
+  }
+
+  /** A retry could repeat any other instance with its input, and needs no right to start it. */
+  private boolean isNewStart(InstanceRecord ended) {
+    return order != null && (order.input() != null || ended.status() == Status.COMPLETED);
+  }
+
   private byte[] input(InstanceRecord ended) {
     String given = order == null ? null : order.input();
     return given == null ? ended.input() : given.getBytes(StandardCharsets.UTF_8);
@@ -283,7 +297,7 @@ final class InstanceRestarts {
       return instances.startAgain(
           ended,
           input(ended),
-          order == null ? fields : fields.withBytes(Field.EARLIER_INPUT, ended.input()),
+          isNewStart(ended) ? fields.withBytes(Field.EARLIER_INPUT, ended.input()) : fields,
           client);
     } catch (RefusedException e) {
       throw e.problem().code().equals(ProblemCode.KEY_REUSED.code())

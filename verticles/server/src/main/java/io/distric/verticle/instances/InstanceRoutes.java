@@ -11,6 +11,7 @@ import io.distric.api.InstanceSearch;
 import io.distric.api.SentInputs;
 import io.distric.api.ShownState;
 import io.distric.api.StandingEffects;
+import io.distric.api.ends.EndReason;
 import io.distric.api.ends.Trouble;
 import io.distric.codec.JsonText;
 import io.distric.verticle.gateway.Changed;
@@ -182,6 +183,9 @@ public final class InstanceRoutes implements Routes {
     visible = stranded == null ? visible : stranded.withoutChildren().addAsStranded(visible);
     StandingEffects uncounted = StandingEffects.uncounted(instance);
     visible = uncounted == null ? visible : uncounted.withoutChildren().addAsUncounted(visible);
+    EndReason reason = EndReason.of(instance.fields());
+    visible =
+        reason == null ? visible : visible.with(reason.outsideChildren().addTo(visible.fields()));
     List<Trouble> troubles =
         Trouble.of(instance.fields()).stream().map(InstanceRoutes::outsideChildren).toList();
     return visible.with(Trouble.addTo(visible.fields(), troubles));

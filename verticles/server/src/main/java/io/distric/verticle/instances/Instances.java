@@ -227,7 +227,7 @@ public final class Instances {
         shown, InstanceRoutes.visibleTo(client, shown), detached, reached, named);
   }
 
-  private RestartLosses losses(InstanceRecord ended) {
+  RestartLosses losses(InstanceRecord ended) {
     return new RestartLosses(
         ended, workflows.apply(ended.workflow()).definitions(), DefinitionReader::read);
   }

@@ -114,8 +114,9 @@ record OperatorRoutes(InstanceRepairs repairs, InstanceRoutes answers, BlockingR
 
   private JsonText preview(Call call, UUID id, RepairAction action, String name)
       throws IOException {
-    repairs.catchUp();
-    List<MoveEffect> effects = repairs.preview(within(call, id), action, call.client());
+    var _ = repairs.catchUp();
+    repairs.requireNoOldRestart(within(call, id), action);
+    List<MoveEffect> effects = repairs.preview(id, action, call.client());
     AuditedActions.describe(call, List.of("done: dry run of " + name + " of instance " + id));
     return MoveEffectJson.add(answers.json(call, repairs.instances().find(id)), effects);
   }
@@ -135,9 +136,9 @@ record OperatorRoutes(InstanceRepairs repairs, InstanceRoutes answers, BlockingR
 
   private Done run(Call call, UUID id, RepairAction action, Acceptance accepted)
       throws IOException {
-    repairs.catchUp();
-    Done done =
-        repairs.apply(within(call, id), action, accepted, call.client(), call.warnings()::add);
+    RefusedException.ifPresent(repairs.catchUp().apply(id));
+    repairs.requireNoOldRestart(within(call, id), action);
+    Done done = repairs.apply(id, action, accepted, call.client(), call.warnings()::add);
     Losses.warnings(done.effects(), accepted).forEach(call.warnings()::add);
     return done;
   }

@@ -223,7 +223,9 @@ public final class DeadLetterCommand implements CliCommand {
       return dryRun ? letters.previewDiscard(some) : letters.discard(some);
     }
     if (dryRun) {
-      return letters.previewRetry(some);
+      return acceptUnrecorded
+          ? letters.previewRetryAcceptingUnrecordedEffects(some)
+          : letters.previewRetry(some);
     }
     return acceptUnrecorded ? letters.retryAcceptingUnrecordedEffects(some) : letters.retry(some);
   }
