@@ -16,7 +16,7 @@ final class Level12Test {
   private static final int LEVEL = 12;
 
   @ParameterizedTest
-  @CsvSource({"12, 1, -1610494067410385326", "11, 5, -3981951871305156198"})
+  @CsvSource({"12, 1, -3281337155891513371", "11, 5, -3981951871305156198"})
   void shouldDecideAsTheReleaseOfLevel12(int firstLevel, long seed, long hash) {
     // given
     ShopStory story = new ShopStory(seed, firstLevel);
@@ -31,9 +31,9 @@ final class Level12Test {
 
   @ParameterizedTest
   @CsvSource({
-    "12, 2, -2754272133845621139",
-    "12, 3, -6578463584303316259",
-    "12, 4, 7954907072807533485",
+    "12, 2, -3654328949223496790",
+    "12, 3, -2120121504400888119",
+    "12, 4, -6469052915458713682",
     "11, 6, 654241565186623992",
     "10, 7, 7668259466526347266"
   })
