@@ -377,8 +377,7 @@ public sealed interface Step
    *
    * @param code code of the error
    * @param message message of the error; empty: one that names the step
-   * @param escalates whether it is written {@code escalate}: it undoes nothing, and leaves the
-   *     instance to an operator
+   * @param escalates whether it undoes nothing, and leaves the instance to an operator
    */
   record Fail(
       String id,

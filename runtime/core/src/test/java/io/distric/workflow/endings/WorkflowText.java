@@ -90,8 +90,10 @@ final class WorkflowText {
     line("task %s: %s { at: \"%s\" }%s".formatted(task.id(), type, place, options));
     depth++;
     if (task.has(Trait.UNDO) || (task.has(Trait.LATER_UNDO) && version > 1)) {
-      String undo = "undo { task %s: partner.refund { at: \"%s\" }%s }";
-      line(undo.formatted(UNDO + task.id(), place, with(TIMEOUT, retry, key.formatted(UNDO))));
+      String undo =
+          "undo { task %s: partner.refund { at: \"%s\" }%s }"
+              .formatted(UNDO + task.id(), place, with(TIMEOUT, retry, key.formatted(UNDO)));
+      line(undo);
     } else if (task.has(Trait.EMPTY_UNDO)) {
       line("undo {}");
     }

@@ -54,8 +54,9 @@ final class RefusalBlockTest {
   void shouldTakeAnAmbiguousStatusForARefusalOnlyIfTheTaskListsIt(
       String listed, String code, String requests) {
     // given
-    String steps = "A undo { U } P with { refusals: [%s] } on refusal { B continue }";
-    TestWorld world = TestWorld.upgraded(tasks(steps.formatted(listed)));
+    String steps =
+        "A undo { U } P with { refusals: [%s] } on refusal { B continue }".formatted(listed);
+    TestWorld world = TestWorld.upgraded(tasks(steps));
     world.failingInTurn.put("P", new ArrayDeque<>(List.of(code)));
 
     // when

@@ -192,10 +192,11 @@ final class OutcomeTableTest {
           mock bank.hold => {}
           expect workflow hire %s
         }
-        """;
+        """
+            .formatted(expected);
 
     // when
-    int found = run(HIRE + test.formatted(expected), "--coverage 0");
+    int found = run(HIRE + test, "--coverage 0");
 
     // then
     String printed = console.out() + console.err();

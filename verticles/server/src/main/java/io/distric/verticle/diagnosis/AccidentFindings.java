@@ -31,7 +31,10 @@ public final class AccidentFindings {
         new StringBuilder(
             "'distric instance list %s' lists them. Correct the cause".formatted(filter));
     if (rise.failed() > 0) {
-      advice.append(". 'distric bulk retry %s' continues the dead letters".formatted(filter));
+      advice
+          .append(". 'distric bulk retry %s' continues the dead letters".formatted(filter))
+          .append(
+              " in their own version; 'distric bulk move --retry' takes them to a corrected one");
     }
     if (rise.failed() < rise.accidents()) {
       advice.append(

@@ -107,16 +107,7 @@ public final class LegacyRules implements EffectRules {
 
   @Override
   public void afterOnFailure(InstanceDraft instance) {
-    if (!undoAfterOnFailure(instance)) {
-      Endings.endAs(instance, instance.isCompensating() ? Status.COMPENSATED : Status.FAILED);
-    }
-  }
-
-  /**
-   * Runs the undos that a move has added during {@code on_failure}. Returns whether there are some.
-   */
-  private static boolean undoAfterOnFailure(InstanceDraft instance) {
-    return false;
+    Endings.endAs(instance, instance.isCompensating() ? Status.COMPENSATED : Status.FAILED);
   }
 
   @Override

@@ -181,7 +181,9 @@ public final class LeftEffects {
       boolean isInside =
           places.stream().anyMatch(it -> place.startsWith(it + ".") || place.startsWith(it + "["));
       if (skips && effect.undo != null && places.contains(effect.prefix + effect.undo.step())) {
-        left.add(effect.left("its undo '" + effect.undo.step() + "' is skipped"));
+        left.add(
+            effect.left(
+                "its undo '" + effect.undo.step() + "' is skipped, so it counts as undone"));
       } else if (skips ? isInside || places.contains(place) : isInside && !effect.certain) {
         left.add(effect.left("the instance goes on without its step"));
       }
