@@ -73,16 +73,12 @@ final class RepeatWarningsTest {
       textBlock =
           """
           503 | instance retry ID --from quote --dry-run | repeat pay
-          503 | instance retry ID --from quote           | can run again: pay.
-          503 | bulk retry --workflow NAME --from quote  | 1 repeat pay
           503 | instance restart ID --body {} --dry-run  | repeat pay start
-          504 | instance retry ID --dry-run              | repeat fee (possible after status 504)
-          524 | instance retry ID --dry-run              | repeat fee (possible after status 524)
-          502 | instance retry ID                        | again: fee (possible after status 502)
+          504 | instance retry ID --dry-run              | resend fee (possible after status 504)
+          524 | instance retry ID --dry-run              | resend fee (possible after status 524)
           500 | instance restart ID --body {} --dry-run  | repeat fee (possible after status 500)
-          504 | instance restart ID --body {}            | again: fee (possible after status 504)
-          504 | bulk retry --workflow NAME --dry-run     | 1 repeat fee possible
-          504 | dead-letter redrive --workflow NAME      | again: fee (possible after status 504)
+          504 | bulk retry --workflow NAME --dry-run     | 1 resend fee possible
+          502 | dead-letter redrive --workflow NAME --dry-run | resend fee (possible after status 502)
           504 | instance why ID                          | task 'fee' got status 504
           """)
   void shouldNameTheEffect(int status, String command, String expected) throws Exception {
@@ -91,11 +87,26 @@ final class RepeatWarningsTest {
   }
 
   @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          503 | instance retry ID --from quote          | 5 | a second time: pay
+          503 | bulk retry --workflow NAME --from quote | 1 | a second time: pay
+          504 | instance restart ID --body {}           | 5 | a second time: pay, fee (possible)
+          """)
+  void shouldRefuseToRepeatTheEffect(int status, String command, int exitCode, String expected)
+      throws Exception {
+    String printed = afterFailure(EXCHANGE, status, command, exitCode);
+    assertTrue(printed.contains(expected), printed);
+  }
+
+  @ParameterizedTest
   @CsvSource({"instance retry ID --dry-run", "instance restart ID --body {} --dry-run"})
   void shouldNotNameATaskThatOnlyReads(String command) throws Exception {
     String printed =
         afterFailure(EXCHANGE.replace("retry:", "read_only: true, retry:"), 504, command);
-    assertFalse(printed.contains("repeat fee"), printed);
+    assertFalse(printed.contains("repeat fee") || printed.contains("resend fee"), printed);
   }
 
   @ParameterizedTest
@@ -107,21 +118,27 @@ final class RepeatWarningsTest {
   }
 
   private static String afterFailure(String workflow, int status, String command) throws Exception {
+    return afterFailure(workflow, status, command, 0);
+  }
+
+  private static String afterFailure(String workflow, int status, String command, int exitCode)
+      throws Exception {
     String name = "fx" + WORKFLOWS.incrementAndGet();
     FIRST_STATUS.put("/" + name + "/fee", status);
     String url = "http://127.0.0.1:" + bank.getAddress().getPort() + "/" + name;
     run(
+        0,
         "apply -f "
             + Files.writeString(
                 dir.resolve("fx.distric"), workflow.replace("NAME", name).replace("URL", url)));
     InstanceHandle failed = Client.builder().url(node.node().url()).build().run(name, Map.of());
     assertEquals(Status.FAILED, failed.await(Duration.ofMinutes(2)).status());
-    return run(command.replace("ID", failed.id()).replace("NAME", name));
+    return run(exitCode, command.replace("ID", failed.id()).replace("NAME", name));
   }
 
-  private static String run(String command) {
+  private static String run(int exitCode, String command) {
     Console console = new Console();
-    assertEquals(0, console.run(command + " --url " + node.node().url()), console::err);
+    assertEquals(exitCode, console.run(command + " --url " + node.node().url()), console::err);
     return (console.out() + console.err()).replaceAll("\\s+", " ");
   }
 }

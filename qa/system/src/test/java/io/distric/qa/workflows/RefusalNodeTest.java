@@ -86,6 +86,7 @@ final class RefusalNodeTest {
       // when
       String preview = post(restarted, id + "/retry/dry-run");
       String answer = post(restarted, id + "/retry");
+      var _ = post(restarted, id + "/retry?accept_effects=true");
 
       // then
       awaitStatus(restarted, id, "completed");
