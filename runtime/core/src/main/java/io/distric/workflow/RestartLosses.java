@@ -33,7 +33,7 @@ import java.util.stream.Stream;
 public final class RestartLosses {
 
   private static final String REUSES_KEY =
-      "'%s' can send the idempotency_key of an undone effect again, and its receiver would ignore"
+      "can send the idempotency_key of an undone effect again, and its receiver would ignore"
           + " the request";
 
   private final InstanceRecord ended;
@@ -220,7 +220,7 @@ public final class RestartLosses {
     return root.allSteps().stream()
         .filter(it -> started.contains(it.id()) && (undoes || mayBeUndone(it)))
         .filter(it -> inside(it).stream().anyMatch(RestartLosses::hasUndoAndOwnKey))
-        .map(it -> new MoveEffect(Kind.DOUBT, it.id(), REUSES_KEY.formatted(it.id())))
+        .map(it -> new MoveEffect(Kind.DOUBT, it.id(), "'" + it.id() + "' " + REUSES_KEY))
         .toList();
   }
 

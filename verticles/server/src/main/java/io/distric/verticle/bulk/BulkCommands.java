@@ -82,12 +82,8 @@ record BulkCommands(
   }
 
   static boolean isCancelled(InstanceRecord instance, BulkOperation.Cancel cancel) {
-    Event.Failure error = instance.error();
     return instance.status() == Status.CANCELLED
-        || (!cancel.now()
-            && isCancellation(error)
-            && (!hasStepWithSameCode(instance)
-                || (error != null && error.message().startsWith(cancel.reason()))));
+        || (!cancel.now() && isCancellation(instance.error()) && !hasStepWithSameCode(instance));
   }
 
   private static boolean isCancellation(Event.@Nullable Failure error) {

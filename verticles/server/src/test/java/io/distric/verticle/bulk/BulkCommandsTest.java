@@ -14,13 +14,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class BulkCommandsTest {
 
   @ParameterizedTest
-  @CsvSource({
-    "declined,  another operator,     true",
-    "cancelled, the trip is off,      false",
-    "cancelled, clean-up; it had ..., true"
-  })
-  void shouldNotTakeTheErrorCodeOfAPartnerForACancellation(
-      String codeOfTask, String message, boolean expected) {
+  @CsvSource({"declined, true", "cancelled, false"})
+  void shouldNotTakeTheErrorCodeOfAPartnerForACancellation(String codeOfTask, boolean expected) {
     // given
     UUID id = new UUID(0, 1);
     Event.Failure ofTask = new Event.Failure(codeOfTask, "the trip is off");
@@ -37,7 +32,7 @@ final class BulkCommandsTest {
             "",
             new byte[0],
             null,
-            new Event.Failure("cancelled", message),
+            new Event.Failure("cancelled", "the trip is off"),
             1,
             0,
             List.of(task),

@@ -166,14 +166,7 @@ public final class Retries {
               : rules.resetSteps(decision.context(), next, anew);
       decision.consequences.addAll(ForgottenProgress.of(next, reset, decision.view(next).scope()));
       if (state.isTrial()) {
-        long remembered = decision.now() - state.limits.dedupWindowMillis();
-        decision.consequences.addAll(
-            new RepeatedEffects(decision.view(next).scope(), remembered)
-                .of(reset, rules.retriesOnlyUndos(failed)));
-      }
-      if (state.isTrial() && !rules.retriesOnlyUndos(failed)) {
-        decision.consequences.addAll(left(decision, reset).ofRetry(decision.consequences));
-        decision.consequences.addAll(RetryProspects.of(next, decision.view(reset)));
+        predict(decision, next, reset, rules.retriesOnlyUndos(failed));
       }
       Starts.retry(decision.draft(SignalWork.retried(decision, failed, reset, anew)), state.keys);
     }
@@ -193,6 +186,18 @@ public final class Retries {
           left(decision, failed).ofRepair(repairs.places(), repair.result() == null));
     }
     return repaired;
+  }
+
+  /** Adds the effects that only a dry run lists. */
+  private void predict(
+      Decision decision, InstanceState failed, InstanceState reset, boolean onlyUndos) {
+    long remembered = decision.now() - state.limits.dedupWindowMillis();
+    decision.consequences.addAll(
+        new RepeatedEffects(decision.view(failed).scope(), remembered).of(reset, onlyUndos));
+    if (!onlyUndos) {
+      decision.consequences.addAll(left(decision, reset).ofRetry(decision.consequences));
+      decision.consequences.addAll(RetryProspects.of(failed, decision.view(reset)));
+    }
   }
 
   private static LeftEffects left(Decision decision, InstanceState failed) {
