@@ -20,6 +20,9 @@ final class Judge {
   /** The ends behind whose scopes the workflow has not gone on. */
   final List<End> ends = new ArrayList<>();
 
+  /** The commits that an end has kept from passing. No event shows that a retry passes them. */
+  private final List<Place> uncommitted = new ArrayList<>();
+
   private final Place main;
   private final Facts facts;
   private final Journal journal;
@@ -71,10 +74,13 @@ final class Judge {
   }
 
   private void completed(Place place, String signal) {
+    Place next = place.next();
     if (hasEnd(place.is(Kind.WORKFLOW) ? place.parent() : place)) {
+      if (next != null && next.is(Kind.COMMIT)) {
+        uncommitted.add(next);
+      }
       return;
     }
-    Place next = place.next();
     if (next != null && next.is(Kind.COMMIT)) {
       facts.marks.put(next, YES);
     }
@@ -316,8 +322,13 @@ final class Judge {
   private boolean awaitsLaterUndo(End end, Effect effect) {
     return facts.standingIn(end.scope).stream()
         .filter(it -> it.undo != Effect.Undo.FAILED && effect.place.isBefore(it.place))
-        .filter(it -> !facts.wasRepaired || !effect.place.fork(it.place).is(Kind.FOREACH))
+        // A repair can have sent the request of an earlier element or round last.
+        .filter(it -> !facts.wasRepaired || !isLoop(effect.place.fork(it.place)))
         .anyMatch(it -> undoes(end, it) == YES);
+  }
+
+  private static boolean isLoop(Place place) {
+    return place.is(Kind.FOREACH) || place.is(Kind.REPEAT);
   }
 
   private void wentOnBehind(End end) {
@@ -457,6 +468,7 @@ final class Judge {
   /** Notes a repair that the engine has accepted. */
   void repaired() {
     facts.wasRepaired = true;
+    uncommitted.forEach(it -> facts.marks.putIfAbsent(it, MAYBE));
     facts.effects.forEach(it -> it.isAccepted = true);
     facts.hadFailedHandler |= !facts.failedHandlers.isEmpty();
     facts.failedHandlers.clear();

@@ -7,6 +7,7 @@ import io.distric.workflow.decide.draft.InstanceDraft;
 import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.state.effects.End;
 import io.distric.workflow.state.effects.EndCause;
+import io.distric.workflow.state.steps.NestedRuns;
 import java.util.Comparator;
 import java.util.stream.Stream;
 
@@ -71,17 +72,24 @@ public final class Failings {
 
   /** Returns whether the end of a loop's run or of a child has left something wrong. */
   static boolean hasTroubledRun(InstanceDraft instance, PlanNode node) {
-    return causes(instance, node).anyMatch(EndCause::isTroubled);
+    return causes(instance, node)
+        .anyMatch(it -> it.isTroubled() || it.end() instanceof End.Escalated);
   }
 
   /**
    * Returns the ends of the nested instances of a step that can have failed it, the last one first.
    */
   private static Stream<EndCause> causes(InstanceDraft instance, PlanNode node) {
+    NestedRuns runs = NestedRuns.of(instance.find(node.ordinal()));
+    // An element that a retry has not reached yet still has its earlier end.
+    int started =
+        runs != null && node.work() instanceof PlanNode.Foreach && runs.failedElements().isNone()
+            ? runs.next()
+            : Integer.MAX_VALUE;
     return !(node.work() instanceof PlanNode.RunNested)
         ? Stream.empty()
         : instance.record().ended().list().reversed().stream()
-            .filter(run -> run.place().step().equals(node.id()))
+            .filter(run -> run.place().step().equals(node.id()) && run.place().number() < started)
             .flatMap(run -> Stream.ofNullable(run.record().cause()))
             .filter(
                 it ->

@@ -214,6 +214,14 @@ public final class HandOvers {
             .stranded(false);
   }
 
+  /** Takes its end from the copy that the outer record keeps of an instance that runs again. */
+  public static void runsAgain(InstanceDraft outer, RunPlace place) {
+    EndedRun earlier = outer.decidesOnce() ? outer.record().ended().get(place) : null;
+    if (earlier != null) {
+      outer.keep(outer.record().with(earlier.with(withoutEnd(earlier.record()))));
+    }
+  }
+
   /** Returns the record with which a nested instance starts from its beginning. */
   public static EffectRecord forNewRun(EffectRecord outer, RunPlace place) {
     return outer.ended().get(place) == null

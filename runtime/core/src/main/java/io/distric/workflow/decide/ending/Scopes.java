@@ -35,7 +35,7 @@ public final class Scopes {
     }
     PlanNode step = step(instance);
     return step == null
-        || step.optional()
+        || (step.optional() && !(end instanceof End.Escalated))
         || step.part() != PlanNode.Part.MAIN
         || (step.work() instanceof PlanNode.Foreach loop && loop.keepGoing() > 0);
   }

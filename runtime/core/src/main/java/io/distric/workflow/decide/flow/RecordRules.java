@@ -87,6 +87,7 @@ public interface RecordRules extends EffectRules {
       InstanceDraft outer, InstanceHeader header, @Nullable StoppedRun stopped) {
     Successors.supersede(outer);
     RunPlace place = NestedHeaders.place(outer, header);
+    HandOvers.runsAgain(outer, place);
     if (stopped == null) {
       InstanceDraft nested = outer.decision().draft(header);
       nested.keep(
