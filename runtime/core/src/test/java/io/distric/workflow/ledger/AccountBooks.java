@@ -113,7 +113,7 @@ final class AccountBooks {
   void named(MoveEffect effect) {
     if (effect.kind() == MoveEffect.Kind.MISSING) {
       lost = true;
-    } else if (effect.kind() != MoveEffect.Kind.FORGET) {
+    } else if (effect.kind() != MoveEffect.Kind.FORGET && effect.kind() != MoveEffect.Kind.RESET) {
       return;
     } else if (effect.detail().startsWith("the value rounds.")
         || effect.detail().equals("the rounds of 'rounds'")) {

@@ -13,20 +13,19 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The restart of an instance from an older release does not know its undone keys. */
 final class ReusedKeysTest {
 
-  private static final String ORDER =
-      """
-      workflow main {
-        task pay: bank.pay %s undo { task back: bank.back }
-        task ship: shop.ship after pay
-        on failure { compensate }
-      }
-      """;
-
   @ParameterizedTest
   @CsvSource({"false, true, 1", "false, false, 0", "true, true, 0"})
   void shouldDoubtOnlyAnOwnKeyOfAnOldInstance(boolean isNew, boolean hasKey, int doubts) {
     // given
-    String workflow = ORDER.formatted(hasKey ? "with { idempotency_key: \"k\" }" : "");
+    String workflow =
+        """
+        workflow main {
+          task pay: bank.pay %s undo { task back: bank.back }
+          task ship: shop.ship after pay
+          on failure { compensate }
+        }
+        """
+            .formatted(hasKey ? "with { idempotency_key: \"k\" }" : "");
     TestWorld world = isNew ? TestWorld.upgraded(workflow) : new TestWorld(workflow, 12);
     world.failing.put("ship", "declined");
     world.start("{}");
