@@ -5,7 +5,7 @@ import { tags } from '@lezer/highlight';
 
 const KEYWORDS = new Set(
   `schema const list table macro rule chain workflow schedule test endpoint connection decision model window on priority
-  enabled shadow tags let when except set remove run emit signal cancel add reply uncount fail live stop with input configuration
+  enabled shadow tags let when except set remove run emit signal cancel add reply uncount fail escalate live stop with input configuration
   defaults task switch case else foreach repeat until wait compensate after undo if output failure from key over where
   then hit row rows allow request labels state while given mock expect no match and or not in is by late
   message steps parallel commit continue finish carry timeout refusal always accept`.split(/\s+/),
