@@ -59,7 +59,9 @@ final class FreeTextsTest {
       assertTrue(
           texts(node)
               .contains(
-                  "done: cancel instance " + id + " (now 'true', reason 'MARK\\u000a'cancel')"),
+                  "requested: cancel instance "
+                      + id
+                      + " (accept_effects 'true', now 'true', reason 'MARK\\u000a'cancel')"),
           before);
       assertEquals(before, run(node, "audit export"));
 
@@ -67,7 +69,7 @@ final class FreeTextsTest {
       String printed = erase(node);
 
       // then
-      assertTrue(printed.contains("audit details: 13\n  bulk actions: 3\n"), printed);
+      assertTrue(printed.contains("audit details: 12\n  bulk actions: 3\n"), printed);
       assertFalse(printed.contains("audit records"), printed);
       assertEquals(List.of(), filesWithMark("first"));
       String after = run(node, "audit export");

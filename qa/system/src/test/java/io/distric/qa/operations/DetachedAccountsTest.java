@@ -102,14 +102,15 @@ final class DetachedAccountsTest {
 
     // when
     String refused = run(5, restart).err();
-    String refusedTrial = run(5, restart + " --dry-run").err();
+    String needed = run(0, restart + " --dry-run").err();
     String tried = run(0, restart + " --dry-run --keep-detached").out();
+    String stillRefused = run(5, restart + " --keep-detached").err();
     Status before = old.get().status();
-    String warned = run(0, restart + " --keep-detached").err();
+    run(0, restart + " --accept-effects");
 
     // then
-    assertHas(refused, account + " (life)", "--keep-detached");
-    assertEquals(refused, refusedTrial);
+    assertHas(refused, "do not get the changed input: " + account + " (life)", "--accept-effects");
+    assertHas(needed, "needs --accept-effects for: outdated, repeat");
     assertEquals(
         List.of(
             "outdated life (" + account + ")",
@@ -118,8 +119,8 @@ final class DetachedAccountsTest {
             "start (a new instance)"),
         tried.lines().toList());
     assertEquals(Status.FAILED, before);
-    assertHas(warned, "do not get the changed input: " + account, "were not undone: note");
-    assertFalse(warned.contains("all tasks"), warned);
+    assertHas(stillRefused, "can happen a second time: note");
+    assertFalse(stillRefused.contains(account), stillRefused);
     assertEquals(List.of(account), accounts("L1"));
   }
 
@@ -132,11 +133,13 @@ final class DetachedAccountsTest {
 
     // when
     String tried = run(0, restart + " --dry-run").out();
-    String warned = run(0, restart).err();
+    String refused = run(5, restart).err();
+    String warned = run(0, restart + " --accept-effects").err();
 
     // then
     assertHas(tried, "keep life (" + account + ")", "repeat pay");
-    assertHas(warned, "stay as they are: " + account + " (life)", "were not undone: note, pay");
+    assertHas(refused, "can happen a second time: note, pay");
+    assertHas(warned, "stay as they are: " + account + " (life)");
     run(2, "instance retry " + old.id() + " --keep-detached");
   }
 
@@ -145,19 +148,20 @@ final class DetachedAccountsTest {
     // given
     InstanceHandle old = client.run("payout", Map.of("loan", "L3", "amount", 100, "mail", "slow"));
     LocalCluster.await("it waits", () -> node.instance(old.id()).containsKey("awaited_signals"));
-    old.cancelNow("test");
+    old.acceptEffects().cancelNow("test");
     String retry = "instance retry " + old.id();
 
     // when
     String tried = run(0, retry + " --dry-run").out();
     String again = run(0, retry + " --dry-run").out();
-    List<String> warnings = run(0, retry).err().lines().toList();
+    String refused = run(5, retry).err();
+    String warned = run(0, retry + " --accept-effects").err();
 
     // then
     assertHas(tried, "keep life", "repeat note", "repeat pay");
     assertEquals(tried, again);
-    assertHas(warnings.getFirst(), "although these effects stand: note, pay, life");
-    assertHas(warnings.get(1), accounts("L3").getFirst());
+    assertHas(refused, "can happen a second time: note, pay");
+    assertHas(warned, accounts("L3").getFirst());
     assertHas(run(5, retry + " --dry-run").err(), "has already taken its place");
   }
 

@@ -148,10 +148,11 @@ final class MistakesTest {
         "instance restart " + id + " -d {\"id\":\"lost\",\"balance\":300,\"paid_out\":true}";
     for (String command : new String[] {"instance retry " + id, restart}) {
       assertEquals(
-          "repeat payout\nforget rounds (the value rounds.balance)\nstart (a new instance)\n",
+          "repeat payout\nreset rounds (the value rounds.balance)\nstart (a new instance)\n",
           run(0, command + " --dry-run", "").out());
     }
-    assertContains("'rounds' forgets the value rounds.balance", run(0, restart, "").err());
+    assertContains("'rounds' forgets the value rounds.balance", run(5, restart, "").err());
+    run(0, restart + " --accept-effects", "");
     assertEquals(200, pay("lost", 100).getJsonObject("state").getInteger("balance"));
   }
 
