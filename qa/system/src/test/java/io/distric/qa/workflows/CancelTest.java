@@ -63,11 +63,13 @@ final class CancelTest {
       String id = waitingInstance(node);
 
       // when
-      JsonObject cancelled = LocalNode.object(cancel(node, id, "?now=true"));
+      HttpResponse<String> refused = cancel(node, id, "?now=true");
+      JsonObject cancelled = LocalNode.object(cancel(node, id, "?now=true&accept_effects=true"));
       HttpResponse<String> again = cancel(node, id, "");
       HttpResponse<String> unknown = cancel(node, "00000000-0000-8000-8000-000000000000", "");
 
       // then
+      assertEquals("DC-3009", LocalNode.object(refused).getString("code"), refused.body());
       assertEquals("cancelled", cancelled.getString("status"), cancelled.encode());
       assertEquals(
           "an operator cancelled it; these tasks were not undone: book",

@@ -10,6 +10,7 @@ import io.distric.grpc.v1.MessageReceipt;
 import io.distric.grpc.v1.SendRequest;
 import io.distric.qa.fixtures.FrameClient;
 import io.distric.qa.fixtures.GrpcClient;
+import io.distric.qa.fixtures.LocalCluster;
 import io.distric.qa.fixtures.LocalNode;
 import io.distric.verticle.cli.Console;
 import io.vertx.core.json.JsonObject;
@@ -117,6 +118,9 @@ final class OnceAcrossPartitionsTest {
 
     // then
     assertEquals(Set.of(single), startEverywhere("sale", "u"));
+    LocalCluster.await(
+        "doctor searches again, which it delays after a slow search",
+        () -> output("doctor").contains("despite 'once'"));
     String findings = output("doctor");
     assertHas(findings, "1 business key has run in several partitions despite 'once'");
     twins.forEach(twin -> assertHas(findings, twin));
