@@ -11,6 +11,7 @@ import io.distric.client.Client;
 import io.distric.client.InstanceFilter;
 import io.distric.client.InstanceHandle;
 import io.distric.client.ProblemException;
+import io.distric.client.RunOptions;
 import io.distric.client.model.BulkAction;
 import io.distric.client.model.Instance;
 import io.distric.client.model.MoveEffect;
@@ -209,16 +210,16 @@ final class AcceptedEffectsTest {
       List<InstanceHandle> all = List.of(own.run("undone", Map.of()), own.run("undone", Map.of()));
       all.forEach(it -> assertEquals(Status.COMPENSATED, it.await(LONG).status()));
       String successor = all.getFirst().retry().id();
+      RunOptions probe = RunOptions.NONE.id("probe");
+      String first = own.run("leg", Map.of(), probe).id();
       LocalCluster.await(
-          "the node has forgotten the retry",
+          "the node has forgotten the ids since the retry",
           () -> {
-            // The engine forgets ids when it applies an entry.
-            var _ = own.run("leg", Map.of());
             var refused =
                 assertThrows(
                     ProblemException.class, () -> all.getFirst().previewRestart(null, Set.of()));
             assertTrue(refused.getMessage().contains(successor), refused::getMessage);
-            return refused.getMessage().contains("restart that one");
+            return !own.run("leg", Map.of(), probe).id().equals(first);
           });
       assertEquals(Status.COMPENSATED, own.instance(successor).await(LONG).status());
       InstanceFilter filter = InstanceFilter.ALL.workflow("undone").where("status", "compensated");

@@ -7,6 +7,7 @@ import io.distric.command.Starter;
 import io.distric.command.TaggedFields.Field;
 import io.distric.workflow.InstanceQueries;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +23,9 @@ public final class OldRestarts {
 
   private static final int PAGE_SIZE = 1000;
 
+  /** The engine can forget a restart between this search and the start that follows it. */
+  private static final Duration MARGIN = Duration.ofMinutes(1);
+
   private OldRestarts() {}
 
   /**
@@ -30,7 +34,7 @@ public final class OldRestarts {
    */
   public static Map<UUID, UUID> of(
       List<InstanceRecord> instances, InstanceQueries queries, long now) throws IOException {
-    long known = queries.restartsKnownSince(now);
+    long known = queries.restartsKnownSince(now) + MARGIN.toMillis();
     Map<String, List<InstanceRecord>> old =
         instances.stream()
             .filter(it -> it.status().terminal() && it.status() != Status.FAILED)
