@@ -137,6 +137,9 @@ final class EndReasonsTest {
     String clerk = api.key("clerk --role viewer --workflows sale");
     assertEquals("money", trouble(clerk, id).getString("step"));
     assertEquals("money", instance(clerk, id).getJsonObject("end_reason").getString("name"));
+    String follow = "event follow --type instance.failed --from start -o json";
+    assertHas(run(follow + " --count 2"), "\"name\":\"money.book\"");
+    assertHas(api.run(0, clerk, follow + " --count 1").out(), "\"name\":\"money\"");
     String operator = api.key("desk --role operator --workflows sale");
     String discard = "bulk discard --workflow sale --accept-effects --dry-run -o json";
     assertHas(run(discard), "money.hold");

@@ -75,8 +75,13 @@ public record EndReason(Kind kind, String name) {
     return fields.with(Field.END_REASON, toText());
   }
 
-  /** Returns the reason without the steps of child workflows. */
-  public EndReason outsideChildren() {
+  /** Returns the fields of an instance, with a reason that names no step of a child workflow. */
+  public static TaggedFields outsideChildren(TaggedFields fields) {
+    EndReason reason = of(fields);
+    return reason == null ? fields : reason.outsideChildren().addTo(fields);
+  }
+
+  private EndReason outsideChildren() {
     return switch (kind) {
       case RULE, CLIENT, REPLACED -> this;
       case FINISH, FAIL, ESCALATE, STEP, TIMEOUT, DEADLINE, ERROR ->

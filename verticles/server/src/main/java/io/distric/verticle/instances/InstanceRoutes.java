@@ -183,9 +183,7 @@ public final class InstanceRoutes implements Routes {
     visible = stranded == null ? visible : stranded.withoutChildren().addAsStranded(visible);
     StandingEffects uncounted = StandingEffects.uncounted(instance);
     visible = uncounted == null ? visible : uncounted.withoutChildren().addAsUncounted(visible);
-    EndReason reason = EndReason.of(instance.fields());
-    visible =
-        reason == null ? visible : visible.with(reason.outsideChildren().addTo(visible.fields()));
+    visible = visible.with(EndReason.outsideChildren(visible.fields()));
     List<Trouble> troubles =
         Trouble.of(instance.fields()).stream().map(InstanceRoutes::outsideChildren).toList();
     return visible.with(Trouble.addTo(visible.fields(), troubles));

@@ -151,8 +151,14 @@ final class Subscription {
         && (owner == null || clients.belongsTo(owner, batch.events(), place))) {
       // With one partition, the cursor is the same for all subscriptions, so it is created once.
       String cursor = index.length == 1 ? text.cursor(cursors, at, place) : cursor();
-      String tail = request.filter().hidesData() ? text.tailWithoutData(event) : text.tail(event);
-      client.sendEvent(head + cursor + tail, cursor);
+      client.sendEvent(head + cursor + tail(event, text, batch.partition()), cursor);
     }
+  }
+
+  private String tail(Event event, EventText shared, int partition) {
+    Event visible =
+        request.filter().allowed().isLimited() ? VisibleEvents.outsideChildren(event) : event;
+    EventText text = visible.equals(event) ? shared : new EventText(partition);
+    return request.filter().hidesData() ? text.tailWithoutData(visible) : text.tail(visible);
   }
 }
