@@ -2,6 +2,7 @@ package io.distric.dsl.explore;
 
 import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.Workflow;
+import io.distric.dsl.check.workflow.flow.LastingEffects;
 import io.distric.dsl.explore.Outcome.Ending;
 import io.distric.dsl.explore.Outcome.Label;
 import io.distric.dsl.explore.Outcome.Why;
@@ -132,7 +133,7 @@ final class InstanceOutcome {
     put(facts, Label.UNKNOWN_TO_ENGINE, disputed(disputes, true));
     put(facts, Label.ASSUMED_BY_ENGINE, disputed(disputes, false));
     List<String> inEffect = inEffect(_ -> true);
-    List<String> mayStay = inEffect(InstanceOutcome::mayStay);
+    List<String> mayStay = inEffect(LastingEffects::mayStay);
     // The second effect of a step is worth a row of its own.
     mayStay.removeIf(it -> it.endsWith(Outcome.TWICE));
     boolean isHalfDone = ending == Ending.FAILED && !mayStay.containsAll(inEffect);
@@ -164,13 +165,6 @@ final class InstanceOutcome {
 
   private static List<String> kinds(Stream<Trouble> troubles) {
     return troubles.map(it -> it.kind().replace('_', ' ')).distinct().sorted().toList();
-  }
-
-  /** Returns whether the author lets the effect of a step stay. */
-  static boolean mayStay(Step step) {
-    return step instanceof Step.Task task
-        && task.undo().isEmpty()
-        && (task.optional() || task.hasEmptyUndo() || task.type().equals("smtp.send"));
   }
 
   private Ending ending() {

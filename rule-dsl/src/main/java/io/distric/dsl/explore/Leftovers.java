@@ -5,6 +5,7 @@ import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.Test;
 import io.distric.dsl.ast.Test.Check;
 import io.distric.dsl.ast.Workflow;
+import io.distric.dsl.check.workflow.flow.LastingEffects;
 import io.distric.dsl.check.workflow.flow.WorkflowCalls;
 import io.distric.dsl.expand.ReadPaths;
 import io.distric.dsl.testing.TaskFacts;
@@ -50,7 +51,7 @@ record Leftovers(Application application, Experiment experiment, Run run, Workfl
           notUndone(task, step).ifPresent(harms::add);
         } else if (run.ending() == Test.Ending.COMPENSATED
             && !task.handlesFailure()
-            && !InstanceOutcome.mayStay(task.owner())) {
+            && !LastingEffects.mayStay(task.owner())) {
           String cure =
               "give the task an undo, and add its mock to this test; if its effect may stay, write"
                   + " undo {}";

@@ -138,14 +138,19 @@ public final class LastingEffects {
             canCommit ? ", or write 'commit' behind it if the earlier effects must stay too" : "");
   }
 
+  /** Returns whether the author lets the effect of a step stay. */
+  public static boolean mayStay(Step step) {
+    return step instanceof Step.Task task
+        && task.undo().isEmpty()
+        && (task.optional()
+            || task.hasEmptyUndo()
+            || task.type().equals(TaskDescriptions.SMTP_SEND));
+  }
+
   /** Returns whether a task or a detached start has an effect without an undo that may not stay. */
   public static boolean isLasting(Step step) {
     if (step instanceof Step.Task task) {
-      return Flow.hasEffect(task)
-          && task.undo().isEmpty()
-          && !task.hasEmptyUndo()
-          && !task.optional()
-          && !task.type().equals(TaskDescriptions.SMTP_SEND);
+      return Flow.hasEffect(task) && task.undo().isEmpty() && !mayStay(task);
     }
     return step instanceof Step.Detached && !step.optional();
   }
