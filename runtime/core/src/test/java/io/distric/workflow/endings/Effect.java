@@ -3,6 +3,9 @@ package io.distric.workflow.endings;
 /** The requests of a task that have one idempotency key, and their undo. */
 final class Effect {
 
+  /** The key of an effect that an operator has made, and for which no request was sent. */
+  static final String SUPPLIED = "supplied";
+
   enum Undo {
     NONE,
     BEGUN,

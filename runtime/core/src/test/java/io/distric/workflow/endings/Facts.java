@@ -64,6 +64,27 @@ final class Facts {
     return task.has(Trait.UNDO) || (task.has(Trait.LATER_UNDO) && version > 1);
   }
 
+  /** Returns whether a move has given a task its undo after an end had begun. */
+  boolean hasLateUndo(Place task) {
+    return wasMovedInEnd && task.has(Trait.LATER_UNDO);
+  }
+
+  /** A retry undoes the doubt of an optional task that a move has given an undo. */
+  boolean isOptionalDoubtWithNewUndo(Effect effect) {
+    Place task = effect.place;
+    return wasRepaired
+        && task.has(Trait.OPTIONAL)
+        && task.has(Trait.LATER_UNDO)
+        && effect.isInDoubt();
+  }
+
+  /** A repair can have sent the request of an earlier step, element or round last. */
+  boolean mayBeReordered(Effect earlier, Effect later) {
+    return wasRepaired
+        && (earlier.place.fork(later.place).step.isLoop()
+            || effects.indexOf(later) < effects.indexOf(earlier));
+  }
+
   boolean mayStay(Place task) {
     return !hasUndo(task)
         && (task.has(Trait.EMPTY_UNDO) || task.has(Trait.OPTIONAL) || task.has(Trait.MAIL));

@@ -62,6 +62,7 @@ final class Judge {
     if (status == Status.RUNNING) {
       facts.marks.remove(place, YES);
       facts.passed.remove(place);
+      place.outwards().filter(it -> it.isElement() && !hasEnd(it)).forEach(facts.passed::remove);
       place.outwards().filter(it -> !hasEnd(it)).forEach(facts.failedElements::remove);
     }
     for (Place part = place; part.outer != null; part = part.outer) {
@@ -284,7 +285,8 @@ final class Judge {
       boolean isDone = facts.statuses.get(place) == Status.COMPLETED;
       boolean isNeeded = isDone || (!place.has(Trait.OPTIONAL) && place.inner.isEmpty());
       if (!place.has(Trait.READ_ONLY)
-          && ((isNeeded && count == 0) || (count > 1 && facts.hasUndo(place)))) {
+          && ((isNeeded && count == 0)
+              || (count > 1 && facts.hasUndo(place) && !facts.hasLateUndo(place)))) {
         journal.broke(Law.NOT_EXACTLY_ONCE, place + " exists " + count + " times");
       }
     } else if (!facts.caught.contains(place) || place.has(Trait.KEEP_GOING)) {
@@ -294,6 +296,9 @@ final class Judge {
 
   /** Checks the first attempt of an undo. */
   void undoes(Effect effect, Collection<Place> running) {
+    if (facts.isOptionalDoubtWithNewUndo(effect)) {
+      return;
+    }
     List<End> asking = ends.stream().filter(it -> undoes(it, effect) != NO).toList();
     if (asking.isEmpty()) {
       boolean crossesSignal =
@@ -310,8 +315,7 @@ final class Judge {
 
   private Truth undoes(End end, Effect effect) {
     Truth undoes = Verdict.of(facts, end, it -> it.undoes(effect));
-    boolean isLate = facts.wasMovedInEnd && effect.place.has(Trait.LATER_UNDO);
-    return end.isLenient || isLate ? undoes.and(MAYBE) : undoes;
+    return end.isLenient || facts.hasLateUndo(effect.place) ? undoes.and(MAYBE) : undoes;
   }
 
   private static boolean isBusy(End end, Collection<Place> running) {
@@ -322,13 +326,8 @@ final class Judge {
   private boolean awaitsLaterUndo(End end, Effect effect) {
     return facts.standingIn(end.scope).stream()
         .filter(it -> it.undo != Effect.Undo.FAILED && effect.place.isBefore(it.place))
-        // A repair can have sent the request of an earlier element or round last.
-        .filter(it -> !facts.wasRepaired || !isLoop(effect.place.fork(it.place)))
+        .filter(it -> !facts.mayBeReordered(effect, it))
         .anyMatch(it -> undoes(end, it) == YES);
-  }
-
-  private static boolean isLoop(Place place) {
-    return place.is(Kind.FOREACH) || place.is(Kind.REPEAT);
   }
 
   private void wentOnBehind(End end) {

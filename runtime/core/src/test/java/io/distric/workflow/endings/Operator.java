@@ -188,7 +188,7 @@ final class Operator {
       if (supplies && place.is(Kind.TASK) && !place.has(Trait.READ_ONLY)) {
         Effect effect = facts.lastAt(place);
         if (effect == null || effect.undo == Undo.DONE) {
-          effect = new Effect(place, "supplied");
+          effect = new Effect(place, Effect.SUPPLIED);
           facts.effects.add(effect);
         }
         effect.isBooked = true;

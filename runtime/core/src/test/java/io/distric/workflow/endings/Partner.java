@@ -23,7 +23,9 @@ final class Partner {
     Effect effect = byKey.get(key);
     if (effect == null) {
       Effect last = facts.lastAt(task);
-      if (last != null && last.stands() && !task.isHandler() && !followsUndo(task)) {
+      // No key can tell the partner of a booking by hand.
+      boolean wasSent = last != null && !last.key.equals(Effect.SUPPLIED);
+      if (wasSent && last.stands() && !task.isHandler() && !followsUndo(task)) {
         journal.broke(Law.NEW_KEY_FOR_SAME_EFFECT, task + " has " + key + " after " + last.key);
       }
       effect = new Effect(task, key);

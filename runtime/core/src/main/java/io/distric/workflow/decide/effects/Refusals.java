@@ -197,7 +197,8 @@ public final class Refusals {
 
   /**
    * Returns whether a failing instance waits for the attempt that decides about a contested effect.
-   * After a stop, a deadline or an operator's cancellation, no further request is sent.
+   * After a stop, a deadline or an operator's cancellation, no further request is sent; with
+   * verdicts, after no end.
    */
   public static boolean awaitsAnswer(InstanceDraft instance, PlanNode node) {
     int ordinal = node.ordinal();
@@ -214,7 +215,8 @@ public final class Refusals {
     Lineage lineage = Lineage.of(instance.toState(), decision.instances::get);
     boolean isTooLate =
         instance.isIn(ordinal, Stage.READY)
-            && lineage.instances().stream().map(decision::view).anyMatch(Causes::isOverdue);
+            && (instance.decidesOnce()
+                || lineage.instances().stream().map(decision::view).anyMatch(Causes::isOverdue));
     return !isTooLate && !Causes.isCancelled(decision.view(lineage.outermost()));
   }
 

@@ -6,6 +6,7 @@ import io.distric.workflow.decide.draft.InstanceDraft;
 import io.distric.workflow.decide.effects.Failings;
 import io.distric.workflow.decide.effects.PassedPoints;
 import io.distric.workflow.decide.effects.Successors;
+import io.distric.workflow.decide.flow.Blocks;
 import io.distric.workflow.decide.flow.Endings;
 import io.distric.workflow.decide.flow.Undos;
 import io.distric.workflow.plan.PlanNode;
@@ -24,6 +25,7 @@ import io.distric.workflow.state.instance.Phase.Transition;
 import io.distric.workflow.state.steps.TaskState;
 import java.util.List;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Carries out the verdict about an instance in which no attempt runs: its undos, the last one
@@ -83,13 +85,15 @@ final class Settlements {
   }
 
   /**
-   * Undoes the ended steps of a block after a signal in its {@code undo_on}. Returns whether it
-   * does.
+   * Undoes the ended steps of a block after a signal in its {@code undo_on}, or if its wait ends
+   * before a retry has continued them. Returns whether it does.
    */
   static boolean undoBlock(InstanceDraft instance, PlanNode node, EndedRun run) {
-    End end = new End.WaitEnded(true);
+    boolean undoes = Blocks.hasUndoSignal(instance, node);
+    End end = new End.WaitEnded(undoes);
     EndCause earlier = run.record().cause();
-    if (run.record().counts().pending() == 0
+    if (!(undoes || isLeftUnfinished(instance, node, earlier))
+        || run.record().counts().pending() == 0
         || (earlier != null && earlier.isDecided() && end.equals(earlier.end()))) {
       return false;
     }
@@ -106,6 +110,15 @@ final class Settlements {
     EndedRun marked = run.with(verdict.record());
     instance.keep(instance.record().with(marked));
     return Undos.reopen(instance, marked, true);
+  }
+
+  private static boolean isLeftUnfinished(
+      InstanceDraft instance, PlanNode block, @Nullable EndCause cause) {
+    return cause != null
+        && !cause.isDecided()
+        && instance.error() == null
+        && instance.runs(block.ordinal()).failure() == null
+        && Blocks.isOver(instance, block);
   }
 
   /** Starts the undo of an optional task that has failed in doubt. */

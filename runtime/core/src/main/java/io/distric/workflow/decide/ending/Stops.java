@@ -27,6 +27,9 @@ import io.distric.workflow.state.steps.TaskState;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Spreads an end: outwards to its scope, and from there to everything inside. Undoes nothing. */
 final class Stops {
@@ -182,10 +185,19 @@ final class Stops {
     if (cause.isDecided()) {
       return cause.isTroubled() && !run.record().hasFailedUndo();
     }
-    StoppedRun steps = run.steps();
     return cause.requireEnd().isFailure()
-        && (runs.failure() != null
-            || (steps != null
-                && steps.steps().stream().anyMatch(it -> KeepGoing.hasFailedElements(it.task()))));
+        && (runs.failure() != null || hasFailedElements(run.steps()));
+  }
+
+  /** Returns whether a loop in a stopped instance has failed elements, at any depth. */
+  private static boolean hasFailedElements(@Nullable StoppedRun run) {
+    return run != null
+        && run.steps().stream()
+            .flatMap(it -> Stream.ofNullable(NestedRuns.of(it.task())))
+            .anyMatch(
+                it ->
+                    it.failedElements().size() > 0
+                        || IntStream.range(0, it.stopped().byNumber().size())
+                            .anyMatch(n -> hasFailedElements(it.stopped().get(n))));
   }
 }

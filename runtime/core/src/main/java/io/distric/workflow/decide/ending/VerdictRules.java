@@ -10,7 +10,6 @@ import io.distric.workflow.decide.draft.FollowUp;
 import io.distric.workflow.decide.draft.InstanceDraft;
 import io.distric.workflow.decide.effects.FailedUndos;
 import io.distric.workflow.decide.effects.Resets;
-import io.distric.workflow.decide.flow.Blocks;
 import io.distric.workflow.decide.flow.RecordRules;
 import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.state.effects.EffectRecord;
@@ -72,7 +71,7 @@ public final class VerdictRules implements RecordRules {
 
   @Override
   public boolean undoBlock(InstanceDraft instance, PlanNode node) {
-    EndedRun run = Blocks.hasUndoSignal(instance, node) ? RecordRules.block(instance, node) : null;
+    EndedRun run = RecordRules.block(instance, node);
     return run != null && Settlements.undoBlock(instance, node, run);
   }
 

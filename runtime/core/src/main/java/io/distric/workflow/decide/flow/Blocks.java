@@ -197,6 +197,11 @@ public final class Blocks {
     return instance.isIn(((Block) block.work()).owner(), Stage.PAUSED);
   }
 
+  /** Returns whether the steps of a block do not run again. */
+  public static boolean isOver(InstanceDraft instance, PlanNode block) {
+    return hasEnded(instance, block) && !CatchUps.needsRun(instance, block);
+  }
+
   public static boolean hasEnded(InstanceDraft instance, PlanNode block) {
     return instance.ended(((Block) block.work()).owner());
   }

@@ -170,7 +170,7 @@ final class Repairs {
         replace(steps, node, task);
       }
     }
-    if (continues) {
+    if (continues && (record == null || !record.decidesOnce())) {
       keepDoubts(steps);
     }
   }

@@ -22,15 +22,19 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Verdicts {
 
+  private static final String ESCALATES = "has left the instance to an operator";
+
   private final End end;
+  private final boolean isOptional;
   private final Fates fates = new Fates();
 
-  private Verdicts(End end) {
+  private Verdicts(End end, boolean isOptional) {
     this.end = end;
+    this.isOptional = isOptional;
   }
 
   public static EndVerdict decide(EndScope scope, End end) {
-    return new Verdicts(end).of(scope);
+    return new Verdicts(end, scope.isOptional()).of(scope);
   }
 
   private EndVerdict of(EndScope scope) {
@@ -56,7 +60,7 @@ public final class Verdicts {
   private void addEscalation(EndScope scope, Points points) {
     if (end instanceof End.Escalated(EndReason reason)
         && (reason.kind() == EndReason.Kind.ESCALATE || !fates.hasTroubles())) {
-      fates.trouble(Trouble.Kind.ESCALATED, reason.name(), "has left the instance to an operator");
+      fates.trouble(Trouble.Kind.ESCALATED, reason.name(), ESCALATES);
     }
     Point commit =
         points.all().stream().filter(it -> it.kind().isCommit()).findFirst().orElse(null);
@@ -115,6 +119,15 @@ public final class Verdicts {
           outer.prefix() + place.name(),
           "has not completed its 'on failure'");
     }
+    EndCause own = run.record().cause();
+    if (isOptional
+        && outer.isReached()
+        && own != null
+        && own.isDecided()
+        && own.end() instanceof End.Escalated) {
+      // An element of keep_going has ended before its loop, and no optional step catches this.
+      fates.trouble(Trouble.Kind.ESCALATED, outer.prefix() + place.name(), ESCALATES);
+    }
     int before = fates.undoCount();
     Region region = outer.inside(run, place, points);
     EffectRecord marked = visit(run, region, new Points(run, region.policy(), end));
@@ -122,8 +135,7 @@ public final class Verdicts {
       return null;
     }
     // This verdict replaces that of a scope inside.
-    EndCause cause = marked.cause();
-    return cause == null ? marked : marked.withCause(cause.with(EndCause.Decided.NO));
+    return own == null ? marked : marked.withCause(own.with(EndCause.Decided.NO));
   }
 
   private void visit(
