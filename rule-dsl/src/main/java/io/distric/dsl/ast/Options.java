@@ -66,7 +66,10 @@ public record Options(
   /** Name of the option that {@link #refuses} reads. */
   public static final String REFUSALS = "refusals";
 
-  /** The statuses that a wrong deployment causes too. They are refusals only if a task says so. */
+  /**
+   * The statuses that a wrong deployment causes too. They are refusals only for a task that lists
+   * them.
+   */
   public static final List<Integer> AMBIGUOUS_STATUSES = List.of(404, 405, 415);
 
   /** Name of the option that repeats tasks without a {@link #retry}, if this is safe. */

@@ -56,7 +56,7 @@ final class TrialEnding {
   }
 
   /**
-   * Returns what is undone, what stays, and how the outermost instance ends.
+   * Returns the undos, the remaining effects, and the end of the outermost instance.
    *
    * @param first the result of the cancellation
    * @param before the effects that stood before it

@@ -8,10 +8,10 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** What a play has come to at the first end of its instance. Plays are compared by it. */
+/** The state of a play at the first end of its instance. Plays are compared by it. */
 final class Course {
 
-  /** What the steps have done, without the order, the tasks that only read, and the undos. */
+  /** The results of the steps, without the order, the tasks that only read, and the undos. */
   final Set<String> happened = new TreeSet<>();
 
   /** The tasks whose undos have run. */

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** What has happened in a play so far. */
+/** The effects and statuses of a play so far. */
 final class Facts {
 
   final List<Effect> effects = new ArrayList<>();

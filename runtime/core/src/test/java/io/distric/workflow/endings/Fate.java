@@ -1,6 +1,6 @@
 package io.distric.workflow.endings;
 
-/** What becomes of a request. */
+/** The outcome of a request. */
 enum Fate {
   OK(true, ""),
   REFUSED(false, "http_402"),

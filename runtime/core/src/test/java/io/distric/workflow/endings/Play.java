@@ -44,7 +44,7 @@ final class Play {
   final Place main;
   final Judge judge;
 
-  /** What has happened until the instance has first ended. */
+  /** The course of the play until the first end of its instance. */
   final Course course = new Course();
 
   /** The children that have started, by the names of their places. */

@@ -14,7 +14,7 @@ import java.util.function.Function;
 /** The rules of endings: what one cause undoes in its scope, and whether it leaves a trouble. */
 record Verdict(Facts facts, Place scope, Cause cause) {
 
-  /** What the author has said. Inside several workflows, the later constant counts. */
+  /** The author's choice about undos. Inside several workflows, the later constant counts. */
   private enum Policy {
     UNDO_NOTHING,
     AUTO_UNDO,

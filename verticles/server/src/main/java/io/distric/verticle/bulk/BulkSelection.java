@@ -188,7 +188,9 @@ record BulkSelection(
         && (!request.attention() || reasons.needsAttention(instance));
   }
 
-  /** A failed child is no dead letter, so the cause of its failure stands for its parent. */
+  /**
+   * A failed child is no dead letter, so a filter for the cause of its failure selects its parent.
+   */
   private boolean selectsByChild() {
     return !request.operation().reachesOpen()
         && !(request.operation() instanceof BulkOperation.Move)

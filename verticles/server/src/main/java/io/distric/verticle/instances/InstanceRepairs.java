@@ -162,7 +162,7 @@ public record InstanceRepairs(
   /**
    * Runs an action. Call it only if {@link #catchUp} has no problem for the instance.
    *
-   * @param warnings is told of a part of the action that has failed
+   * @param warnings gets a warning for each part of the action that fails
    */
   public Done apply(
       UUID id, RepairAction action, Acceptance accepted, Client client, Consumer<String> warnings)

@@ -62,7 +62,7 @@ final class InstanceRestarts {
    * Creates the restart.
    *
    * @param order null for a retry, which needs no right to start the workflow
-   * @param warnings is told if the dead letter stays
+   * @param warnings gets a warning if the dead letter stays
    */
   InstanceRestarts(
       InstanceRepairs repairs,

@@ -5,7 +5,7 @@ import io.distric.command.Retry;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
-/** What an operator does to an instance. Each action has a dry run. */
+/** An operator's action on an instance. Each action has a dry run. */
 public sealed interface RepairAction {
 
   /**

@@ -128,7 +128,7 @@ public record Instance(JsonMap json) implements View {
     return json.findObject("end_reason").map(EndReason::new);
   }
 
-  /** What the end of a failed instance has left wrong. */
+  /** The problems that remain after the end of a failed instance. */
   public List<Trouble> troubles() {
     return json.objects("troubles", Trouble::new);
   }

@@ -109,7 +109,7 @@ public final class VerdictRules implements RecordRules {
     Closings.afterHandlers(instance);
   }
 
-  /** A retry decides anew, because a move can have added undos. */
+  /** A retry asks for a new verdict, because a move can have added undos. */
   @Override
   public InstanceState resetUndos(EntryContext context, InstanceState failed) {
     EffectRecord record = FailedUndos.repeated(Objects.requireNonNull(failed.effects));

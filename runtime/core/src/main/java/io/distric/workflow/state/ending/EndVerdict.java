@@ -6,7 +6,8 @@ import io.distric.workflow.state.effects.EffectRecord;
 import java.util.List;
 
 /**
- * What an end does with the effects in its scope. Each list has at most 100 entries. Immutable.
+ * The decision of an end about the effects in its scope. Each list has at most 100 entries.
+ * Immutable.
  *
  * @param record the record of the scope, in which the instances with undos to run are marked
  * @param undos the effects that are undone, the last one first

@@ -19,8 +19,9 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The points of no return that stop the undos of one end in one instance. The order of the plan
- * says what they keep, and not that of the results, so no race decides about an undo. Used once.
+ * The points of no return that stop the undos of one end in one instance. They keep effects by the
+ * order of the plan. The order of the results does not count, so no race decides about an undo.
+ * Used once.
  */
 final class Points {
 

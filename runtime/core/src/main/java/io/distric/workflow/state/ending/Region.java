@@ -9,7 +9,7 @@ import io.distric.workflow.state.effects.RunPlace;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What holds for all effects of one instance in a scope. Immutable.
+ * The conditions that apply to all effects of one instance in a scope. Immutable.
  *
  * @param prefix the beginning of the places of its steps; empty for the scope itself
  * @param isReached whether the end has stopped it. Only then can its own options ask for undos

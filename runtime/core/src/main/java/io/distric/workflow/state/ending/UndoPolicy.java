@@ -5,7 +5,7 @@ import io.distric.workflow.plan.WorkflowPlan;
 import io.distric.workflow.state.effects.End;
 import io.distric.workflow.state.effects.Point;
 
-/** What the author has said about undos. Of two nested workflows, the later constant counts. */
+/** The author's choice about undos. Of two nested workflows, the later constant counts. */
 public enum UndoPolicy {
   /** Nothing, because the workflow has no undo. */
   UNSAID,
