@@ -56,9 +56,9 @@ record Region(
 
   /** Returns the region of a nested instance. The points are those of this region. */
   Region inside(RecordedRun run, RunPlace place, Points points) {
-    String inner = prefix + place.name() + ".";
+
     if (place.onFailure()) {
-      return new Region(end, inner, UndoPolicy.NEVER, false, false, null);
+      return untouched(place);
     }
     boolean reaches = isReached && run.isCut();
     WorkflowPlan child = place.kind() == RunPlace.Kind.CHILD ? run.plan() : null;
@@ -70,13 +70,18 @@ record Region(
             && cause.isTroubled();
     return new Region(
         end,
-        inner,
+        prefix + place.name() + ".",
         child != null && (reaches || policy.undoes()) ? inChild(child) : policy,
         reaches,
         isHalfDone || hasEscalated,
         kept == null && run.record().counts().hasUndos()
             ? Kept.by(points.keeping(place, run.isCut()))
             : kept);
+  }
+
+  /** Returns the region of a nested instance in which nothing is undone. */
+  Region untouched(RunPlace place) {
+    return new Region(end, prefix + place.name() + ".", UndoPolicy.NEVER, false, false, null);
   }
 
   /** The option {@code auto_undo: false} speaks of failures, and not of the end of a wait. */

@@ -119,23 +119,21 @@ public final class Verdicts {
           outer.prefix() + place.name(),
           "has not completed its 'on failure'");
     }
-    EndCause own = run.record().cause();
-    if (isOptional
-        && outer.isReached()
-        && own != null
-        && own.isDecided()
-        && own.end() instanceof End.Escalated) {
-      // An element of keep_going has ended before its loop, and no optional step catches this.
+
+    // An element of keep_going ends before its loop. No optional step catches its escalation.
+    boolean escalates = isOptional && outer.isReached() && run.hasEscalated();
+    if (escalates) {
       fates.trouble(Trouble.Kind.ESCALATED, outer.prefix() + place.name(), ESCALATES);
     }
     int before = fates.undoCount();
-    Region region = outer.inside(run, place, points);
+    Region region = escalates ? outer.untouched(place) : outer.inside(run, place, points);
     EffectRecord marked = visit(run, region, new Points(run, region.policy(), end));
     if (fates.undoCount() == before) {
       return null;
     }
     // This verdict replaces that of a scope inside.
-    return own == null ? marked : marked.withCause(own.with(EndCause.Decided.NO));
+    EndCause cause = marked.cause();
+    return cause == null ? marked : marked.withCause(cause.with(EndCause.Decided.NO));
   }
 
   private void visit(
