@@ -267,11 +267,19 @@ final class Judge {
         journal.broke(Law.DOUBT_FORGOTTEN, refused);
       }
       for (Place earlier : part.outer.inner) {
-        if (earlier.isBefore(part) && !(earlier.isElement() && facts.caught.contains(part.outer))) {
+        if (earlier.isBefore(part) && !mayHaveFailed(earlier)) {
           expectOnce(earlier);
         }
       }
     }
+  }
+
+  /** A trouble in an inner scope also fails an element of {@code keep_going}. */
+  private boolean mayHaveFailed(Place place) {
+    return place.isElement()
+        && (facts.caught.contains(place.parent())
+            || (place.parent().has(Trait.KEEP_GOING)
+                && facts.caught.stream().anyMatch(place::contains)));
   }
 
   /** Checks that the partner has the effect of each step that must have run, and has it once. */
@@ -387,6 +395,7 @@ final class Judge {
     if (last != null
         && reason != null
         && innerTrouble() == NO
+        && !(last.is(Cause.FINISH) && !facts.failedElements.isEmpty())
         && last.causes.stream().noneMatch(it -> it.fits(reason))) {
       journal.broke(Law.UNTRUE_ENDING, reason + " after " + last);
     }

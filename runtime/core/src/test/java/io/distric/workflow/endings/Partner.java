@@ -37,9 +37,10 @@ final class Partner {
     return effect;
   }
 
-  /** The effect of a task behind an undone one belongs to the first run of that one. */
+  /** An effect without an undo behind an undone one belongs to the first run of that one. */
   private boolean followsUndo(Place task) {
-    return facts.effects.stream().anyMatch(it -> it.undo != Undo.NONE && it.place.isBefore(task));
+    return !task.has(Step.Trait.UNDO)
+        && facts.effects.stream().anyMatch(it -> it.undo != Undo.NONE && it.place.isBefore(task));
   }
 
   /** Returns the effect that a request of an undo is about, or null if the task has sent none. */

@@ -219,8 +219,15 @@ public final class Successors {
    */
   private static EffectRecord supersede(EffectRecord record, BiPredicate<String, Integer> chosen) {
     return counted(record, chosen, _ -> true)
-        .mapOwn(effect -> chosen.test(effect.step(), effect.order()) ? effect.superseded() : effect)
+        .mapOwn(
+            it ->
+                chosen.test(it.step(), it.order()) && !keepsKey(record, it) ? it.superseded() : it)
         .mapEnded(run -> chosen.test(run.place().step(), run.order()) ? all(run) : run);
+  }
+
+  /** An effect with an undo would exist twice, so only that undo gives its task a new key. */
+  private static boolean keepsKey(EffectRecord record, Effect effect) {
+    return record.decidesOnce() && effect.undo() != null && !effect.is(Effect.ON_FAILURE);
   }
 
   /** Supersedes some keys of the chosen counted effects. */
