@@ -12,6 +12,7 @@ import io.distric.verticle.gateway.ClusterTable;
 import io.distric.verticle.gateway.PartitionGateway;
 import io.distric.verticle.instances.Reasons;
 import io.distric.verticle.refusal.RefusedException;
+import io.distric.verticle.repair.OldRestarts;
 import io.distric.verticle.running.RunningNamespace;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -35,7 +36,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Runs the bulk actions. Each coordinator has this job, but only the leader of the first partition
- * works. It keeps only the pace in memory, so another leader can go on.
+ * works. It keeps only the pace and a cache in memory, so another leader can go on.
  */
 final class BulkRunner {
   private static final Logger LOG = LoggerFactory.getLogger(BulkRunner.class);
@@ -60,6 +61,9 @@ final class BulkRunner {
 
   /** Spares an idle leader from decoding the actions that have ended. */
   private final Set<String> ended = new HashSet<>();
+
+  /** Spares each step of an action a search in the history. */
+  private final Map<String, OldRestarts> restarts = new HashMap<>();
 
   private volatile boolean closing;
 
@@ -95,6 +99,7 @@ final class BulkRunner {
     Set<String> ids = BulkOrder.ids(values);
     due.keySet().retainAll(ids);
     ended.retainAll(ids);
+    restarts.keySet().removeIf(id -> !ids.contains(id) || ended.contains(id));
     return ids.stream()
         .filter(id -> !ended.contains(id) || values.containsKey(BulkOrder.eraseKey(id)))
         .flatMap(id -> BulkOrder.find(values, id).stream())
@@ -176,8 +181,10 @@ final class BulkRunner {
     }
     BulkSelection selection =
         new BulkSelection(commands.queries(), reasons.get(), request, order.sender().workflows());
+    OldRestarts old =
+        restarts.computeIfAbsent(order.id(), _ -> new OldRestarts(commands.queries(), null));
     BulkStep.Result result =
-        new BulkStep(order, request, action.progress(), commands, stored).run(selection);
+        new BulkStep(order, request, action.progress(), commands, old, stored).run(selection);
     if (result.last()) {
       end(action, stored, BulkState.COMPLETED, "");
       return;

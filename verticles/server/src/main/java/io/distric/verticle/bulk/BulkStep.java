@@ -6,6 +6,7 @@ import io.distric.api.ProblemCode;
 import io.distric.cause.Cause;
 import io.distric.verticle.instances.RetryOrder;
 import io.distric.verticle.refusal.RefusedException;
+import io.distric.verticle.repair.OldRestarts;
 import io.distric.workflow.outcome.MoveEffect;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -32,6 +33,7 @@ record BulkStep(
     BulkRequest request,
     BulkProgress progress,
     BulkCommands commands,
+    OldRestarts restarts,
     Store store) {
   /** Maximum number of instances in a step. */
   private static final int BATCH_MAX = 200;
@@ -93,7 +95,7 @@ record BulkStep(
       progress.matched(part.instances().stream().map(InstanceRecord::id).toList());
       Map<UUID, UUID> restarted =
           request.operation().retries()
-              ? commands.repairs().oldRestarts(part.instances())
+              ? restarts.of(part.instances(), commands.repairs().gateway().clock().millis())
               : Map.of();
       for (InstanceRecord instance : part.instances()) {
         if (restarted.containsKey(instance.id())

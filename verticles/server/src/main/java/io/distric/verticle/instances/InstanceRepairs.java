@@ -22,7 +22,6 @@ import io.distric.workflow.outcome.MovePreview;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.UUID;
@@ -139,18 +138,18 @@ public record InstanceRepairs(
     };
   }
 
-  /** See {@link OldRestarts#of}. */
-  public Map<UUID, UUID> oldRestarts(List<InstanceRecord> ended) throws IOException {
-    return OldRestarts.of(ended, queries, gateway.clock().millis());
-  }
-
   /** Refuses a second new start that the engine would not notice any more. */
   void requireNoOldRestart(UUID id, RepairAction action) throws IOException {
     Optional<InstanceRecord> ended = queries.find(id);
     boolean starts =
         action instanceof RepairAction.Restart
             || action instanceof RepairAction.Continue(Retry.Continue _);
-    UUID successor = starts ? oldRestarts(ended.stream().toList()).get(id) : null;
+    UUID successor =
+        starts
+            ? new OldRestarts(queries, id)
+                .of(ended.stream().toList(), gateway.clock().millis())
+                .get(id)
+            : null;
     if (successor != null) {
       throw Instances.refused(
           ended.orElseThrow(),

@@ -14,27 +14,43 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the restarts that the engine has forgotten with the dedup window. The history keeps a new
- * instance longer than the one whose place it has taken.
+ * instance longer than the one whose place it has taken. It has no index for this, so one search
+ * serves all instances of a workflow. Used by the thread of one request or bulk action.
  */
 public final class OldRestarts {
 
   private static final int PAGE_SIZE = 1000;
 
   /** The engine can forget a restart between this search and the start that follows it. */
-  private static final Duration MARGIN = Duration.ofMinutes(1);
+  private static final long MARGIN_MILLIS = Duration.ofMinutes(1).toMillis();
 
-  private OldRestarts() {}
+  private record Successor(UUID id, long createdAt) {}
+
+  private final InstanceQueries queries;
+  private final @Nullable String message;
+
+  /** For each workflow, the time before which all its restarts were found. */
+  private final Map<String, Long> searchedUntil = new HashMap<>();
+
+  private final Map<String, Successor> byMessage = new HashMap<>();
 
   /**
-   * Returns the successors of closed instances by the ids of these. The history has no index for
-   * this, so one search serves all instances of a workflow.
+   * Creates the search.
+   *
+   * @param only the one instance that will be asked for, or null
    */
-  public static Map<UUID, UUID> of(
-      List<InstanceRecord> instances, InstanceQueries queries, long now) throws IOException {
-    long known = queries.restartsKnownSince(now) + MARGIN.toMillis();
+  public OldRestarts(InstanceQueries queries, @Nullable UUID only) {
+    this.queries = queries;
+    this.message = only == null ? null : Starter.RETRY_PREFIX + only;
+  }
+
+  /** Returns the successors of closed instances by the ids of these. */
+  public Map<UUID, UUID> of(List<InstanceRecord> instances, long now) throws IOException {
+    long known = queries.restartsKnownSince(now) + MARGIN_MILLIS;
     Map<String, List<InstanceRecord>> old =
         instances.stream()
             .filter(it -> it.status().terminal() && it.status() != Status.FAILED)
@@ -42,35 +58,38 @@ public final class OldRestarts {
             .collect(Collectors.groupingBy(InstanceRecord::workflow));
     Map<UUID, UUID> successors = new HashMap<>();
     for (List<InstanceRecord> ended : old.values()) {
-      search(ended, known, queries, successors);
+      String workflow = ended.getFirst().workflow();
+      long from =
+          searchedUntil.getOrDefault(workflow, message == null ? 0 : ended.getFirst().createdAt());
+      if (from <= known) {
+        search(workflow, from);
+        searchedUntil.put(workflow, now - MARGIN_MILLIS);
+      }
+      for (InstanceRecord instance : ended) {
+        Successor next = byMessage.get(Starter.RETRY_PREFIX + instance.id());
+        if (next != null && next.createdAt <= known) {
+          successors.put(instance.id(), next.id);
+        }
+      }
     }
     return successors;
   }
 
-  private static void search(
-      List<InstanceRecord> ended, long known, InstanceQueries queries, Map<UUID, UUID> successors)
-      throws IOException {
-    Map<String, UUID> ids = new HashMap<>();
-    ended.forEach(it -> ids.put(Starter.RETRY_PREFIX + it.id(), it.id()));
-    InstanceRecord first = ended.getFirst();
-    String message = ids.size() == 1 ? Starter.RETRY_PREFIX + first.id() : null;
-    long from = ended.stream().mapToLong(InstanceRecord::createdAt).min().orElseThrow();
+  private void search(String workflow, long from) throws IOException {
     InstanceFilter filter =
         new InstanceFilter(
-            Set.of(), first.workflow(), null, message, null, from, known + 1, Set.of(), null, null);
+            Set.of(), workflow, null, message, null, from, Long.MAX_VALUE, Set.of(), null, null);
     String cursor = "";
     do {
       InstanceQueries.Page page = queries.list(filter, cursor, PAGE_SIZE);
       for (InstanceRecord later : page.instances()) {
-        UUID replaced = ids.get(later.messageId());
         // Other clients can choose the same id for their messages.
-        if (replaced != null
-            && later.parent() == null
+        if (later.parent() == null
             && later.fields().textOrEmpty(Field.CLIENT).equals(Starter.RETRIES)) {
-          successors.put(replaced, later.id());
+          byMessage.put(later.messageId(), new Successor(later.id(), later.createdAt()));
         }
       }
       cursor = page.next();
-    } while (!cursor.isEmpty() && !successors.keySet().containsAll(ids.values()));
+    } while (!cursor.isEmpty() && (message == null || byMessage.isEmpty()));
   }
 }
