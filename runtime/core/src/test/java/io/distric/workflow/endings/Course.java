@@ -35,7 +35,10 @@ final class Course {
 
   void add(Place place, Event.TaskChanged event) {
     boolean isNested = place.is(Kind.WORKFLOW) || place.step.isLoop();
-    boolean onlyReads = place.has(Trait.READ_ONLY) && event.status() != Status.FAILED;
+    // An optional loop keeps its complete elements, and undoes those that it stops.
+    boolean completesElement = place.isIn(it -> it.has(Trait.OPTIONAL) && it.has(Trait.PARALLEL));
+    boolean onlyReads =
+        place.has(Trait.READ_ONLY) && event.status() != Status.FAILED && !completesElement;
     if (!isNested && !onlyReads && !place.isHandler()) {
       add(place + " " + event.status().word() + " " + event.attempt() + " " + event.signal());
     }

@@ -6,6 +6,12 @@ final class Effect {
   /** The key of an effect that an operator has made, and for which no request was sent. */
   static final String SUPPLIED = "supplied";
 
+  /** Whether its request was first sent in the first version. */
+  boolean predatesMove;
+
+  /** The number of its last request among all that the partner has got. */
+  int lastRequest;
+
   enum Undo {
     NONE,
     BEGUN,

@@ -63,4 +63,8 @@ final class End {
   public String toString() {
     return causes + " at " + origin + ", caught by " + scope;
   }
+
+  boolean fits(EndReason reason) {
+    return causes.stream().anyMatch(it -> it.fits(reason));
+  }
 }

@@ -69,12 +69,17 @@ final class Facts {
     return wasMovedInEnd && task.has(Trait.LATER_UNDO);
   }
 
+  boolean wasSentWithUndo(Effect effect) {
+    return effect.place.has(Trait.UNDO) || (hasUndo(effect.place) && !effect.predatesMove);
+  }
+
   /** A retry undoes the doubt of an optional task that a move has given an undo. */
   boolean isOptionalDoubtWithNewUndo(Effect effect) {
     Place task = effect.place;
     return wasRepaired
         && task.has(Trait.OPTIONAL)
         && task.has(Trait.LATER_UNDO)
+        && effect.predatesMove
         && effect.isInDoubt();
   }
 
@@ -82,7 +87,7 @@ final class Facts {
   boolean mayBeReordered(Effect earlier, Effect later) {
     return wasRepaired
         && (earlier.place.fork(later.place).step.isLoop()
-            || effects.indexOf(later) < effects.indexOf(earlier));
+            || later.lastRequest < earlier.lastRequest);
   }
 
   boolean mayStay(Place task) {

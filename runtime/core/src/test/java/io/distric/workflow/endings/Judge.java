@@ -25,9 +25,11 @@ final class Judge {
 
   private final Place main;
   private final Facts facts;
+  private final Partner partner;
   private final Journal journal;
 
-  Judge(Place main, Facts facts, Journal journal) {
+  Judge(Place main, Facts facts, Partner partner, Journal journal) {
+    this.partner = partner;
     this.main = main;
     this.facts = facts;
     this.journal = journal;
@@ -268,7 +270,7 @@ final class Judge {
       }
       for (Place earlier : part.outer.inner) {
         if (earlier.isBefore(part) && !mayHaveFailed(earlier)) {
-          expectOnce(earlier);
+          partner.expectOnce(earlier);
         }
       }
     }
@@ -279,27 +281,11 @@ final class Judge {
     return place.isElement()
         && (facts.caught.contains(place.parent())
             || (place.parent().has(Trait.KEEP_GOING)
-                && facts.caught.stream().anyMatch(place::contains)));
-  }
-
-  /** Checks that the partner has the effect of each step that must have run, and has it once. */
-  private void expectOnce(Place place) {
-    if (facts.replaced.contains(place) || place.is(Kind.UNLESS) || place.is(Kind.ON_FAILURE)) {
-      return;
-    }
-    if (place.is(Kind.TASK)) {
-      long count =
-          facts.effects.stream().filter(it -> it.place.equals(place) && it.exists()).count();
-      boolean isDone = facts.statuses.get(place) == Status.COMPLETED;
-      boolean isNeeded = isDone || (!place.has(Trait.OPTIONAL) && place.inner.isEmpty());
-      if (!place.has(Trait.READ_ONLY)
-          && ((isNeeded && count == 0)
-              || (count > 1 && facts.hasUndo(place) && !facts.hasLateUndo(place)))) {
-        journal.broke(Law.NOT_EXACTLY_ONCE, place + " exists " + count + " times");
-      }
-    } else if (!facts.caught.contains(place) || place.has(Trait.KEEP_GOING)) {
-      place.inner.forEach(this::expectOnce);
-    }
+                && ends.stream()
+                    .anyMatch(
+                        it ->
+                            place.contains(it.scope)
+                                && Verdict.of(facts, it, Verdict::isTroubled) != NO)));
   }
 
   /** Checks the first attempt of an undo. */
@@ -385,7 +371,7 @@ final class Judge {
       }
       List.copyOf(ends).forEach(this::wentOnBehind);
       if (last == null && !facts.caught.contains(main)) {
-        expectOnce(main);
+        partner.expectOnce(main);
       }
     } else if (last == null) {
       endedWithoutEnd(status);
@@ -395,10 +381,14 @@ final class Judge {
     if (last != null
         && reason != null
         && innerTrouble() == NO
-        && !(last.is(Cause.FINISH) && !facts.failedElements.isEmpty())
-        && last.causes.stream().noneMatch(it -> it.fits(reason))) {
+        && !(last.is(Cause.FINISH) && isOfFailedElement(reason))
+        && !last.fits(reason)) {
       journal.broke(Law.UNTRUE_ENDING, reason + " after " + last);
     }
+  }
+
+  private boolean isOfFailedElement(EndReason reason) {
+    return ends.stream().anyMatch(it -> facts.failedElements.contains(it.scope) && it.fits(reason));
   }
 
   private @Nullable End outermost() {

@@ -118,6 +118,7 @@ final class Operator {
     Runnable accepted =
         () -> {
           play.course.add("move");
+          play.facts.effects.forEach(it -> it.predatesMove |= play.facts.version == 1);
           play.facts.version = 2;
           play.facts.wasMovedInEnd = !play.judge.ends.isEmpty();
           play.facts.effects.forEach(it -> it.isAccepted = true);

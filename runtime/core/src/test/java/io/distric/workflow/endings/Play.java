@@ -64,11 +64,15 @@ final class Play {
   private final Map<UUID, Attempt> running = new LinkedHashMap<>();
   private final Map<Place, Long> deadlines = new LinkedHashMap<>();
   private final Queue<Due> agenda =
-      new PriorityQueue<>(Comparator.comparingLong(Due::time).thenComparing(Due::subject));
+      new PriorityQueue<>(
+          Comparator.comparingLong(Due::time)
+              .thenComparing(Due::subject)
+              .thenComparing(Due::number));
+  private int scheduled;
   private @Nullable UUID instance;
   private @Nullable Attempt reported;
 
-  private record Due(long time, String subject, Runnable action) {}
+  private record Due(long time, String subject, int number, Runnable action) {}
 
   /** An attempt of a task or an undo. The effect is null if the task only reads. */
   private record Attempt(
@@ -77,7 +81,7 @@ final class Play {
   private Play(Workflows workflows, List<Cue> all, boolean isMarked) {
     this.node = new Node(workflows, isMarked);
     this.main = new Place(workflows.main);
-    this.judge = new Judge(main, facts, journal);
+    this.judge = new Judge(main, facts, partner, journal);
     for (Place place : main.all()) {
       places.put(place.name, place);
       steps.put(place.step.id(), place.step);
@@ -421,6 +425,6 @@ final class Play {
   }
 
   private void schedule(Cue cue, Runnable action) {
-    agenda.add(new Due(node.now + 1000L * cue.seconds(), cue.subject(), action));
+    agenda.add(new Due(node.now + 1000L * cue.seconds(), cue.subject(), scheduled++, action));
   }
 }

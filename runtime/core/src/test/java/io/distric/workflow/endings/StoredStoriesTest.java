@@ -2,11 +2,13 @@ package io.distric.workflow.endings;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.distric.api.Status;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -50,5 +52,35 @@ final class StoredStoriesTest {
 
     // then
     assertEquals(law, journal.broken, journal::toString);
+  }
+
+  @Test
+  void shouldChargeAgainInASuppliedChildThatWasUndoneInPart() throws IOException {
+    // when
+    Play play = play("supplied-child-undone-in-part.story");
+
+    // then
+    assertEquals(Status.COMPLETED, play.status);
+    assertEquals(
+        List.of(false, true),
+        play.facts.effects.stream()
+            .filter(it -> it.place.name.equals("charge"))
+            .map(Effect::exists)
+            .toList());
+  }
+
+  @Test
+  void shouldLeaveAnEscalatedElementToAnOperatorAtTheDeadline() throws IOException {
+    // when
+    Course course = play("escalation-before-the-last-deadline.story").course;
+
+    // then
+    assertEquals(Status.FAILED, course.status);
+    assertEquals("[book[0]]", course.undone.toString());
+  }
+
+  private static Play play(String name) throws IOException {
+    Story story = Story.read(Files.readString(FOLDER.resolve(name)));
+    return Play.of(new Workflows(story.main()), story.cues(), true);
   }
 }

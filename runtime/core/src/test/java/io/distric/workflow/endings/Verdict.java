@@ -79,6 +79,8 @@ record Verdict(Facts facts, Place scope, Cause cause) {
       Place point = other.place;
       if (!facts.hasUndo(point) && !facts.mayStay(point) && !point.isHandler()) {
         kept = kept.or(keepsLikeEffect(point, task));
+      } else if (facts.hasLateUndo(point) && other.predatesMove) {
+        kept = kept.or(keepsLikeEffect(point, task).and(MAYBE));
       }
     }
     for (Map.Entry<Place, Truth> mark : facts.marks.entrySet()) {

@@ -72,7 +72,7 @@ public final class Failings {
 
   /** Returns whether the end of a loop's run or of a child has left something wrong. */
   static boolean hasTroubledRun(InstanceDraft instance, PlanNode node) {
-    return causes(instance, node)
+    return causes(instance, node, Integer.MAX_VALUE)
         .anyMatch(it -> it.isTroubled() || it.end() instanceof End.Escalated);
   }
 
@@ -86,6 +86,11 @@ public final class Failings {
         runs != null && node.work() instanceof PlanNode.Foreach && runs.failedElements().isNone()
             ? runs.next()
             : Integer.MAX_VALUE;
+    return causes(instance, node, started);
+  }
+
+  /** Does the same for the instances below a number. */
+  private static Stream<EndCause> causes(InstanceDraft instance, PlanNode node, int started) {
     return !(node.work() instanceof PlanNode.RunNested)
         ? Stream.empty()
         : instance.record().ended().list().reversed().stream()

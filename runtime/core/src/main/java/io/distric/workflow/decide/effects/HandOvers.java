@@ -239,6 +239,21 @@ public final class HandOvers {
                 .with(each.undoing() == Undoing.FINISHED ? Undoing.NONE : each.undoing()));
   }
 
+  /** Returns a record in which an operator has answered the escalations inside a step. */
+  public static EffectRecord withoutEscalations(EffectRecord record, String step) {
+    return record.mapEnded(
+        run ->
+            run.place().step().equals(step)
+                ? run.with(
+                    run.record()
+                        .mapAll(
+                            it ->
+                                it.cause() != null && it.cause().hasEscalated()
+                                    ? withoutEnd(it)
+                                    : it))
+                : run);
+  }
+
   /** The end of an earlier run is no reason for the next failure of its step. */
   private static EffectRecord withoutEnd(EffectRecord record) {
     EndCause cause = record.cause();

@@ -188,7 +188,10 @@ public final class Refusals {
         .anyMatch(it -> it.unnamed() == Unnamed.REFUSAL);
   }
 
-  /** Returns the record with which a retry goes on. A repair then calls {@link #unsettled}. */
+  /**
+   * Returns the record with which a retry goes on. Without verdicts, a repair then calls {@link
+   * #unsettled}.
+   */
   public static EffectRecord retried(EffectRecord record, Retry way) {
     UnaryOperator<Effect> change =
         way instanceof Retry.Repair ? it -> it.contested(false) : Effect::askedAgain;

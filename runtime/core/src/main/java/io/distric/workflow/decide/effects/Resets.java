@@ -81,10 +81,7 @@ public final class Resets {
     for (PlanNode node : header.plan.nodes) {
       TaskState task = tasks[node.ordinal()];
       boolean restarts = anew.get(node.ordinal()) || node.part() != Part.MAIN;
-      if (task != null
-          && (restarts
-              || !task.isFinished(node)
-              || (continued.contains(node.id()) && !isRepaired(task)))) {
+      if (task != null && (restarts || !task.isFinished(node) || continued.contains(node.id()))) {
         past = past.withLastError(node.id(), task);
         tasks[node.ordinal()] =
             task.retried(
@@ -97,11 +94,6 @@ public final class Resets {
     record = anew.isEmpty() ? record : ofEarlierRun(record, header.plan, anew);
     record = record.decidesOnce() ? FailedUndos.ownRepeated(record) : record;
     return failed.withSteps(tasks).with(past).with(record).retryingSteps();
-  }
-
-  /** Only an operator gives a loop or a child a worker. */
-  private static boolean isRepaired(TaskState nested) {
-    return nested.worker() != null;
   }
 
   private static EffectRecord ofEarlierRun(EffectRecord record, WorkflowPlan plan, BitSet anew) {

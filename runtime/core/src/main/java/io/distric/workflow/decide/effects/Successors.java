@@ -27,7 +27,8 @@ import java.util.stream.IntStream;
 /**
  * Supersedes effects, so that their tasks get new keys if they run again. An effect is superseded
  * if its task went on from an effect that was undone later: the confirmation of a reservation that
- * was released does not confirm the next one.
+ * was released does not confirm the next one. With verdicts, this holds only for effects without an
+ * undo.
  */
 public final class Successors {
 
@@ -236,7 +237,9 @@ public final class Successors {
     return record.mapCounted(
         (path, effects) -> {
           String step = CountedEffects.steps(path).getFirst();
+          Effect many = record.last(path);
           return chosen.test(step, effects.order())
+                  && !(many != null && many.stands() && keepsKey(record, many))
               ? effects
                   .supersededAgain()
                   .supersede(key -> keys.test(key) && chosen.test(step, key.order()))

@@ -15,6 +15,7 @@ import io.distric.workflow.state.steps.TaskState;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -60,12 +61,27 @@ final class CatchUps {
 
   /** Returns whether a {@code finish} of the instance has to wait. */
   boolean holdsFinish() {
+    if (own.decidesOnce() && isInFailedElement()) {
+      // The failed elements of two loops would wait for each other.
+      return false;
+    }
     for (InstanceDraft each : lineage) {
       if (arePossibleIn(each) && contains(each, FailedElements::comeFirst)) {
         return true;
       }
       if (each.plan().body == null) {
         break;
+      }
+    }
+    return false;
+  }
+
+  private boolean isInFailedElement() {
+    for (int i = 1; i < lineage.size() && lineage.get(i - 1).plan().body != null; i++) {
+      Nesting nesting = Objects.requireNonNull(lineage.get(i - 1).header().nesting);
+      NestedRuns runs = NestedRuns.of(lineage.get(i).find(nesting.ordinal()));
+      if (runs != null && runs.failedElements().comeFirst()) {
+        return true;
       }
     }
     return false;

@@ -40,7 +40,12 @@ public final class Restarts {
         .allow()
         .start()
         .map(roles -> Senders.lacks(roles, sender))
-        .map(lack -> "a start of workflow '" + plan.workflow + "' with a changed input " + lack)
+        .map(
+            lack ->
+                "this restart counts as a new start of workflow '"
+                    + plan.workflow
+                    + "', which "
+                    + lack)
         .orElse(null);
   }
 

@@ -5,11 +5,11 @@ import io.distric.command.Requester;
 import io.distric.command.Retry.Repair;
 import io.distric.workflow.decide.draft.Decision;
 import io.distric.workflow.decide.draft.EffectRules;
-import io.distric.workflow.decide.draft.EntryContext;
 import io.distric.workflow.decide.draft.Failures;
 import io.distric.workflow.decide.draft.InstanceDraft;
 import io.distric.workflow.decide.draft.StepSet;
 import io.distric.workflow.decide.effects.FailedUndos;
+import io.distric.workflow.decide.effects.HandOvers;
 import io.distric.workflow.decide.effects.Refusals;
 import io.distric.workflow.decide.effects.Requests;
 import io.distric.workflow.decide.effects.Resets;
@@ -184,9 +184,7 @@ final class Repairs {
           && node.part() == Part.MAIN
           && !task.isFinished(node)
           && steps.plan.handlesRefusal(node.id())) {
-        UnaryOperator<EffectRecord> change = it -> Refusals.unsettled(it, node.id());
-        StepSet.Outer outer = steps.outer;
-        record = outer == null ? change.apply(record) : inRun(record, outer.run().id(), change);
+        record = in(record, steps, it -> Refusals.unsettled(it, node.id()));
       }
     }
   }
@@ -238,10 +236,14 @@ final class Repairs {
     TaskState after = task.repaired(sender.name(), decision.now(), result);
     steps.tasks[node.ordinal()] = rules.repaired(decision.context(), node, task, after);
     if (record != null && json != null && isTask && node.part() == Part.MAIN) {
-      record = supplied(decision.context(), record, steps, node, json);
+      record =
+          in(
+              record,
+              steps,
+              it -> Requests.supplied(decision.context(), steps.plan, it, node, json));
     }
-    if (record != null && record.decidesOnce() && steps.outer != null && isTask) {
-      record = inRun(record, steps.outer.run().id(), it -> notAnew(it, node.id()));
+    if (record != null && record.decidesOnce()) {
+      record = in(record, steps, it -> settled(it, node.id(), isTask && steps.outer != null));
     }
     interventions.skip(steps.plan, node);
 
@@ -250,14 +252,24 @@ final class Repairs {
     }
   }
 
-  /** A task that has failed in doubt and was undone must not run again in spite of its repair. */
-  private static EffectRecord notAnew(EffectRecord run, String task) {
+  /**
+   * Returns a record in which a repaired step does not go on, although it was undone in part.
+   *
+   * @param isNestedTask such a task can also have failed in doubt, and be wholly undone
+   */
+  private static EffectRecord settled(EffectRecord record, String step, boolean isNestedTask) {
+    EffectRecord run = HandOvers.withoutEscalations(record, step);
     UndoLimit limit = run.limit();
     if (limit == null) {
       return run;
     }
-    List<String> steps = limit.steps().stream().filter(it -> !it.equals(task)).toList();
-    return run.with(new UndoLimit(limit.point(), steps, limit.continued(), limit.isForDoubt()));
+    List<String> steps = isNestedTask ? without(limit.steps(), step) : limit.steps();
+    return run.with(
+        new UndoLimit(limit.point(), steps, without(limit.continued(), step), limit.isForDoubt()));
+  }
+
+  private static List<String> without(List<String> steps, String step) {
+    return steps.stream().filter(it -> !it.equals(step)).toList();
   }
 
   /** Returns whether the retry runs a step from its beginning, and so would drop its repair. */
@@ -285,12 +297,9 @@ final class Repairs {
     return run == null ? null : run.record();
   }
 
-  /** Returns a record in which a task with a supplied result has had its effect. */
-  private static EffectRecord supplied(
-      EntryContext context, EffectRecord outermost, StepSet steps, PlanNode node, String json) {
-
-    UnaryOperator<EffectRecord> change =
-        it -> Requests.supplied(context, steps.plan, it, node, json);
+  /** Changes the record of some steps inside that of the outermost instance. */
+  private static EffectRecord in(
+      EffectRecord outermost, StepSet steps, UnaryOperator<EffectRecord> change) {
     StepSet.Outer outer = steps.outer;
     return outer == null ? change.apply(outermost) : inRun(outermost, outer.run().id(), change);
   }

@@ -19,6 +19,7 @@ import io.distric.workflow.state.effects.Request;
 import io.distric.workflow.state.instance.InstanceState;
 import io.distric.workflow.state.steps.AttemptHistory;
 import io.distric.workflow.state.steps.NestedRuns;
+import io.distric.workflow.state.steps.PastAttempt;
 import io.distric.workflow.state.steps.StoppedRun;
 import io.distric.workflow.state.steps.TaskState;
 import java.util.Arrays;
@@ -193,6 +194,9 @@ final class RepeatedEffects {
 
   /** Returns 0 if the time is unknown. */
   private static long firstStart(PlanNode node, @Nullable TaskState task, AttemptHistory attempts) {
+    if (attempts.past().size() >= PastAttempt.KEPT_MAX) {
+      return 0;
+    }
     return attempts.past().stream()
         .filter(it -> it.step().equals(node.id()))
         .mapToLong(it -> it.startedAt())

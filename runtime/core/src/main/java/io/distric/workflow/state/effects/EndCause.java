@@ -1,6 +1,7 @@
 package io.distric.workflow.state.effects;
 
 import io.distric.api.Event;
+import io.distric.api.ends.EndReason;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -41,5 +42,12 @@ public record EndCause(Event.Failure failure, String step, @Nullable End end, De
 
   public boolean isTroubled() {
     return decided == Decided.WITH_TROUBLE;
+  }
+
+  /** Returns whether a scope has ended by a step {@code escalate}. */
+  public boolean hasEscalated() {
+    return isDecided()
+        && end instanceof End.Escalated(EndReason reason)
+        && reason.kind() == EndReason.Kind.ESCALATE;
   }
 }

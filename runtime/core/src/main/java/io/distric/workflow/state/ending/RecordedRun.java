@@ -6,7 +6,6 @@ import io.distric.workflow.plan.WorkflowPlan;
 import io.distric.workflow.state.effects.CountedEffects;
 import io.distric.workflow.state.effects.Effect;
 import io.distric.workflow.state.effects.EffectRecord;
-import io.distric.workflow.state.effects.End;
 import io.distric.workflow.state.effects.EndCause;
 import io.distric.workflow.state.effects.EndedRun;
 import io.distric.workflow.state.effects.Point;
@@ -39,12 +38,6 @@ public record RecordedRun(@Nullable WorkflowPlan plan, EffectRecord record, Chil
   boolean isCut() {
     EndCause cause = record.cause();
     return cause != null && !cause.isDecided();
-  }
-
-  /** Returns whether it is a scope that has left its case to an operator. */
-  boolean hasEscalated() {
-    EndCause cause = record.cause();
-    return cause != null && cause.isDecided() && cause.end() instanceof End.Escalated;
   }
 
   /** Returns whether only its {@code on_failure} is unfinished. */

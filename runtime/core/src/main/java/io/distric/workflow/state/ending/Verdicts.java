@@ -25,16 +25,15 @@ public final class Verdicts {
   private static final String ESCALATES = "has left the instance to an operator";
 
   private final End end;
-  private final boolean isOptional;
+
   private final Fates fates = new Fates();
 
-  private Verdicts(End end, boolean isOptional) {
+  private Verdicts(End end) {
     this.end = end;
-    this.isOptional = isOptional;
   }
 
   public static EndVerdict decide(EndScope scope, End end) {
-    return new Verdicts(end, scope.isOptional()).of(scope);
+    return new Verdicts(end).of(scope);
   }
 
   private EndVerdict of(EndScope scope) {
@@ -120,8 +119,13 @@ public final class Verdicts {
           "has not completed its 'on failure'");
     }
 
-    // An element of keep_going ends before its loop. No optional step catches its escalation.
-    boolean escalates = isOptional && outer.isReached() && run.hasEscalated();
+    // An element of keep_going ends before its loop. No later end replaces its escalation.
+    EndCause own = run.record().cause();
+    boolean escalates =
+        (end instanceof End.Failed || end instanceof End.Cancelled)
+            && outer.isReached()
+            && own != null
+            && own.hasEscalated();
     if (escalates) {
       fates.trouble(Trouble.Kind.ESCALATED, outer.prefix() + place.name(), ESCALATES);
     }
