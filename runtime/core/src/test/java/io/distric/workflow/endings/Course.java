@@ -35,10 +35,8 @@ final class Course {
 
   void add(Place place, Event.TaskChanged event) {
     boolean isNested = place.is(Kind.WORKFLOW) || place.step.isLoop();
-    // An optional loop keeps its complete elements, and undoes those that it stops.
-    boolean completesElement = place.isIn(it -> it.has(Trait.OPTIONAL) && it.has(Trait.PARALLEL));
-    boolean onlyReads =
-        place.has(Trait.READ_ONLY) && event.status() != Status.FAILED && !completesElement;
+
+    boolean onlyReads = place.has(Trait.READ_ONLY) && event.status() != Status.FAILED;
     if (!isNested && !onlyReads && !place.isHandler()) {
       add(place + " " + event.status().word() + " " + event.attempt() + " " + event.signal());
     }
@@ -60,6 +58,7 @@ final class Course {
         .filter(it -> it.undo != Effect.Undo.NONE)
         .forEach(it -> undone.add(it.place.name));
     hasUndo = facts.effects.stream().anyMatch(it -> facts.hasUndo(it.place));
+    happened.addAll(facts.stops);
     hasSeveralEnds = facts.ends > 1;
     status = last;
     broken = journal.broken;

@@ -12,6 +12,9 @@ final class Effect {
   /** The number of its last request among all that the partner has got. */
   int lastRequest;
 
+  /** Whether a retry from a step has come after its last request. */
+  boolean isOfEarlierRun;
+
   enum Undo {
     NONE,
     BEGUN,

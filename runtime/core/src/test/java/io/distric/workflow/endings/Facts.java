@@ -14,6 +14,11 @@ import org.jspecify.annotations.Nullable;
 /** The effects and statuses of a play so far. */
 final class Facts {
 
+  /** The elements that an optional loop has stopped, and how far they had come. */
+  final Set<Place> stopped = new HashSet<>();
+
+  final List<String> stops = new ArrayList<>();
+
   final List<Effect> effects = new ArrayList<>();
 
   /** The passed commits, failed loops with {@code keep_going}, and taken signals. */
@@ -71,6 +76,17 @@ final class Facts {
 
   boolean wasSentWithUndo(Effect effect) {
     return effect.place.has(Trait.UNDO) || (hasUndo(effect.place) && !effect.predatesMove);
+  }
+
+  /** An optional loop keeps its complete elements, and undoes those that it stops. */
+  void noteStop(Place element) {
+    stopped.add(element);
+    failedElements.removeIf(element::contains);
+    long ended =
+        statuses.entrySet().stream()
+            .filter(it -> element.contains(it.getKey()) && it.getValue().terminal())
+            .count();
+    stops.add(element + " is stopped after " + ended + " steps");
   }
 
   /** A retry undoes the doubt of an optional task that a move has given an undo. */

@@ -5,7 +5,6 @@ import static io.distric.workflow.endings.Truth.NO;
 import static io.distric.workflow.endings.Truth.YES;
 
 import io.distric.api.Status;
-import io.distric.api.ends.EndReason;
 import io.distric.workflow.endings.End.Cause;
 import io.distric.workflow.endings.Step.Kind;
 import io.distric.workflow.endings.Step.Trait;
@@ -65,7 +64,10 @@ final class Judge {
       facts.marks.remove(place, YES);
       facts.passed.remove(place);
       place.outwards().filter(it -> it.isElement() && !hasEnd(it)).forEach(facts.passed::remove);
-      place.outwards().filter(it -> !hasEnd(it)).forEach(facts.failedElements::remove);
+      place
+          .outwards()
+          .filter(it -> !hasEnd(it) || catchesUp(it))
+          .forEach(facts.failedElements::remove);
     }
     for (Place part = place; part.outer != null; part = part.outer) {
       for (Place earlier : part.outer.inner) {
@@ -85,7 +87,7 @@ final class Judge {
       return;
     }
     if (next != null && next.is(Kind.COMMIT)) {
-      facts.marks.put(next, YES);
+      facts.marks.put(next, place.isIn(facts.stopped::contains) ? MAYBE : YES);
     }
     if (!signal.isEmpty() && !place.is(Kind.APPROVAL)) {
       facts.marks.put(place, YES);
@@ -189,9 +191,16 @@ final class Judge {
           ends.stream().filter(it -> !it.isLenient && it.scope.contains(origin)).toList();
       own.forEach(it -> it.causes.add(cause));
       facts.ends++;
-      if (own.stream().noneMatch(it -> it.scope.equals(catcher(origin, cause)))) {
+      if (own.stream()
+          .noneMatch(
+              it -> it.scope.equals(catcher(origin, cause)) || it.causes.contains(Cause.FINISH))) {
         add(origin, catcher(origin, cause), cause).isLenient = true;
       }
+    } else if (origin.is(Kind.FAIL) || origin.is(Kind.ESCALATE)) {
+      // The step has run at the same moment as a finish, which must not hide it.
+      ends.stream()
+          .filter(it -> it.is(Cause.FINISH) && it.scope.contains(origin))
+          .forEach(it -> it.causes.add(cause));
     }
   }
 
@@ -217,6 +226,9 @@ final class Judge {
       if (covers(end, inner) && !inner.is(Cause.OPTIONAL_TASK)) {
         facts.standingIn(inner.scope).forEach(it -> it.isAccepted = true);
       }
+      if (covers(end, inner) && inner.is(Cause.FINISH) && !inner.scope.equals(scope)) {
+        facts.passed.add(inner.scope);
+      }
     }
     facts.caught.add(scope.isElement() ? scope.parent() : scope);
     if (scope.isElement() && scope.parent().has(Trait.KEEP_GOING)) {
@@ -238,6 +250,8 @@ final class Judge {
         End end = new End(failed, other, Cause.CANCELLATION);
         end.isLenient = true;
         ends.add(end);
+        facts.noteStop(other);
+        ends.stream().filter(it -> other.contains(it.scope)).forEach(it -> it.isLenient = true);
       }
     }
   }
@@ -257,10 +271,7 @@ final class Judge {
     if (task.isHandler()) {
       return;
     }
-    // A retry runs the failed elements first, also if the wait around them has ended.
-    boolean catchesUp =
-        facts.wasRepaired && task.isIn(it -> it.has(Trait.KEEP_GOING)) && outermost() == null;
-    if (hasEnd(task) && !catchesUp) {
+    if (hasEnd(task) && !catchesUp(task)) {
       journal.broke(Law.WENT_ON_AFTER_END, task);
     }
     for (Place part = task; part.outer != null; part = part.outer) {
@@ -274,6 +285,11 @@ final class Judge {
         }
       }
     }
+  }
+
+  /** A retry runs the failed elements first, also if the wait around them has ended. */
+  private boolean catchesUp(Place place) {
+    return facts.wasRepaired && place.isIn(it -> it.has(Trait.KEEP_GOING)) && outermost() == null;
   }
 
   /** A trouble in an inner scope also fails an element of {@code keep_going}. */
@@ -309,7 +325,9 @@ final class Judge {
 
   private Truth undoes(End end, Effect effect) {
     Truth undoes = Verdict.of(facts, end, it -> it.undoes(effect));
-    return end.isLenient || facts.hasLateUndo(effect.place) ? undoes.and(MAYBE) : undoes;
+    return end.isLenient || effect.isOfEarlierRun || facts.hasLateUndo(effect.place)
+        ? undoes.and(MAYBE)
+        : undoes;
   }
 
   private static boolean isBusy(End end, Collection<Place> running) {
@@ -324,7 +342,7 @@ final class Judge {
         .anyMatch(it -> undoes(end, it) == YES);
   }
 
-  private void wentOnBehind(End end) {
+  void wentOnBehind(End end) {
     ends.remove(end);
     // No optional step catches an escalation.
     boolean escalates = end.is(Cause.ESCALATION);
@@ -347,7 +365,7 @@ final class Judge {
     return !outer.equals(inner) && !outer.isLenient && outer.scope.contains(inner.scope);
   }
 
-  private void expectUndos(End end) {
+  void expectUndos(End end) {
     for (Effect effect : facts.standingIn(end.scope)) {
       if (effect.undo != Effect.Undo.FAILED && undoes(end, effect) == YES) {
 
@@ -359,106 +377,15 @@ final class Judge {
     }
   }
 
-  /** Checks the status with which the outermost instance ends. */
-  void ended(Status status, @Nullable EndReason reason) {
-    End last = outermost();
-    if (status != Status.FAILED && hasFailedUndo(main)) {
-      journal.broke(Law.TROUBLE_HIDDEN, "an undo has failed");
-    }
-    if (status == Status.COMPLETED) {
-      if (last != null && !last.causes.contains(Cause.FINISH)) {
-        journal.broke(Law.UNTRUE_ENDING, "completed after " + last);
-      }
-      List.copyOf(ends).forEach(this::wentOnBehind);
-      if (last == null && !facts.caught.contains(main)) {
-        partner.expectOnce(main);
-      }
-    } else if (last == null) {
-      endedWithoutEnd(status);
-    } else {
-      endedBy(last, status);
-    }
-    if (last != null
-        && reason != null
-        && innerTrouble() == NO
-        && !(last.is(Cause.FINISH) && isOfFailedElement(reason))
-        && !last.fits(reason)) {
-      journal.broke(Law.UNTRUE_ENDING, reason + " after " + last);
-    }
-  }
-
-  private boolean isOfFailedElement(EndReason reason) {
-    return ends.stream().anyMatch(it -> facts.failedElements.contains(it.scope) && it.fits(reason));
-  }
-
-  private @Nullable End outermost() {
+  @Nullable End outermost() {
     return ends.stream()
         .filter(it -> !it.isLenient && it.scope.equals(main))
         .findFirst()
         .orElse(null);
   }
 
-  /** Only a trouble in an inner scope, or an end from before a repair, can explain this. */
-  private void endedWithoutEnd(Status status) {
-    if (ends.stream().anyMatch(it -> it.isLenient)) {
-      if (status != Status.FAILED) {
-        expectNothingLeft(status);
-      }
-    } else if (status != Status.FAILED) {
-      journal.broke(Law.UNTRUE_ENDING, status + " without an end");
-    } else if (innerTrouble() == NO) {
-      journal.broke(Law.NEEDLESS_DEAD_LETTER, ends);
-    }
-  }
-
-  private void expectNothingLeft(Status status) {
-    List<End> open = ends.stream().filter(it -> it.scope.equals(main)).toList();
-    if (open.stream().allMatch(it -> Verdict.of(facts, it, Verdict::isTroubled) == YES)) {
-      journal.broke(Law.TROUBLE_HIDDEN, status + " after a repair of " + open);
-    }
-  }
-
-  private Truth innerTrouble() {
-    return ends.stream()
-        .filter(it -> !it.scope.equals(main) || it.isLenient)
-        .map(it -> it.isLenient ? MAYBE : Verdict.of(facts, it, Verdict::isTroubled))
-        .reduce(NO, Truth::or);
-  }
-
-  private void endedBy(End end, Status status) {
-    Truth inner = innerTrouble().and(MAYBE);
-    if (inner == NO || status != Status.FAILED) {
-      expectUndos(end);
-    }
-    Truth isDead = Verdict.of(facts, end, it -> it.isTroubled().or(undidNothing(it))).or(inner);
-    if (status == Status.FAILED && isDead == NO) {
-      journal.broke(Law.NEEDLESS_DEAD_LETTER, end);
-    } else if (status != Status.FAILED && isDead == YES) {
-      broke(Law.TROUBLE_HIDDEN, end);
-    } else if (status == Status.COMPENSATED && end.causes.stream().noneMatch(Cause::isFailure)) {
-      journal.broke(Law.UNTRUE_ENDING, "compensated after " + end);
-    } else if (status == Status.CANCELLED && end.causes.stream().allMatch(Cause::isFailure)) {
-      journal.broke(Law.UNTRUE_ENDING, "cancelled after " + end);
-    }
-  }
-
-  /** A failure with nothing to undo is a dead letter. */
-  private Truth undidNothing(Verdict verdict) {
-    if (!verdict.cause().isFailure()) {
-      return NO;
-    }
-    if (main.has(Trait.COMPENSATE) || main.has(Trait.NO_AUTO_UNDO) || facts.wasRepaired) {
-      return MAYBE;
-    }
-    if (facts.effects.stream().noneMatch(it -> it.undo == Effect.Undo.DONE)) {
-      boolean childCompensates = main.step.all().anyMatch(it -> it.has(Trait.COMPENSATE));
-      return childCompensates ? MAYBE : YES;
-    }
-    return facts.caught.size() > 1 ? MAYBE : NO;
-  }
-
   /** Blames a refusal behind a doubt if there is one, because it explains each wrong decision. */
-  private void broke(Law law, Object detail) {
+  void broke(Law law, Object detail) {
     boolean isContested = facts.effects.stream().anyMatch(it -> it.isContested && it.isInDoubt());
     journal.broke(isContested ? Law.DOUBT_FORGOTTEN : law, detail);
   }
@@ -466,6 +393,7 @@ final class Judge {
   /** Notes a repair that the engine has accepted. */
   void repaired() {
     facts.wasRepaired = true;
+    ends.stream().filter(it -> it.is(Cause.WAIT_ENDED)).forEach(it -> facts.passed.add(it.scope));
     uncommitted.forEach(it -> facts.marks.putIfAbsent(it, MAYBE));
     facts.effects.forEach(it -> it.isAccepted = true);
     facts.hadFailedHandler |= !facts.failedHandlers.isEmpty();
@@ -475,7 +403,7 @@ final class Judge {
   }
 
   /** An operator who skips a step accepts its failed undos. */
-  private boolean hasFailedUndo(Place scope) {
+  boolean hasFailedUndo(Place scope) {
     return facts.standingIn(scope).stream()
         .anyMatch(it -> it.undo == Effect.Undo.FAILED && !it.place.isIn(facts.replaced::contains));
   }

@@ -44,7 +44,10 @@ final class Operator {
     return switch (words[0]) {
       case "retry" -> retry("retry", new Retry.Continue(), this::askedAgain);
       case "retry_from" ->
-          retry("retry --from " + words[1], new Retry.From(words[1]), this::wentBack);
+          retry(
+              "retry --from " + words[1],
+              new Retry.From(words[1]),
+              () -> wentBack(play.place(words[1])));
       case "skip" -> replace(false);
       case "complete" -> replace(true);
       case "undo" ->
@@ -117,7 +120,7 @@ final class Operator {
             play.instance(), 2, play.node.workflows.definitions(2), OTTO, options);
     Runnable accepted =
         () -> {
-          play.course.add("move");
+          play.course.add(play.judge.ends.isEmpty() ? "move" : "move during an end");
           play.facts.effects.forEach(it -> it.predatesMove |= play.facts.version == 1);
           play.facts.version = 2;
           play.facts.wasMovedInEnd = !play.judge.ends.isEmpty();
@@ -143,7 +146,9 @@ final class Operator {
     play.facts.effects.forEach(it -> it.isAskedAgain = it.isContested && !it.place.inner.isEmpty());
   }
 
-  private void wentBack() {
+  private void wentBack(Place from) {
+    play.facts.failedElements.removeIf(it -> from.contains(it) || from.isBefore(it));
+    play.facts.effects.forEach(it -> it.isOfEarlierRun = true);
     askedAgain();
     play.facts.marks.replaceAll((_, _) -> Truth.MAYBE);
   }
@@ -180,6 +185,9 @@ final class Operator {
         continue;
       }
       facts.replaced.add(place);
+      if (place.is(Kind.WHILE)) {
+        play.judge.add(place, place, Cause.WAIT_ENDED).isLenient = true;
+      }
       facts.passed.add(place);
       facts.failedElements.removeIf(it -> place.contains(it) || it.contains(place));
       Place next = place.next();

@@ -40,6 +40,7 @@ final class Partner {
       journal.broke(Law.OLD_KEY_AFTER_UNDO, task + " has " + key);
     }
     effect.lastRequest = ++requests;
+    effect.isOfEarlierRun = false;
     return effect;
   }
 

@@ -217,7 +217,8 @@ final class Play {
       status = event.status();
       if (status.terminal()) {
         deadlines.clear();
-        judge.ended(status, EndReason.of(event.fields()));
+        new LastStatus(judge, judge.ends, main, facts, partner, journal)
+            .check(status, EndReason.of(event.fields()));
         course.end(status, facts, journal);
       }
     }

@@ -100,7 +100,12 @@ record Verdict(Facts facts, Place scope, Cause cause) {
       return NO;
     }
     if (mark.contains(task)) {
-      return task.isIn(it -> facts.failedElements.contains(it) && mark.equals(it.outer))
+      // After a retry, the loop can fail before it has continued an element that was stopped.
+      return task.isIn(
+              it ->
+                  mark.equals(it.outer)
+                      && (facts.failedElements.contains(it)
+                          || (facts.wasRepaired && !facts.passed.contains(it))))
           ? MAYBE
           : YES;
     }
@@ -114,7 +119,7 @@ record Verdict(Facts facts, Place scope, Cause cause) {
 
   /** A retry cannot go back into a completed round or an ended block that has a point. */
   private Truth staysWhole(Place point, Place task, Policy last) {
-    Truth whole = NO;
+    Truth whole = point.fork(task).is(Kind.REPEAT) && point.is(Kind.FOREACH) ? MAYBE : NO;
     for (Place part = point.fork(task); !part.equals(scope); part = part.parent()) {
       boolean isRound = part.isElement() && part.parent().is(Kind.REPEAT);
       Policy policy = policy(part);

@@ -239,18 +239,12 @@ public final class HandOvers {
                 .with(each.undoing() == Undoing.FINISHED ? Undoing.NONE : each.undoing()));
   }
 
-  /** Returns a record in which an operator has answered the escalations inside a step. */
-  public static EffectRecord withoutEscalations(EffectRecord record, String step) {
+  /** Returns a record in which an operator has settled the ends inside a step. */
+  public static EffectRecord withoutEnds(EffectRecord record, String step) {
     return record.mapEnded(
         run ->
             run.place().step().equals(step)
-                ? run.with(
-                    run.record()
-                        .mapAll(
-                            it ->
-                                it.cause() != null && it.cause().hasEscalated()
-                                    ? withoutEnd(it)
-                                    : it))
+                ? run.with(run.record().mapAll(HandOvers::withoutEnd))
                 : run);
   }
 

@@ -117,11 +117,22 @@ final class Closings {
       Compensation.notePoint(instance, verdict.point(), cause);
     } else if (!end.isFailure()) {
       // Bulk retries leave out a dead letter with this code, so they resume no cancelled instance.
-      boolean isDoubt = end.isStop() && troubles.getFirst().kind() == Trouble.Kind.DOUBT;
-      String code = isDoubt ? TaskError.EFFECT_UNKNOWN.code() : Causes.POINT_OF_NO_RETURN;
       instance.restateFailure(
-          new Event.Failure(code, cause.message() + "; " + troubles.getFirst().text()));
+          end.isStop()
+              ? ofStop(cause, troubles)
+              : with(Causes.POINT_OF_NO_RETURN, cause, troubles));
     }
+  }
+
+  /** Returns the error of a stop that has left troubles. */
+  static Event.Failure ofStop(Event.Failure cause, List<Trouble> troubles) {
+    boolean isDoubt = troubles.getFirst().kind() == Trouble.Kind.DOUBT;
+    return with(
+        isDoubt ? TaskError.EFFECT_UNKNOWN.code() : Causes.POINT_OF_NO_RETURN, cause, troubles);
+  }
+
+  private static Event.Failure with(String code, Event.Failure cause, List<Trouble> troubles) {
+    return new Event.Failure(code, cause.message() + "; " + troubles.getFirst().text());
   }
 
   /** Lets a retry of an {@code on_failure} that has failed run only its unfinished steps. */

@@ -92,18 +92,24 @@ final class Settlements {
     boolean undoes = Blocks.hasUndoSignal(instance, node);
     End end = new End.WaitEnded(undoes);
     EndCause earlier = run.record().cause();
-    if (!(undoes || isLeftUnfinished(instance, node, earlier))
-        || run.record().counts().pending() == 0
+    if (!(undoes ? run.record().counts().pending() > 0 : isLeftUnfinished(instance, node, earlier))
         || (earlier != null && earlier.isDecided() && end.equals(earlier.end()))) {
       return false;
     }
-    Event.Failure error =
-        new Event.Failure(Causes.CANCELLED, "workflow instance " + instance.id() + " is undone");
+    String why =
+        undoes ? "workflow instance " + instance.id() + " is undone" : "its wait has ended";
+    Event.Failure error = new Event.Failure(Causes.CANCELLED, why);
     EffectRecord record =
         run.record().withCause(new EndCause(error, "", end, EndCause.Decided.YES));
     RecordedRun block = new RecordedRun(node.innerPlan(instance.scope()), record, instance.scope());
     RecordedRun around = new RecordedRun(instance.plan(), instance.record(), instance.scope());
     EndVerdict verdict = Verdicts.decide(new EndScope(block, List.of(around), false), end);
+    if (!undoes && !verdict.troubles().isEmpty()) {
+      Event.Failure failure = Closings.ofStop(error, verdict.troubles());
+      instance.step(node).progress(instance.runs(node.ordinal()).failed(failure));
+      EndCause troubled = new EndCause(failure, "", end, EndCause.Decided.WITH_TROUBLE);
+      instance.keep(instance.record().with(run.with(run.record().withCause(troubled))));
+    }
     if (verdict.undos().isEmpty()) {
       return false;
     }

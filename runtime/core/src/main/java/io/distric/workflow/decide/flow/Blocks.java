@@ -86,10 +86,10 @@ public final class Blocks {
       return;
     }
     NestedRuns runs = instance.runs(ordinal);
-    Event.Failure failure = runs.failure();
     if (instance.rules().undoBlock(instance, node)) {
       return;
     }
+    Event.Failure failure = (instance.decidesOnce() ? instance.runs(ordinal) : runs).failure();
     if (instance.phase() == Phase.SETTLING) {
       Compensation.settled(instance, ordinal);
     } else if (failure != null) {

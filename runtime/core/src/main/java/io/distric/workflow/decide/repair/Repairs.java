@@ -24,6 +24,7 @@ import io.distric.workflow.outcome.Outcome;
 import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.plan.PlanNode.Part;
 import io.distric.workflow.state.ClusterValues;
+import io.distric.workflow.state.effects.Effect;
 import io.distric.workflow.state.effects.EffectRecord;
 import io.distric.workflow.state.effects.EndedRun;
 import io.distric.workflow.state.effects.RunPlace;
@@ -258,12 +259,14 @@ final class Repairs {
    * @param isNestedTask such a task can also have failed in doubt, and be wholly undone
    */
   private static EffectRecord settled(EffectRecord record, String step, boolean isNestedTask) {
-    EffectRecord run = HandOvers.withoutEscalations(record, step);
+    EffectRecord run = HandOvers.withoutEnds(record, step);
     UndoLimit limit = run.limit();
     if (limit == null) {
       return run;
     }
-    List<String> steps = isNestedTask ? without(limit.steps(), step) : limit.steps();
+    Effect last = run.last(step);
+    boolean isSettled = isNestedTask && (last == null || !last.hasFailedUndo());
+    List<String> steps = isSettled ? without(limit.steps(), step) : limit.steps();
     return run.with(
         new UndoLimit(limit.point(), steps, without(limit.continued(), step), limit.isForDoubt()));
   }

@@ -144,12 +144,14 @@ public final class Verdicts {
       RecordedRun run, Effect effect, Region region, Points points, UndoMarks marks) {
     String place = region.prefix() + effect.step();
     String step = CountedEffects.steps(effect.step()).getFirst();
+    // An undo that was sent may have arrived, so nothing keeps its effect.
+    boolean isBegun = effect.awaitsUndo() && effect.requireUndo().request() != null;
     if (effect.isContested() && !(end instanceof End.Undone)) {
       fates.trouble(Trouble.Kind.DOUBT, place, Fates.CONTESTED);
-    } else if (region.undoes(effect)) {
+    } else if (isBegun || region.undoes(effect)) {
       Region.Kept kept =
           region.kept() == null ? Region.Kept.by(points.keeping(step)) : region.kept();
-      if (kept == null) {
+      if (kept == null || isBegun) {
         fates.undo(region.prefix(), effect);
         marks.add(step, false);
         return;
