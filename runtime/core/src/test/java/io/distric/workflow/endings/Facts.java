@@ -14,9 +14,10 @@ import org.jspecify.annotations.Nullable;
 /** The effects and statuses of a play so far. */
 final class Facts {
 
-  /** The elements that an optional loop has stopped, and how far they had come. */
+  /** The elements that an optional loop has stopped. */
   final Set<Place> stopped = new HashSet<>();
 
+  /** Where ends have begun, and how far the stopped elements had come. */
   final List<String> stops = new ArrayList<>();
 
   final List<Effect> effects = new ArrayList<>();

@@ -220,6 +220,10 @@ final class Judge {
   End add(Place origin, Place scope, Cause cause) {
     End end = new End(origin, scope, cause);
     ends.add(end);
+    if (origin.is(Kind.TASK)) {
+      // Of two tasks that fail at the same moment, the second one may begin no end.
+      facts.stops.add("an end at " + origin);
+    }
     facts.ends++;
     // The end that an inner scope has caught decides about the doubts in it.
     for (End inner : ends) {

@@ -119,7 +119,12 @@ record Verdict(Facts facts, Place scope, Cause cause) {
 
   /** A retry cannot go back into a completed round or an ended block that has a point. */
   private Truth staysWhole(Place point, Place task, Policy last) {
-    Truth whole = point.fork(task).is(Kind.REPEAT) && point.is(Kind.FOREACH) ? MAYBE : NO;
+    Truth whole = NO;
+    for (Place round : point.fork(task).inner) {
+      if (round.parent().is(Kind.REPEAT) && round.contains(task)) {
+        whole = hasEnded(round).and(MAYBE);
+      }
+    }
     for (Place part = point.fork(task); !part.equals(scope); part = part.parent()) {
       boolean isRound = part.isElement() && part.parent().is(Kind.REPEAT);
       Policy policy = policy(part);
