@@ -2,6 +2,7 @@ package io.distric.workflow.state.ending;
 
 import io.distric.workflow.plan.WorkflowPlan;
 import io.distric.workflow.state.effects.Effect;
+import io.distric.workflow.state.effects.EffectRecord;
 import io.distric.workflow.state.effects.End;
 import io.distric.workflow.state.effects.EndCause;
 import io.distric.workflow.state.effects.Point;
@@ -91,9 +92,19 @@ record Region(
   }
 
   /** Returns whether the end asks for the undo of an effect. A point can still prevent it. */
-  boolean undoes(Effect effect) {
-    boolean isCutOff = end instanceof End.WaitEnded && isReached && effect.isInDoubt();
+  boolean undoes(Effect effect, EffectRecord record) {
+    // A verdict marks a whole step, so the doubt of an earlier run must not undo a later effect.
+    boolean isCutOff =
+        end instanceof End.WaitEnded
+            && isReached
+            && effect.isInDoubt()
+            && !hasLaterResult(effect, record);
     return effect.awaitsUndo() && (policy.undoes() || isCutOff);
+  }
+
+  private static boolean hasLaterResult(Effect effect, EffectRecord record) {
+    Effect last = record.last(effect.step());
+    return last != null && last.stands() && !last.isInDoubt();
   }
 
   /** Returns whether it is a trouble that an effect remains which may not stay. */

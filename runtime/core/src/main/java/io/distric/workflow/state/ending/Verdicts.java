@@ -148,7 +148,7 @@ public final class Verdicts {
     boolean isBegun = effect.awaitsUndo() && effect.requireUndo().request() != null;
     if (effect.isContested() && !(end instanceof End.Undone)) {
       fates.trouble(Trouble.Kind.DOUBT, place, Fates.CONTESTED);
-    } else if (isBegun || region.undoes(effect)) {
+    } else if (isBegun || region.undoes(effect, run.record())) {
       Region.Kept kept =
           region.kept() == null ? Region.Kept.by(points.keeping(step)) : region.kept();
       if (kept == null || isBegun) {
