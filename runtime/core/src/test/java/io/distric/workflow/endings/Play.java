@@ -67,7 +67,7 @@ final class Play {
       new PriorityQueue<>(
           Comparator.comparingLong(Due::time)
               .thenComparing(Due::subject)
-              .thenComparing(Due::number));
+              .thenComparingInt(Due::number));
   private int scheduled;
   private @Nullable UUID instance;
   private @Nullable Attempt reported;
