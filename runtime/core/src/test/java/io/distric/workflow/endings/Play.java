@@ -209,7 +209,7 @@ final class Play {
     journal.add("    workflow " + workflow + " is " + event.status().word() + why(event.error()));
     children.put(workflow.name, event.instance());
     if (event.status() == Status.RUNNING && workflow.step.number() > 0) {
-      deadlines.put(workflow, node.now + 1000L * workflow.step.number());
+      deadlines.put(workflow, node.now + workflow.step.deadlineMillis());
     } else if (event.status().terminal()) {
       deadlines.remove(workflow);
     }

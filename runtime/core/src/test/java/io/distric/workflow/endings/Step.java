@@ -115,6 +115,11 @@ record Step(Kind kind, String id, int number, Set<Trait> traits, List<Step> step
     return traits.contains(trait);
   }
 
+  /** No event shows whether a deadline or a timer of the same moment has come first. */
+  long deadlineMillis() {
+    return 1000L * number + 337;
+  }
+
   boolean isLoop() {
     return kind == Kind.FOREACH || kind == Kind.REPEAT;
   }

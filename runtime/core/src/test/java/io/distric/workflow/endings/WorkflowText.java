@@ -32,7 +32,8 @@ final class WorkflowText {
 
   private void workflow(Step workflow) {
     open("workflow " + workflow.id());
-    String deadline = workflow.number() == 0 ? "" : ", deadline: " + workflow.number() + "s";
+    String deadline =
+        workflow.number() == 0 ? "" : ", deadline: " + workflow.deadlineMillis() + "ms";
     line("defaults { auto_undo: " + !workflow.has(Trait.NO_AUTO_UNDO) + deadline + " }");
     block("steps", workflow, "${input.at}");
     Step last = workflow.steps().getLast();
