@@ -54,6 +54,7 @@ final class Course {
     facts.marks.keySet().stream()
         .filter(it -> it.is(Kind.COMMIT) || it.is(Kind.FOREACH))
         .forEach(it -> add("a commit " + it));
+    add(facts.marks.keySet().stream().filter(it -> it.is(Kind.COMMIT)).count() + " commits");
     facts.effects.stream()
         .filter(it -> it.undo != Effect.Undo.NONE)
         .forEach(it -> undone.add(it.place.name));

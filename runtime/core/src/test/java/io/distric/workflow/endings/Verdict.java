@@ -40,6 +40,7 @@ record Verdict(Facts facts, Place scope, Cause cause) {
     if (!facts.hasUndo(task) || !scope.contains(task)) {
       return NO;
     }
+    Truth passesPoints = task.has(Trait.OPTIONAL) && effect.isInDoubt() ? MAYBE : NO;
     return switch (cause) {
       case ESCALATION, FINISH -> NO;
       case OPERATOR -> YES;
@@ -47,9 +48,9 @@ record Verdict(Facts facts, Place scope, Cause cause) {
       case WAIT_ENDED ->
           policy(task) == Policy.UNDO_NOTHING
               ? isCutOff(effect)
-              : isKept(task).not().and(hasFailedElement() ? MAYBE : YES);
+              : isKept(task).not().or(passesPoints).and(hasFailedElement() ? MAYBE : YES);
       case ACCIDENT, FAIL, CANCELLATION, UNDO_ON ->
-          policy(task) == Policy.UNDO_NOTHING ? NO : isKept(task).not();
+          policy(task) == Policy.UNDO_NOTHING ? NO : isKept(task).not().or(passesPoints);
     };
   }
 

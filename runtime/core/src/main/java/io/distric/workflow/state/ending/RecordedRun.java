@@ -48,6 +48,15 @@ public record RecordedRun(@Nullable WorkflowPlan plan, EffectRecord record, Chil
         && record.ended().allMatch(it -> it.counts().unfinished() == 0);
   }
 
+  /** Such a doubt is undone at once if its task fails before an end, so no point keeps it. */
+  boolean isOptionalDoubt(Effect effect) {
+    PlanNode node = node(effect.step());
+    return node != null
+        && node.optional()
+        && effect.isInDoubt()
+        && effect.equals(record.last(effect.step()));
+  }
+
   /** Returns whether an effect without an undo may stay. That of a removed step may not. */
   boolean mayStay(String path) {
     List<String> steps = CountedEffects.steps(path);

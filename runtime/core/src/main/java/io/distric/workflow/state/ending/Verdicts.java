@@ -151,7 +151,7 @@ public final class Verdicts {
     } else if (isBegun || region.undoes(effect, run.record())) {
       Region.Kept kept =
           region.kept() == null ? Region.Kept.by(points.keeping(step)) : region.kept();
-      if (kept == null || isBegun) {
+      if (kept == null || isBegun || run.isOptionalDoubt(effect)) {
         fates.undo(region.prefix(), effect);
         marks.add(step, false);
         return;
