@@ -207,7 +207,7 @@ record Verdict(Facts facts, Place scope, Cause cause) {
       case OPERATOR -> Truth.of(facts.hasUndo(task));
       case WAIT_ENDED -> {
         if (isPrevented) {
-          yield isBehindCommit() == NO ? YES : MAYBE;
+          yield isBehindCommit() == NO && !effect.isOfEarlierRun ? YES : MAYBE;
         }
         yield policy == Policy.COMPENSATE ? NO : isCutOff(effect);
       }

@@ -260,7 +260,7 @@ public final class MovedRecords {
     if (steps != null && needsSteps) {
       refuse(MoveRefusals.missingStep(steps, after));
     }
-    undos.noteEnded(id, run, continues, outer.old.id());
+    undos.noteEnded(id, run, continues && !hasCounted(outer.old, old), outer.old.id());
     Pair pair = pair(outer, state(before, run), state(after, run), run.record(), continues);
     EffectRecord moved = move(pair, run.record());
     undos.leave(outer.old.id());
@@ -301,6 +301,15 @@ public final class MovedRecords {
     NestedRuns runs = NestedRuns.of(outer.find(node.ordinal()));
     StoppedRun kept = runs == null ? null : runs.stopped().get(run.place().number());
     return kept != null && run.steps() != null && kept.id().equals(run.steps().id());
+  }
+
+  /** A round that was cut short can count. Its loop then shows the values after it. */
+  private static boolean hasCounted(InstanceDraft outer, PlanNode loop) {
+    NestedRuns runs = NestedRuns.of(outer.find(loop.ordinal()));
+    return outer.decidesOnce()
+        && runs != null
+        && runs.carried() != null
+        && runs.carried().afterFinish() != null;
   }
 
   private static InstanceState state(InstanceHeader header, EndedRun run) {

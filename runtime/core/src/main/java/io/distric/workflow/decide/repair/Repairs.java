@@ -230,6 +230,12 @@ final class Repairs {
               + node.id()
               + "' depends on tasks that were undone; retry the instance, which runs them again";
     }
+    if (json != null && node.part() == Part.MAIN && hasFailedUndo(steps, node)) {
+      fault =
+          "the undo of step '"
+              + node.id()
+              + "' has failed, and may have arrived; retry the instance, which repeats that undo";
+    }
     steps.keepLastError(node, task);
     // Compensation repeats each undo task that has not completed.
     byte[] none = node.part() == Part.UNDO ? InstanceDraft.NOTHING : null;
@@ -280,6 +286,12 @@ final class Repairs {
     StepSet.Outer outer = steps.outer;
     return Resets.undoneSteps(steps.plan, steps.tasks, recordOf(steps)).get(node.ordinal())
         || (outer != null && runsAnew(outer.steps(), outer.node()));
+  }
+
+  private boolean hasFailedUndo(StepSet steps, PlanNode node) {
+    EffectRecord own = recordOf(steps);
+    Effect last = own == null || !own.decidesOnce() ? null : own.last(node.id());
+    return last != null && last.hasFailedUndo();
   }
 
   private @Nullable EffectRecord recordOf(StepSet steps) {
