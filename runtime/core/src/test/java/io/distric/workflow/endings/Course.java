@@ -38,7 +38,19 @@ final class Course {
 
     boolean onlyReads = place.has(Trait.READ_ONLY) && event.status() != Status.FAILED;
     if (!isNested && !onlyReads && !place.isHandler()) {
-      add(place + " " + event.status().word() + " " + event.attempt() + " " + event.signal());
+      String code =
+          event.error() == null || !place.is(Kind.TASK) || event.status() != Status.FAILED
+              ? ""
+              : event.error().code();
+      add(
+          place
+              + " "
+              + event.status().word()
+              + " "
+              + event.attempt()
+              + " "
+              + event.signal()
+              + code);
     }
   }
 

@@ -149,10 +149,17 @@ final class Judge {
       }
     } else if (task.has(Trait.OPTIONAL)) {
       boolean isStopped = hasEnd(task);
+      if (isStopped && ends.stream().anyMatch(this::undoesNothing)) {
+        facts.stops.add(task + " has failed behind an end without undos");
+      }
       add(task, task, Cause.OPTIONAL_TASK).isLenient = isStopped;
     } else if (!isHandled) {
       raise(task, Cause.ACCIDENT);
     }
+  }
+
+  private boolean undoesNothing(End end) {
+    return end.is(Cause.ESCALATION) || end.is(Cause.FINISH) || main.has(Trait.NO_AUTO_UNDO);
   }
 
   private void mayEscalate(End end) {
@@ -197,9 +204,9 @@ final class Judge {
         add(origin, catcher(origin, cause), cause).isLenient = true;
       }
     } else if (origin.is(Kind.FAIL) || origin.is(Kind.ESCALATE)) {
-      // The step has run at the same moment as a finish, which must not hide it.
+      // The step has run at the same moment as another end, so either can count.
       ends.stream()
-          .filter(it -> it.is(Cause.FINISH) && it.scope.contains(origin))
+          .filter(it -> !it.isLenient && it.scope.contains(origin))
           .forEach(it -> it.causes.add(cause));
     }
   }

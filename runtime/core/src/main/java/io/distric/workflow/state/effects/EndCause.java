@@ -44,10 +44,9 @@ public record EndCause(Event.Failure failure, String step, @Nullable End end, De
     return decided == Decided.WITH_TROUBLE;
   }
 
-  /** Returns whether a scope has ended by a step {@code escalate}. */
+  /** Returns whether an instance has ended by a step {@code escalate}. */
   public boolean hasEscalated() {
-    return isDecided()
-        && end instanceof End.Escalated(EndReason reason)
+    return end instanceof End.Escalated(EndReason reason)
         && reason.kind() == EndReason.Kind.ESCALATE;
   }
 }

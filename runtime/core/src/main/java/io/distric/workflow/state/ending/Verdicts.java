@@ -96,7 +96,10 @@ public final class Verdicts {
       EffectRecord marked = visitNested(run.inner(nested), nested.place(), region, points);
       record = marked == null ? record : record.with(nested.with(marked));
       if (marked != null && region.policy().undoes()) {
-        marks.add(nested.place().step(), points.areIn(nested.place().step()));
+        boolean isKept =
+            region.kept() != null
+                || points.keeping(nested.place(), run.inner(nested).isCut()) != null;
+        marks.add(nested.place().step(), isKept || points.areIn(nested.place().step()));
       }
     }
     visitCounted(run, region);
@@ -105,7 +108,10 @@ public final class Verdicts {
     }
     // The troubles of the whole scope decide whether the scope itself keeps its limit.
     boolean isPartial =
-        region.prefix().isEmpty() || !region.policy().undoes() || !points.all().isEmpty();
+        region.prefix().isEmpty()
+            || !region.policy().undoes()
+            || region.kept() != null
+            || !points.all().isEmpty();
     return isPartial ? marks.limited(record, why(run, region)) : UndoMarks.whole(record);
   }
 
@@ -119,7 +125,7 @@ public final class Verdicts {
           "has not completed its 'on failure'");
     }
 
-    // An element of keep_going ends before its loop. No later end replaces its escalation.
+    // An element of keep_going ends before its loop, and two ends can come at the same moment.
     EndCause own = run.record().cause();
     boolean escalates =
         (end instanceof End.Failed || end instanceof End.Cancelled)
