@@ -40,12 +40,7 @@ public final class Restarts {
         .allow()
         .start()
         .map(roles -> Senders.lacks(roles, sender))
-        .map(
-            lack ->
-                "this restart counts as a new start of workflow '"
-                    + plan.workflow
-                    + "', which "
-                    + lack)
+        .map(lack -> "a start of workflow '" + plan.workflow + "' with a changed input " + lack)
         .orElse(null);
   }
 

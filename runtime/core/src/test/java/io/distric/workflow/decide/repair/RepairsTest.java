@@ -220,7 +220,7 @@ final class RepairsTest {
     // when, then
     assertRefused(
         START_NOT_ALLOWED,
-        "counts as a new start",
+        "changed input",
         GuardRig.text(restart(closed, first, "{}", GuardRig.OTTO)));
     assertEquals(DONE, GuardRig.text(restart(closed, first, "{}", GuardRig.MARIA)));
     assertRefused(
