@@ -17,7 +17,7 @@ const CATALOG = `
     task ship: core.fail {}
   } }
   workflow doubtful {
-    task hold: http.post { url: "URL/200" } undo { task free: http.post { url: "URL/402" } }
+    task hold: http.post { url: "URL/late" } undo { task free: http.post { url: "URL/402" } }
     foreach each: n in [1] {
       task charge: http.post { url: "URL/504" } with { timeout: 1h } undo { task refund: http.post { url: "URL/200" } }
     }
@@ -25,8 +25,14 @@ const CATALOG = `
   }`;
 
 const requests = [];
+/** The responses to `/late`, which a test sends. */
+const late = [];
 const partner = createServer((request, response) => {
   requests.push(request.url);
+  if (request.url === '/late') {
+    late.push(response);
+    return;
+  }
   const status = Number(request.url.slice(1));
   response.writeHead(status).end(status === 200 ? '' : 'the carrier does not answer');
 });
@@ -119,7 +125,12 @@ test('shows the troubles of an optional child that is half done', async (t) => {
 });
 
 test('names the wait beside a failed undo, and offers no repair yet', async (t) => {
-  const page = await open(t, `instances/${await run('doubtful', {}, '')}`);
+  const id = await run('doubtful', {}, '');
+  const hasFailed = async () => JSON.stringify(await node.call('GET', `instances/${id}`)).includes('answered 504');
+  await until('the failed charge', async () => late.length > 0 && (await hasFailed()));
+  // The last result is undone first.
+  late.pop().writeHead(200).end();
+  const page = await open(t, `instances/${id}`);
 
   await see(page, /step 'each\[0\].refund' waits for the time limit/);
   await see(page.getByRole('note'), 'Wait until the instance has failed');
