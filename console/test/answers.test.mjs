@@ -18,6 +18,7 @@ workflow expenses {
     wait review: approval("approved") with { roles: ["finance"], show: { amount: claims.round * 4711, why: input.why } }
   }
 }
+rule booked { when booked == true  emit "booked" }
 workflow account {
   repeat life: until life.round == 9 with { max: 9 } {
     carry total: 0 then life.total + 1

@@ -5,7 +5,6 @@ const client = new Client();
 const messages = process.argv.slice(2).map((text) => ({ event_type: "text_received", text }));
 
 for (const receipt of await client.sendAll(messages)) {
-  if (receipt.error) throw new Error(`message ${receipt.index} was refused: ${receipt.error.detail}`);
   for (const id of receipt.instances ?? []) {
     console.log(stringify(await client.instance(id).result({ timeout: 60_000 })));
   }

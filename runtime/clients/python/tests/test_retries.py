@@ -97,10 +97,39 @@ def test_should_repeat_the_refused_part_of_a_batch(serve):
     ]
     url, requests = serve(answer(200, items), answer(200, {"status": "accepted"}))
 
-    receipts = distric.Client(url).send_all([{"n": 0}, {"n": 1}], id="b")
+    with pytest.raises(distric.IncompleteError, match="message 0 of the batch") as raised:
+        distric.Client(url).send_all([{"n": 0}, {"n": 1}], id="b")
 
-    assert receipts == [items[0], {"index": 1, "status": "accepted"}]
+    assert raised.value.answer == [items[0], {"index": 1, "status": "accepted"}]
     assert requests[1][1:] == ("b#1", b'{"n":1}')
+
+
+ERROR = {"code": "c", "message": "m"}
+FAILED = {"workflow_instance_id": "i", "status": "failed", "error": ERROR}
+ACTION = {"bulk_action_id": "a", "status": "completed", "ended_at": "t", "dry_run": False}
+COUNTS = {"done": 1, "refused": 0, "refusals": []}
+
+
+@pytest.mark.parametrize(
+    ("call", "given", "code"),
+    [
+        (lambda it: it.send({}, wait=1), {"instances": ["i"]}, "DC-7006"),
+        (lambda it: it.send({}, wait=1), {"instances": ["i"], "results": [FAILED]}, "c"),
+        (lambda it: it.send({}, wait_state=1), {"wait_outcome": "timeout"}, "DC-7006"),
+        (lambda it: it.instance("i").signal("s", wait_state=1), {"wait_outcome": "unused"}, None),
+        (lambda it: it.dead_letters.retry(["i"]), {"results": [FAILED]}, "c"),
+        (lambda it: it.instances.move_all("w"), {"results": [FAILED], "next": None}, "c"),
+        (lambda it: it.bulk_actions.wait(ACTION), {**ACTION, **COUNTS, "dead_letters": 1}, None),
+    ],
+)
+def test_should_raise_for_an_incomplete_result(serve, call, given, code):
+    url, _ = serve(answer(200, given))
+
+    with pytest.raises(distric.IncompleteError) as raised:
+        call(distric.Client(url))
+
+    assert raised.value.code == code
+    assert raised.value.answer in (given, [FAILED])
 
 
 @pytest.mark.parametrize("wrong", [b"HTTP/1.1 200 X\r\n\r\n", answer(200, []), answer(404, "no")])

@@ -3552,6 +3552,11 @@ export interface components {
             dead_letters?: number;
             /**
              * Format: int64
+             * @description only for cancel: cancelled instances whose end the action has not seen; done does not include them
+             */
+            undoing?: number;
+            /**
+             * Format: int64
              * @description instances that needed no change
              */
             unchanged: number;

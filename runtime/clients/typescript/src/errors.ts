@@ -90,6 +90,21 @@ export class WaitTimeoutError extends DistricError {
   }
 }
 
+/**
+ * The answer lacks a part of the result that the call asked for. Its other parts have had their effect. The code is
+ * that of the first refusal or failure, or DC-7006 after a time-out.
+ */
+export class IncompleteError<Answer = unknown> extends DistricError {
+  override name = "IncompleteError";
+  /** The value that the call would have returned. */
+  readonly answer: Answer;
+
+  constructor(message: string, code: string | undefined, answer: Answer) {
+    super(message, code);
+    this.answer = answer;
+  }
+}
+
 /** The coordinators do not accept the key, the certificate or the namespace of the worker. */
 export class WorkerRefusedError extends DistricError {
   override name = "WorkerRefusedError";

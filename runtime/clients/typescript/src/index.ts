@@ -24,6 +24,7 @@ export type { CallOptions, ClientOptions } from "./client/transport.js";
 export type * from "./client/types.js";
 export {
   DistricError,
+  IncompleteError,
   InstanceFailedError,
   InvalidRequestError,
   ProblemError,

@@ -5,7 +5,7 @@ import { createServer, type IncomingMessage, type ServerResponse } from "node:ht
 import { type AddressInfo, createServer as createTcpServer, type Socket } from "node:net";
 import { text } from "node:stream/consumers";
 import { test, type TestContext } from "node:test";
-import { Client } from "distric";
+import { type BatchItem, type BulkAction, Client, IncompleteError } from "distric";
 
 type Answer = (response: ServerResponse) => unknown;
 
@@ -86,14 +86,36 @@ test("the messages of a batch that are refused for a while are sent again with t
     json(202, RECEIPT),
   );
 
-  const items = await new Client({ url: node.url }).sendAll([{ n: 0 }, { n: 1 }, { n: 2 }], { id: "b" });
+  const sent = new Client({ url: node.url }).sendAll([{ n: 0 }, { n: 1 }, { n: 2 }], { id: "b" });
+  const thrown = await sent.catch((error: unknown) => error);
 
+  assert.ok(thrown instanceof IncompleteError);
+  assert.match(thrown.message, /message 2 of the batch/);
   assert.deepEqual(
-    items.map(({ status }) => status),
+    (thrown.answer as BatchItem[]).map(({ status }) => status),
     ["accepted", "accepted", "refused"],
   );
   assert.deepEqual(node.ids(), ["b", "b#1"]);
   assert.equal(node.requests[1]?.body, '{"n":1}');
+});
+
+test("an incomplete result is an error", async (t) => {
+  const failed = { workflow_instance_id: "i", status: "failed", error: { code: "c", message: "m" } };
+  const action = { bulk_action_id: "a", status: "completed", ended_at: "t", refused: 0, refusals: [], dead_letters: 1 };
+  const cases: [(client: Client) => Promise<unknown>, object, string | undefined][] = [
+    [(it) => it.send({}, { waitForResults: 1 }), { instances: ["i"] }, "DC-7006"],
+    [(it) => it.send({}, { waitForResults: 1 }), { instances: ["i"], results: [failed] }, "c"],
+    [(it) => it.send({}, { waitForState: 1 }), { wait_outcome: "timeout" }, "DC-7006"],
+    [(it) => it.instance("i").signal("s", {}, { waitForState: 1 }), { wait_outcome: "unused" }, undefined],
+    [(it) => it.deadLetters.retry(["i"]), { results: [failed] }, "c"],
+    [(it) => it.instances.moveAll("w"), { results: [failed], next: null }, "c"],
+    [(it) => it.bulkActions.wait(action as unknown as BulkAction), action, undefined],
+  ];
+  for (const [call, given, code] of cases) {
+    const node = await scripted(t, json(200, given));
+
+    await assert.rejects(call(new Client({ url: node.url })), { name: "IncompleteError", code });
+  }
 });
 
 test("empty, foreign and endless answers are errors", async (t) => {

@@ -8,6 +8,7 @@ from ._client.filters import BulkFilter
 from ._client.instances import InstanceHandle
 from ._errors import (
     DistricError,
+    IncompleteError,
     InstanceFailedError,
     InvalidRequestError,
     ProblemError,
@@ -30,6 +31,7 @@ __all__ = [
     "Context",
     "DistricError",
     "EventStream",
+    "IncompleteError",
     "InstanceFailedError",
     "InstanceHandle",
     "InvalidRequestError",

@@ -1,7 +1,7 @@
 """The errors of the client and the worker."""
 
 from collections.abc import Mapping
-from typing import Literal
+from typing import Any, Literal
 
 from .models import Instance, Problem
 
@@ -82,6 +82,22 @@ class WaitTimeoutError(DistricError):
         reason = self.instance.get("reason")
         cause = f": {reason['message']}" if reason else ""
         return f"{_state(self.instance)} after the time-out{cause}; wait again, or ask '{why}'"
+
+
+class IncompleteError(DistricError):
+    """The answer lacks a part of the result that the call asked for.
+
+    `answer` is the value that the call would have returned. Its other parts have had their effect.
+    `code` is that of the first refusal or failure, or DC-7006 after a time-out.
+    """
+
+    def __init__(self, message: str, code: str | None, answer: Any) -> None:
+        super().__init__(message, code, answer)
+        self.code = code
+        self.answer = answer
+
+    def __str__(self) -> str:
+        return str(self.args[0])
 
 
 class WorkerError(DistricError):

@@ -57,6 +57,7 @@ class BulkAction(TypedDict):
     total: NotRequired[int]
     done: int
     dead_letters: NotRequired[int]
+    undoing: NotRequired[int]
     unchanged: int
     refused: int
     unknown: list[str]

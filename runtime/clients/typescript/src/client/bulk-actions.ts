@@ -4,6 +4,7 @@ import { printable } from "../settings.js";
 import { pause } from "./retries.js";
 import { type CallOptions, json, path, type Request, type Transport } from "./transport.js";
 import type { BulkAction, BulkRequest, Schemas } from "./types.js";
+import { wholeAction } from "./whole.js";
 
 const POLL_MILLIS = 200;
 
@@ -44,14 +45,17 @@ export class BulkActions {
     return this.#transport.call({ method: "GET", path: path`/bulk-actions/${id}`, query: { position }, signal });
   }
 
-  /** Waits until an action has ended, with any status. An abort ends the wait, but not the action. */
+  /**
+   * Waits until an action has ended. Throws an `IncompleteError` unless it has changed each instance as asked, or is a
+   * whole dry run. An abort ends the wait, but not the action.
+   */
   async wait(
     { bulk_action_id, position }: BulkAction,
     { progress, signal }: BulkWaitOptions = {},
   ): Promise<BulkAction> {
     for (;;) {
       const action = await this.get(bulk_action_id, { position, signal });
-      if (action.ended_at) return action;
+      if (action.ended_at) return wholeAction(action);
       progress?.(action);
       await pause(POLL_MILLIS, signal);
     }

@@ -53,7 +53,7 @@ export class Client {
     return send(this.#transport, message, options);
   }
 
-  /** Sends a batch, and returns an item for each message. Check `error` in each item. */
+  /** Sends a batch, and returns an item for each message. A refused message causes an `IncompleteError`. */
   sendAll(messages: readonly object[], options: SendOptions = {}): Promise<BatchItem[]> {
     return sendAll(this.#transport, messages, options);
   }

@@ -4,6 +4,7 @@ import { acceptance, type AcceptOptions, confirmation, type ConfirmOptions } fro
 import { Listing } from "./listing.js";
 import { type CallOptions, json, type Query, type Request, type Transport } from "./transport.js";
 import type { DeadLetter, Schemas } from "./types.js";
+import { wholeChanges } from "./whole.js";
 
 /** The parameters of `GET /api/v1/dead-letters`. Only `causes` takes `by_kind`. */
 export type DeadLetterFilter = NonNullable<operations["listDeadLetterCauses"]["parameters"]["query"]>;
@@ -51,7 +52,7 @@ export class DeadLetters {
     });
   }
 
-  /** Retries up to 1000 instances. Check `error` in each result. */
+  /** Retries up to 1000 instances. A refused one causes an `IncompleteError`. */
   retry(ids: readonly string[], options: CallOptions | ConfirmOptions = {}): Promise<Schemas["OperationResult"][]> {
     return this.#change("/dead-letters/retry", ids, options, confirmation(options));
   }
@@ -78,6 +79,7 @@ export class DeadLetters {
     query: Query,
   ): Promise<Schemas["OperationResult"][]> {
     const request: Request = { method: "POST", path, query, body: json({ instances: ids }, "ids"), signal };
-    return (await this.#transport.call<Schemas["OperationResults"]>(request)).results;
+    const { results } = await this.#transport.call<Schemas["OperationResults"]>(request);
+    return query.dry_run ? results : wholeChanges(results);
   }
 }

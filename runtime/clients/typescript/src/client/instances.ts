@@ -11,6 +11,7 @@ import { pause } from "./retries.js";
 import { OUTPUT_MILLIS, type SharedOutputs } from "./shared.js";
 import { type CallOptions, json, path, type Query, type Request, type Transport } from "./transport.js";
 import type { Instance, MoveEffect, Receipt, Schemas } from "./types.js";
+import { wholeChanges, wholeSignal } from "./whole.js";
 
 /** Longest wait of one request, so that proxies do not close its connection as idle. */
 const REQUEST_WAIT_MILLIS_MAX = 25_000;
@@ -174,7 +175,7 @@ export class InstanceHandle<Output = Json> {
 
   /** Sends a signal. If no step waits for it yet, the instance keeps it. */
   async signal(name: string, payload?: unknown, options: SignalOptions = {}): Promise<Instance> {
-    return this.#change(signalRequest(`${this.#path}/signals`, name, payload, options));
+    return wholeSignal(await this.#change(signalRequest(`${this.#path}/signals`, name, payload, options)));
   }
 
   /** Stops the instance, and undoes its completed tasks. */
@@ -354,7 +355,7 @@ export class Instances {
     return this.#transport.call({ method: "POST", path: target, query, headers, repeatable: true, signal });
   }
 
-  /** Moves the open instances of a workflow. Check `error` in each result. */
+  /** Moves the open instances of a workflow. A refused one causes an `IncompleteError`. */
   async moveAll(workflow: string, options: MoveAllOptions = {}): Promise<Schemas["MoveResult"][]> {
     const { dryRun, signal } = options;
     const request: Request = { method: "POST", path: path`/workflows/${workflow}/move`, repeatable: true, signal };
@@ -363,7 +364,7 @@ export class Instances {
     for (;;) {
       const page = await this.#transport.call<Schemas["MoveResults"]>({ ...request, query });
       results.push(...page.results);
-      if (page.next === null) return results;
+      if (page.next === null) return dryRun ? results : wholeChanges(results);
       // All pages get the same version, also if the workflow changes in between.
       query = { ...query, to: page.workflow_version, cursor: page.next };
     }
@@ -378,7 +379,8 @@ export class Instances {
     options: SignalOptions = {},
   ): Promise<Instance> {
     const request = signalRequest(path`/workflows/${workflow}/signals`, name, payload, options);
-    return this.#transport.call({ ...request, query: { ...request.query, business_key: businessKey } });
+    const query = { ...request.query, business_key: businessKey };
+    return wholeSignal(await this.#transport.call<Instance>({ ...request, query }));
   }
 
   /** Reads the state of the open instance with this business key, or else of the newest one that has ended. */

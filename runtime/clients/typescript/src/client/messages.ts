@@ -4,6 +4,7 @@ import { printable, wholeNumber } from "../settings.js";
 import { isTemporary, pause } from "./retries.js";
 import { type CallOptions, json, type Request, type Transport } from "./transport.js";
 import type { BatchItem, Receipt } from "./types.js";
+import { wholeBatch, wholeReceipt } from "./whole.js";
 
 export interface SendOptions extends CallOptions {
   /** A message with a known id has no second effect. Default: a new id, which all attempts of the call use. */
@@ -25,7 +26,8 @@ export interface SendOptions extends CallOptions {
 }
 
 export async function send(transport: Transport, payload: object, options: SendOptions): Promise<Receipt> {
-  return transport.call(request(objectText(payload, "message"), options.id ?? randomUUID(), options));
+  const sent = request(objectText(payload, "message"), options.id ?? randomUUID(), options);
+  return wholeReceipt(await transport.call<Receipt>(sent), Boolean(options.waitForResults));
 }
 
 /** Sends a batch. Messages that the node refuses for a temporary reason are sent again, one by one. */
@@ -40,7 +42,8 @@ export async function sendAll(
   const items = await transport.call<BatchItem[]>(request(`[${texts.join(",")}]`, id, options));
   const refused = items.filter(({ error }) => error?.status === 429 || error?.status === 503);
   const millis = refused.reduce((longest, { error }) => Math.max(longest, (error?.retry_after ?? 0) * 1000), 0);
-  if (refused.length === 0 || millis >= transport.retryFor) return items;
+  const awaitsResults = Boolean(options.waitForResults);
+  if (refused.length === 0 || millis >= transport.retryFor) return wholeBatch(items, awaitsResults);
   await pause(millis, options.signal);
   for (const item of refused) {
     const { index } = item;
@@ -55,7 +58,7 @@ export async function sendAll(
       if (isTemporary(failure)) break;
     }
   }
-  return items;
+  return wholeBatch(items, awaitsResults);
 }
 
 function objectText(payload: object, name: string): string {

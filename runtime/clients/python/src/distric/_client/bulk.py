@@ -10,6 +10,7 @@ from .filters import BulkFilter, bulk_json
 from .messages import ID_HEADER, id_or_new
 from .request import Request, json_body, path
 from .transport import Transport
+from .whole import check_action
 
 Action = Literal[
     "cancel", "signal", "retry", "restart", "discard", "move", "move_and_retry", "pause", "resume"
@@ -79,12 +80,16 @@ class BulkActions:
     def wait(
         self, action: BulkAction, progress: Callable[[BulkAction], object] | None = None
     ) -> BulkAction:
-        """Returns the action when it has ended in any way. `progress` gets the states before."""
+        """Returns the action when it has ended. `progress` gets the states before.
+
+        Raises IncompleteError unless it has changed each instance as asked, or is a whole dry run.
+        """
         id, position = action["bulk_action_id"], action.get("position")
         while not (action := self.get(id, position=position))["ended_at"]:
             if progress:
                 progress(action)
             time.sleep(POLL_SECONDS)
+        check_action(action)
         return action
 
     def list(self) -> builtins.list[BulkAction]:

@@ -21,6 +21,7 @@ from .server import Server, trusting
 from .shared import SharedStarts
 from .tables import Tables
 from .transport import Transport
+from .whole import check_batch, check_receipt
 
 if TYPE_CHECKING:
     from typing_extensions import Unpack
@@ -78,13 +79,16 @@ class Client:
         """Sends a dict or a dataclass. The receipt has the `reply` of the rules, if any."""
         request = messages.request(object_body(payload, "payload"), options)
         receipt: Receipt = self._transport.call(request)
+        check_receipt(receipt, options.get("wait") is not None)
         return receipt
 
     def send_all(
         self, payloads: Iterable[object], **options: "Unpack[messages.MessageOptions]"
     ) -> list[BatchItem]:
-        """Sends a batch, and returns an item for each message. A refused one has an `error`."""
-        return messages.send_all(self._transport, payloads, options)
+        """Sends a batch, and returns its receipts. A refused message raises IncompleteError."""
+        items = messages.send_all(self._transport, payloads, options)
+        check_batch(items, options.get("wait") is not None)
+        return items
 
     def run(
         self,

@@ -9,6 +9,7 @@ from ..models import DeadLetter, DeadLetterCause, OperationResult
 from .filters import DeadLetterFilter, dead_letter_query
 from .request import Request, json_body
 from .transport import Transport
+from .whole import check_changes
 
 if TYPE_CHECKING:
     from typing_extensions import Unpack
@@ -41,7 +42,7 @@ class DeadLetters:
         accept_effects: bool = False,
         dry_run: bool = False,
     ) -> builtins.list[OperationResult]:
-        """Retries up to 1000 instances. A refused one has an `error` in its result.
+        """Retries up to 1000 instances. A refused one raises IncompleteError.
 
         `InstanceHandle` describes the two confirmations. With `dry_run`, nothing changes.
         """
@@ -63,4 +64,7 @@ class DeadLetters:
         self, target: str, query: Mapping[str, object], ids: Sequence[str]
     ) -> builtins.list[OperationResult]:
         request = Request("POST", target, query, json_body({"instances": ids}, "ids"))
-        return list(self._transport.call(request)["results"])
+        results: builtins.list[OperationResult] = self._transport.call(request)["results"]
+        if not query["dry_run"]:
+            check_changes(results)
+        return results

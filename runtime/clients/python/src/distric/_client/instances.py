@@ -26,6 +26,7 @@ from .messages import ID_HEADER, id_or_new
 from .request import Repeated, Request, json_body, path
 from .shared import SharedOutputs
 from .transport import Transport
+from .whole import check_changes, check_signal
 
 T = TypeVar("T")
 
@@ -86,10 +87,12 @@ class InstanceHandle:
 
         With `wait_state`, waits up to these seconds until the instance has used the signal. The
         answer then has `state`, `wait_outcome`, `signal_advice`, and any `signal_reply` and
-        `failed_steps`.
+        `failed_steps`. If the signal was not used, IncompleteError has this answer.
         """
         request = _signal(f"{self._path}/signals", {}, _fields(name, payload, step), id)
-        return self._change(_awaiting_state(request, wait_state))
+        instance = self._change(_awaiting_state(request, wait_state))
+        check_signal(instance)
+        return instance
 
     def cancel(self, reason: str | None = None, *, now: bool = False) -> Instance:
         """Cancels the instance. With `now`, its undo tasks do not run."""
@@ -398,7 +401,7 @@ class Instances:
         accept_unrecorded_effects: bool = False,
         accept_effects: bool = False,
     ) -> builtins.list[MoveResult]:
-        """Moves the open instances of a workflow. A refused one has an `error` in its result."""
+        """Moves the open instances of a workflow. A refused one raises IncompleteError."""
         query = {**_move_query(to, run, carry), "dry_run": dry_run or None}
         query["accept_unrecorded_effects"] = accept_unrecorded_effects or None
         query["accept_effects"] = accept_effects or None
@@ -408,6 +411,8 @@ class Instances:
             page = self._transport.call(request)
             results += page["results"]
             if not page["next"]:
+                if not dry_run:
+                    check_changes(results)
                 return results
             # All pages get the same version, also if the workflow changes in between.
             following = {"to": page["workflow_version"], "cursor": page["next"]}
@@ -428,6 +433,7 @@ class Instances:
         target = path("/workflows/{}/signals", workflow)
         request = _signal(target, {"business_key": business_key}, _fields(name, payload, step), id)
         instance: Instance = self._transport.call(_awaiting_state(request, wait_state))
+        check_signal(instance)
         return instance
 
     def state(

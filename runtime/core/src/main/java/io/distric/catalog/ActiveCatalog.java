@@ -106,6 +106,14 @@ public record ActiveCatalog(
                 (a, _) -> a));
   }
 
+  /**
+   * Returns false if the catalog has no rule. A disabled rule counts, because a person chose that.
+   * A stored catalog that is not upgraded takes each message.
+   */
+  public boolean takesMessages() {
+    return matcher.size() > 0 || !model.rules().isEmpty() || (version > 0 && !upgraded);
+  }
+
   /** Returns the definition of a workflow, or null if the catalog does not have this version. */
   public Entry.@Nullable Definition definition(String workflow, long workflowVersion) {
     Entry.Definition current = workflows.get(workflow);

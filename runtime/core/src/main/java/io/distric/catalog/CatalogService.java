@@ -131,7 +131,7 @@ public final class CatalogService implements AutoCloseable {
     String folderOrigin = dir.isEmpty() ? "" : Origins.folder(Origins.nameOf(Path.of(dir)));
     this.reference = new CatalogReference(empty(language), folderOrigin, clock.millis());
     if (dir.isEmpty() && config.cluster().coordinators().isEmpty()) {
-      // No watched folder of this node or another one can still bring rules.
+      // No watched folder of this node or another one can still bring workflows or endpoints.
       reference.setUsableFrom(0);
     }
     this.loader =

@@ -169,7 +169,7 @@ final class ConsoleLoginTest {
   @Test
   void shouldLetOnlyItsOwnPagesUseANodeWithoutKeys(@TempDir Path other) throws Exception {
     try (LocalNode open =
-        LocalNode.start(other, "rules: []", "console.url", "https://ops.example/distric")) {
+        LocalNode.start(other, LocalNode.NO_MATCH, "console.url", "https://ops.example/distric")) {
       // when
       JsonObject login = new Tab().load(open);
 
@@ -193,7 +193,7 @@ final class ConsoleLoginTest {
 
   private static LocalNode withKey(Path folder, String setting, String value) throws Exception {
     return LocalNode.start(
-        folder, "rules: []", "http.insecure", "false", "http.key", KEY, setting, value);
+        folder, LocalNode.NO_MATCH, "http.insecure", "false", "http.key", KEY, setting, value);
   }
 
   private static int sendFrom(LocalNode open, String origin) throws Exception {

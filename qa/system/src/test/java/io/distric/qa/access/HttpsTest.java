@@ -61,7 +61,7 @@ final class HttpsTest {
   @BeforeAll
   static void start() throws Exception {
     authority = new TestAuthority(dir.resolve("tls"));
-    node = LocalNode.start(dir, "rules: []", settings("n1", "http.insecure", "false"));
+    node = LocalNode.start(dir, LocalNode.NO_MATCH, settings("n1", "http.insecure", "false"));
   }
 
   private static String[] settings(String name, String... more) throws Exception {

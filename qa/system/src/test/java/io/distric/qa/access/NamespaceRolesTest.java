@@ -271,7 +271,7 @@ final class NamespaceRolesTest {
       Team.json(Team.call(open, "", "", "POST /namespaces {\"name\": \"pay\"}"));
 
       // then
-      expect(202, "unmatched", Team.call(open, "", "pay", MESSAGE));
+      expect(503, "has no rules", Team.call(open, "", "pay", MESSAGE));
       expect(200, "\"namespace\":\"pay\"", Team.call(open, "", "pay", "GET /identity"));
       expect(404, "DC-5460", Team.call(open, "", "", "GET /stream?namespace=pay2"));
     }

@@ -30,7 +30,7 @@ final class OriginTest {
 
   @BeforeAll
   static void start() throws Exception {
-    node = LocalNode.start(dir, "rules: []");
+    node = LocalNode.start(dir, LocalNode.NO_MATCH);
   }
 
   @AfterAll

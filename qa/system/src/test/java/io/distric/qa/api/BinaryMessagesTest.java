@@ -186,7 +186,7 @@ final class BinaryMessagesTest {
 
   @Test
   void shouldDropNoWrongFieldBeforeTheCheckOfAMessage(@TempDir Path own) throws Exception {
-    try (LocalNode lenient = LocalNode.start(own, "rules: []", "ingest.validation", "off")) {
+    try (LocalNode lenient = LocalNode.start(own, LocalNode.NO_MATCH, "ingest.validation", "off")) {
       // given
       String push = "schema push " + dir.resolve("distric.binpb");
       assertEquals(0, new Console().run(push + " --url " + lenient.node().url()));

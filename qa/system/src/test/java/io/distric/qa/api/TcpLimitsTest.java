@@ -28,7 +28,7 @@ final class TcpLimitsTest {
     node =
         LocalNode.start(
             dir,
-            "rules: []",
+            LocalNode.NO_MATCH,
             "ports.tcp",
             "0",
             "http.insecure",

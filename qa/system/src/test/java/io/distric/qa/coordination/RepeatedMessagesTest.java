@@ -70,7 +70,7 @@ final class RepeatedMessagesTest {
     try (LocalNode node = LocalNode.start(dir, CATALOG)) {
       // given
       JsonObject first = object(node.send("{\"message_id\":\"m\",\"amount\":1}"));
-      node.replaceCatalog("rules: []");
+      node.replaceCatalog(LocalNode.NO_MATCH);
 
       // when
       HttpResponse<String> again = node.send("{\"message_id\":\"m\",\"amount\":1}");

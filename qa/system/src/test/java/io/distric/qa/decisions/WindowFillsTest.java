@@ -184,8 +184,8 @@ final class WindowFillsTest {
         node.send(payment("a", i).encode());
       }
       LocalCluster.await(
-          "messages are deleted",
-          () -> run(node, 0, "message export --since 1h").contains("were deleted"));
+          "messages are deleted", () -> run(node, 0, "message export").contains("were deleted"));
+      run(node, 1, "message export --since 1h");
 
       // when
       String output = run(node, 2, "window fill per_card --since 1h");

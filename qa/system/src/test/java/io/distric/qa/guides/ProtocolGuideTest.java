@@ -38,7 +38,7 @@ final class ProtocolGuideTest {
     try (LocalNode node =
             LocalNode.start(
                 dir,
-                "rules: []",
+                LocalNode.NO_MATCH,
                 "ports.tcp",
                 "0",
                 "http.insecure",

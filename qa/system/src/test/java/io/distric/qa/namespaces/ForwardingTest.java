@@ -74,7 +74,7 @@ final class ForwardingTest {
     String[] settings = {
       "http.insecure", "false", "http.key", ADMIN, "secrets.dir", secrets.toString()
     };
-    cluster = LocalCluster.start(dir, "rules: []\n", settings);
+    cluster = LocalCluster.start(dir, LocalNode.NO_MATCH, settings);
     holder = cluster.node(0);
     other = cluster.node(2);
     create("pay");

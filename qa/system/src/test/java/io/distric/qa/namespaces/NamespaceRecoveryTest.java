@@ -141,7 +141,7 @@ final class NamespaceRecoveryTest {
     for (String name : List.of("near", "far", "gone")) {
       assertSays("lacks the namespace '" + name + "'", written);
     }
-    assertSays("partial", succeed("backup verify " + backup));
+    assertSays("partial", refusal("backup verify " + backup));
     cluster.close();
     Path data = dir.resolve("new/data");
     assertEquals(0, new Console().run("backup restore " + backup + " --node-id n2 --data " + data));

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.client.BulkRequest;
 import io.distric.client.Client;
+import io.distric.client.IncompleteException;
 import io.distric.client.InstanceFilter;
 import io.distric.client.InstanceHandle;
 import io.distric.client.ProblemException;
@@ -73,7 +74,7 @@ final class AcceptedEffectsTest {
 
   @BeforeAll
   static void start() throws Exception {
-    node = LocalNode.start(dir.resolve("node"), "rules: []");
+    node = LocalNode.start(dir.resolve("node"), LocalNode.NO_MATCH);
     client = Client.builder().url(node.node().url()).build();
     run(0, "apply -f " + Files.writeString(dir.resolve("flows.distric"), WORKFLOWS));
   }
@@ -134,7 +135,9 @@ final class AcceptedEffectsTest {
     String preview = run(1, "dead-letter discard --dry-run " + charged).out();
 
     // when
-    List<OperationResult> results = client.deadLetters().discard(ids);
+    List<OperationResult> results =
+        assertThrows(IncompleteException.class, () -> client.deadLetters().discard(ids))
+            .items(OperationResult::new);
 
     // then
     assertTrue(preview.contains("abandon charge (its undo 'refund' will not run)"), preview);
@@ -290,7 +293,11 @@ final class AcceptedEffectsTest {
   }
 
   private static BulkAction bulk(Client sender, BulkRequest request) {
-    return sender.bulkActions().await(sender.bulkActions().start(request).id(), _ -> {});
+    try {
+      return sender.bulkActions().await(sender.bulkActions().start(request).id(), _ -> {});
+    } catch (IncompleteException partly) {
+      return partly.items(BulkAction::new).getFirst();
+    }
   }
 
   private static List<Long> counts(BulkAction action) {

@@ -272,12 +272,12 @@ final class DamagedBackupTest {
       Damage.FLIP.apply(journal.getFirst());
 
       // when
-      assertContains(GAP, run(0, create));
-      assertContains(".whole'. Erasures do not change it", run(0, create));
+      assertContains(GAP, run(3, create));
+      assertContains(".whole'. Erasures do not change it", run(3, create));
     }
 
     // then
-    assertContains(GAP, run(0, "backup verify " + file));
+    assertContains(GAP, run(3, "backup verify " + file));
     assertContains("is complete", run(0, "backup verify " + file + ".whole"));
     run(0, "backup restore " + file + " --data " + dir.resolve("new/data"));
     try (LocalNode node = LocalNode.start(dir.resolve("new"), CATALOG)) {

@@ -67,7 +67,7 @@ final class DetachedAccountsTest {
 
   @BeforeAll
   static void start() throws Exception {
-    node = LocalNode.start(dir.resolve("node"), "rules: []", "coordinate.partitions", "3");
+    node = LocalNode.start(dir.resolve("node"), LocalNode.NO_MATCH, "coordinate.partitions", "3");
     client = Client.builder().url(node.node().url()).build();
     applied = run(0, "apply -f " + Files.writeString(dir.resolve("flows.distric"), WORKFLOWS));
   }

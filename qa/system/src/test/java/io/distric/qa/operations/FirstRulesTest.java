@@ -40,13 +40,22 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests that nodes confirm no messages before their first rules, and report rejected ones. */
+/** Tests that nodes confirm no messages without rules, and report rejected rules. */
 final class FirstRulesTest {
 
   private static final String READY = "/health/ready";
   private static final String MESSAGE = "{\"amount\":5}";
   private static final String RULE = "rule small { when amount < 10 emit \"small\" }";
   private static final String BROKEN = "rule small { when amount < }";
+  private static final String TOKEN = "b41f0c77d2aa4e19";
+  private static final String ENDPOINTS =
+      """
+
+      // intended: R512
+      endpoint one { verify bearer(secret("hook")) }
+      // intended: R512
+      endpoint many { verify bearer(secret("hook"))  each items  id id }
+      """;
 
   @TempDir private Path dir;
 
@@ -95,16 +104,58 @@ final class FirstRulesTest {
   }
 
   @Test
-  void shouldNotWaitOnASingleNodeWithoutAWatchedFolder() throws Exception {
-    try (LocalNode node = LocalNode.start(dir, "", "catalog.dir", "")) {
-      String url = node.node().url();
-      assertEquals("No problems found.", doctor(url, 0).strip());
-      assertEquals("unmatched", LocalNode.object(node.send(MESSAGE)).getString("status"));
-      LocalCluster.await(
-          "a hint", () -> doctor(url, 0).contains("has no rules, and has confirmed"));
-      apply(node, RULE);
-      assertEquals("No problems found.", doctor(url, 0).strip());
+  void shouldRefuseMessagesOnEachTransportOfASingleNodeWhileItHasNoRules() throws Exception {
+    // given
+    String grpc = FreePorts.find(1).getFirst().toString();
+    Path secrets = Files.createDirectory(dir.resolve("secrets"));
+    Files.writeString(secrets.resolve("hook"), TOKEN);
+    String[] settings = {
+      "catalog.dir", "", "ports.tcp", "0", "ports.grpc", grpc, "secrets.dir", secrets.toString()
+    };
+    try (LocalNode node = LocalNode.start(dir, "", settings)) {
+      assertWaitsForRules(node.send(MESSAGE));
+      apply(node, RULE + ENDPOINTS + "workflow note { task look: core.noop }");
+      assertEquals("accepted", LocalNode.object(node.send(MESSAGE)).getString("status"));
+      assertEquals(404, hook(node, "other", MESSAGE).statusCode());
+
+      // when
+      assertEquals(200, node.request("DELETE", "/api/v1/rules/small", new byte[0]).statusCode());
+
+      // then
+      List.of(
+              node.send(MESSAGE),
+              node.send("[{},{}]"),
+              post(node, "/api/v1/messages", "application/x-ndjson"),
+              post(node, "/api/v1/messages?wait=result", "application/json"),
+              hook(node, "one", MESSAGE),
+              hook(node, "many", "{\"items\": [{\"id\": 1}, {\"id\": 2}]}"),
+              hook(node, "other", MESSAGE))
+          .forEach(FirstRulesTest::assertWaitsForRules);
+      assertRefusedWithoutHttp(node);
+      assertEquals(200, node.get(READY).statusCode());
+      assertEquals(202, post(node, "/api/v1/workflows/note/run", "application/json").statusCode());
+      assertEquals(404, post(node, "/api/v1/workflows/none/run", "application/json").statusCode());
     }
+  }
+
+  @Test
+  void shouldRefuseMessagesWhileTheWatchedFolderIsEmpty() throws Exception {
+    try (LocalNode node = LocalNode.start(dir, "rules: []")) {
+      assertWaitsForRules(node.send(MESSAGE));
+
+      // when
+      Files.writeString(dir.resolve("catalog/test.yaml"), LocalNode.NO_MATCH);
+
+      // then: a disabled rule is the choice of its author
+      LocalCluster.await("a receipt", () -> node.send(MESSAGE).body().contains("\"unmatched\""));
+    }
+  }
+
+  private static HttpResponse<String> hook(LocalNode node, String name, String body)
+      throws Exception {
+    byte[] bytes = body.getBytes(StandardCharsets.UTF_8);
+    return node.post(
+        "/hooks/" + name, "application/json", bytes, "Authorization", "Bearer " + TOKEN);
   }
 
   @Test
@@ -244,14 +295,14 @@ final class FirstRulesTest {
       http.newWebSocketBuilder().buildAsync(uri, answers).join().sendText(MESSAGE, true).join();
       String answer = answers.next();
       http.shutdownNow();
-      assertTrue(answer.contains("no rules yet") && answer.contains("retry_after"), answer);
+      assertTrue(answer.contains("has no rules") && answer.contains("retry_after"), answer);
     }
   }
 
   private static void assertWaitsForRules(HttpResponse<String> response) {
     assertEquals(503, response.statusCode(), response::body);
     assertTrue(response.headers().firstValue("Retry-After").isPresent());
-    assertTrue(response.body().contains("no rules yet"), response::body);
+    assertTrue(response.body().contains("has no rules"), response::body);
   }
 
   private static HttpResponse<String> post(LocalNode node, String path, String type)

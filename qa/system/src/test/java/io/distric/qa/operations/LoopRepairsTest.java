@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.client.Client;
+import io.distric.client.IncompleteException;
 import io.distric.client.InstanceHandle;
 import io.distric.client.Signal;
 import io.distric.client.model.Instance;
@@ -207,7 +208,13 @@ final class LoopRepairsTest {
   }
 
   private static Instance pay(InstanceHandle loan, int amount) {
-    return loan.signalAndAwaitState(new Signal("paid", Map.of("amount", amount)), LONG);
+    try {
+      return loan.signalAndAwaitState(new Signal("paid", Map.of("amount", amount)), LONG);
+    } catch (IncompleteException stateless) {
+      Instance answer = stateless.items(Instance::new).getFirst();
+      assertEquals("no_state", answer.waitOutcome().orElseThrow());
+      return answer;
+    }
   }
 
   private static void apply(String text, String name, String field) throws Exception {

@@ -41,7 +41,7 @@ final class MistakesTest {
 
   @BeforeAll
   static void start() throws Exception {
-    node = LocalNode.start(dir, "rules: []");
+    node = LocalNode.start(dir, LocalNode.NO_MATCH);
     run(0, "apply -f " + Files.writeString(dir.resolve("loan.distric"), LOAN), "");
   }
 

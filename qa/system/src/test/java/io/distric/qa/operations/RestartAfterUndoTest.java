@@ -62,7 +62,7 @@ final class RestartAfterUndoTest {
 
   @BeforeAll
   static void start() throws Exception {
-    node = LocalNode.start(dir.resolve("node"), "rules: []");
+    node = LocalNode.start(dir.resolve("node"), LocalNode.NO_MATCH);
     client = Client.builder().url(node.node().url()).build();
     run(0, "apply -f " + Files.writeString(dir.resolve("flows.distric"), WORKFLOWS));
   }

@@ -25,7 +25,12 @@ final class ReleasedFieldsTest {
     // when
     try (LocalNode node =
         LocalNode.start(
-            dir, "rules: []", "journal.retention", "36500d", "coordinate.dedupWindow", "36500d")) {
+            dir,
+            LocalNode.NO_MATCH,
+            "journal.retention",
+            "36500d",
+            "coordinate.dedupWindow",
+            "36500d")) {
 
       // then
       JsonArray instances =

@@ -8,6 +8,7 @@ import io.distric.client.BulkRequest;
 import io.distric.client.Client;
 import io.distric.client.DeadLetters;
 import io.distric.client.Definition;
+import io.distric.client.IncompleteException;
 import io.distric.client.InstanceFilter;
 import io.distric.client.Move;
 import io.distric.client.ProblemException;
@@ -396,7 +397,7 @@ final class BulkActionsTest {
 
     // when
     BulkAction action = run(BulkRequest.retry(null).where(sold));
-    var _ = client.deadLetters().retry(List.of(order.id()));
+    assertThrows(IncompleteException.class, () -> client.deadLetters().retry(List.of(order.id())));
 
     // then
     assertTrue(action.refusals().getFirst().message().contains("was cancelled"), action::toString);

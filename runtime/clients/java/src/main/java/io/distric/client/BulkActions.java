@@ -37,6 +37,9 @@ public final class BulkActions {
    * Waits until an action has ended. An interrupt ends the wait, but not the action.
    *
    * @param progress gets each state that is read while the action runs
+   * @throws IncompleteException if the action was stopped or has failed, or if an instance was
+   *     refused, has become a dead letter, or still undoes its tasks. A dry run only has to
+   *     complete
    */
   public BulkAction await(String id, Consumer<BulkAction> progress) {
     return await(id, progress, action -> false);
@@ -62,7 +65,7 @@ public final class BulkActions {
       }
       action = get(id);
     }
-    return action;
+    return IncompleteException.check(action);
   }
 
   /** Lists the running actions and the last ones that have ended, newest first. */

@@ -84,7 +84,11 @@ public final class Client {
     return messages().send(message instanceof Message whole ? whole : Message.of(message));
   }
 
-  /** Sends several messages in one request. Returns a receipt or a refusal for each, in order. */
+  /**
+   * Sends several messages in one request. Returns a receipt for each, in order.
+   *
+   * @throws IncompleteException if a message was refused
+   */
   public List<Receipt> sendAll(List<?> payloads) {
     return payloads.isEmpty() ? List.of() : messages().sendAll(Message.batch(payloads)).items();
   }

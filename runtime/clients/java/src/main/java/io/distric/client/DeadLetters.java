@@ -126,6 +126,8 @@ public final class DeadLetters {
   /**
    * Retries up to 1000 instances. Those with one business key continue in the order of their
    * creation.
+   *
+   * @throws IncompleteException if an instance was refused
    */
   public List<OperationResult> retry(List<String> instanceIds) {
     return change(Request.post("/dead-letters/retry"), instanceIds);
@@ -139,7 +141,11 @@ public final class DeadLetters {
         Request.post("/dead-letters/retry").query(Move.ACCEPT_UNRECORDED, true), instanceIds);
   }
 
-  /** Removes up to 1000 instances from the dead letters, so that they cannot be retried. */
+  /**
+   * Removes up to 1000 instances from the dead letters, so that they cannot be retried.
+   *
+   * @throws IncompleteException if an instance was refused
+   */
   public List<OperationResult> discard(List<String> instanceIds) {
     return change(Request.post("/dead-letters/discard"), instanceIds);
   }
@@ -163,9 +169,14 @@ public final class DeadLetters {
   }
 
   private List<OperationResult> change(Request request, List<String> ids) {
-    return transport.list(
-        request.query(Move.ACCEPT, accepts ? true : null).json(Map.of("instances", ids)),
-        "results",
-        OperationResult::new);
+    List<OperationResult> results =
+        transport.list(
+            request.query(Move.ACCEPT, accepts ? true : null).json(Map.of("instances", ids)),
+            "results",
+            OperationResult::new);
+    if (!request.isRead()) {
+      IncompleteException.checkChanges(results);
+    }
+    return results;
   }
 }

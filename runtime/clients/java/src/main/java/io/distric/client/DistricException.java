@@ -6,6 +6,7 @@ import org.jspecify.annotations.Nullable;
 /** A call of the client has failed. The subclass says why. */
 public abstract sealed class DistricException extends RuntimeException
     permits CallInterruptedException,
+        IncompleteException,
         InstanceFailedException,
         InvalidRequestException,
         ProblemException,

@@ -153,9 +153,11 @@ public final class InstanceHandle {
    * Instance#state state} and the {@linkplain Instance#waitOutcome outcome}.
    *
    * @param timeout at most 5 minutes
+   * @throws IncompleteException if the instance has not used the signal
    */
   public Instance signalAndAwaitState(Signal signal, Duration timeout) {
-    return call(signal.addTo(Request.post("/instances/{}/signals", id), timeout));
+    return IncompleteException.check(
+        call(signal.addTo(Request.post("/instances/{}/signals", id), timeout)));
   }
 
   /**

@@ -1,5 +1,6 @@
 package io.distric.client;
 
+import io.distric.client.json.Json;
 import io.distric.client.json.JsonMap;
 import io.distric.client.model.Instance;
 import io.distric.client.model.InstanceCounts;
@@ -11,7 +12,10 @@ import io.distric.client.model.WorkflowGraph;
 import io.distric.client.model.WorkflowSummary;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
@@ -26,9 +30,14 @@ public final class Instances {
     this.transport = transport;
   }
 
-  /** Starts a workflow without a rule. All attempts have the same idempotency key. */
+  /**
+   * Starts a workflow without a rule. All attempts have the same idempotency key.
+   *
+   * @throws IncompleteException if the workflow was awaited, and has not completed
+   */
   public Receipt start(String workflow, Object input, RunOptions options) {
-    return transport.call(request(workflow, input, options), Receipt::new);
+    Receipt receipt = transport.call(request(workflow, input, options), Receipt::new);
+    return IncompleteException.check(receipt, options.awaitsResult());
   }
 
   InstanceHandle run(String workflow, Object input, RunOptions options) {
@@ -77,7 +86,7 @@ public final class Instances {
       String workflow, String businessKey, Signal signal, Duration timeout) {
     Request request =
         Request.post("/workflows/{}/signals", workflow).query("business_key", businessKey);
-    return transport.call(signal.addTo(request, timeout), Instance::new);
+    return IncompleteException.check(transport.call(signal.addTo(request, timeout), Instance::new));
   }
 
   /** Reads the state of the open instance with a business key, or else of the newest ended one. */
@@ -121,6 +130,8 @@ public final class Instances {
    * @param dryRun whether to check only which instances can be moved
    * @param results gets the result for each instance, as soon as it is known
    * @return the number of the version
+   * @throws IncompleteException at the end, with the refused instances and the {@code
+   *     workflow_version} that they lack. A dry run throws none
    */
   public long moveAll(
       String workflow, String version, boolean dryRun, Consumer<MoveResult> results) {
@@ -134,13 +145,22 @@ public final class Instances {
           "open instances cannot be retried; move each failed instance with a retry", null);
     }
     Parameters page = move.parameters().with("dry_run", dryRun ? true : null);
+    List<MoveResult> refused = new ArrayList<>();
     while (true) {
       Request request = Request.post("/workflows/{}/move", workflow).query(page).repeatable();
       JsonMap answer = transport.call(dryRun ? request.withoutEffect() : request, json -> json);
-      answer.objects("results", MoveResult::new).forEach(results);
       long number = answer.number("workflow_version");
+      for (MoveResult result : answer.objects("results", MoveResult::new)) {
+        results.accept(result);
+        if (!dryRun && result.error().isPresent()) {
+          Map<String, @Nullable Object> fields = new LinkedHashMap<>(result.json());
+          fields.put("workflow_version", number);
+          refused.add(new MoveResult(Json.parseObject(Json.write(fields))));
+        }
+      }
       Optional<String> next = answer.findText("next");
       if (next.isEmpty()) {
+        IncompleteException.checkChanges(refused);
         return number;
       }
       page = page.with("to", number).with("cursor", next.get());

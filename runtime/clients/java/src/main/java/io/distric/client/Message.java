@@ -165,6 +165,10 @@ public final class Message {
     return headers.values().get(Request.ID_HEADER);
   }
 
+  boolean awaitsResults() {
+    return wait != null && wait.target().equals("result");
+  }
+
   int batchSize() {
     return content.items().size();
   }

@@ -29,12 +29,19 @@ public final class Messages {
     this.transport = transport;
   }
 
-  /** Sends one message, and returns when it is stored. All attempts have the same id. */
+  /**
+   * Sends one message, and returns when it is stored. All attempts have the same id.
+   *
+   * @throws IncompleteException if an awaited workflow has not completed, or the awaited signal was
+   *     not used
+   */
   public Receipt send(Message message) {
     if (message.batchSize() > 0) {
       throw new InvalidRequestException("the message is a batch; use sendAll", null);
     }
-    return transport.call(message.request(transport.idOrNew(message.givenId())), Receipt::new);
+    Request request = message.request(transport.idOrNew(message.givenId()));
+    return IncompleteException.check(
+        transport.call(request, Receipt::new), message.awaitsResults());
   }
 
   /**
@@ -42,13 +49,16 @@ public final class Messages {
    *
    * <p>If the node refuses a part of a {@link Message#batch} for a temporary reason, these messages
    * are sent again one by one. They are then stored after the others.
+   *
+   * @throws IncompleteException if a message stays refused, or as in {@link #send}
    */
   public Receipts sendAll(Message batch) {
     String id = transport.idOrNew(batch.givenId());
     Receipts first = transport.read(batch.request(id), Receipts::parse);
     boolean repeatable =
         !transport.retryFor().isZero() && first.items().size() == batch.batchSize();
-    return id != null && repeatable ? repeatRefused(batch, id, first) : first;
+    Receipts last = id != null && repeatable ? repeatRefused(batch, id, first) : first;
+    return IncompleteException.check(last, batch.awaitsResults());
   }
 
   private Receipts repeatRefused(Message batch, String id, Receipts first) {

@@ -19,14 +19,16 @@ public record Receipts(List<Receipt> items, String text) {
     items = List.copyOf(items);
   }
 
-  /** Reads an object, an array of objects, or NDJSON. */
   static Receipts parse(String text) {
-    List<Receipt> items =
-        Json.parseAll(text).stream()
-            .flatMap(value -> value instanceof List<?> array ? array.stream() : Stream.of(value))
-            .map(item -> new Receipt(Json.convert(item, JsonMap.class)))
-            .toList();
-    return new Receipts(items, text);
+    return new Receipts(objects(text).stream().map(Receipt::new).toList(), text);
+  }
+
+  /** Reads an object, an array of objects, or NDJSON. */
+  static List<JsonMap> objects(String text) {
+    return Json.parseAll(text).stream()
+        .flatMap(value -> value instanceof List<?> array ? array.stream() : Stream.of(value))
+        .map(item -> Json.convert(item, JsonMap.class))
+        .toList();
   }
 
   /** Returns whether the node has refused a message. {@link Receipt#error} has the reason. */

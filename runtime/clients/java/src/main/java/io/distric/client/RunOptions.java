@@ -76,6 +76,10 @@ public final class RunOptions {
     return new RunOptions(id, headers, businessKey, new Request.ResultWait(timeout));
   }
 
+  boolean awaitsResult() {
+    return wait != null;
+  }
+
   Request addTo(Request request, Transport transport) {
     request.headers(headers);
     return request.awaiting(wait).query("business_key", businessKey).id(transport.idOrNew(id));

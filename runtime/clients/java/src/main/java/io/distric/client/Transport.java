@@ -2,6 +2,7 @@ package io.distric.client;
 
 import io.distric.client.internal.SharedOutputs;
 import io.distric.client.internal.SharedStarts;
+import io.distric.client.internal.TimedText;
 import io.distric.client.json.Json;
 import io.distric.client.json.JsonMap;
 import io.distric.client.model.Problem;

@@ -1,9 +1,13 @@
 package io.distric.client;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.distric.client.json.JsonMap;
 import io.distric.client.model.MoveResult;
+import io.distric.client.model.OperationResult;
+import io.distric.client.model.Receipt;
 import io.distric.client.model.Status;
 import io.distric.client.model.View;
 import java.lang.reflect.Method;
@@ -17,8 +21,10 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
 
 /** Compares the requests of the client, and the fields that it reads, with the OpenAPI file. */
 final class ApiContractTest {
@@ -58,13 +64,25 @@ final class ApiContractTest {
     Message message = Message.of(Map.of()).id("m").type("t").key("k").source("s").time(TIME);
     RunOptions options = RunOptions.NONE.id("r").key("k").businessKey("b");
     return List.of(
-        client.send(message.explained().awaitingResults(WAIT)),
-        client.send(Message.encoded("application/octet-stream", new byte[1]).awaitingResults()),
-        client.sendAll(List.of(Map.of())),
+        incomplete(() -> client.send(message.explained().awaitingResults(WAIT)), Receipt::new),
+        incomplete(
+            () ->
+                client.send(
+                    Message.encoded("application/octet-stream", new byte[1]).awaitingResults()),
+            Receipt::new),
+        incomplete(() -> client.sendAll(List.of(Map.of())), Receipt::new),
         client.messages().explain("m", true),
         client.messages().explain("m", "rule"),
-        client.instances().start("w", Map.of(), options.awaitingResult()),
-        client.instances().start("w", Map.of(), options.awaitingResult(WAIT)));
+        incomplete(
+            () -> client.instances().start("w", Map.of(), options.awaitingResult()), Receipt::new),
+        incomplete(
+            () -> client.instances().start("w", Map.of(), options.awaitingResult(WAIT)),
+            Receipt::new));
+  }
+
+  /** The sample answers have each field, so they also have errors and open instances. */
+  private static <T> List<T> incomplete(Executable call, Function<JsonMap, T> view) {
+    return assertThrows(IncompleteException.class, call).items(view);
   }
 
   private static List<?> instances(Client client) {
@@ -118,8 +136,8 @@ final class ApiContractTest {
         client.bulkActions().stop("b"),
         client.deadLetters().causes(letters),
         client.deadLetters().list(letters).page(),
-        client.deadLetters().retry(List.of("i")),
-        client.deadLetters().discard(List.of("i")));
+        incomplete(() -> client.deadLetters().retry(List.of("i")), OperationResult::new),
+        incomplete(() -> client.deadLetters().discard(List.of("i")), OperationResult::new));
   }
 
   private static List<?> repairs(Client client) {

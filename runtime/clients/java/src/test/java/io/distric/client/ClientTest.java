@@ -187,14 +187,19 @@ final class ClientTest {
   void shouldMoveAllPagesToTheVersionOfTheFirstOne() {
     // given
     node.answers(200, "{'workflow_version':7,'results':[{'status':'done'}],'next':'c'}");
-    node.answers(200, "{'workflow_version':7,'results':[{'status':'refused'}],'next':null}");
+    String refused =
+        "{'workflow_instance_id':'i','status':'refused','error':{'code':'c','message':'m'}}";
+    node.answers(200, "{'workflow_version':7,'results':[" + refused + "],'next':null}");
     List<String> results = new ArrayList<>();
 
     // when
-    long version = client.instances().moveAll("w", "latest", false, it -> results.add(it.status()));
+    IncompleteException thrown =
+        assertThrows(
+            IncompleteException.class,
+            () -> client.instances().moveAll("w", "latest", false, it -> results.add(it.status())));
 
     // then
-    assertEquals(7, version);
+    assertEquals(List.of(7L), thrown.items(json -> json.number("workflow_version")));
     assertEquals(List.of("done", "refused"), results);
     assertEquals("to=7&cursor=c", node.seen.getLast().uri().getQuery());
   }

@@ -310,9 +310,14 @@ final class RetryTest {
     List<?> orders = IntStream.range(0, 5).mapToObj(n -> Map.of("n", n)).toList();
 
     // when
-    Receipts receipts = one.messages().sendAll(Message.batch(orders).id("b").type("Order"));
+    Message batch = Message.batch(orders).id("b").type("Order");
+    IncompleteException thrown =
+        assertThrows(IncompleteException.class, () -> one.messages().sendAll(batch));
 
     // then
+    Receipts receipts = Receipts.parse(thrown.text());
+    assertEquals(Optional.of("DC-1020"), thrown.code());
+    assertTrue(thrown.isOutcomeUnknown());
     assertEquals(List.of("b", "b#1", "b#3", "b#3"), ids(first));
     assertEquals("{\"n\":1}", first.seen.get(1).body());
     assertEquals("Order", first.seen.get(1).header("Message-Type"));

@@ -90,8 +90,19 @@ public final class Cli {
     line.setOut(Terminal.writer(terminal.out()));
     line.setErr(Terminal.writer(terminal.err()));
     line.setParameterExceptionHandler((wrong, given) -> reportUsageError(wrong));
-    line.setExecutionStrategy(this::execute);
+    line.setExecutionStrategy(parsed -> checkOutput(command, execute(parsed)));
     return line.execute(arguments.toArray(String[]::new));
+  }
+
+  /** A full disk cuts the output without an exception. The output of a node is only its log. */
+  private int checkOutput(CommandName command, int exitCode) {
+    Terminal terminal = session.terminal();
+    if (exitCode != ExitCode.OK || command.isServer() || !terminal.out().checkError()) {
+      return exitCode;
+    }
+    terminal.printError(
+        "the output is incomplete, because its disk is full or its reader has ended");
+    return ExitCode.FAILED;
   }
 
   /** Prints help if it was requested. Otherwise runs the innermost subcommand. */

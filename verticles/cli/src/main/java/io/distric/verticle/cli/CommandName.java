@@ -152,6 +152,11 @@ enum CommandName {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
+  /** Returns whether the command runs until it is stopped, and its output is no result. */
+  boolean isServer() {
+    return this == LSP || (group.equals("Run") && this != LOAD);
+  }
+
   /** Heading in the list of commands; empty: not listed. */
   String group() {
     return group;

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,6 +22,21 @@ final class CliTest {
 
   private final Console console = new Console();
   @TempDir Path folder;
+
+  @Test
+  void shouldFailIfTheOutputCannotBeWritten() throws IOException {
+    // given
+    Console full = new Console();
+    OutputStream closed = OutputStream.nullOutputStream();
+    closed.close();
+
+    // when
+    int exit = full.run(List.of("version"), closed);
+
+    // then
+    assertEquals(1, exit);
+    assertTrue(full.err().contains("the output is incomplete"), full::err);
+  }
 
   @Test
   void shouldListItsCommands() {

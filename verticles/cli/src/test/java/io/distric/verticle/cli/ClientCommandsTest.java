@@ -217,12 +217,12 @@ final class ClientCommandsTest {
   }
 
   @Test
-  void shouldPrintAGivenNumberOfEvents() {
+  void shouldPrintAGivenNumberOfEventsAndFailAfterAGap() {
     // when
     int exit = run("message tail --count 2 --message m1 --from start");
 
     // then
-    assertEquals(0, exit, console.err());
+    assertEquals(1, exit, console.err());
     assertEquals(2, console.out().lines().count(), console.out());
     assertTrue(console.err().contains("events are missing here"), console.err());
     assertEquals(

@@ -13,6 +13,7 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -71,12 +72,16 @@ public final class Console {
   }
 
   int run(List<String> words) {
+    return run(words, out);
+  }
+
+  int run(List<String> words, OutputStream output) {
     out.reset();
     err.reset();
     Terminal terminal =
         new Terminal(
             input.get(),
-            new PrintStream(out, true, StandardCharsets.UTF_8),
+            new PrintStream(output, true, StandardCharsets.UTF_8),
             new PrintStream(err, true, StandardCharsets.UTF_8),
             false);
     return new Cli(

@@ -28,9 +28,10 @@ final class BulkJson {
       out.name("total").number(progress.total());
     }
     long deadLetters = progress.deadLetters(request.operation());
-    out.name("done").number(progress.done() - deadLetters);
+    long undoing = progress.undos().count();
+    out.name("done").number(progress.done() - deadLetters - undoing);
     if (request.operation() instanceof BulkOperation.Cancel) {
-      out.name("dead_letters").number(deadLetters);
+      out.name("dead_letters").number(deadLetters).name("undoing").number(undoing);
     }
     out.name("unchanged").number(progress.unchanged());
     out.name("refused").number(progress.tally().refused());

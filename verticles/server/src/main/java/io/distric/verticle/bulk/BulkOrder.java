@@ -14,10 +14,10 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 
 /**
- * The request of a bulk action. The {@link ClusterTable} has up to four values for an action, and
- * each has one writer while it runs: the order, the {@link BulkProgress} of the leader, the wish to
- * stop, and the mark of an erasure. The order changes only at the end of the action, and in an
- * erasure after it.
+ * The request of a bulk action. The {@link ClusterTable} has up to five values for an action, and
+ * each has one writer while it runs: the order, the {@link BulkProgress} and the {@link
+ * PendingUndos} of the leader, the wish to stop, and the mark of an erasure. The order changes only
+ * at the end of the action, and in an erasure after it.
  *
  * @param body the JSON of the request
  * @param sender the client that started the action
@@ -69,6 +69,10 @@ record BulkOrder(
     return "bulk/progress/" + id;
   }
 
+  String undosKey() {
+    return "bulk/undos/" + id;
+  }
+
   /** The value is the name of the client that has stopped the action. */
   String stopKey() {
     return "bulk/stop/" + id;
@@ -81,7 +85,9 @@ record BulkOrder(
 
   BulkProgress progress(SortedMap<String, byte[]> values) {
     byte[] stored = values.get(progressKey());
-    return stored == null ? new BulkProgress(before) : BulkProgress.read(stored);
+    BulkProgress progress = stored == null ? new BulkProgress(before) : BulkProgress.read(stored);
+    progress.setUndos(PendingUndos.read(values.get(undosKey())));
+    return progress;
   }
 
   byte[] toBytes() {

@@ -24,6 +24,9 @@ final class BulkProgress {
 
   private BulkPosition reached;
 
+  /** Has a value of its own, because of its size. */
+  private PendingUndos undos = new PendingUndos();
+
   /** The instances that were selected, and whose outcome is not stored yet. */
   private List<Target> inflight = List.of();
 
@@ -85,6 +88,15 @@ final class BulkProgress {
     return tally;
   }
 
+  /** Returns those of the instances that are {@link #done} whose undos have not ended. */
+  PendingUndos undos() {
+    return undos;
+  }
+
+  void setUndos(PendingUndos stored) {
+    undos = stored;
+  }
+
   BulkPosition reached() {
     return reached;
   }
@@ -128,6 +140,7 @@ final class BulkProgress {
     state = last;
     message = StoredText.shortened(why, MESSAGE_LENGTH_MAX);
     endedAt = now;
+    undos.stopFollowing();
   }
 
   /** Does the same as {@link BulkTally#erase}, also for the message. */

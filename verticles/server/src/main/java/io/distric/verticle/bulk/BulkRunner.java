@@ -47,6 +47,10 @@ final class BulkRunner {
   /** Number of ended actions that are kept. */
   private static final int ENDED_MAX = 100;
 
+  private static final String UNFOLLOWED =
+      "the action follows the undos of at most %d instances at once; for the others, see 'distric instance list --status compensating'"
+          .formatted(PendingUndos.FOLLOWED_MAX);
+
   private final PartitionGateway gateway;
   private final ClusterTable table;
   private final BulkCommands commands;
@@ -186,7 +190,11 @@ final class BulkRunner {
     BulkStep.Result result =
         new BulkStep(order, request, action.progress(), commands, old, stored).run(selection);
     if (result.last()) {
-      end(action, stored, BulkState.COMPLETED, "");
+      end(
+          action,
+          stored,
+          BulkState.COMPLETED,
+          action.progress().undos().count() == 0 ? "" : UNFOLLOWED);
       return;
     }
     long pause = result.sent() * SECOND_NANOS / request.rate();
@@ -236,13 +244,15 @@ final class BulkRunner {
     BulkProgress progress = action.progress();
     progress.end(state, why, clock.millis());
     long deadLetters = progress.deadLetters(BulkBody.parse(order.body()).operation());
+    long undoing = progress.undos().count();
     String record =
-        "%s: bulk action %s: %d done%s, %d unchanged, %d refused, %d unknown%s"
+        "%s: bulk action %s: %d done%s%s, %d unchanged, %d refused, %d unknown%s"
             .formatted(
                 state.word(),
                 order.id(),
-                progress.done() - deadLetters,
+                progress.done() - deadLetters - undoing,
                 deadLetters == 0 ? "" : ", " + deadLetters + " dead letters",
+                undoing == 0 ? "" : ", " + undoing + " undoing",
                 progress.unchanged(),
                 progress.tally().refused(),
                 progress.unknown().size(),
@@ -278,6 +288,7 @@ final class BulkRunner {
                     Stream.of(
                         order.key(),
                         order.progressKey(),
+                        order.undosKey(),
                         order.stopKey(),
                         BulkOrder.eraseKey(order.id())))
             .map(key -> new Command.SetValue(key, null, null))
@@ -290,11 +301,13 @@ final class BulkRunner {
   /** Replaces a progress only if no other leader has changed it since this one has read it. */
   private final class Stored implements BulkStep.Store {
     private final String key;
+    private final String undosKey;
     private byte @Nullable [] known;
     private boolean changed;
 
     Stored(BulkOrder order, byte @Nullable [] known) {
       this.key = order.progressKey();
+      this.undosKey = order.undosKey();
       this.known = known;
     }
 
@@ -310,6 +323,10 @@ final class BulkRunner {
     boolean put(BulkProgress progress, List<Command.SetValue> others) throws InterruptedException {
       byte[] next = progress.toBytes();
       List<Command.SetValue> all = new ArrayList<>(List.of(new Command.SetValue(key, next, null)));
+      byte[] undos = progress.undos().toBytes();
+      if (!Arrays.equals(undos, table.values().get(undosKey))) {
+        all.add(new Command.SetValue(undosKey, undos, null));
+      }
       all.addAll(others);
       changed = isCurrent() && table.put(all);
       known = next;

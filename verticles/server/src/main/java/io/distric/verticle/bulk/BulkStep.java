@@ -3,6 +3,7 @@ package io.distric.verticle.bulk;
 import io.distric.api.InstanceRecord;
 import io.distric.api.Problem;
 import io.distric.api.ProblemCode;
+import io.distric.api.Status;
 import io.distric.cause.Cause;
 import io.distric.verticle.instances.RetryOrder;
 import io.distric.verticle.refusal.RefusedException;
@@ -10,11 +11,13 @@ import io.distric.verticle.repair.OldRestarts;
 import io.distric.workflow.outcome.MoveEffect;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
@@ -64,9 +67,12 @@ record BulkStep(
       var _ = store.put(progress);
       return new Result(0, false);
     }
+    if (progress.undos().isAllCancelled()) {
+      return awaitUndos();
+    }
     if (progress.inflight().isEmpty()) {
       if (!select(selection)) {
-        return new Result(0, true);
+        return awaitUndos();
       }
       if (!request.dryRun() && !store.put(progress)) {
         return new Result(0, false);
@@ -74,8 +80,44 @@ record BulkStep(
     }
     int sent = progress.inflight().size();
     act();
+    var _ = countEndedUndos();
     var _ = store.put(progress);
     return new Result(request.dryRun() ? 0 : sent, false);
+  }
+
+  /** Ends the action when the instances that it has cancelled have ended. */
+  private Result awaitUndos() throws IOException, InterruptedException {
+    PendingUndos undos = progress.undos();
+    boolean changed = countEndedUndos() || !undos.isAllCancelled();
+    if (undos.followed().isEmpty()) {
+      return new Result(0, true);
+    }
+    if (changed) {
+      undos.setAllCancelled();
+      progress.acted(
+          0, List.of(), "waits for undos: " + undos.count() + " of the instances are still open");
+      var _ = store.put(progress);
+    }
+    // With this count, the next step follows after one second.
+    return new Result(request.rate(), false);
+  }
+
+  /** Returns whether a cancelled instance has ended since the last step. */
+  private boolean countEndedUndos() throws IOException {
+    Set<UUID> ended = new HashSet<>();
+    for (UUID id : progress.undos().followed()) {
+      // The history keeps a dead letter, so an instance that it lacks was cancelled or erased.
+      Status status =
+          commands.queries().find(id).map(InstanceRecord::status).orElse(Status.CANCELLED);
+      if (status.terminal()) {
+        ended.add(id);
+      }
+      if (status == Status.FAILED) {
+        progress.tally().addEffects(id, List.of(BulkTally.DEAD_LETTER));
+      }
+    }
+    progress.undos().remove(ended);
+    return !ended.isEmpty();
   }
 
   /** Returns false if no instance is left. */
@@ -160,6 +202,14 @@ record BulkStep(
 
   /** Counts the effects of an instance. Returns false if a dry run predicts its refusal. */
   private boolean count(UUID id, List<MoveEffect> effects) {
+    if (followsUndos()) {
+      progress.undos().add(id);
+      // The real end counts instead of the predicted one.
+      List<MoveEffect> others =
+          effects.stream().filter(it -> !it.equals(BulkTally.DEAD_LETTER)).toList();
+      progress.tally().addEffects(id, others);
+      return true;
+    }
     progress.tally().addEffects(id, effects);
     Optional<Problem> refusal =
         request.dryRun()
@@ -167,6 +217,13 @@ record BulkStep(
             : Optional.empty();
     refusal.ifPresent(it -> progress.tally().refuse(id, it));
     return refusal.isEmpty();
+  }
+
+  /** A node of 2.2.0 that continues the action would not know the pending undos. */
+  private boolean followsUndos() {
+    return request.operation() instanceof BulkOperation.Cancel
+        && !request.dryRun()
+        && commands.repairs().isUpgraded().getAsBoolean();
   }
 
   /** Stops at a command that has to be sent again, because the next ones must not overtake it. */

@@ -88,21 +88,8 @@ final class CatalogFindings {
               false,
               report.name() + " has no rules yet, and answers messages with status 503",
               "add rules with 'distric apply -f DIR', or with a watched folder"));
-    } else if (metrics.min("distric_catalog_rules").orElse(1) == 0 && hasUnmatched(metrics)) {
-      findings.add(
-          new Finding(
-              false,
-              report.name() + " has no rules, and has confirmed messages as unmatched",
-              "add rules with %s, and send these messages again"
-                  .formatted(report.command("apply -f DIR"))));
     }
     return findings;
-  }
-
-  private static boolean hasUnmatched(Metrics metrics) {
-    return metrics
-        .positive("distric_messages_answered_total")
-        .anyMatch(it -> "unmatched".equals(it.labels().get("status")));
   }
 
   private static List<Finding> ofItems(Report report) {

@@ -24,6 +24,12 @@ final class AdmitStage {
           "this node does not know the workflow, but may not have the newest catalog; try again",
           1);
 
+  private static final Problem NO_RULES =
+      ProblemCode.NOT_READY.retry(
+          "the node has no rules, so the message was not accepted; add them with 'distric apply'"
+              + " or in the watched folder, and send the message again",
+          1);
+
   private final BatchQueue queue = new BatchQueue();
   private final Supplier<Readiness> readiness;
   private final Supplier<ActiveCatalog> catalogs;
@@ -69,7 +75,11 @@ final class AdmitStage {
     Readiness state = readiness.get();
     batch.use(catalogs.get());
     Problem refusal = state.refusal();
-    if (state == Readiness.BEHIND) {
+    if (refusal == null && !batch.catalog().takesMessages()) {
+      // A node with the newest catalog answers the start of an unknown workflow with status 404.
+      boolean newest = state == Readiness.READY;
+      admit(batch, it -> newest ? it.workflow() != null : startsKnownWorkflow(batch, it), NO_RULES);
+    } else if (state == Readiness.BEHIND) {
       admit(batch, it -> it.workflow() == null || startsKnownWorkflow(batch, it), UNKNOWN_WORKFLOW);
     } else if (refusal == null) {
       next.accept(batch);

@@ -108,7 +108,9 @@ final class MatchStage {
   /** The rules can change while a batch waits for memory. It has no values for new windows. */
   private void useLatestRules(Batch rest) {
     ActiveCatalog latest = catalogs.get();
-    if (latest.matcher().windows().isEmpty() && latest.matcher().windows().liveTables().isEmpty()) {
+    if (latest.takesMessages()
+        && latest.matcher().windows().isEmpty()
+        && latest.matcher().windows().liveTables().isEmpty()) {
       rest.use(latest);
     }
   }

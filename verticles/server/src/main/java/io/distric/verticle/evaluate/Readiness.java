@@ -6,10 +6,10 @@ import io.distric.catalog.CatalogReference;
 import io.distric.partition.PartitionChoice;
 import org.jspecify.annotations.Nullable;
 
-/** Whether a node has its rules. Without them, messages would be answered as unmatched. */
+/** Whether a node has its catalog. Without it, messages would be answered as unmatched. */
 public enum Readiness {
   READY(null),
-  /** The node has rules, but a workflow that it does not know may exist. */
+  /** The node has a catalog, but a workflow that it does not know may exist. */
   BEHIND(null),
   NOT_LOADED(ProblemCode.NOT_READY.retry("the node has not loaded its rules yet", 1)),
   NO_PARTITIONS(ProblemCode.NOT_READY.retry("the node has not loaded its partitions yet", 1)),
@@ -45,7 +45,7 @@ public enum Readiness {
     return catalogs.hasFolder() ? NO_FOLDER : NO_RULES;
   }
 
-  /** Returns the reply to messages that need rules, or null if the node has them. */
+  /** Returns the reply to messages that need rules, or null if the node has its catalog. */
   @Nullable Problem refusal() {
     return refusal;
   }

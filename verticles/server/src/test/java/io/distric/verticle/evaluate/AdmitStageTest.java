@@ -10,6 +10,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 final class AdmitStageTest {
@@ -101,6 +102,24 @@ final class AdmitStageTest {
     assertEquals(List.of("2: 503", "3: 503"), stages.replies);
     assertEquals(List.of(start), admitted.getFirst().open().messages());
     assertEquals(1, stages.outbox.expected());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"READY, 2", "BEHIND, 1"})
+  void shouldAdmitOnlyStartsWhileTheCatalogHasNoRules(Readiness state, int starts) {
+    // given
+    readiness = state;
+    catalog = Stages.catalog(2, "const LIMIT = 1");
+    List<InboundMessage> messages =
+        List.of(stages.json("{}", "known"), stages.json("{}", "other"), stages.json("{}", null));
+    stage.add(stages.batch("server", messages));
+
+    // when
+    stage.advance(true);
+
+    // then
+    assertEquals(messages.subList(0, starts), admitted.getFirst().open().messages());
+    assertEquals("3: 503", stages.replies.getLast());
   }
 
   @Test

@@ -1,4 +1,7 @@
-/** Lets simultaneous calls share requests. Not for applications: any release can change it. */
+/**
+ * Reads answers, and lets simultaneous calls share requests. Not for applications: any release can
+ * change it.
+ */
 @NullMarked
 package io.distric.client.internal;
 

@@ -65,6 +65,11 @@ public record BulkAction(JsonMap json) implements View {
     return json.containsKey("dead_letters") ? json.number("dead_letters") : 0;
   }
 
+  /** The number of cancelled instances whose end the action has not seen. They are not done. */
+  public long undoing() {
+    return json.findNumber("undoing").orElse(0);
+  }
+
   /** The number of instances that needed no change. */
   public long unchanged() {
     return json.number("unchanged");

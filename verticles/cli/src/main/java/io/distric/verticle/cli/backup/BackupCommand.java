@@ -162,6 +162,9 @@ public final class BackupCommand implements CliCommand {
 
   private final Verb verb;
 
+  /** Whether the backup lacks data that the user has not asked to leave out. */
+  private boolean partial;
+
   private BackupCommand(Verb verb) {
     this.verb = verb;
   }
@@ -198,7 +201,7 @@ public final class BackupCommand implements CliCommand {
       case list -> list(terminal);
       case verify, restore -> read(session);
     }
-    return ExitCode.OK;
+    return partial ? ExitCode.FINDINGS : ExitCode.OK;
   }
 
   private boolean isFile() {
@@ -303,7 +306,8 @@ public final class BackupCommand implements CliCommand {
             ExitCode.FAILED);
       }
       VerifiedBackup written = BackupFile.verify(part);
-      if (!written.gaps().isEmpty()) {
+      partial = !written.gaps().isEmpty();
+      if (partial) {
         new BackupGaps(terminal).keepIfWhole(target);
       }
       Files.move(part, target, StandardCopyOption.ATOMIC_MOVE);
@@ -317,8 +321,8 @@ public final class BackupCommand implements CliCommand {
 
   private void verify(Terminal terminal, BackupSource backup) throws IOException {
     VerifiedBackup verified = backup.verify();
-    boolean complete = verified.info().skipped().isEmpty() && verified.gaps().isEmpty();
-    print(terminal, backup, complete ? "is complete" : "is intact, but partial", verified.info());
+    partial = !verified.info().skipped().isEmpty() || !verified.gaps().isEmpty();
+    print(terminal, backup, partial ? "is intact, but partial" : "is complete", verified.info());
     new BackupGaps(terminal).print(verified);
   }
 

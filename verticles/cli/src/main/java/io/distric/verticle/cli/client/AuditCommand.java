@@ -106,7 +106,9 @@ public final class AuditCommand implements CliCommand {
       case list ->
           new ItemList("number", "created_at", "who", "from", "what", "details")
               .print(terminal, output, records());
-      case export -> export(terminal);
+      case export -> {
+        return export(terminal);
+      }
       case verify -> terminal.print(verify());
     }
     return ExitCode.OK;
@@ -120,12 +122,13 @@ public final class AuditCommand implements CliCommand {
     return kind == null ? null : kind.name();
   }
 
-  private void export(Terminal terminal) throws Exception {
+  private int export(Terminal terminal) throws Exception {
     AuditExport export = new AuditExport(node.client().access(), terminal, after, kindWord());
-    export.printNew();
+    boolean whole = export.printNew();
     if (follow) {
       export.follow();
     }
+    return whole ? ExitCode.OK : ExitCode.FAILED;
   }
 
   private String verify() throws Exception {

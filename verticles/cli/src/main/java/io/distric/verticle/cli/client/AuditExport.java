@@ -34,8 +34,8 @@ final class AuditExport {
     this.kind = kind;
   }
 
-  /** Prints the records that follow the last printed one. */
-  void printNew() {
+  /** Prints the records that follow the last printed one. Returns false if some are missing. */
+  boolean printNew() {
     long start = last;
     boolean warned = false;
     for (AuditEntry record : access.audit(start, kind).pageSize(PAGE_SIZE)) {
@@ -48,6 +48,7 @@ final class AuditExport {
       terminal.print(Json.write(record.json()));
       last = record.number();
     }
+    return !warned;
   }
 
   /** Prints new records until the output is closed. Waits while the node is unavailable. */
@@ -56,7 +57,7 @@ final class AuditExport {
     while (!terminal.out().checkError()) {
       Thread.sleep(PAUSE);
       try {
-        printNew();
+        var _ = printNew();
         failing = false;
       } catch (UnreachableException | ProblemException e) {
         if (e instanceof ProblemException refusal && !isTemporary(refusal.status())) {

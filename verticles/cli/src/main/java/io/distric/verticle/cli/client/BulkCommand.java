@@ -29,7 +29,10 @@ public final class BulkCommand implements CliCommand {
 
   enum Verb {
     @VerbSpec(
-        description = "Cancels open instances.",
+        description = {
+          "Cancels open instances.",
+          "Waits for their undos, and exits with 1 if one becomes a dead letter."
+        },
         options = START + " --reason --now --accept-effects",
         example = "--workflow dunning --label customer:c-7 --ask")
     cancel,
@@ -222,7 +225,7 @@ public final class BulkCommand implements CliCommand {
       case list -> report.list();
       case show -> report.show(actions.get(name("ID")));
       case watch -> report.watch(name("ID"));
-      case stop -> report.show(actions.await(actions.stop(name("ID")).id(), _ -> {}));
+      case stop -> report.show(report.await(actions.stop(name("ID")).id()));
     };
   }
 

@@ -47,7 +47,7 @@ final class BulkReport {
     // The idempotency key belongs to the real action.
     BulkAction started = actions.start(request.dryRun().id(null));
     started.warnings().forEach(warning -> terminal.printError("warning: " + warning));
-    BulkAction trial = actions.await(started.id(), this::progress);
+    BulkAction trial = await(started.id());
     Terminal errors = new Terminal(terminal.in(), terminal.err(), terminal.err(), false);
     var _ = new BulkReport(errors, output, actions).show(trial);
     if (!trial.status().equals("completed") || trial.done() + trial.deadLetters() == 0) {
@@ -122,15 +122,24 @@ final class BulkReport {
     return count + (count == 1 ? " instance" : " instances");
   }
 
-  /** Waits for the end. Fails unless the action has completed without a refusal. */
+  /**
+   * Waits for the end. Fails unless the action has done what it was asked for with each instance.
+   */
   int watch(String id) {
-    BulkAction ended = actions.await(id, this::progress);
+    BulkAction ended = await(id);
     var _ = show(ended);
     return exitCode(ended);
   }
 
+  /** Returns an action when it has ended in any way. */
+  BulkAction await(String id) {
+    return ClientErrors.oneEvenIfIncomplete(
+        () -> actions.await(id, this::progress), BulkAction::new);
+  }
+
   private static int exitCode(BulkAction ended) {
-    return ended.status().equals("completed") && ended.refused() == 0
+    long unfinished = ended.isDryRun() ? 0 : ended.deadLetters() + ended.undoing();
+    return ended.status().equals("completed") && ended.refused() + unfinished == 0
         ? ExitCode.OK
         : ExitCode.FAILED;
   }
@@ -185,7 +194,7 @@ final class BulkReport {
     if (action.erasure().isPresent()) {
       return ErasureText.summary(action, action.erasure().get());
     }
-    return "%s%s, %s: %d%s %s%s, %d unchanged, %d refused%s"
+    return "%s%s, %s: %d%s %s%s%s, %d unchanged, %d refused%s"
         .formatted(
             action.isDryRun() ? "dry run of " : "",
             action.action(),
@@ -196,6 +205,7 @@ final class BulkReport {
             action.deadLetters() == 0
                 ? ""
                 : ", " + action.deadLetters() + " ending as dead letters",
+            action.undoing() == 0 ? "" : ", " + action.undoing() + " undoing",
             action.unchanged(),
             action.refused(),
             action.message().map(why -> "; " + why).orElse(""));

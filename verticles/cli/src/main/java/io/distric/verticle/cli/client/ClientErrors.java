@@ -3,15 +3,20 @@ package io.distric.verticle.cli.client;
 import io.distric.api.ProblemCode;
 import io.distric.client.CallInterruptedException;
 import io.distric.client.DistricException;
+import io.distric.client.IncompleteException;
 import io.distric.client.InstanceFailedException;
 import io.distric.client.InvalidRequestException;
 import io.distric.client.ProblemException;
 import io.distric.client.UnreachableException;
 import io.distric.client.WaitTimeoutException;
+import io.distric.client.json.JsonMap;
 import io.distric.verticle.cli.session.AnswerJson;
 import io.distric.verticle.cli.session.CliException;
 import io.distric.verticle.cli.session.ExitCode;
 import java.net.http.WebSocketHandshakeException;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
@@ -31,9 +36,25 @@ public final class ClientErrors {
       case UnreachableException lost -> unreachable(lost);
       case InvalidRequestException _ -> CliException.usage(message);
       case WaitTimeoutException _ -> CliException.of(ProblemCode.TIMED_OUT, message);
+      case IncompleteException _ ->
+          CliException.withDiagnostics(message, ExitCode.FAILED, List.of());
       case InstanceFailedException _, CallInterruptedException _ ->
           CliException.of(ProblemCode.INTERNAL, message);
     };
+  }
+
+  /** Returns an answer also if it is incomplete, for a command that prints it and then fails. */
+  static <T> List<T> evenIfIncomplete(Supplier<List<T>> call, Function<JsonMap, T> view) {
+    try {
+      return call.get();
+    } catch (IncompleteException incomplete) {
+      return incomplete.items(view);
+    }
+  }
+
+  /** Does the same for an answer that is one object. */
+  static <T> T oneEvenIfIncomplete(Supplier<T> call, Function<JsonMap, T> view) {
+    return evenIfIncomplete(() -> List.of(call.get()), view).getFirst();
   }
 
   /** Like {@link #of}, but each end of an event stream has the code of an unreachable node. */

@@ -198,7 +198,8 @@ public final class DeadLetterCommand implements CliCommand {
   private boolean change(Terminal terminal, DeadLetters letters, List<String> some)
       throws InterruptedException {
     boolean refused = false;
-    for (OperationResult result : send(letters, some)) {
+    for (OperationResult result :
+        ClientErrors.evenIfIncomplete(() -> send(letters, some), OperationResult::new)) {
       refused |= result.error().isPresent();
       String why = result.error().map(error -> ": " + error.message()).orElse("");
       terminal.print(

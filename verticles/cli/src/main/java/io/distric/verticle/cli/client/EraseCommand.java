@@ -77,7 +77,9 @@ public final class EraseCommand implements CliCommand {
     if (!dryRun) {
       session.terminal().err().println("erasure " + id + " has begun; Ctrl-C does not stop it");
     }
-    BulkAction result = actions.awaitHidden(id, report::progress);
+    BulkAction result =
+        ClientErrors.oneEvenIfIncomplete(
+            () -> actions.awaitHidden(id, report::progress), BulkAction::new);
     var _ = report.show(result);
     return result.status().equals("running") || result.status().equals("completed")
         ? ExitCode.OK

@@ -2,11 +2,13 @@ package io.distric.verticle.cli.client;
 
 import io.distric.client.Client;
 import io.distric.client.DecisionQuery;
+import io.distric.client.IncompleteException;
 import io.distric.client.Message;
 import io.distric.client.Receipts;
 import io.distric.client.Subscription;
 import io.distric.client.Trial;
 import io.distric.client.json.Json;
+import io.distric.client.model.Receipt;
 import io.distric.dsl.source.TextDecoder;
 import io.distric.dsl.source.TextFiles;
 import io.distric.verticle.authoring.StoredPeriod;
@@ -17,6 +19,7 @@ import io.distric.verticle.cli.session.Session;
 import io.distric.verticle.cli.session.Terminal;
 import io.distric.verticle.cli.verbs.VerbSpec;
 import io.distric.verticle.cli.verbs.Verbs;
+import io.distric.verticle.cli.work.ResultWatch;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -36,7 +39,7 @@ public final class MessageCommand implements CliCommand {
     @VerbSpec(
         description = "Sends one message, and prints its receipt.",
         arguments = "[JSON]",
-        options = "node --file --type --wait --wait-state",
+        options = "node --file --type --wait --timeout --wait-state",
         example = "'{\"amount\": 1500}' --wait")
     send,
 
@@ -46,7 +49,7 @@ public final class MessageCommand implements CliCommand {
           "Reads standard input by default. A file whose name ends in .json has an array."
         },
         arguments = "[JSON]",
-        options = "node --file",
+        options = "node --file --wait --timeout",
         example = "-f messages.ndjson")
     batch,
 
@@ -65,7 +68,10 @@ public final class MessageCommand implements CliCommand {
     trial,
 
     @VerbSpec(
-        description = "Prints the stored messages, one per line.",
+        description = {
+          "Prints the stored messages, one per line.",
+          "The exit code is 1 if messages after --since were deleted."
+        },
         options = "node --since",
         example = "--since 24h > messages.ndjson")
     export,
@@ -118,8 +124,14 @@ public final class MessageCommand implements CliCommand {
   @Option(names = "--from-workflow", description = "Make from_workflow() true.")
   private boolean fromWorkflow;
 
-  @Option(names = "--wait", description = "Wait for the results.")
+  @Option(
+      names = "--wait",
+      description =
+          "Wait until the workflows have ended. The exit code is 1 unless all have completed.")
   private boolean wait;
+
+  @Option(names = "--timeout", paramLabel = "TIME", description = ResultWatch.TIMEOUT_TEXT)
+  private @Nullable String timeout;
 
   @Option(
       names = "--wait-state",
@@ -181,20 +193,9 @@ public final class MessageCommand implements CliCommand {
     return switch (verb) {
       case send -> {
         Message one = Message.encoded(type, body(terminal));
-        one = waitState ? one.awaitingState(WorkCommand.STATE_WAIT) : one;
-        Receipts sent = send(terminal, client, wait ? one.awaitingResults() : one);
-        yield sent.items().stream()
-            .findFirst()
-            .map(
-                it ->
-                    WorkCommand.exitCode(
-                        terminal, it.waitOutcome(), it.signalAdvice(), it.failedSteps()))
-            .orElse(ExitCode.OK);
+        yield send(terminal, client, waitState ? one.awaitingState(WorkCommand.STATE_WAIT) : one);
       }
-      case batch -> {
-        Receipts receipts = send(terminal, client, Message.encoded(batchType(), body(terminal)));
-        yield receipts.hasRefusals() ? ExitCode.FAILED : ExitCode.OK;
-      }
+      case batch -> send(terminal, client, Message.encoded(batchType(), body(terminal)));
       case trial -> {
         Trial trial = Trial.of(Json.raw(new String(body(terminal), StandardCharsets.UTF_8)));
         trial = endpoint == null ? trial : trial.endpoint(endpoint);
@@ -212,7 +213,7 @@ public final class MessageCommand implements CliCommand {
                 terminal,
                 it -> terminal.print(it.json().toString()));
         period.notes().forEach(note -> terminal.err().println("note: " + note));
-        yield ExitCode.OK;
+        yield since != null && period.hasGap() ? ExitCode.FAILED : ExitCode.OK;
       }
       case list -> list(client, terminal);
       case tail -> new StreamTail(terminal, event -> false).run(client, subscription(), count);
@@ -226,6 +227,9 @@ public final class MessageCommand implements CliCommand {
     if (children && instance == null) {
       throw CliException.usage("--children needs --instance");
     }
+    if (timeout != null && !wait) {
+      throw CliException.usage("--timeout needs --wait");
+    }
     if (waitState && wait) {
       throw CliException.usage("use either --wait or --wait-state, not both");
     }
@@ -238,10 +242,49 @@ public final class MessageCommand implements CliCommand {
     return ExitCode.OK;
   }
 
-  private static Receipts send(Terminal terminal, Client client, Message messages) {
-    Receipts receipts = client.messages().sendAll(messages);
+  private int send(Terminal terminal, Client client, Message messages) throws CliException {
+    if (wait) {
+      return sendAndWait(terminal, client, messages);
+    }
+    Receipts receipts = receipts(client, messages);
     terminal.print(receipts.text().stripTrailing());
-    return receipts;
+    if (receipts.hasRefusals()) {
+      return ExitCode.FAILED;
+    }
+    return receipts.items().stream()
+        .findFirst()
+        .map(
+            it ->
+                WorkCommand.exitCode(
+                    terminal, it.waitOutcome(), it.signalAdvice(), it.failedSteps()))
+        .orElse(ExitCode.OK);
+  }
+
+  private int sendAndWait(Terminal terminal, Client client, Message messages) throws CliException {
+    Client patient = node.builder("http").retryFor(ResultWatch.RETRY_TIME).build();
+    ResultWatch watch = new ResultWatch(patient, terminal, timeout);
+    Receipts first =
+        receipts(
+            client,
+            watch
+                .requestWait()
+                .map(messages::awaitingResults)
+                .orElseGet(messages::awaitingResults));
+    List<Receipt> all = first.items().stream().map(watch::complete).toList();
+    List<String> lines = all.stream().map(it -> it.json().toString()).toList();
+    terminal.print(
+        first.text().startsWith("[")
+            ? "[" + String.join(",", lines) + "]"
+            : String.join("\n", lines));
+    return ResultWatch.exitCode(all);
+  }
+
+  private static Receipts receipts(Client client, Message messages) {
+    try {
+      return client.messages().sendAll(messages);
+    } catch (IncompleteException incomplete) {
+      return new Receipts(incomplete.items(Receipt::new), incomplete.text());
+    }
   }
 
   private String batchType() {

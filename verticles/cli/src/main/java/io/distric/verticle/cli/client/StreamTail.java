@@ -25,9 +25,10 @@ record StreamTail(Terminal terminal, Predicate<Event> isLast, Function<Event, St
     this(terminal, isLast, event -> event.json().toString());
   }
 
-  /** Prints up to a number of events. Returns the exit code. */
+  /** Prints up to a number of events. The exit code is 1 if events were missing. */
   int run(Client client, Subscription subscription, long count) throws CliException {
     long left = count;
+    boolean whole = true;
     try (EventStream stream = client.events(subscription.onRetry(this::reportRetry))) {
       for (StreamItem item : stream) {
         if (item instanceof Event event) {
@@ -36,12 +37,13 @@ record StreamTail(Terminal terminal, Predicate<Event> isLast, Function<Event, St
             break;
           }
         } else {
+          whole = false;
           terminal.printError(
               "events are missing here, because this node has deleted them, or never had them: "
                   + item.json());
         }
       }
-      return ExitCode.OK;
+      return whole ? ExitCode.OK : ExitCode.FAILED;
     } catch (DistricException ended) {
       throw ClientErrors.ofStream(ended);
     }

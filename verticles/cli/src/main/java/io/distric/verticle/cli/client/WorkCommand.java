@@ -2,6 +2,7 @@ package io.distric.verticle.cli.client;
 
 import io.distric.access.VisibleText;
 import io.distric.client.Client;
+import io.distric.client.IncompleteException;
 import io.distric.client.InstanceHandle;
 import io.distric.client.Instances;
 import io.distric.client.Listing;
@@ -190,7 +191,11 @@ public final class WorkCommand implements CliCommand {
       case OfInstance.why, OfTask.why -> why(terminal, node.client());
       case OfTask.logs -> logs(terminal);
       case OfTask.release -> release(terminal);
-      case OfInstance.cancel -> show(terminal, cancel(terminal, instance(node.client())));
+      case OfInstance.cancel -> {
+        Instance cancelled = cancel(terminal, instance(node.client()));
+        show(terminal, cancelled);
+        return cancelled.status() == Status.FAILED ? ExitCode.FAILED : ExitCode.OK;
+      }
       case OfInstance.retry -> show(terminal, retry(terminal, node.client()));
       case OfInstance.undo -> show(terminal, instance(node.client()).undo());
       case OfInstance.state -> state(terminal, node.client());
@@ -321,9 +326,7 @@ public final class WorkCommand implements CliCommand {
   private void printPage(Terminal terminal, Listing<? extends View> found, ItemList shown) {
     Page<? extends View> page = found.pageSize(limit).from(cursor).page();
     shown.print(terminal, output, page.items());
-    if (!output.json() && !output.names()) {
-      page.next().ifPresent(next -> terminal.err().println("for more, add --cursor " + next));
-    }
+    page.next().ifPresent(next -> terminal.err().println("for more, add --cursor " + next));
   }
 
   private String id() throws CliException {
@@ -335,7 +338,7 @@ public final class WorkCommand implements CliCommand {
     Instance instance = now ? handle.cancelNow(reason) : handle.cancel(reason);
     if (instance.status() == Status.FAILED) {
       terminal.printError(
-          "warning: the instance has failed instead, and is a dead letter; see 'distric instance"
+          "the instance has failed instead, and is a dead letter; see 'distric instance"
               + " why "
               + instance.id()
               + "'");
@@ -382,9 +385,13 @@ public final class WorkCommand implements CliCommand {
     }
     Signal sent = new Signal(name, Json.raw(data.read(terminal)), idempotencyKey).step(step);
     if (waitState) {
-      return businessKey == null
-          ? instance(client).signalAndAwaitState(sent, STATE_WAIT)
-          : client.instances().signalAndAwaitState(workflow, businessKey, sent, STATE_WAIT);
+      try {
+        return businessKey == null
+            ? instance(client).signalAndAwaitState(sent, STATE_WAIT)
+            : client.instances().signalAndAwaitState(workflow, businessKey, sent, STATE_WAIT);
+      } catch (IncompleteException unused) {
+        return unused.items(Instance::new).getFirst();
+      }
     }
     return businessKey == null
         ? instance(client).signal(sent)

@@ -14,7 +14,6 @@ import io.distric.client.model.Instance;
 import io.distric.client.model.Receipt;
 import io.distric.client.model.Result;
 import io.distric.client.model.StartReceipt;
-import io.distric.client.model.Status;
 import io.distric.client.model.Violation;
 import io.distric.client.model.WorkflowGraph;
 import io.distric.verticle.cli.session.AnswerJson;
@@ -27,6 +26,7 @@ import io.distric.verticle.cli.session.Session;
 import io.distric.verticle.cli.session.Terminal;
 import io.distric.verticle.cli.verbs.VerbSpec;
 import io.distric.verticle.cli.verbs.Verbs;
+import io.distric.verticle.cli.work.ResultWatch;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -47,7 +47,7 @@ public final class WorkflowCommand implements CliCommand {
     @VerbSpec(
         description = "Starts a workflow without a rule.",
         arguments = "ID",
-        options = "node output data --wait --business-key --message-key",
+        options = "node output data --wait --timeout --business-key --message-key",
         optionTexts = "--body Input of the workflow; default: {}.",
         example = "review -d '{\"amount\": 1500}' --wait")
     run,
@@ -70,7 +70,10 @@ public final class WorkflowCommand implements CliCommand {
     graph,
 
     @VerbSpec(
-        description = "Prints the events of a workflow instance until it ends.",
+        description = {
+          "Prints the events of a workflow instance until it ends.",
+          "The exit code is 1 unless it has completed."
+        },
         arguments = "INSTANCE",
         options = "node",
         example = "\"$id\"")
@@ -84,8 +87,14 @@ public final class WorkflowCommand implements CliCommand {
   @Parameters(index = "0", arity = "0..1", paramLabel = "ID", hidden = true)
   private @Nullable String id;
 
-  @Option(names = "--wait", description = "Wait for the result.")
+  @Option(
+      names = "--wait",
+      description =
+          "Wait until the workflow has ended. The exit code is 1 unless it has completed.")
   private boolean wait;
+
+  @Option(names = "--timeout", paramLabel = "TIME", description = ResultWatch.TIMEOUT_TEXT)
+  private @Nullable String timeout;
 
   @Option(
       names = "--business-key",
@@ -100,6 +109,9 @@ public final class WorkflowCommand implements CliCommand {
   private @Nullable String messageKey;
 
   private final Verb verb;
+
+  /** The type of the last event that {@code watch} has printed. */
+  private String lastType = "";
 
   private WorkflowCommand(Verb verb) {
     this.verb = verb;
@@ -131,25 +143,23 @@ public final class WorkflowCommand implements CliCommand {
     return CliException.required(id, "give an id: distric workflow %s ID".formatted(verb));
   }
 
-  /** Starts a workflow. The exit code is 1 if it was awaited and did not complete. */
+  /** Starts a workflow. The exit code is 0 only if an awaited one has completed. */
   private int start(Terminal terminal, Client client) throws CliException, IOException {
-    RunOptions options = RunOptions.NONE.businessKey(businessKey).key(messageKey);
-    Receipt receipt =
-        client
-            .instances()
-            .start(id(), Json.raw(data.read(terminal)), wait ? options.awaitingResult() : options);
+    Receipt receipt = send(terminal, client);
     List<Result> results = receipt.results();
     for (Violation violation : receipt.violations()) {
       terminal.printError("warning: the input " + violation.pointer() + " " + violation.reason());
     }
+    boolean deadLetter = false;
     for (StartReceipt start : receipt.starts()) {
       if (start.status().equals("skipped")) {
         terminal.printError(
             "warning: nothing has started, because instance %s has this business key%s"
                 .formatted(start.instance(), start.inputDiffers() ? ", with another input" : ""));
       } else if (start.inputDiffers()) {
+        deadLetter = true;
         terminal.printError(
-            "warning: this business key was used with another input, so instance %s is a dead letter"
+            "this business key was used with another input, so instance %s is a dead letter"
                 .formatted(start.instance()));
       }
     }
@@ -161,8 +171,29 @@ public final class WorkflowCommand implements CliCommand {
       new ItemList("workflow_instance_id", "status", "output", "error")
           .print(terminal, output, results);
     }
-    boolean completed = results.isEmpty() || results.getFirst().status() == Status.COMPLETED;
-    return completed ? ExitCode.OK : ExitCode.FAILED;
+    if (deadLetter) {
+      return ExitCode.FAILED;
+    }
+    return wait ? ResultWatch.exitCode(List.of(receipt)) : ExitCode.OK;
+  }
+
+  private Receipt send(Terminal terminal, Client client) throws CliException, IOException {
+    if (timeout != null && !wait) {
+      throw CliException.usage("--timeout needs --wait");
+    }
+    String workflow = id();
+    Object input = Json.raw(data.read(terminal));
+    RunOptions options = RunOptions.NONE.businessKey(businessKey).key(messageKey);
+    if (!wait) {
+      return client.instances().start(workflow, input, options);
+    }
+    Client patient = node.builder("http").retryFor(ResultWatch.RETRY_TIME).build();
+    ResultWatch watch = new ResultWatch(patient, terminal, timeout);
+    RunOptions waiting =
+        watch.requestWait().map(options::awaitingResult).orElseGet(options::awaitingResult);
+    return watch.complete(
+        ClientErrors.oneEvenIfIncomplete(
+            () -> client.instances().start(workflow, input, waiting), Receipt::new));
   }
 
   private int show(Terminal terminal, Client client) throws CliException {
@@ -204,14 +235,22 @@ public final class WorkflowCommand implements CliCommand {
     InstanceHandle instance = client.instance(id());
     Subscription events =
         Subscription.ALL.named("watch").instance(instance.get().id()).from(Subscription.START);
-    return new StreamTail(terminal, event -> isLast(event, instance))
-        .run(client, events, Long.MAX_VALUE);
+    int exitCode =
+        new StreamTail(terminal, event -> isLast(event, instance))
+            .run(client, events, Long.MAX_VALUE);
+    return lastType.equals("instance.completed") ? exitCode : ExitCode.FAILED;
   }
 
   /** Also asks the node, because an instance can be retried after its event instance.failed. */
-  private static boolean isLast(Event event, InstanceHandle instance) {
+  private boolean isLast(Event event, InstanceHandle instance) {
+    lastType = event.type();
     try {
-      return ENDS.contains(event.type()) && instance.get().completedAt().isPresent();
+      if (!ENDS.contains(event.type())) {
+        return false;
+      }
+      Instance now = instance.get();
+      return now.completedAt().isPresent()
+          && event.type().equals("instance." + now.status().word());
     } catch (DistricException e) {
       return true;
     }

@@ -1,5 +1,6 @@
 package io.distric.verticle.cli.client;
 
+import io.distric.client.IncompleteException;
 import io.distric.client.Instances;
 import io.distric.client.Move;
 import io.distric.client.model.MoveResult;
@@ -10,6 +11,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** The commands for all instances of a workflow: {@code instance count} and {@code move --all}. */
@@ -25,19 +27,21 @@ record WorkflowInstances(Terminal terminal, OutputOption output, Instances insta
   boolean move(String workflow, Move move, boolean dryRun) {
     Map<String, Integer> counts = new TreeMap<>();
     Set<String> kinds = new TreeSet<>();
-    long number =
-        instances.moveAll(
-            workflow,
-            move,
-            dryRun,
-            result -> {
-              counts.merge(result.status(), 1, Integer::sum);
-              terminal.print(line(result));
-              if (!output.json() && !output.names()) {
-                result.effects().forEach(it -> terminal.print("  " + MoveEffectText.line(it)));
-                result.effects().forEach(it -> kinds.add(it.kind()));
-              }
-            });
+    Consumer<MoveResult> printer =
+        result -> {
+          counts.merge(result.status(), 1, Integer::sum);
+          terminal.print(line(result));
+          if (!output.json() && !output.names()) {
+            result.effects().forEach(it -> terminal.print("  " + MoveEffectText.line(it)));
+            result.effects().forEach(it -> kinds.add(it.kind()));
+          }
+        };
+    long number;
+    try {
+      number = instances.moveAll(workflow, move, dryRun, printer);
+    } catch (IncompleteException refused) {
+      number = refused.items(json -> json.number("workflow_version")).getFirst();
+    }
     terminal
         .err()
         .println(

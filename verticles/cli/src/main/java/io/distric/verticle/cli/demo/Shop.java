@@ -4,6 +4,7 @@ import io.distric.client.Client;
 import io.distric.client.DeadLetters;
 import io.distric.client.Definition;
 import io.distric.client.DistricException;
+import io.distric.client.IncompleteException;
 import io.distric.client.InstanceFilter;
 import io.distric.client.model.DeadLetter;
 import io.distric.client.model.Instance;
@@ -152,8 +153,13 @@ final class Shop {
             .limit(DEAD_LETTERS_LEFT)
             .map(DeadLetter::instanceId)
             .toList();
-    if (!old.isEmpty()) {
+    if (old.isEmpty()) {
+      return;
+    }
+    try {
       operator.deadLetters().retry(old);
+    } catch (IncompleteException _) {
+      // A visitor has changed a dead letter meanwhile, or has to accept its effects.
     }
   }
 

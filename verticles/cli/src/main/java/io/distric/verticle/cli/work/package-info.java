@@ -1,4 +1,4 @@
-/** The verbs of {@code distric instance} and {@code distric task}. */
+/** The verbs of {@code distric instance} and {@code distric task}, and the wait for results. */
 @NullMarked
 package io.distric.verticle.cli.work;
 

@@ -109,10 +109,14 @@ public final class EndpointResource {
 
   /** Many senders do not repeat a request after status 404. */
   private Problem unknown(String name) {
-    return catalogs.isLoaded() && !catalogs.awaitsRules() && !catalogs.isBehind()
-        ? ProblemCode.ENDPOINT_NOT_FOUND.problem(
-            "there is no endpoint '" + name + "'; " + advice(name))
-        : ProblemCode.CATALOG_UNAVAILABLE.retry(
-            "this node may not have the newest rules yet; try again", 1);
+    if (!catalogs.isLoaded() || catalogs.awaitsRules() || catalogs.isBehind()) {
+      return ProblemCode.CATALOG_UNAVAILABLE.retry(
+          "this node may not have the newest rules yet; try again", 1);
+    }
+    String missing = "there is no endpoint '" + name + "'; " + advice(name);
+    // With a namespace in the name, the empty catalog is not the one that the sender means.
+    return catalogs.get().takesMessages() || name.contains("/")
+        ? ProblemCode.ENDPOINT_NOT_FOUND.problem(missing)
+        : ProblemCode.NOT_READY.retry("the node has no rules, and " + missing, 1);
   }
 }

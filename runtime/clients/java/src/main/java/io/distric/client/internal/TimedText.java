@@ -1,4 +1,4 @@
-package io.distric.client;
+package io.distric.client.internal;
 
 import java.net.http.HttpResponse;
 import java.net.http.HttpTimeoutException;
@@ -16,14 +16,15 @@ import org.jspecify.annotations.Nullable;
  * Reads the body of a response as UTF-8, until a deadline. The time-out of the HTTP client ends
  * with the headers, so that a node that stops after them would block the call for ever.
  */
-final class TimedText implements HttpResponse.BodySubscriber<String> {
+public final class TimedText implements HttpResponse.BodySubscriber<String> {
 
   private final HttpResponse.BodySubscriber<String> text =
       HttpResponse.BodySubscribers.ofString(StandardCharsets.UTF_8);
   private final CompletableFuture<String> body = new CompletableFuture<>();
   private final long nanos;
 
-  TimedText(long nanos) {
+  /** Creates a reader that fails after these nanoseconds. */
+  public TimedText(long nanos) {
     this.nanos = nanos;
   }
 
