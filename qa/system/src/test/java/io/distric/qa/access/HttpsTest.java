@@ -124,10 +124,12 @@ final class HttpsTest {
   void shouldKeepACertificateInItsNamespace() throws Exception {
     // given
     Console console = new Console();
-    String create =
-        "namespace create pay --url %s --key %s --authorities %s"
+    String options =
+        " --url %s --key %s --authorities %s"
             .formatted(node.node().url(), node.node().key().orElseThrow(), file("authority.pem"));
-    assertEquals(0, console.run(create), console::err);
+    Path rules = Files.writeString(dir.resolve("pay.yaml"), LocalNode.NO_MATCH);
+    assertEquals(0, console.run("namespace create pay" + options), console::err);
+    assertEquals(0, console.run("apply --namespace pay -f " + rules + options), console::err);
     authority.sign("pay", "dns:pay.example.com");
     authority.sign("outsider", "dns:shop.apps.example.com");
 
