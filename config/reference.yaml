@@ -505,6 +505,9 @@ webhook:
 catalog:
   # Folder with rules and workflows, whose changes are applied automatically; empty: none.
   dir: ""
+  # Whether changes of the folder are applied, with a warning, although they strand, lose or double
+  # running work. `distric dev` sets it.
+  dirAcceptsEffects: false
   # File changes within this time are applied together.
   debounce: 100ms
   # Number of catalog versions that are stored for a rollback.

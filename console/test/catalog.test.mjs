@@ -252,6 +252,25 @@ test('changes a cell of a decision table, shows the difference and rolls it back
   await until('the decision is restored', async () => (await source('decision', 'fee')) === original);
 });
 
+test('asks before a change empties a window', async (t) => {
+  await node.apply('window visits { key guest  over 1h }');
+  await node.call('POST', 'messages', { guest: 'g1' });
+  const page = await open(t, 'rules/window/visits');
+  await write(page, 'window visits { key guest  over 2h }');
+  await see(page.locator('.check'), 'it loses the counts of 1 key');
+
+  await button(page, 'Save').click();
+  await see(dialog(page), "Window 'visits' starts empty");
+  await button(dialog(page), 'Cancel').click();
+  await see(page, 'DC-3009');
+  assert.match(await source('window', 'visits'), /1h/);
+  await button(page, 'Save').click();
+  await button(dialog(page), 'Accept the effects').click();
+
+  await see(page, 'Saved as catalog version');
+  assert.match(await source('window', 'visits'), /2h/);
+});
+
 test('adds, finds and deletes a row of a live table', async (t) => {
   const page = await open(t, 'tables/blocked', await node.newKey('rows', 'data'));
 

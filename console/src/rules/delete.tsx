@@ -3,6 +3,7 @@ import { api, type Schema } from '../shell/api.ts';
 import { Button } from '../ui/controls.tsx';
 import { FormDialog } from '../ui/dialog.tsx';
 import { notify } from '../ui/feedback.tsx';
+import { withAcceptance } from '../versions/effects.ts';
 import { ReasonField } from '../versions/reviews.tsx';
 
 /** The kinds of items that the API deletes one by one. */
@@ -18,11 +19,13 @@ export function DeleteButton({ item, onDeleted }: { item: Schema<'Item'>; onDele
   const path = PATHS[item.kind];
   if (!path) return null;
   const remove = async (value: (name: string) => string) => {
-    const { proposal } = await api('delete', path, {
-      path: { id: item.id },
-      query: { comment: value('comment') },
-      headers: { 'If-Match': `"${item.version}"` },
-    });
+    const { proposal } = await withAcceptance((accept_effects) =>
+      api('delete', path, {
+        path: { id: item.id },
+        query: { comment: value('comment'), accept_effects },
+        headers: { 'If-Match': `"${item.version}"` },
+      }),
+    );
     notify(proposal ? 'The deletion waits for approval.' : `Deleted ${item.kind} ${item.id}.`);
     onDeleted(proposal ? ['proposals', String(proposal.proposal_id)] : ['rules']);
   };

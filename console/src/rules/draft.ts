@@ -21,9 +21,12 @@ export interface Check {
 const PAUSE_MILLIS = 300;
 const CONTENT_TYPES = { distric: 'text/x-distric', json: 'application/json' };
 
-export function apply(draft: Draft, query: { dry_run?: boolean; lint?: boolean; if_version?: number; comment?: string }) {
+type Query = { dry_run?: boolean; lint?: boolean; if_version?: number; comment?: string; accept_effects?: true };
+
+/** A dry run reports the effects on running work as warnings. */
+export function apply(draft: Draft, query: Query) {
   return api('post', '/api/v1/catalog', {
-    query,
+    query: query.dry_run ? { ...query, accept_effects: true } : query,
     text: draft.rules,
     headers: { 'Content-Type': CONTENT_TYPES[draft.format] },
   });

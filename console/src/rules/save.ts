@@ -1,5 +1,6 @@
 // Saves a draft without replacing a change that the user has not seen.
 import { api, ApiError, unlessMissing, type Schema } from '../shell/api.ts';
+import { withAcceptance } from '../versions/effects.ts';
 import { apply, type Check } from './draft.ts';
 
 type Item = Schema<'Item'>;
@@ -77,7 +78,7 @@ export async function save(check: Check, seen: Seen, comment: string): Promise<S
     const { created = 0, updated = 0 } = plan.counts;
     const if_version = created + updated > plan.changes.length ? check.catalogVersion : plan.catalog_version;
     try {
-      return await apply(check.draft, { if_version, comment });
+      return await withAcceptance((accept_effects) => apply(check.draft, { if_version, comment, accept_effects }));
     } catch (error) {
       if (!(error instanceof ApiError && error.status === 412) || attempt === ATTEMPTS_MAX) throw error;
     }

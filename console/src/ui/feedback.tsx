@@ -16,7 +16,8 @@ export function Problem({ error }: { error: unknown }) {
         <ul>
           {problem.diagnostics.map((it, index) => (
             <li key={index}>
-              Line {it.line}: {it.message} {it.hint}
+              {it.line > 0 && `Line ${it.line}: `}
+              {it.message} {it.hint}
             </li>
           ))}
         </ul>

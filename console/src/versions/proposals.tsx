@@ -13,6 +13,7 @@ import { Status } from '../ui/status.tsx';
 import { Table, type Column } from '../ui/table.tsx';
 import { Who } from '../ui/who.tsx';
 import { Difference } from './difference.tsx';
+import { withAcceptance } from './effects.ts';
 import { loadProposals, REASON_LENGTH_MAX } from './reviews.tsx';
 
 type Proposal = Schema<'Proposal'>;
@@ -99,10 +100,12 @@ function ProposalPage({ id }: { id: number }) {
           action={decision.title}
           onClose={() => setDecision(undefined)}
           onSubmit={async (value) => {
-            await api('post', `/api/v1/proposals/{id}/${decision.verb}`, {
-              path: { id },
-              query: { comment: value('comment') },
-            });
+            await withAcceptance((accept_effects) =>
+              api('post', `/api/v1/proposals/{id}/${decision.verb}`, {
+                path: { id },
+                query: { comment: value('comment'), accept_effects },
+              }),
+            );
             notify(`Proposal ${id} is ${decision.done}.`);
             proposal.reload();
           }}

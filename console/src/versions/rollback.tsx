@@ -4,6 +4,7 @@ import { navigate } from '../shell/router.ts';
 import { FormDialog } from '../ui/dialog.tsx';
 import { Loaded, notify } from '../ui/feedback.tsx';
 import { formatCount } from '../ui/format.tsx';
+import { withAcceptance } from './effects.ts';
 import { ReasonField } from './reviews.tsx';
 
 export interface Rollback {
@@ -13,10 +14,11 @@ export interface Rollback {
 }
 
 const LISTED_MAX = 12;
+const PREVIEW = { dry_run: true, accept_effects: true } as const;
 
 function request(
   body: Rollback,
-  query: { dry_run?: boolean; if_version?: number; comment?: string },
+  query: { dry_run?: boolean; if_version?: number; comment?: string; accept_effects?: true },
 ): Promise<Schema<'CatalogOutcome'>> {
   return body.items
     ? api('post', '/api/v1/catalog/rollback-items', { body, query })
@@ -25,11 +27,13 @@ function request(
 
 /** Shows what a rollback would change. The node refuses the rollback if the catalog has changed since. */
 export function RollbackDialog({ rollback, onClose }: { rollback: Rollback; onClose: () => void }) {
-  const preview = useLoad(() => request(rollback, { dry_run: true }), [rollback]);
+  const preview = useLoad(() => request(rollback, PREVIEW), [rollback]);
   async function submit(value: (name: string) => string): Promise<void> {
-    const seen = preview.data ?? (await request(rollback, { dry_run: true }));
+    const seen = preview.data ?? (await request(rollback, PREVIEW));
     const query = { if_version: seen.catalog_version, comment: value('comment') };
-    const { proposal, catalog_version } = await request(rollback, query);
+    const { proposal, catalog_version } = await withAcceptance((accept_effects) =>
+      request(rollback, { ...query, accept_effects }),
+    );
     notify(proposal ? 'The rollback waits for approval.' : `Catalog version ${catalog_version} is active.`);
     navigate(proposal ? ['proposals', String(proposal.proposal_id)] : ['versions']);
   }

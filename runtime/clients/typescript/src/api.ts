@@ -5309,6 +5309,8 @@ export interface components {
         CatalogWait: "this" | "all";
         /** @description true: accepts the effects that have needs_acceptance in the dry run. Without it, such a request is refused with DC-3009 */
         AcceptEffects: boolean;
+        /** @description true: makes the change although it strands, loses or doubles running work. Without it, such a change and its dry run are refused with DC-3009 */
+        AcceptChangeEffects: boolean;
         /** @description true: accepts the doubts about an instance from before engine level 8, whose effects have no record. The refusal without it names them */
         AcceptUnrecordedEffects: boolean;
         /** @description check the change and return its outcome, but do not apply it */
@@ -7200,6 +7202,8 @@ export interface operations {
                 wait?: components["parameters"]["CatalogWait"];
                 /** @description reason, for the other person of a review and for the audit log */
                 comment?: components["parameters"]["Comment"];
+                /** @description true: makes the change although it strands, loses or doubles running work. Without it, such a change and its dry run are refused with DC-3009 */
+                accept_effects?: components["parameters"]["AcceptChangeEffects"];
                 /** @description check the change and return its outcome, but do not apply it */
                 dry_run?: components["parameters"]["DryRun"];
             };
@@ -7260,6 +7264,8 @@ export interface operations {
                 wait?: components["parameters"]["CatalogWait"];
                 /** @description reason, for the other person of a review and for the audit log */
                 comment?: components["parameters"]["Comment"];
+                /** @description true: makes the change although it strands, loses or doubles running work. Without it, such a change and its dry run are refused with DC-3009 */
+                accept_effects?: components["parameters"]["AcceptChangeEffects"];
                 /** @description check the change and return its outcome, but do not apply it */
                 dry_run?: components["parameters"]["DryRun"];
             };
@@ -7395,6 +7401,8 @@ export interface operations {
                 wait?: components["parameters"]["CatalogWait"];
                 /** @description reason, for the other person of a review and for the audit log */
                 comment?: components["parameters"]["Comment"];
+                /** @description true: makes the change although it strands, loses or doubles running work. Without it, such a change and its dry run are refused with DC-3009 */
+                accept_effects?: components["parameters"]["AcceptChangeEffects"];
                 /** @description check the change and return its outcome, but do not apply it */
                 dry_run?: components["parameters"]["DryRun"];
             };
@@ -7455,6 +7463,8 @@ export interface operations {
                 wait?: components["parameters"]["CatalogWait"];
                 /** @description reason, for the other person of a review and for the audit log */
                 comment?: components["parameters"]["Comment"];
+                /** @description true: makes the change although it strands, loses or doubles running work. Without it, such a change and its dry run are refused with DC-3009 */
+                accept_effects?: components["parameters"]["AcceptChangeEffects"];
                 /** @description check the change and return its outcome, but do not apply it */
                 dry_run?: components["parameters"]["DryRun"];
             };
@@ -7590,6 +7600,8 @@ export interface operations {
                 wait?: components["parameters"]["CatalogWait"];
                 /** @description reason, for the other person of a review and for the audit log */
                 comment?: components["parameters"]["Comment"];
+                /** @description true: makes the change although it strands, loses or doubles running work. Without it, such a change and its dry run are refused with DC-3009 */
+                accept_effects?: components["parameters"]["AcceptChangeEffects"];
                 /** @description check the change and return its outcome, but do not apply it */
                 dry_run?: components["parameters"]["DryRun"];
             };
@@ -7650,6 +7662,8 @@ export interface operations {
                 wait?: components["parameters"]["CatalogWait"];
                 /** @description reason, for the other person of a review and for the audit log */
                 comment?: components["parameters"]["Comment"];
+                /** @description true: makes the change although it strands, loses or doubles running work. Without it, such a change and its dry run are refused with DC-3009 */
+                accept_effects?: components["parameters"]["AcceptChangeEffects"];
                 /** @description check the change and return its outcome, but do not apply it */
                 dry_run?: components["parameters"]["DryRun"];
             };
@@ -7994,6 +8008,8 @@ export interface operations {
                 wait?: components["parameters"]["CatalogWait"];
                 /** @description reason, for the other person of a review and for the audit log */
                 comment?: components["parameters"]["Comment"];
+                /** @description true: makes the change although it strands, loses or doubles running work. Without it, such a change and its dry run are refused with DC-3009 */
+                accept_effects?: components["parameters"]["AcceptChangeEffects"];
                 /** @description check the change and return its outcome, but do not apply it */
                 dry_run?: components["parameters"]["DryRun"];
             };
@@ -8082,6 +8098,8 @@ export interface operations {
             query?: {
                 /** @description reason, for the other person of a review and for the audit log */
                 comment?: components["parameters"]["Comment"];
+                /** @description true: makes the change although it strands, loses or doubles running work. Without it, such a change and its dry run are refused with DC-3009 */
+                accept_effects?: components["parameters"]["AcceptChangeEffects"];
                 /** @description check the change and return its outcome, but do not apply it */
                 dry_run?: components["parameters"]["DryRun"];
             };
@@ -8220,6 +8238,8 @@ export interface operations {
     changeInEmergency: {
         parameters: {
             query?: {
+                /** @description true: makes the change although it strands, loses or doubles running work. Without it, such a change and its dry run are refused with DC-3009 */
+                accept_effects?: components["parameters"]["AcceptChangeEffects"];
                 /** @description check the change and return its outcome, but do not apply it */
                 dry_run?: components["parameters"]["DryRun"];
             };
@@ -8317,6 +8337,8 @@ export interface operations {
                 wait?: components["parameters"]["CatalogWait"];
                 /** @description reason, for the other person of a review and for the audit log */
                 comment?: components["parameters"]["Comment"];
+                /** @description true: makes the change although it strands, loses or doubles running work. Without it, such a change and its dry run are refused with DC-3009 */
+                accept_effects?: components["parameters"]["AcceptChangeEffects"];
                 /** @description check the change and return its outcome, but do not apply it */
                 dry_run?: components["parameters"]["DryRun"];
             };
@@ -8355,6 +8377,8 @@ export interface operations {
                 wait?: components["parameters"]["CatalogWait"];
                 /** @description reason, for the other person of a review and for the audit log */
                 comment?: components["parameters"]["Comment"];
+                /** @description true: makes the change although it strands, loses or doubles running work. Without it, such a change and its dry run are refused with DC-3009 */
+                accept_effects?: components["parameters"]["AcceptChangeEffects"];
                 /** @description check the change and return its outcome, but do not apply it */
                 dry_run?: components["parameters"]["DryRun"];
             };
@@ -8393,6 +8417,8 @@ export interface operations {
                 wait?: components["parameters"]["CatalogWait"];
                 /** @description reason, for the other person of a review and for the audit log */
                 comment?: components["parameters"]["Comment"];
+                /** @description true: makes the change although it strands, loses or doubles running work. Without it, such a change and its dry run are refused with DC-3009 */
+                accept_effects?: components["parameters"]["AcceptChangeEffects"];
                 /** @description check the change and return its outcome, but do not apply it */
                 dry_run?: components["parameters"]["DryRun"];
             };
@@ -8431,6 +8457,8 @@ export interface operations {
                 accept_all?: boolean;
                 /** @description reason, for the other person of a review and for the audit log */
                 comment?: components["parameters"]["Comment"];
+                /** @description true: makes the change although it strands, loses or doubles running work. Without it, such a change and its dry run are refused with DC-3009 */
+                accept_effects?: components["parameters"]["AcceptChangeEffects"];
                 /** @description check the change and return its outcome, but do not apply it */
                 dry_run?: components["parameters"]["DryRun"];
             };

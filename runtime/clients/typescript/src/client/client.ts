@@ -20,6 +20,8 @@ export interface ApplyOptions extends CallOptions {
   /** Whether to delete the items that the text does not have. */
   prune?: boolean | undefined;
   dryRun?: boolean | undefined;
+  /** Whether to apply the text although this strands, loses or doubles running work. */
+  acceptEffects?: boolean | undefined;
 }
 
 export interface RequestOptions extends CallOptions {
@@ -87,9 +89,10 @@ export class Client {
   }
 
   /** Adds the rules, workflows and other items of a text to the catalog, or replaces them. */
-  apply(text: string, { format = "distric", prune, dryRun, signal }: ApplyOptions = {}): Promise<CatalogOutcome> {
+  apply(text: string, options: ApplyOptions = {}): Promise<CatalogOutcome> {
+    const { format = "distric", prune, dryRun, acceptEffects, signal } = options;
     const headers = { "Content-Type": CONTENT_TYPES[format] };
-    const query = { prune, dry_run: dryRun };
+    const query = { prune, dry_run: dryRun, accept_effects: acceptEffects };
     const repeatable = dryRun === true;
     return this.#transport.call({ method: "POST", path: "/catalog", query, headers, body: text, repeatable, signal });
   }

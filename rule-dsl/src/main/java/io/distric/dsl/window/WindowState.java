@@ -318,6 +318,14 @@ public final class WindowState {
     return tables().stream().mapToLong(KeyTable::size).sum();
   }
 
+  /** Returns the number of keys in a window. A key of its fill can count twice. */
+  public long keys(long windowId) {
+    return tables().stream()
+        .filter(it -> it.windowId() == windowId)
+        .mapToLong(KeyTable::size)
+        .sum();
+  }
+
   /** Returns a checksum of all keys and their values. It takes no time for each key. */
   public long checksum() {
     return tables().stream().mapToLong(KeyTable::checksum).sum();

@@ -6,6 +6,7 @@ import io.distric.catalog.change.CatalogChange;
 import io.distric.catalog.change.CatalogOutcome;
 import io.distric.catalog.change.CatalogOutcome.Refused;
 import io.distric.catalog.change.UpgradeEntry;
+import io.distric.catalog.change.running.RunningWork;
 import io.distric.catalog.item.CatalogLanguage;
 import io.distric.catalog.item.DslLanguage;
 import io.distric.catalog.item.InheritedMeaning;
@@ -172,6 +173,11 @@ public final class CatalogService implements AutoCloseable {
   /** Adds what the upgrade changes outside of the catalog, such as for workers and settings. */
   public void followUpgradeEntries(Supplier<List<UpgradeEntry>> entries) {
     nodeEntries = entries;
+  }
+
+  /** Names the work with which changes are compared. Call it before the first change. */
+  public void followWork(RunningWork work) {
+    writer.work = work;
   }
 
   /** Names the fields that select partitions. Rules whose keys are these fields get no warning. */

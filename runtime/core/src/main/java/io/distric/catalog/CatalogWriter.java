@@ -7,6 +7,7 @@ import io.distric.catalog.change.CatalogChange;
 import io.distric.catalog.change.CatalogOutcome;
 import io.distric.catalog.change.CatalogOutcome.Done;
 import io.distric.catalog.change.CatalogOutcome.Refused;
+import io.distric.catalog.change.ChangeEffects;
 import io.distric.catalog.change.ChangePlan;
 import io.distric.catalog.change.ChangePlan.Level;
 import io.distric.catalog.change.ChangePlanner;
@@ -14,6 +15,7 @@ import io.distric.catalog.change.FolderMemory;
 import io.distric.catalog.change.ItemMeanings;
 import io.distric.catalog.change.UpgradeEntry;
 import io.distric.catalog.change.WarmUpChange;
+import io.distric.catalog.change.running.RunningWork;
 import io.distric.catalog.item.CatalogLanguage;
 import io.distric.catalog.item.RefusedException;
 import io.distric.catalog.log.Author;
@@ -85,6 +87,9 @@ final class CatalogWriter {
 
   private final FolderMemory memory = new FolderMemory();
   private final ProposalWriter proposals;
+
+  /** Any thread sets it. */
+  volatile RunningWork work = RunningWork.NONE;
 
   CatalogWriter(
       CatalogMachine machine,
@@ -207,16 +212,8 @@ final class CatalogWriter {
       CatalogView view, Approvals approvals, CatalogChange change, Author author, boolean dryRun)
       throws RefusedException, InterruptedException {
     proposals.check(approvals, change, author);
-    Done unchanged =
-        new Done(
-            view.current(),
-            List.of(),
-            List.of(),
-            Optional.empty(),
-            dryRun,
-            isUpgraded(view),
-            List.of());
-    Optional<Done> ended = proposals.endApproval(approvals, change, author, unchanged);
+    Optional<Done> ended =
+        proposals.endApproval(approvals, change, author, unchanged(view, dryRun));
     if (ended.isPresent()) {
       return ended.get();
     }
@@ -224,7 +221,11 @@ final class CatalogWriter {
     memory.expect(view.current());
     // The planner and the editor read the same chunk of a changed item, so they share its cache.
     CatalogItems base = CatalogItems.current(view);
-    ChangePlan plan = plan(change, view, approvals, base, model);
+    ChangePlan checked = plan(change, view, approvals, base, model);
+    List<Diagnostic> effects =
+        new ChangeEffects(base, model, work, itemClock.millis())
+            .check(change, checked, view.current(), accepts(author, change, checked));
+    ChangePlan plan = checked.with(effects);
     if (change instanceof CatalogChange.Upgrade upgrade && !dryRun) {
       requireAllowed(upgrade, plan);
     }
@@ -249,19 +250,28 @@ final class CatalogWriter {
           : null;
     }
     loader.prepare(prepared);
-    Activate activate =
-        activate(
-            version,
-            edited.root(),
-            plan,
-            ProposalWriter.what(approvals, change, plan, author),
-            author);
-    CatalogEntry entry = proposals.entry(change, activate);
+    String what = ProposalWriter.what(approvals, change, plan, author) + note(effects, plan);
+    CatalogEntry entry =
+        proposals.entry(change, activate(version, edited.root(), plan, what, author));
     try {
       return outcome(proposer.propose(notStored(edited.blobs(), view), entry), change, plan);
     } finally {
       loader.forget(prepared);
     }
+  }
+
+  /**
+   * Effects are only warnings until the upgrade is finished. The proposal of a watched folder
+   * leaves them to its approver.
+   */
+  private boolean accepts(Author author, CatalogChange change, ChangePlan plan) {
+    return author.acceptsEffects()
+        || !plan.upgraded()
+        || (change instanceof CatalogChange.Folder && proposals.mustWait(change, plan));
+  }
+
+  private static String note(List<Diagnostic> effects, ChangePlan plan) {
+    return effects.isEmpty() || !plan.upgraded() ? "" : "; accepted effects: " + effects.size();
   }
 
   private @Nullable CatalogOutcome outcome(
@@ -282,6 +292,17 @@ final class CatalogWriter {
               ProblemCode.CATALOG_BUSY.retry(
                   "other catalog changes removed data that this change needs; try again", 1));
     };
+  }
+
+  private Done unchanged(CatalogView view, boolean dryRun) {
+    return new Done(
+        view.current(),
+        List.of(),
+        List.of(),
+        Optional.empty(),
+        dryRun,
+        isUpgraded(view),
+        List.of());
   }
 
   private Done done(long catalogVersion, ChangePlan plan, boolean dryRun) {

@@ -6,6 +6,8 @@ import java.time.Duration;
  * The catalog of rules and workflows. Section {@code catalog}.
  *
  * @param dir folder with rules and workflows, whose changes are applied automatically; empty: none
+ * @param dirAcceptsEffects whether changes of the folder are applied, with a warning, although they
+ *     strand, lose or double running work. {@code distric dev} sets it
  * @param debounce file changes within this time are applied together
  * @param versionsKept number of catalog versions that are stored for a rollback
  * @param sourceBytesMax maximum size of all rules and workflows together
@@ -26,6 +28,7 @@ import java.time.Duration;
  */
 public record CatalogConfig(
     @Default("") String dir,
+    @Default("false") boolean dirAcceptsEffects,
     @Default("100ms") Duration debounce,
     @Default("100") int versionsKept,
     @Default("128Mi") long sourceBytesMax,

@@ -208,6 +208,11 @@ public final class FactsMachine implements LogMachine {
     return state.windows.history().coverage(window);
   }
 
+  /** Returns the number of keys in the window with an id. */
+  public synchronized long keys(long window) {
+    return state.windows.state().keys(window);
+  }
+
   /** Returns whether a window has messages of a key. */
   public synchronized boolean hasKey(WindowAccess key) {
     return state.windows.state().hasKey(key);

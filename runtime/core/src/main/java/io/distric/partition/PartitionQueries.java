@@ -15,6 +15,7 @@ import io.distric.workflow.InstanceQueries;
 import io.distric.workflow.StepGraph;
 import io.distric.workflow.decide.guards.PendingAuditEntry;
 import io.distric.workflow.outcome.MovePreview;
+import io.distric.workflow.state.DefinitionTable;
 import io.distric.workflow.state.NestedWaits;
 import io.distric.workflow.state.PassedSignals;
 import io.distric.workflow.state.Pauses;
@@ -28,12 +29,15 @@ import io.distric.workflow.state.views.DeadLetterFilter;
 import io.distric.workflow.state.views.DeadLetterGroup;
 import io.distric.workflow.state.views.InstanceCounts;
 import io.distric.workflow.state.views.OpenStep;
+import io.distric.workflow.state.views.OpenVersion;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.NavigableSet;
 import java.util.Optional;
@@ -254,6 +258,21 @@ public final class PartitionQueries implements InstanceQueries {
           .forEach((workflow, some) -> counts.merge(workflow, some, InstanceCounts::plus));
     }
     return counts;
+  }
+
+  /** Returns the versions of workflows that have open instances or dead letters. */
+  public List<OpenVersion> openVersions() {
+    Map<List<DefinitionTable.Key>, OpenVersion> all = new HashMap<>();
+    for (PartitionMachine machine : machines) {
+      machine
+          .read(InstanceLists::versions)
+          .forEach((keys, some) -> all.merge(keys, some, OpenVersion::plus));
+    }
+    return all.values().stream()
+        .sorted(
+            Comparator.comparing((OpenVersion it) -> it.workflow().id())
+                .thenComparingLong(OpenVersion::version))
+        .toList();
   }
 
   @Override

@@ -7,6 +7,7 @@ import io.distric.api.SignalReceipt;
 import io.distric.api.TaskDemand;
 import io.distric.command.Spellings;
 import io.distric.dsl.ast.Locality;
+import io.distric.workflow.state.DefinitionTable;
 import io.distric.workflow.state.EngineState;
 import io.distric.workflow.state.NestedWaits;
 import io.distric.workflow.state.OpenSteps;
@@ -27,7 +28,9 @@ import io.distric.workflow.state.views.InstanceCounts;
 import io.distric.workflow.state.views.InstanceRecords;
 import io.distric.workflow.state.views.OldestTask;
 import io.distric.workflow.state.views.OpenStep;
+import io.distric.workflow.state.views.OpenVersion;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -118,6 +121,11 @@ public final class InstanceLists {
     state.openIndex.count(counts);
     state.deadLetters.count(counts);
     return counts;
+  }
+
+  /** See {@link DefinitionTable#inUse}. */
+  public Map<List<DefinitionTable.Key>, OpenVersion> versions() {
+    return state.definitions.inUse();
   }
 
   /** Returns the dead letters that follow a position, in {@link DeadLetter#NEWEST_FIRST} order. */

@@ -130,6 +130,12 @@ public final class CatalogHarness implements AutoCloseable {
     return assertInstanceOf(Done.class, apply(change));
   }
 
+  /** Applies a change with the acceptance of its effects. */
+  public Done accepted(CatalogChange change) {
+    Author author = new Author(AUTHOR.who(), AUTHOR.from(), "", true);
+    return assertInstanceOf(Done.class, service.apply(change, author, false).join());
+  }
+
   public Problem refused(CatalogChange change) {
     return assertInstanceOf(Refused.class, apply(change)).problem();
   }

@@ -229,7 +229,7 @@ class RollbackTest {
     harness.done(put("a", "rule a two"));
 
     // when
-    harness.done(new CatalogChange.Bundle(List.of(), true, OptionalLong.empty()));
+    harness.accepted(new CatalogChange.Bundle(List.of(), true, OptionalLong.empty()));
     harness.done(put("a", "rule a three"));
 
     // then

@@ -87,7 +87,7 @@ final class StoredMeaningTest {
     catalog.done(folder(text("watched", 1)));
     catalog.done(bundle(text("uploaded", 1)));
     upgrade();
-    catalog.done(folder());
+    catalog.accepted(folder());
     catalog.done(delete(rule("uploaded")));
 
     // when

@@ -123,23 +123,6 @@ final class SearchedTablesNodeTest {
     assertEquals(2, found("{\"amount\":500}"));
   }
 
-  @Test
-  void shouldWarnIfATableWouldNotFindItsRows() throws Exception {
-    Path file =
-        Files.writeString(dir.resolve("p.distric"), "table plain key network by network live");
-
-    assertFalse(run("apply -f " + file).contains("R284"));
-    Files.writeString(file, "table plain key network live");
-
-    assertTrue(run("apply -f " + file).contains("R284"));
-    for (String keys : List.of("network, site", "site, network")) {
-      Files.writeString(file, "table plain key " + keys + " live");
-      assertTrue(run("apply -f " + file).contains("R284"), keys);
-    }
-    Files.writeString(file, "table plain key place, network live");
-    assertFalse(run("apply -f " + file).contains("R284"));
-  }
-
   private static int found(String message) throws Exception {
     JsonObject receipt = LocalNode.object(node.send(message));
     return receipt.getJsonObject("reply").getInteger("n");

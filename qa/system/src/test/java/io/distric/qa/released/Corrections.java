@@ -27,7 +27,7 @@ final class Corrections {
       example = lines.get(i).getString("example", example);
       for (String field : List.of("request", "body")) {
         String text = lines.get(i).getString(field, "");
-        if (example.equals(parts[0]) && text.contains(parts[1])) {
+        if ((parts[0].equals("*") || example.equals(parts[0])) && text.contains(parts[1])) {
           lines.set(i, lines.get(i).copy().put(field, text.replace(parts[1], parts[2])));
           used = true;
         }

@@ -145,16 +145,21 @@ public final class Catalog {
 
   /** Turns rules off at once, without approval. The audit log records the reason. */
   public CatalogChange disableInEmergency(List<String> rules, String reason, boolean dryRun) {
-    return emergency(Map.of("reason", reason, "disable", rules), dryRun);
+    return emergency(Map.of("reason", reason, "disable", rules), ChangeOptions.NONE.dryRun(dryRun));
   }
 
   /** Restores a version at once, without approval. The audit log records the reason. */
   public CatalogChange rollbackInEmergency(long version, String reason, boolean dryRun) {
-    return emergency(Map.of("reason", reason, "rollback", version), dryRun);
+    return rollbackInEmergency(version, reason, ChangeOptions.NONE.dryRun(dryRun));
   }
 
-  private CatalogChange emergency(Map<String, ?> body, boolean dryRun) {
-    return change(Request.post("/catalog/emergency").json(body), ChangeOptions.NONE.dryRun(dryRun));
+  /** Does the same with options. */
+  public CatalogChange rollbackInEmergency(long version, String reason, ChangeOptions options) {
+    return emergency(Map.of("reason", reason, "rollback", version), options);
+  }
+
+  private CatalogChange emergency(Map<String, ?> body, ChangeOptions options) {
+    return change(Request.post("/catalog/emergency").json(body), options);
   }
 
   private CatalogChange change(Request request, ChangeOptions options) {

@@ -80,6 +80,12 @@ public final class Proposals {
     return transport.call(decision(id, "approve", comment), CatalogChange::new);
   }
 
+  /** Does the same with options, such as {@link ChangeOptions#acceptEffects}. */
+  public CatalogChange approveWith(long id, ChangeOptions options) {
+    return transport.call(
+        options.addTo(Request.post("/proposals/{}/approve", id)), CatalogChange::new);
+  }
+
   /** Refuses the change of another author. The comment can be null. */
   public Proposal reject(long id, @Nullable String comment) {
     return transport.call(decision(id, "reject", comment), Proposal::new);

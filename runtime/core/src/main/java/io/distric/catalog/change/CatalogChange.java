@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /** A requested change of the catalog. */
 public sealed interface CatalogChange {
@@ -52,6 +53,10 @@ public sealed interface CatalogChange {
    */
   record Folder(String name, List<SourceText> sources, Map<String, String> hashes)
       implements CatalogChange {
+
+    /** Begins a comment that accepts effects. The version that the change replaces follows. */
+    static final String ACCEPTANCE = "accept-effects: ";
+
     public Folder {
       sources = List.copyOf(sources);
       hashes = Map.copyOf(hashes);
@@ -62,6 +67,14 @@ public sealed interface CatalogChange {
      */
     List<String> emptyFiles() {
       return sources.stream().filter(Folder::isEmpty).map(SourceText::name).toList();
+    }
+
+    /** Whether a file accepts the effects of the change that follows a version of the catalog. */
+    boolean accepts(long version) {
+      Pattern comment = Pattern.compile("(?m)^\\h*(#|//) *" + ACCEPTANCE + version + "\\h*$");
+      return sources.stream()
+          .map(SourceText::text)
+          .anyMatch(text -> text.contains(ACCEPTANCE) && comment.matcher(text).find());
     }
 
     static boolean isEmpty(SourceText source) {

@@ -76,8 +76,6 @@ record ChangeCheck(
 
   private void checkWindows(CatalogChange change, Model model, List<Diagnostic> diagnostics)
       throws RefusedException {
-    diagnostics.addAll(WindowEdits.emptied(baseModel, model, files));
-    diagnostics.addAll(WindowEdits.searchedOtherwise(baseModel, model, files));
     if (WindowEdits.isRollback(change)) {
       diagnostics.addAll(WindowEdits.declaredAgain(baseModel, model, files));
     }

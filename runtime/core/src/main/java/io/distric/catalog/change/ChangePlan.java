@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.stream.Stream;
 
 /**
  * A checked change that can be written to the log.
@@ -47,6 +48,12 @@ public record ChangePlan(
   /** Whether the new version has engine level 13. */
   public boolean upgraded() {
     return level != Level.BELOW;
+  }
+
+  /** Returns the plan with further warnings. */
+  public ChangePlan with(List<Diagnostic> further) {
+    List<Diagnostic> all = Stream.concat(warnings.stream(), further.stream()).toList();
+    return new ChangePlan(edits, changes, model, all, files, notes, level, entries);
   }
 
   /** Whether nothing has to change. */

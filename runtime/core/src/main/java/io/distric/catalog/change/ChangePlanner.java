@@ -21,7 +21,6 @@ import io.distric.catalog.log.ItemNotes;
 import io.distric.catalog.tasks.TaskTypes;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.source.Diagnostic;
-import io.distric.dsl.source.DiagnosticCode;
 import io.distric.dsl.source.Mistakes;
 import io.distric.dsl.source.Span;
 import java.util.ArrayList;
@@ -102,10 +101,7 @@ public final class ChangePlanner {
             : List.of();
     if (change instanceof CatalogChange.Adopt) {
       // The other warnings are as old as the items.
-      diagnostics.removeIf(
-          it ->
-              !CatalogFault.isWrongResult(it)
-                  && !it.code().equals(DiagnosticCode.WINDOW_EMPTIED.code()));
+      diagnostics.removeIf(it -> !CatalogFault.isWrongResult(it));
     }
     diagnostics.addAll(EarlierResult.warnings(declared, model, meanings, edits));
     WorkflowDefinitions.renewIfConstantsDiffer(baseModel, model, edits);

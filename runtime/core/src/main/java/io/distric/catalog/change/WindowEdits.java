@@ -3,11 +3,9 @@ package io.distric.catalog.change;
 import io.distric.catalog.item.CatalogFault;
 import io.distric.catalog.item.ItemKey;
 import io.distric.catalog.item.ItemKind;
-import io.distric.dsl.ast.KeyMatch;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.Rule;
 import io.distric.dsl.ast.Table;
-import io.distric.dsl.diff.WindowChanges;
 import io.distric.dsl.expand.Expansion;
 import io.distric.dsl.expand.ReadPaths;
 import io.distric.dsl.source.Diagnostic;
@@ -17,61 +15,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Checks what a change of the catalog does to windows and live tables. */
+/** Checks the windows and live tables that a change of the catalog removes or restores. */
 final class WindowEdits {
 
   private static final String CATALOG = "catalog";
 
   private WindowEdits() {}
-
-  /** Returns a warning for each window that loses its state. */
-  static List<Diagnostic> emptied(Model before, Model after, Map<ItemKey, String> files) {
-    List<Diagnostic> warnings = new ArrayList<>();
-    for (WindowChanges.Emptied emptied : WindowChanges.emptied(before, after)) {
-      warnings.add(
-          CatalogFault.WINDOW_EMPTIED.at(
-              files.getOrDefault(new ItemKey(ItemKind.WINDOW, emptied.window()), CATALOG),
-              emptied.span(),
-              emptied.sentence(),
-              emptied.changed().isEmpty()
-                  ? "a rollback declares the window again, but it starts empty"
-                  : "to avoid a gap, add the new window under another name, and use it when it is"
-                      + " full"));
-    }
-    return warnings;
-  }
-
-  /** Returns a warning for each live table whose keys get another stored form. */
-  static List<Diagnostic> searchedOtherwise(Model before, Model after, Map<ItemKey, String> files) {
-    return after.tables().stream()
-        .filter(table -> before.tables().stream().anyMatch(old -> losesRows(old, table)))
-        .map(
-            table ->
-                CatalogFault.TABLE_NEEDS_LOAD.at(
-                    files.getOrDefault(new ItemKey(ItemKind.TABLE, table.name()), CATALOG),
-                    table.span(),
-                    "live table '%s' does not find its present rows, because its key columns or its 'by' changed"
-                        .formatted(table.name()),
-                    "load it again; to avoid a gap, declare and load a table with another name"))
-        .toList();
-  }
-
-  private static boolean losesRows(Table old, Table table) {
-    return old.live()
-        && table.live()
-        && old.name().equals(table.name())
-        && (changesForm(old.by(), table.by()) || movesColumns(old.keys(), table.keys()));
-  }
-
-  private static boolean changesForm(KeyMatch old, KeyMatch by) {
-    return old != by && !List.of(KeyMatch.EXACT, KeyMatch.PREFIX).containsAll(List.of(old, by));
-  }
-
-  /** A stored key has only the values, so a column can get another name. */
-  private static boolean movesColumns(List<String> old, List<String> keys) {
-    return old.size() != keys.size()
-        || keys.stream().anyMatch(it -> old.contains(it) && old.indexOf(it) != keys.indexOf(it));
-  }
 
   static boolean isRollback(CatalogChange change) {
     return change instanceof CatalogChange.Rollback

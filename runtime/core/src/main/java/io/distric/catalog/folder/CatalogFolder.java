@@ -2,6 +2,7 @@ package io.distric.catalog.folder;
 
 import io.distric.access.Proposal;
 import io.distric.api.Problem;
+import io.distric.api.ProblemCode;
 import io.distric.catalog.CatalogReference;
 import io.distric.catalog.CatalogService;
 import io.distric.catalog.change.CatalogChange;
@@ -278,7 +279,8 @@ public final class CatalogFolder implements AutoCloseable {
     awaitsUpgrade = false;
     try {
       CatalogChange change = new CatalogChange.Folder(name, sources);
-      Author author = new Author(Origins.folder(name), folder.toString());
+      Author author =
+          new Author(Origins.folder(name), folder.toString(), "", config.dirAcceptsEffects());
       CatalogOutcome outcome = service.apply(change, author, false).get();
       switch (outcome) {
         case Done done -> done(done, sources);
@@ -345,12 +347,11 @@ public final class CatalogFolder implements AutoCloseable {
     awaitsUpgrade =
         problem.diagnostics().stream()
             .anyMatch(it -> it.code().equals(DiagnosticCode.NEEDS_UPGRADE.code()));
+    boolean hasOnlyErrors = problem.code().equals(ProblemCode.RULES_REFUSED.code());
     status.rejected(
         "Folder '%s' was rejected, catalog version %d stays active: %s"
             .formatted(
-                folder,
-                service.reference().get().version(),
-                problem.diagnostics().isEmpty() ? problem.detail() : ""),
+                folder, service.reference().get().version(), hasOnlyErrors ? "" : problem.detail()),
         problem.diagnostics());
     first.complete(false);
   }

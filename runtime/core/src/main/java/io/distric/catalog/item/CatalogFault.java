@@ -26,6 +26,12 @@ public enum CatalogFault {
   WINDOW_EMPTIED(DiagnosticCode.WINDOW_EMPTIED, Severity.WARNING),
   /** A change makes the stored keys of a live table unusable. */
   TABLE_NEEDS_LOAD(DiagnosticCode.TABLE_NEEDS_LOAD, Severity.WARNING),
+  /** A change takes something away that open instances or dead letters need. */
+  STRANDS_INSTANCES(DiagnosticCode.STRANDS_INSTANCES, Severity.WARNING),
+  /** A schedule loses or repeats a run. */
+  SCHEDULE_GAP(DiagnosticCode.SCHEDULE_GAP, Severity.WARNING),
+  /** Files without items replace all items of their owner. */
+  NOTHING_DECLARED(DiagnosticCode.NOTHING_DECLARED, Severity.WARNING),
   /** A change adds or removes {@code once}, or changes its key. */
   KEYS_UNKNOWN(DiagnosticCode.KEYS_UNKNOWN, Severity.WARNING),
   /** A change removes a window or live table that a rule reads. */
@@ -61,9 +67,13 @@ public enum CatalogFault {
   }
 
   public static Diagnostic asWarning(Diagnostic found) {
+    return with(Severity.WARNING, found);
+  }
+
+  public static Diagnostic with(Severity severity, Diagnostic found) {
     return new Diagnostic(
         found.code(),
-        Severity.WARNING,
+        severity,
         found.message(),
         found.file(),
         found.span(),

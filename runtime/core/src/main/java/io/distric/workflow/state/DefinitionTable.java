@@ -15,9 +15,11 @@ import io.distric.workflow.state.instance.InstanceHeader;
 import io.distric.workflow.state.snapshot.SnapshotReader;
 import io.distric.workflow.state.snapshot.SnapshotSection;
 import io.distric.workflow.state.snapshot.StatePart;
+import io.distric.workflow.state.views.OpenVersion;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -25,6 +27,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,6 +47,9 @@ public final class DefinitionTable implements StatePart<DefinitionTable.Use> {
   private final Set<Key> oldPlans = new TreeSet<>();
 
   private final ConcurrentSkipListMap<Key, Use> uses = new ConcurrentSkipListMap<>();
+
+  /** Numbers of the outermost open instances and dead letters, by the definitions they need. */
+  private final Map<List<Key>, Integer> outermost = new LinkedHashMap<>();
 
   /** The engine level, see {@link EngineFeature}. */
   private volatile int level = EngineFeature.LEVEL_MIN;
@@ -346,7 +352,7 @@ public final class DefinitionTable implements StatePart<DefinitionTable.Use> {
 
   /** Does the same for a positive number of instances that need the same definitions. */
   void opened(InstanceHeader instance, long index, int count) {
-    for (Key key : needed(instance)) {
+    for (Key key : counted(instance, count)) {
       Use use = use(key);
       use.lastUsed = Math.max(use.lastUsed, index);
       if (use.open == 0) {
@@ -361,13 +367,36 @@ public final class DefinitionTable implements StatePart<DefinitionTable.Use> {
   }
 
   void closed(InstanceHeader instance) {
-    for (Key key : needed(instance)) {
+    for (Key key : counted(instance, -1)) {
       Use use = use(key);
       use.openUnrenewed -= PlanAge.of(instance.fields) == PlanAge.RENEWED ? 0 : 1;
       if (--use.open == 0) {
         idle++;
       }
     }
+  }
+
+  private List<Key> counted(InstanceHeader instance, int change) {
+    List<Key> needed = needed(instance);
+    if (instance.nesting == null) {
+      outermost.merge(needed, change, (old, more) -> old + more == 0 ? null : old + more);
+    }
+    return needed;
+  }
+
+  /** Returns the versions in use, by the definitions that their instances need. */
+  public Map<List<Key>, OpenVersion> inUse() {
+    Map<List<Key>, OpenVersion> all = new LinkedHashMap<>();
+    outermost.forEach(
+        (keys, count) -> {
+          if (use(keys.getFirst()).plan != null) {
+            Stream<WorkflowPlan> plans =
+                keys.stream().flatMap(it -> Stream.ofNullable(use(it).plan));
+            long version = keys.getFirst().version;
+            all.put(keys, new OpenVersion(plans.map(it -> it.source).toList(), version, count));
+          }
+        });
+    return all;
   }
 
   /** Returns the keys of the instance's workflow and of the workflows that it can start. */

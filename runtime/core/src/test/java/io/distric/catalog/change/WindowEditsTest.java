@@ -35,24 +35,17 @@ final class WindowEditsTest {
   }
 
   @Test
-  void shouldWarnOnlyOfChangesThatEmptyAWindow() {
+  void shouldKeepAWindowWhenOnlyARuleChanges() {
     // given
     harness.done(bundle(WINDOW + TABLE + RULE));
-    long first = harness.version();
     List<WindowShape> before = shapes();
-    assertEquals(List.of(), warnings(harness.done(bundle(RULE.replace("> 5", "> 9")))));
-    assertEquals(before, shapes());
 
     // when
-    Done tried = (Done) harness.apply(bundle(WINDOW.replace("1h", "2h")), /* dryRun= */ true);
-    Done applied = harness.done(bundle(WINDOW.replace("1h", "2h")));
-    Done undone = harness.done(new CatalogChange.Rollback(first, OptionalLong.empty()));
+    Done done = harness.done(bundle(RULE.replace("> 5", "> 9")));
 
     // then
-    for (Done done : List.of(tried, applied, undone)) {
-      assertEquals(
-          List.of("R357 window 'w' starts empty, because its 'over' changed"), warnings(done));
-    }
+    assertEquals(List.of(), warnings(done));
+    assertEquals(before, shapes());
   }
 
   @Test
@@ -93,8 +86,7 @@ final class WindowEditsTest {
     // then
     assertTrue(window.toString().contains("removes 'w', but rule 'r' reads it"), window::toString);
     assertTrue(table.toString().contains("removes 't', but rule 'r' reads it"), table::toString);
-    assertEquals(
-        List.of("R357 window 'w' is removed, with all that it has counted"), warnings(removed));
+    assertEquals(List.of(), warnings(removed));
   }
 
   private List<WindowShape> shapes() {

@@ -301,7 +301,8 @@ class CatalogFolderTest {
     assertNotNull(harness.find(rule("a")));
     Files.delete(folder.resolve("away/a.yaml"));
     Files.move(folder.resolve("away"), inner);
-    await(() -> harness.find(rule("a")) == null);
+    await(() -> detail().contains("the files declare nothing, so the change deletes 1 item"));
+    assertNotNull(harness.find(rule("a")));
   }
 
   @Test

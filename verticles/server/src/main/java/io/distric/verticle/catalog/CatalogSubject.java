@@ -6,6 +6,7 @@ import io.distric.codec.JsonText;
 import io.distric.config.CatalogConfig;
 import io.distric.task.HideableTask;
 import io.distric.verticle.facts.FactsReads;
+import io.distric.verticle.facts.FactsSubject;
 import io.distric.verticle.route.CatalogGate;
 import io.distric.verticle.route.Routes;
 import io.distric.verticle.running.RunningNamespace;
@@ -25,6 +26,12 @@ import java.util.function.BiConsumer;
 public record CatalogSubject(
     RunningNamespace namespace, FactsReads facts, BiConsumer<JsonText, String> scheduleState)
     implements Subject {
+
+  /** Lets the catalog compare its changes with the running work. */
+  public static void followWork(RunningNamespace namespace, FactsSubject facts) {
+    namespace.catalog.followWork(
+        new NodeWork(namespace.queries, facts.reads(), facts.log().machine()));
+  }
 
   /**
    * Begins to watch the folder, if one is set. The result completes when it was read or refused.

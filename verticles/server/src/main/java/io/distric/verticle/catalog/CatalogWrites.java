@@ -46,7 +46,12 @@ record CatalogWrites(CatalogService service) {
     boolean dryRun = Parameters.flag(request, "dry_run");
     Context loop = Objects.requireNonNull(Vertx.currentContext(), "not on an event loop");
     Author sender = call.author();
-    Author author = new Author(sender.who(), sender.from(), CatalogRequest.comment(request));
+    Author author =
+        new Author(
+            sender.who(),
+            sender.from(),
+            CatalogRequest.comment(request),
+            Parameters.flag(request, "accept_effects"));
     CompletableFuture<?> _ =
         service
             .apply(change, author, dryRun)

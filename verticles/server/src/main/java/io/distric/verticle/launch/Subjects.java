@@ -85,8 +85,9 @@ final class Subjects {
       throws IOException, InterruptedException {
     this.namespace = namespace;
     NodeConfig config = namespace.config;
-    folderRead = CatalogSubject.watchFolder(namespace);
     facts = new FactsSubject(namespace);
+    CatalogSubject.followWork(namespace, facts);
+    folderRead = CatalogSubject.watchFolder(namespace);
     UnmatchedMessages unmatched =
         new UnmatchedMessages(config.ingest().unmatchedBytesMax(), config.scope());
     verticles = new Verticles(namespace);

@@ -60,7 +60,9 @@ class CatalogRoutesTest {
 
   @BeforeEach
   void empty() {
-    assertEquals(200, server.send("POST", "/catalog?prune=true", YAML, "rules: []").status());
+    assertEquals(
+        200,
+        server.send("POST", "/catalog?prune=true&accept_effects=true", YAML, "rules: []").status());
   }
 
   @Test

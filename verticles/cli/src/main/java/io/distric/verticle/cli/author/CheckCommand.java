@@ -4,6 +4,7 @@ import io.distric.dsl.task.TaskDescription;
 import io.distric.verticle.cli.client.NodeOption;
 import io.distric.verticle.cli.client.NodeTaskTypes;
 import io.distric.verticle.cli.session.CliCommand;
+import io.distric.verticle.cli.session.CliException;
 import io.distric.verticle.cli.session.ExitCode;
 import io.distric.verticle.cli.session.Session;
 import io.distric.verticle.cli.session.Terminal;
@@ -31,11 +32,12 @@ public final class CheckCommand implements CliCommand {
   private boolean[] strictFlags = {};
 
   @Override
-  public int run(Session session) throws IOException {
+  public int run(Session session) throws IOException, CliException {
     boolean strict = strictFlags.length > 0;
     Terminal terminal = session.terminal();
     List<TaskDescription> tasks = new NodeTaskTypes(node, terminal).read().orElse(List.of());
     OfflineModel all = OfflineModel.checked(rules.paths(), terminal, rules.dialects(), tasks);
+    RuleFiles.requireAny(all.sources(), rules.paths());
     if (all.errors() == 0) {
       all.checkLimits();
     } else if (all.isBroken()) {

@@ -26,6 +26,7 @@ import io.distric.verticle.cli.session.Terminal;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -123,6 +124,10 @@ public final class OfflineModel {
     all.read(paths);
     all.reportOmitted();
     return all.isBroken ? Optional.empty() : Optional.of(all.model);
+  }
+
+  Collection<SourceText> sources() {
+    return sources.values();
   }
 
   public Model model() {

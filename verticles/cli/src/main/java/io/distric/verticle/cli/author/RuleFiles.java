@@ -1,15 +1,20 @@
 package io.distric.verticle.cli.author;
 
+import io.distric.api.ProblemCode;
 import io.distric.catalog.folder.TableFiles;
 import io.distric.dsl.source.SourceText;
+import io.distric.verticle.cli.session.CliException;
+import io.distric.verticle.cli.session.ExitCode;
 import io.distric.verticle.cli.session.Terminal;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /** Reads files of rules and workflows. */
 public final class RuleFiles {
@@ -48,6 +53,18 @@ public final class RuleFiles {
     List<String> warnings = Files.isDirectory(path) ? TableFiles.skipped(path) : List.of();
     warnings.forEach(warning -> terminal.err().println(path + ": warning: " + warning));
     return warnings.size();
+  }
+
+  /** Throws if the folders have no rule file, which usually means that a path is wrong. */
+  public static void requireAny(Collection<SourceText> sources, List<Path> paths)
+      throws CliException {
+    if (sources.isEmpty()) {
+      throw CliException.of(
+          ProblemCode.USAGE,
+          paths.stream().map(Path::toString).collect(Collectors.joining(" with "))
+              + " contains no rule file; check the path",
+          ExitCode.NOT_FOUND);
+    }
   }
 
   /** Reads a file. Its tables can have their rows in CSV files below the root folder. */

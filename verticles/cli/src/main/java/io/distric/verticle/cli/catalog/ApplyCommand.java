@@ -5,6 +5,7 @@ import io.distric.client.ChangeOptions;
 import io.distric.client.Definition;
 import io.distric.client.model.CatalogChange;
 import io.distric.dsl.source.DiagnosticCode;
+import io.distric.dsl.source.SourceText;
 import io.distric.verticle.cli.author.RuleFiles;
 import io.distric.verticle.cli.client.NodeOption;
 import io.distric.verticle.cli.session.AnswerJson;
@@ -46,6 +47,8 @@ public final class ApplyCommand implements CliCommand {
           "Delete rules and workflows that were applied earlier, but are not in these files.")
   private boolean prune;
 
+  @Mixin private final EffectsOption effects = new EffectsOption();
+
   @Option(
       names = "--comment",
       paramLabel = "TEXT",
@@ -58,10 +61,14 @@ public final class ApplyCommand implements CliCommand {
     for (Path path : paths) {
       RuleFiles.warnOfSkipped(path, terminal);
     }
-    Bundle bundle = Bundle.of(RuleFiles.under(paths));
+    List<SourceText> sources = RuleFiles.under(paths);
+    if (!(prune && effects.isAccepted())) {
+      RuleFiles.requireAny(sources, paths);
+    }
+    Bundle bundle = Bundle.of(sources);
     Catalog catalog = node.client().catalog();
     Definition definition = Definition.yaml(bundle.text());
-    ChangeOptions options = ChangeOptions.NONE.comment(comment.isEmpty() ? null : comment);
+    ChangeOptions options = effects.options().comment(comment.isEmpty() ? null : comment);
     if (bundle.hasMistakes()) {
       CatalogChange preview = bundle.send(() -> apply(catalog, definition, options.dryRun(true)));
       if (preview.json().flag("upgraded")) {

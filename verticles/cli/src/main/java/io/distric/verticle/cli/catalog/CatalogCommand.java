@@ -51,7 +51,7 @@ public final class CatalogCommand implements CliCommand {
     @VerbSpec(
         description = "Creates a new version with the content of an old one.",
         arguments = "VERSION",
-        options = "node --dry-run --item",
+        options = "node --dry-run --item --accept-effects",
         example = "41 --dry-run")
     rollback,
 
@@ -89,6 +89,8 @@ public final class CatalogCommand implements CliCommand {
       paramLabel = "KIND/ID",
       description = "Only this item, such as rule/large. Can be repeated.")
   private List<String> items = List.of();
+
+  @Mixin private final EffectsOption effects = new EffectsOption();
 
   private final Verb verb;
 
@@ -141,7 +143,7 @@ public final class CatalogCommand implements CliCommand {
 
   private void rollback(Terminal terminal, Client client) throws CliException {
     long to = CliException.required(version, "give a version: distric catalog rollback VERSION");
-    ChangeOptions options = ChangeOptions.NONE.dryRun(dryRun);
+    ChangeOptions options = effects.options().dryRun(dryRun);
     CatalogChange answer =
         items.isEmpty()
             ? client.catalog().rollback(to, options)
@@ -154,7 +156,7 @@ public final class CatalogCommand implements CliCommand {
   private void adopt(Terminal terminal, Catalog catalog) throws CliException {
     ChangeOptions options =
         version == null ? ChangeOptions.NONE : ChangeOptions.NONE.ifVersion(version);
-    CatalogChange answer = catalog.adoptMeaning(items(), options.dryRun(true));
+    CatalogChange answer = catalog.adoptMeaning(items(), options.dryRun(true).acceptEffects(true));
     answer.diagnostics().forEach(it -> terminal.err().println(it.code() + ": " + it.message()));
     long checked = answer.catalogVersion();
     String command =
@@ -167,7 +169,8 @@ public final class CatalogCommand implements CliCommand {
           "nothing was changed, because results would change; to accept this, run: " + command);
     }
     if (!dryRun) {
-      answer = catalog.adoptMeaning(items(), ChangeOptions.NONE.ifVersion(checked));
+      ChangeOptions confirmed = ChangeOptions.NONE.ifVersion(checked);
+      answer = catalog.adoptMeaning(items(), confirmed.acceptEffects(version != null));
     }
     terminal.print(output.json() ? answer.json().toString() : summary(answer, command));
     ProposalCommand.tellIfWaitingForApproval(terminal, answer.proposal());

@@ -4,7 +4,6 @@ import io.distric.access.NamespaceInfo;
 import io.distric.api.ProblemCode;
 import io.distric.catalog.change.CatalogChange.Upgrade;
 import io.distric.catalog.change.UpgradeEntry;
-import io.distric.client.ChangeOptions;
 import io.distric.client.Client;
 import io.distric.client.Definition;
 import io.distric.client.json.Json;
@@ -26,6 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
@@ -50,6 +50,8 @@ public final class CatalogUpgrades {
 
   @Option(names = "--accept-all", description = "Accept everything that is listed.")
   private boolean acceptsAll;
+
+  @Mixin private final EffectsOption effects = new EffectsOption();
 
   /**
    * The upgrade of one namespace.
@@ -203,7 +205,7 @@ public final class CatalogUpgrades {
     Definition files = Definition.yaml(part.files().text());
     return part.client()
         .catalog()
-        .upgrade(files, part.accepted(), acceptsAll, ChangeOptions.NONE.dryRun(dryRun));
+        .upgrade(files, part.accepted(), acceptsAll, effects.options().dryRun(dryRun));
   }
 
   private static void print(

@@ -33,7 +33,7 @@ public final class EmergencyCommand implements CliCommand {
           "Needs the role admin, and no approval."
         },
         arguments = "VERSION",
-        options = "node --reason --dry-run",
+        options = "node --reason --dry-run --accept-effects",
         example = "41 --reason 'version 42 denies all payments'")
     rollback
   }
@@ -52,6 +52,8 @@ public final class EmergencyCommand implements CliCommand {
 
   @Option(names = "--dry-run", description = "Only print the changes.")
   private boolean dryRun;
+
+  @Mixin private final EffectsOption effects = new EffectsOption();
 
   private final Verb verb;
 
@@ -74,7 +76,9 @@ public final class EmergencyCommand implements CliCommand {
           case disable -> node.client().catalog().disableInEmergency(subjects, reason, dryRun);
           case rollback -> {
             long version = version();
-            yield node.client().catalog().rollbackInEmergency(version, reason, dryRun);
+            yield node.client()
+                .catalog()
+                .rollbackInEmergency(version, reason, effects.options().dryRun(dryRun));
           }
         };
     session.terminal().print(change.json().toString());

@@ -57,7 +57,7 @@ public final class ProposalCommand implements CliCommand {
     @VerbSpec(
         description = "Applies the change of another author.",
         arguments = "ID",
-        options = "node output --comment",
+        options = "node output --comment --accept-effects",
         example = "7 --comment 'checked with a replay'")
     approve,
 
@@ -97,6 +97,8 @@ public final class ProposalCommand implements CliCommand {
   @Option(names = "--source", description = "Print only the proposed items, as a rule file.")
   private boolean source;
 
+  @Mixin private final EffectsOption effects = new EffectsOption();
+
   private final Verb verb;
 
   private ProposalCommand(Verb verb) {
@@ -133,7 +135,8 @@ public final class ProposalCommand implements CliCommand {
             terminal,
             proposals.replay(id(), start, it -> progress.show(it.messages(), it.percent())));
       }
-      case approve -> print(terminal, proposals.approve(id(), reason));
+      case approve ->
+          print(terminal, proposals.approveWith(id(), effects.options().comment(reason)));
       case reject -> print(terminal, proposals.reject(id(), reason));
       case withdraw -> print(terminal, proposals.withdraw(id(), reason));
     }

@@ -83,6 +83,7 @@ public final class DevCommand implements CliCommand {
   private static Map<String, String> defaults(Terminal terminal) {
     Map<String, String> defaults = new HashMap<>();
     defaults.put("replica.port", "0");
+    defaults.put("catalog.dirAcceptsEffects", "true");
     defaults.put("ingest.unmatchedBytesMax", "8Mi");
     if (terminal.interactive() || logsToTerminal()) {
       defaults.put("telemetry.logFormat", "text");

@@ -1,1 +1,0 @@
-import{A as a,B as b,C as c,D as d}from"./chunk-A6XZ2EDK.js";import"./chunk-DZ6HBE3I.js";import"./chunk-TZWHUB3V.js";import"./chunk-J2HHT6VO.js";import"./chunk-BTI23VKP.js";export{d as CompensatedNotice,a as Failures,b as FailuresPage,c as OptionalNotice};
