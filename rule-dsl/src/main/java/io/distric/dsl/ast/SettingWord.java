@@ -29,7 +29,7 @@ public enum SettingWord {
       Kind.ENDPOINT,
       Form.EXPRESSION,
       "The message id, by which a repeated request is recognized: a field, `header(\"Name\")`, or"
-          + " a list of them."),
+          + " a list of them. `false`: the messages have none."),
   REMEMBER(
       Kind.ENDPOINT,
       Form.EXPRESSION,
@@ -83,7 +83,7 @@ public enum SettingWord {
   LATE(
       Kind.WINDOW,
       Form.EXPRESSION,
-      "How long before its receipt the `time` of a message can be. Default: `1h`."),
+      "How long before its receipt the `time` of a message can be. Required with `time`."),
   SUM(Kind.WINDOW, Form.LABELLED, "Names the sum of an expression: `sum spent: amount`."),
   AVG(Kind.WINDOW, Form.LABELLED, "Names the average of an expression."),
   STDDEV(Kind.WINDOW, Form.LABELLED, "Names the standard deviation of an expression."),

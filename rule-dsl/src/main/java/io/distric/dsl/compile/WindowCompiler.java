@@ -63,7 +63,7 @@ final class WindowCompiler {
 
   private Source counting(WindowDefinition window) {
     WindowCodec codec =
-        window.codec(List.copyOf(derived.getOrDefault(window.name(), new TreeSet<>())));
+        codec(window, List.copyOf(derived.getOrDefault(window.name(), new TreeSet<>())));
     definitions.put(window.name(), window);
     RuleNameWriter names = names(window.on());
     int where =
@@ -86,6 +86,11 @@ final class WindowCompiler {
     return source;
   }
 
+  private WindowCodec codec(WindowDefinition window, List<String> labels) {
+    WindowCodec codec = window.codec(labels);
+    return environment.isUpgraded() ? codec : codec.beforeUpgrade();
+  }
+
   /** Without a key, a rule reads the key of the message, also if the window does not count it. */
   private Source reading(WindowRead read) {
     // The read can be from an earlier catalog version, in which a macro had another meaning.
@@ -96,7 +101,7 @@ final class WindowCompiler {
     Source counted = own.get(window.name());
     return new Source(
         read.name(),
-        counted == null ? window.codec() : counted.window(),
+        counted == null ? codec(window, List.of()) : counted.window(),
         schema(on),
         values(key, names(ownKey ? window.on() : on)),
         null,

@@ -35,7 +35,7 @@ public final class EndpointSettings {
         verify.arguments().stream().flatMap(it -> argument("secret", it).stream()).toList(),
         declared.find(SettingWord.TOLERANCE).flatMap(EndpointSettings::duration).orElse(TOLERANCE),
         id.orElseGet(() -> standardId(scheme)),
-        id.isPresent(),
+        id.isPresent() && !hasNoId(declared),
         declared.find(SettingWord.ENDPOINT_KEY).map(EndpointSettings::places).orElse(List.of()),
         declared
             .find(SettingWord.ENDPOINT_HEADERS)
@@ -169,7 +169,19 @@ public final class EndpointSettings {
     return new Place.Field(new Expr.Path(List.of(new Expr.Segment.Name(name)), Span.NONE));
   }
 
+  /** Returns whether an endpoint says with {@code id false} that its messages have no ids. */
+  public static boolean hasNoId(Configured declared) {
+    return declared.find(SettingWord.ID).filter(EndpointSettings::isFalse).isPresent();
+  }
+
+  private static boolean isFalse(Expr expr) {
+    return expr instanceof Expr.Literal(Value.Bool(boolean value), _) && !value;
+  }
+
   private static List<Place> id(Expr expr) {
+    if (isFalse(expr)) {
+      return List.of();
+    }
     List<List<Place>> parts = elements(expr).stream().map(EndpointSettings::places).toList();
     return parts.size() == 1 ? parts.getFirst() : List.of(new Place.Joined(parts));
   }

@@ -249,7 +249,7 @@ public record WindowDefinition(
     long lateMillis = time.isPresent() ? late.orElseThrow().toMillis() : 0;
     List<Aggregate> aggregates = inputs.stream().map(Input::aggregate).toList();
     WindowShape shape =
-        new WindowShape(id, name, length, aggregates, lateMillis, !derived.isEmpty());
+        new WindowShape(id, name, length, aggregates, lateMillis, !derived.isEmpty(), length > 0);
     return new WindowCodec(shape, known, inputs.stream().map(Input::label).toList(), derived);
   }
 

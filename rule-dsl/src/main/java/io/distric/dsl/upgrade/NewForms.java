@@ -1,5 +1,6 @@
 package io.distric.dsl.upgrade;
 
+import io.distric.dsl.ast.Configured;
 import io.distric.dsl.ast.Decision;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Model;
@@ -9,6 +10,7 @@ import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.Table;
 import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.expand.Calls;
+import io.distric.dsl.expand.EndpointSettings;
 import io.distric.dsl.tree.DeclarationTree;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,6 +44,10 @@ public final class NewForms {
 
     if (declaration instanceof Schedule it && it.options().find(Schedule.DAYS).isPresent()) {
       forms.add("the option days");
+    }
+
+    if (declaration instanceof Configured it && EndpointSettings.hasNoId(it)) {
+      forms.add("id false");
     }
 
     if (declaration instanceof Table table && !table.columns().isEmpty()) {

@@ -12,7 +12,7 @@ package io.distric.dsl.window;
  * </pre>
  *
  * <p>The sections of {@code distinct} and {@code previous} have the order of their aggregates.
- * After the header, a step is stored as its lowest byte: it is at most 59 steps before the newest
+ * After the header, a step is stored as its lowest byte: it is at most 60 steps before the newest
  * one.
  */
 final class KeyRecord {

@@ -90,11 +90,11 @@ final class KeyTable {
    */
   byte @Nullable [] valid(WindowAccess access, long latestMillis) {
     byte[] record = get(access.keyHigh(), access.keyLow());
-    if (record == null || !isAfter(record, latestMillis, WindowShape.STEPS)) {
+    if (record == null || !isAfter(record, latestMillis, shape.heldSteps())) {
       return record;
     }
     byte[] spare = get(~access.keyHigh(), access.keyLow());
-    return spare == null || isAfter(spare, latestMillis, WindowShape.STEPS) ? null : spare;
+    return spare == null || isAfter(spare, latestMillis, shape.heldSteps()) ? null : spare;
   }
 
   /** Copies the record of a key to a second key, unless it has messages after a time. */

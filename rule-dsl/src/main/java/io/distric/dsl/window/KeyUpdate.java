@@ -29,14 +29,15 @@ final class KeyUpdate {
     this.step = step;
     this.old = old == null ? inputs : old;
     this.oldNewest = old == null ? step : KeyRecord.newestStep(old);
-    this.oldestKept = Math.max(step, oldNewest) - WindowShape.STEPS + 1;
+    this.oldestKept = Math.max(step, oldNewest) - shape.heldSteps() + 1;
     this.in = old == null ? null : new ByteReader(old, KeyRecord.STEP_COUNT);
   }
 
   /**
    * Returns the new record.
    *
-   * @param step the step of the message; less than 60 steps before the newest step of the key
+   * @param step the step of the message; the window that ends at the newest step of the key holds
+   *     it
    * @param out working memory
    */
   static byte[] counted(

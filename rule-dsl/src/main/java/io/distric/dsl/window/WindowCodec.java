@@ -43,6 +43,11 @@ public record WindowCodec(
     this(shape, period, labels, List.of());
   }
 
+  /** Returns the codec that the same window has below engine level 13. */
+  public WindowCodec beforeUpgrade() {
+    return new WindowCodec(shape.beforeUpgrade(), period, labels, derived);
+  }
+
   /**
    * Returns the time at which a message counts.
    *

@@ -14,10 +14,10 @@ import java.util.Optional;
 /** The span of time that a window holds. */
 public sealed interface WindowPeriod {
 
-  /** Returns a time at which a message has left the window, in milliseconds since the epoch. */
+  /** Returns the time until which a message has to count, in milliseconds since the epoch. */
   long end(long timeMillis);
 
-  /** The current step and the 59 steps before it. A step is a sixtieth of the length. */
+  /** The current step and the 60 steps before it. A step is a sixtieth of the length. */
   record Sliding(long lengthMillis) implements WindowPeriod {
 
     @Override

@@ -14,6 +14,8 @@ import java.util.List;
  * @param lateMillis how much older than its receipt the own time of a message can be; 0 if the
  *     window has no {@code time}
  * @param detailed whether results also have the time of the message, and the values without it
+ * @param wholeLength whether a sliding window also holds the step in which its length begins, so
+ *     that no message leaves early; false only below engine level 13
  */
 public record WindowShape(
     long id,
@@ -21,10 +23,14 @@ public record WindowShape(
     long lengthMillis,
     List<Aggregate> aggregates,
     long lateMillis,
-    boolean detailed) {
+    boolean detailed,
+    boolean wholeLength) {
 
-  /** Number of steps in a sliding window, including the current one. */
+  /** Number of steps in the length of a sliding window. */
   public static final int STEPS = 60;
+
+  private static final int DETAILED = 1;
+  private static final int WHOLE_LENGTH = 2;
 
   public WindowShape {
     aggregates = List.copyOf(aggregates);
@@ -32,7 +38,12 @@ public record WindowShape(
 
   /** Creates the shape of a window that counts messages at their receipt. */
   public WindowShape(long id, String name, long lengthMillis, List<Aggregate> aggregates) {
-    this(id, name, lengthMillis, aggregates, 0, false);
+    this(id, name, lengthMillis, aggregates, 0, false, lengthMillis > 0);
+  }
+
+  /** Returns the shape that the same window has below engine level 13. */
+  public WindowShape beforeUpgrade() {
+    return new WindowShape(id, name, lengthMillis, aggregates, lateMillis, detailed, false);
   }
 
   /** Whether messages can have their own time. */
@@ -51,9 +62,11 @@ public record WindowShape(
     for (long left = in.number(); left > 0; left--) {
       aggregates.add(Aggregate.values()[in.octet()]);
     }
-    return in.position() == bytes.length
-        ? new WindowShape(id, name, length, aggregates)
-        : new WindowShape(id, name, length, aggregates, in.number(), in.octet() == 1);
+    boolean hasMore = in.position() < bytes.length;
+    long late = hasMore ? in.number() : 0;
+    int flags = hasMore ? in.octet() : 0;
+    return new WindowShape(
+        id, name, length, aggregates, late, (flags & DETAILED) != 0, (flags & WHOLE_LENGTH) != 0);
   }
 
   /** Returns the stored form. */
@@ -65,9 +78,9 @@ public record WindowShape(
     out.number(lengthMillis);
     out.number(aggregates.size());
     aggregates.forEach(aggregate -> out.octet(aggregate.ordinal()));
-    if (hasTime() || detailed) {
+    if (hasTime() || detailed || wholeLength) {
       out.number(lateMillis);
-      out.octet(detailed ? 1 : 0);
+      out.octet((detailed ? DETAILED : 0) | (wholeLength ? WHOLE_LENGTH : 0));
     }
     return out.toBytes();
   }
@@ -77,8 +90,13 @@ public record WindowShape(
     return lengthMillis == 0 ? 0 : Math.floorDiv(timeMillis * STEPS, lengthMillis);
   }
 
+  /** Returns the number of steps that the window holds, including the current one. */
+  int heldSteps() {
+    return wholeLength ? STEPS + 1 : STEPS;
+  }
+
   /** Returns the first time at which a sliding window does not hold a step any more. */
   long end(long step) {
-    return Math.ceilDiv((step + STEPS) * lengthMillis, STEPS);
+    return Math.ceilDiv((step + heldSteps()) * lengthMillis, STEPS);
   }
 }

@@ -135,7 +135,7 @@ public final class WindowState {
     KeyTable table = table(access.window().id());
     byte[] stored = table == null ? null : table.get(access.keyHigh(), access.keyLow());
     long step = access.window().step(access.time(timeMillis));
-    return stored != null && step <= KeyRecord.newestStep(stored) - WindowShape.STEPS;
+    return stored != null && step <= KeyRecord.newestStep(stored) - access.window().heldSteps();
   }
 
   /**
@@ -156,10 +156,10 @@ public final class WindowState {
     KeyTable fill = fills.isEmpty() ? null : fills.get(shape.id());
     byte[] filled = fill == null ? null : fill.get(access.keyHigh(), access.keyLow());
     newest = filled == null ? newest : Math.max(newest, KeyRecord.newestStep(filled));
-    boolean tooLate = step <= newest - WindowShape.STEPS;
+    boolean tooLate = step <= newest - shape.heldSteps();
     byte[] old = tooLate ? null : stored;
     byte[] past = tooLate ? null : filled;
-    long oldestStep = (tooLate ? step : newest) - WindowShape.STEPS + 1;
+    long oldestStep = (tooLate ? step : newest) - shape.heldSteps() + 1;
     byte[] inputs = access.inputs();
     if (inputs == null) {
       KeyTotals read = new KeyTotals(shape, past, old, oldestStep);

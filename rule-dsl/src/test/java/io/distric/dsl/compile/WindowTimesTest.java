@@ -61,7 +61,9 @@ class WindowTimesTest {
   void shouldCountAtTheReceiptUnlessTheTimeIsWithinTheBound(String at, String used, boolean lacks)
       throws MalformedMessage {
     // given
-    apply("window w { over 1d  time at  max last: now() }  rule r { when w.now < now()  stop }");
+    apply(
+        "window w { over 1d  time at  late 1h  max last: now() }  rule r { when w.now < now()  stop"
+            + " }");
 
     // when
     List<String> matched = send(NOON, "{'at':" + at + "}");
@@ -144,7 +146,7 @@ class WindowTimesTest {
   @Test
   void shouldTakeAMessageOutOfTheStepOfItsOwnTime() throws MalformedMessage {
     // given
-    apply("window w { over 1h  time at  stddev s: n }  rule r { when n > 9  uncount w }");
+    apply("window w { over 1h  time at  late 1h  stddev s: n }  rule r { when n > 9  uncount w }");
     for (int n : List.of(1, 50, 2)) {
       send(NOON, "{'n':%d,'at':'2026-03-02T11:30:00Z'}".formatted(n));
     }
@@ -197,6 +199,7 @@ class WindowTimesTest {
           time w.now                  | w.count > 1          | 'w'
           time att                    | w.count > 1          | 'att'
           stddev s: at                | w.count > 1          | 'stddev' takes numbers
+          time at                     | w.count > 1          | does not say how late
           max m: at                   | w.m > 1              | a time
           previous p: amount          | w.p_before > 1       | has no value 'p_before'
           sum s: amount               | w.now > w.s_before   | a time
@@ -208,6 +211,29 @@ class WindowTimesTest {
                 .formatted(settings, condition));
     List<Diagnostic> found = Checker.check(wrong, Sources.of("a.distric"));
     assertTrue(found.stream().anyMatch(it -> it.message().contains(expected)), found::toString);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "true, 0, 2592000000, 2",
+    "true, 43199999, 2592000000, 2",
+    "true, 0, 2635199999, 2",
+    "true, 0, 2635200000, 1",
+    "false, 0, 2591999999, 2",
+    "false, 43199999, 2548800001, 1"
+  })
+  void shouldCountAMessageForTheWholeLength(boolean upgraded, long offset, long age, int count)
+      throws MalformedMessage {
+    // given: a time bucket has 12 hours, and one begins at noon
+    matcher =
+        (upgraded ? compiler : compiler.beforeUpgrade()).compile(read("window w { over 30d }"), 1);
+    send(NOON + offset, "{}");
+
+    // when
+    send(NOON + offset + age, "{}");
+
+    // then
+    assertEquals("{'w':{'count':" + count + "}}", shown());
   }
 
   private static Model read(String text) {

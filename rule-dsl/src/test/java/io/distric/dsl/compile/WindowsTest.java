@@ -100,12 +100,13 @@ class WindowsTest {
       List<Sent> own = all.stream().filter(it -> it.key == next.key).toList();
       long payments =
           own.stream()
-              .filter(it -> it.pays && it.amount > 10 && it.time / MINUTE > next.time / MINUTE - 60)
+              .filter(
+                  it -> it.pays && it.amount > 10 && it.time / MINUTE >= next.time / MINUTE - 60)
               .count();
       long failures =
           own.stream()
               .filter(
-                  it -> !it.pays && it.amount >= 5 && it.time / 10_000 > next.time / 10_000 - 60)
+                  it -> !it.pays && it.amount >= 5 && it.time / 10_000 >= next.time / 10_000 - 60)
               .count();
       assertEquals(next.pays && payments > limit, matched.contains("fast"), "seed " + SEED);
       assertEquals(next.pays && failures >= 2, matched.contains("guessed"), "seed " + SEED);

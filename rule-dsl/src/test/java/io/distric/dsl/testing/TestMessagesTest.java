@@ -34,9 +34,9 @@ class TestMessagesTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "repeat 20 after 1s given { card: 1 }  expect no match  expect w.count == 5",
-        "given { card: 1 }  after 4999ms given { card: 1 }  expect w.count == 2",
-        "given { card: 1 }  after 5s given { card: 1 }  expect w.count == 1",
+        "repeat 20 after 1100ms given { card: 1 }  expect no match  expect w.count == 5",
+        "given { card: 1 }  after 5s given { card: 1 }  expect w.count == 2",
+        "given { card: 1 }  after 5084ms given { card: 1 }  expect w.count == 1",
         "repeat 6 given { card: 1 }  given { card: 2 }  expect match many  expect w[1].count == 6",
         "repeat 2 after 2s given { card: 1, at: now() }  expect w.sent == now() - 2s",
         "rows blocked [{ card: 1, n: 2 }]  given { card: 1 }  expect match stolen"

@@ -82,16 +82,16 @@ final class NaiveWindow {
     long step = Math.floorDiv(time * 60, length);
     List<Counted> all = byKey.computeIfAbsent(key, _ -> new ArrayList<>());
     long end = Math.max(step, all.stream().mapToLong(Counted::step).max().orElse(step));
-    if (step <= end - 60) {
+    if (step < end - 60) {
       return values(value == null ? List.of() : List.of(value), Value.Missing.MISSING);
     }
-    boolean hasPrevious = !all.isEmpty() && all.getLast().step() > end - 60;
+    boolean hasPrevious = !all.isEmpty() && all.getLast().step() >= end - 60;
     Value previous = hasPrevious ? all.getLast().value() : Value.Missing.MISSING;
     if (value != null) {
       all.add(new Counted(step, value));
     }
     return values(
-        all.stream().filter(one -> one.step() > end - 60).map(Counted::value).toList(), previous);
+        all.stream().filter(one -> one.step() >= end - 60).map(Counted::value).toList(), previous);
   }
 
   private static Value.Fields values(List<Value> held, Value previous) {

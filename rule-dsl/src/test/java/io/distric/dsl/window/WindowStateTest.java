@@ -81,7 +81,7 @@ class WindowStateTest {
       long late = length * (1 + random.nextInt(6)) / 2;
       WindowCodec window =
           new WindowCodec(
-              new WindowShape(1, "all", length, NaiveWindow.AGGREGATES, late, true),
+              new WindowShape(1, "all", length, NaiveWindow.AGGREGATES, late, true, true),
               new WindowPeriod.Sliding(length),
               NaiveWindow.LABELS,
               NaiveWindow.DERIVED);
@@ -116,14 +116,14 @@ class WindowStateTest {
   }
 
   @Test
-  void shouldHoldAMessageForItsStepAndFiftyNineMore() {
+  void shouldHoldAMessageForItsStepAndSixtyMore() {
     // given
     WindowCodec window = everything(HOUR);
     apply(window, "a", START + 59_999, Value.Num.of(7));
 
     // when
-    Value.Fields before = apply(window, "a", START + HOUR - 1, null);
-    Value.Fields at = apply(window, "a", START + HOUR, null);
+    Value.Fields before = apply(window, "a", START + HOUR + 59_999, null);
+    Value.Fields at = apply(window, "a", START + HOUR + 60_000, null);
 
     // then
     assertEquals(Value.Num.of(7), before.fields().get("sum"));

@@ -70,7 +70,7 @@ final class FactsMachineTest {
     // given: the key has left its window two hours before the second message is received
     WindowCodec window =
         new WindowCodec(
-            new WindowShape(1, "w1", HOUR, List.of(), 6 * HOUR, true),
+            new WindowShape(1, "w1", HOUR, List.of(), 6 * HOUR, true, true),
             new WindowPeriod.Sliding(HOUR),
             List.of(),
             List.of("count_before", "now"));

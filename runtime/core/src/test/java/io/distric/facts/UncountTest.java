@@ -40,7 +40,7 @@ final class UncountTest {
   private static final List<String> LABELS = List.of("avg", "spread", "sum");
   private static final WindowCodec SLIDING =
       new WindowCodec(
-          new WindowShape(1, "w", HOUR, FUNCTIONS, HOUR, false),
+          new WindowShape(1, "w", HOUR, FUNCTIONS, HOUR, false, true),
           new WindowPeriod.Sliding(HOUR),
           LABELS);
   private static final WindowCodec DAILY =
@@ -284,7 +284,7 @@ final class UncountTest {
   private static Value.Fields naive(List<Kept> all, long now) {
     return naive(
         all.stream()
-            .filter(it -> it.held && timeOf(it.message) / 60_000 > now / 60_000 - 60)
+            .filter(it -> it.held && timeOf(it.message) / 60_000 >= now / 60_000 - 60)
             .map(it -> it.amount)
             .toList());
   }

@@ -314,7 +314,7 @@ final class WindowHistoryTest {
       List<Payment> filled, List<Payment> live, String card, long now, int current) {
     List<Payment> all =
         Stream.concat(filled.stream(), live.stream()).filter(it -> it.card().equals(card)).toList();
-    long oldest = (now / MINUTE - 59) * MINUTE;
+    long oldest = (now / MINUTE - 60) * MINUTE;
     List<Integer> held =
         all.stream().filter(it -> it.time() >= oldest).map(Payment::amount).toList();
     LinkedHashMap<String, Value> values = new LinkedHashMap<>();

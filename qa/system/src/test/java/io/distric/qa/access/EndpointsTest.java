@@ -38,9 +38,9 @@ final class EndpointsTest {
         - {name: standard, verify: 'standard_webhooks(secret("new"))', tolerance: 10m}
         - {name: form, verify: 'hmac_sha256(secret("new"), header: "X-Sig", encoding: "base64")', id: ref}
         # intended: R512
-        - {name: busy, verify: 'hmac_sha256(secret("new"), header: "X-Sig", encoding: "base64")'}
+        - {name: busy, verify: 'hmac_sha256(secret("new"), header: "X-Sig", encoding: "base64")', id: false}
         # intended: R512
-        - {name: lost, verify: 'hmac_sha256(secret("lost"), header: "X-Sig", encoding: "base64")'}
+        - {name: lost, verify: 'hmac_sha256(secret("lost"), header: "X-Sig", encoding: "base64")', id: false}
       rules:
         - {id: stripe, conditions: [{expr: 'from_endpoint("stripe")'}], actions: [{emit: seen}]}
         - {id: standard, conditions: [{expr: 'from_endpoint("standard")'}], actions: [{emit: seen}]}

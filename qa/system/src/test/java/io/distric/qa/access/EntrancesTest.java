@@ -157,7 +157,7 @@ final class EntrancesTest {
       catalog.append(
           """
           // intended: R512
-          endpoint %1$s { verify hmac_sha256(secret("%1$s"), header: "X-Sig", encoding: "base64")  roles ["%2$s"] }
+          endpoint %1$s { verify hmac_sha256(secret("%1$s"), header: "X-Sig", encoding: "base64")  id false  roles ["%2$s"] }
           """
               .formatted(client, role));
     }

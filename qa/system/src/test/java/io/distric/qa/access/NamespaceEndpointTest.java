@@ -39,7 +39,7 @@ final class NamespaceEndpointTest {
       catalog.append(
           """
           // intended: R512
-          endpoint %1$s { verify hmac_sha256(secret("hook"), header: "X-Sig", encoding: "base64")  roles ["%2$s"] }
+          endpoint %1$s { verify hmac_sha256(secret("hook"), header: "X-Sig", encoding: "base64")  id false  roles ["%2$s"] }
           """
               .formatted(name, name.equals("otto") ? "other" : "finance"));
     }

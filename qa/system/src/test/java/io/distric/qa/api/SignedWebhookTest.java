@@ -29,7 +29,7 @@ final class SignedWebhookTest {
         # intended: R512
         - {name: standard, verify: 'standard_webhooks(secret("hook"))'}
         # intended: R512
-        - {name: hmac, verify: 'VERIFY'}
+        - {name: hmac, verify: 'VERIFY', id: false}
       rules:
         - {id: got, when: {expr: text == "Zoë" and ok == 1}, actions: [{emit: got}]}
         - {id: send, when: {expr: t == "send"}, actions: [{workflow: send}]}

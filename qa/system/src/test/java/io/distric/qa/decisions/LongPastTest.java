@@ -113,7 +113,7 @@ final class LongPastTest {
         table blocked key card live
         table trusted key card live
         window w { key card  over 1h }
-        window timed { key card  over 1d  time at }
+        window timed { key card  over 1d  time at  late 1h }
         window usual { key card  over 9d }
         rule deny { when w.count > 5  reply { n: timed.count }  uncount timed  uncount usual }
         """;

@@ -225,6 +225,7 @@ final class FullPartitionTest {
         // intended: R512
         endpoint carrier {
           verify hmac_sha256(secret("carrier"), header: "X-Sig", encoding: "base64")
+          id false
         }
         """;
     try (LocalNode node = full(SHOP + endpoint, "secrets.dir", secrets.toString())) {

@@ -48,7 +48,9 @@ public record EndpointChecker(Configured endpoint, ItemDiagnostics diagnostics) 
     Optional<Scheme> scheme = checkVerify();
     endpoint.find(SettingWord.TOLERANCE).ifPresent(value -> checkTolerance(value, scheme));
     endpoint.find(SettingWord.EACH).ifPresent(this::checkEach);
-    endpoint.find(SettingWord.ID).ifPresent(this::checkId);
+    endpoint
+        .find(SettingWord.ID)
+        .ifPresentOrElse(this::checkId, () -> scheme.ifPresent(this::demandId));
     endpoint.find(SettingWord.REMEMBER).ifPresent(value -> checkRemember(value, scheme));
     endpoint.find(SettingWord.ENDPOINT_KEY).ifPresent(value -> checkPlaces("key", value));
     endpoint
@@ -217,8 +219,9 @@ public record EndpointChecker(Configured endpoint, ItemDiagnostics diagnostics) 
         .filter(length -> length.toDays() >= 1 && length.compareTo(REMEMBER_MAX) <= 0)
         .isEmpty()) {
       error(value.span(), "can remember ids from 1d to 30d", "write remember 3d");
-    } else if (scheme.filter(it -> EndpointSettings.standardId(it).isEmpty()).isPresent()
-        && endpoint.find(SettingWord.ID).isEmpty()) {
+    } else if (EndpointSettings.hasNoId(endpoint)
+        || (scheme.filter(it -> EndpointSettings.standardId(it).isEmpty()).isPresent()
+            && endpoint.find(SettingWord.ID).isEmpty())) {
       error(
           value.span(),
           "has no id that it could remember",
@@ -235,7 +238,26 @@ public record EndpointChecker(Configured endpoint, ItemDiagnostics diagnostics) 
     }
   }
 
+  /** A signature stays valid, so without an id anybody can repeat a recorded request. */
+  private void demandId(Scheme scheme) {
+    if (!scheme.sendsSecret()
+        && EndpointSettings.standardId(scheme).isEmpty()
+        && diagnostics.errors() == 0
+        && endpoint.find(SettingWord.REMEMBER).isEmpty()) {
+      diagnostics.warning(
+          DiagnosticCode.BAD_ENDPOINT,
+          endpoint.span(),
+          "endpoint '%s' has no id, so a repeated request runs the rules again"
+              .formatted(endpoint.name()),
+          "name the field that is unique for each event, as in id event_id; or write id false if"
+              + " there is none");
+    }
+  }
+
   private void checkId(Expr value) {
+    if (EndpointSettings.hasNoId(endpoint)) {
+      return;
+    }
     List<Expr> parts = EndpointSettings.elements(value);
     if (parts.isEmpty()) {
       error(value.span(), "has an id without parts", "write id [fingerprint, status]");

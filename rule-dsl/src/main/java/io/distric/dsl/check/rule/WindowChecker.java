@@ -11,6 +11,7 @@ import io.distric.dsl.check.expression.RuleScope;
 import io.distric.dsl.check.expression.Scope;
 import io.distric.dsl.check.report.ItemDiagnostics;
 import io.distric.dsl.expand.WindowDefinition;
+import io.distric.dsl.hint.FixHint;
 import io.distric.dsl.print.ExpressionPrinter;
 import io.distric.dsl.source.DiagnosticCode;
 import io.distric.dsl.source.Span;
@@ -55,7 +56,7 @@ final class WindowChecker {
     window.find(SettingWord.ON).ifPresent(checker::checkSchema);
     checker.checkPeriod();
     checker.window.time().ifPresent(checker::checkTime);
-    window.find(SettingWord.LATE).ifPresent(checker::checkLate);
+    window.find(SettingWord.LATE).ifPresentOrElse(checker::checkLate, checker::demandLate);
     checker.window.keys().forEach(checker::checkKey);
     checker.window.where().ifPresent(checker.expressions::checkCondition);
     checker.checkInputs();
@@ -119,6 +120,25 @@ final class WindowChecker {
               ? "convert it with from_epoch_seconds(…) or from_epoch_millis(…)"
               : "name a field with a timestamp, without quotes, as in 'time at'");
     }
+  }
+
+  /** No default fits: a later message counts at its receipt, and so perhaps for another day. */
+  private void demandLate() {
+    if (window.time().isEmpty() || diagnostics.errors() > 0) {
+      return;
+    }
+    long hour = Duration.ofHours(1).toMillis();
+    long late =
+        window.period().orElse(null) instanceof WindowPeriod.Sliding(long length)
+            ? Math.min(length, hour)
+            : hour;
+    diagnostics.warning(
+        DiagnosticCode.BAD_WINDOW,
+        window.time().get().span(),
+        "window '%s' has 'time', but does not say how late a message can be"
+            .formatted(window.name()),
+        FixHint.CLAUSE.of("late " + Times.spell(Duration.ofMillis(late)))
+            + " with the longest delay of a sender; an older message counts at its receipt");
   }
 
   private void checkLate(Expr late) {

@@ -17,6 +17,7 @@ import io.distric.dsl.read.ReadResult;
 import io.distric.dsl.read.SourceReader;
 import io.distric.dsl.source.Diagnostic;
 import io.distric.dsl.source.DiagnosticCode;
+import io.distric.dsl.source.Mistakes;
 import io.distric.dsl.source.SourceText;
 import io.distric.dsl.testing.TestRunner;
 import io.distric.dsl.testing.WorkflowTrials;
@@ -83,6 +84,8 @@ final class EndpointCheckerTest {
           verify stripe(secret("s")) headers [a]                      | names of headers in quotes
           verify stripe(secret("s")) remember 31d                     | from 1d to 30d
           verify hmac_sha256(secret("s"), header: "X") remember 2d    | no id that it could remember
+          verify stripe(secret("s")) id false remember 2d             | no id that it could remember
+          verify stripe(secret("s")) id true                          | its id from one field or header
           verify shopify(secret("s")) tolerance 5m                    | shopify signs no time
           verify bearer("token")                                      | must refer to its secret by name
           verify bearer(secret("a"), secret("b"), secret("c"))        | but has 3
@@ -146,6 +149,18 @@ final class EndpointCheckerTest {
           """)
   void shouldRefuseQuestionsAboutTheSenderThatCannotWork(String text, String message) {
     assertOnly("R515", message, check(text));
+  }
+
+  @Test
+  void shouldDemandAnIdIfASignedSchemeHasNone() {
+    String endpoint = "endpoint e { verify hmac_sha256(secret(\"s\"), header: \"X\") %s }";
+
+    List<Diagnostic> found = check(endpoint.formatted(""));
+
+    assertOnly("R510", "has no id, so a repeated request runs the rules again", found);
+    assertTrue(Mistakes.isMistake(found.getFirst()));
+    assertEquals(List.of(), check(endpoint.formatted("id event_id")));
+    assertEquals(List.of(), check(endpoint.formatted("id false")));
   }
 
   @Test

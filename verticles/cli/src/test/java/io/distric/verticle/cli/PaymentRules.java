@@ -12,8 +12,8 @@ public final class PaymentRules {
   private static final String RULES =
 """
 schema Payment match type == "payment" { type: string, card: string, ip: string, amount: decimal, at: timestamp }
-window daily { on Payment  key card  over day  time at  sum spent: amount }
-window usual { on Payment  key card  over 90d  time at  avg mean: amount  stddev spread: amount }
+window daily { on Payment  key card  over day  time at  late 1h  sum spent: amount }
+window usual { on Payment  key card  over 90d  time at  late 1h  avg mean: amount  stddev spread: amount }
 table issuers key prefix by prefix live
 table hosting key network by network live
 model fraud from "fraud.json" { amount: amount, spent: daily.spent, unusual: (amount - usual.mean) / usual.spread, abroad: issuers[card].country != "DE" }
