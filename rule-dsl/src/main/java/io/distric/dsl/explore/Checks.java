@@ -117,7 +117,8 @@ record Checks(Application application, Repetitions repetitions) {
         .map(
             it ->
                 it.attempts() > 1
-                    && (it.on().isEmpty()
+                    && (task.isHttp()
+                        || it.on().isEmpty()
                         || it.on().stream().anyMatch(named -> TaskError.selects(named, code))))
         .orElse(Application.isOn(task.workflow(), Options.AUTO_RETRY));
   }

@@ -47,6 +47,9 @@ public final class OutcomeSearch {
   /** An attempt takes two steps of the engine, and a task and its undo can both have an outage. */
   private static final int STEPS_PER_ATTEMPT = 4;
 
+  /** In an outage, a task gets its attempts at most twice, and so many further answers with 503. */
+  private static final int BUSY_ANSWERS_MAX = 12;
+
   /** A test with more steps of the engine is so slow to disturb that it comes last. */
   private static final int LONG_TEST_STEPS = 300;
 
@@ -175,7 +178,11 @@ public final class OutcomeSearch {
   private int attemptsMax() {
     return application.tasks().stream()
         .flatMap(it -> it.options().retry().or(it.workflow().taskDefaults()::retry).stream())
-        .mapToInt(it -> it.attempts())
+        .mapToInt(
+            it ->
+                it.attempts() > 1
+                    ? 2 * Math.min(it.attempts(), Stage.STEPS_MAX) + BUSY_ANSWERS_MAX
+                    : 1)
         .max()
         .orElse(0);
   }

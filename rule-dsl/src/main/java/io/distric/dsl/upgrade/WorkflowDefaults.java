@@ -14,6 +14,7 @@ import io.distric.dsl.order.GraphForm;
 import io.distric.dsl.order.OutputValues;
 import io.distric.dsl.print.ExpressionPrinter;
 import io.distric.dsl.task.TaskDescriptions;
+import io.distric.dsl.text.TaskText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -49,7 +50,31 @@ final class WorkflowDefaults {
     if (workflow.taskDefaults().find(Locality.OPTION).isPresent()) {
       findChildren();
     }
+    findRetries();
     return changes;
+  }
+
+  private void findRetries() {
+    for (Step step : workflow.allSteps()) {
+      if (step instanceof Step.Task task
+          && (isRetriedCall(task.type(), task.options())
+              || task.undo().filter(it -> isRetriedCall(it.type(), it.options())).isPresent())) {
+        add(
+            "status 429 and 503 use up no attempts of retry for five minutes",
+            "accept it, or limit the time with a deadline");
+        return;
+      }
+    }
+  }
+
+  private boolean isRetriedCall(String type, Options options) {
+    return TaskText.isHttp(type)
+        && !options.isSet(Options.AT_MOST_ONCE)
+        && options
+            .retry()
+            .or(workflow.taskDefaults()::retry)
+            .filter(it -> it.attempts() > 1)
+            .isPresent();
   }
 
   private void findOptions() {

@@ -496,6 +496,12 @@ public enum EngineFeature {
   /** A plan escapes values in requests, and has the safe defaults of workflows and approvals. */
   SAFE_PLANS(13),
 
+  /** Status 429 and 503 use up no attempts of {@code retry} for five minutes. */
+  PATIENT_RETRIES(13),
+
+  /** A {@code Retry-After} holds back all tasks of its connection. */
+  CONNECTION_HOLDS(13),
+
   /** The id of a message counts within its topic, and a new Kafka topic needs a start time. */
   SAFE_SOURCES(13);
 

@@ -66,7 +66,8 @@ public final class InstanceLists {
     boolean isLimited =
         group.needsKey()
             || state.taskLimits.all().containsKey(group.type())
-            || state.connectionLimits.all().containsKey(group.connection());
+            || state.connectionLimits.all().containsKey(group.connection())
+            || state.ready.holds.holds(group.connection(), state.now);
     return new OldestTask(group.type(), isLimited, state.readyTimes.of(position).orElse(state.now));
   }
 

@@ -125,6 +125,21 @@ public record TaskPolicy(
    * @param entropy any random number
    */
   public long waitMillis(int failures, long entropy) {
+    return waitMillis(retry, failures, entropy);
+  }
+
+  /**
+   * Does the same after an answer that says that the server is busy. There can be more of them than
+   * attempts, so the delays beyond the attempts are at least the automatic ones.
+   */
+  public long busyWaitMillis(int failures, long entropy) {
+    long own = waitMillis(failures, entropy);
+    return failures < retry.attempts()
+        ? own
+        : Math.max(own, waitMillis(AUTOMATIC, failures, entropy));
+  }
+
+  private static long waitMillis(Options.Retry retry, int failures, long entropy) {
     long max = millisOrZero(retry.backoff().max());
     long wait = Math.min(millisOrZero(retry.backoff().first()), max);
     for (int i = 1; i < failures && wait < max && wait > 0; i++) {

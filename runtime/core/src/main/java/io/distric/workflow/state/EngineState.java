@@ -177,6 +177,7 @@ public final class EngineState {
           case SCHEDULES -> planned;
           case TASK_LIMITS -> taskLimits;
           case CONNECTION_LIMITS -> connectionLimits;
+          case CONNECTION_HOLDS -> ready.holds;
           case PARTNER_ANSWERS -> ready.partners;
           case PAUSES -> pauses;
           case VALUES -> values;
@@ -446,7 +447,7 @@ public final class EngineState {
   public LimitReasons limitReasons() {
     return new LimitReasons(
         taskLimits.reasons(ready::attempts, now),
-        connectionLimits.reasons(ready.connections::running, now),
+        ready.connectionReasons(now),
         ready.partners.reasons(),
         ready.claims(),
         unended.all());

@@ -6,12 +6,14 @@ import io.distric.workflow.state.queue.ReadyQueue;
 import io.distric.workflow.state.queue.TaskLane;
 import io.distric.workflow.state.queue.TaskLimits;
 import io.distric.workflow.state.queue.WaitingDemands;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
 /**
  * The tasks in the lanes of the ready queue that cannot start because of a limit of their type or
- * connection, see {@link TaskLimits}, or because their partner is held, see {@link PartnerUses}.
+ * connection, see {@link TaskLimits}, because of a {@code Retry-After}, or because their partner is
+ * held, see {@link PartnerUses}.
  *
  * @param plain number of those that could run on every worker with their type
  * @param special number of the others
@@ -23,13 +25,18 @@ record HeldTasks(int plain, int special, WaitingDemands demands, long until) {
 
   static HeldTasks of(EngineState state) {
     WaitingDemands demands = state.ready.demands();
+    List<String> heldConnections = state.ready.holds.held(state.now);
     if (demands.held().isEmpty()
+        && heldConnections.isEmpty()
         && state.taskLimits.all().isEmpty()
         && state.connectionLimits.all().isEmpty()) {
       return new HeldTasks(0, 0, demands, Long.MAX_VALUE);
     }
     Count count = new Count(state);
     state.connectionLimits.all().keySet().forEach(count::addConnection);
+    heldConnections.stream()
+        .filter(name -> !state.connectionLimits.all().containsKey(name))
+        .forEach(count::addConnection);
     state.ready.heldLanes().forEach(count::addPartner);
     state.taskLimits.all().keySet().forEach(count::addType);
     return new HeldTasks(
@@ -52,17 +59,22 @@ record HeldTasks(int plain, int special, WaitingDemands demands, long until) {
     }
 
     void addConnection(String name) {
-      int running = state.ready.connections.running(name);
-      int room = state.connectionLimits.room(name, running, state.now);
+      int room = state.ready.connectionRoom(name, state.now);
       connectionRooms.put(name, room);
       Map<ConnectionUses.Kind, Integer> waiting = state.ready.connections.waiting(name);
       if (room == 0 && !waiting.isEmpty()) {
-        until = Math.min(until, state.connectionLimits.opensAt(name, running, state.now));
+        until = Math.min(until, opensAt(name));
         waiting.forEach(
             (kind, held) ->
                 (kind.isPlain() ? plainByType : specialByType)
                     .merge(kind.type(), held, Integer::sum));
       }
+    }
+
+    private long opensAt(String name) {
+      return state.ready.holds.holds(name, state.now)
+          ? state.ready.holds.end(name)
+          : state.connectionLimits.opensAt(name, state.ready.connections.running(name), state.now);
     }
 
     void addPartner(TaskLane.Id lane, int tasks) {

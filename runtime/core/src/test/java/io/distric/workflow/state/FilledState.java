@@ -24,6 +24,7 @@ import io.distric.command.TaskLimit;
 import io.distric.dsl.ast.Options;
 import io.distric.dsl.match.Matches;
 import io.distric.dsl.value.Value;
+import io.distric.protocol.Assignment;
 import io.distric.task.api.TaskLog;
 import io.distric.workflow.EngineRig;
 import io.distric.workflow.PartitionEngine;
@@ -100,6 +101,7 @@ public final class FilledState {
     }
     useKey(round);
     answerAsBusyPartner(round);
+    holdConnection(round);
     if (level >= 8) {
       Erasure erasure = Erasure.of("e" + round, Erasure.Kind.LABEL, "customer", "c", "k", rig.now);
       var target = new ErasureTarget(ErasureTarget.Kind.MESSAGE, new UUID(rig.now, round));
@@ -133,6 +135,19 @@ public final class FilledState {
         rig.start("call", input);
       }
       rig.apply(EngineRig.completion(only(rig.start("call", input)), "{}"));
+    }
+  }
+
+  private void holdConnection(int round) {
+    if (level >= 13) {
+      String name = "ask" + round;
+      String ask =
+          "workflow NAME { task a: http.get { connection: \"NAME\" } with { retry: { attempts: 3 }"
+              + " } }";
+      rig.workflows.put(name, TestWorld.read(ask.replace("NAME", name)).getFirst());
+      Assignment task = only(rig.start(name, "{}"));
+      rig.apply(
+          new Command.FailTask(task.task(), 1, "http_4xx", "http_429", "busy", true, 5000, ""));
     }
   }
 

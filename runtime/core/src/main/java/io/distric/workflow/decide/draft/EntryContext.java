@@ -6,6 +6,7 @@ import io.distric.command.TaskOwners;
 import io.distric.workflow.plan.WorkflowLanguage;
 import io.distric.workflow.state.EngineState;
 import io.distric.workflow.state.Pauses;
+import io.distric.workflow.state.queue.ConnectionHolds;
 import java.util.Map;
 import java.util.function.LongSupplier;
 
@@ -21,6 +22,7 @@ import java.util.function.LongSupplier;
  * @param values the small values of the partition
  * @param definitions the versions of workflows
  * @param pauses the current pauses
+ * @param holds the connections that wait after a {@code Retry-After}
  * @param nextSequence returns the position of the next instance in the order of creation
  */
 public record EntryContext(
@@ -34,6 +36,7 @@ public record EntryContext(
     Map<String, byte[]> values,
     Definitions definitions,
     Pauses pauses,
+    ConnectionHolds holds,
     LongSupplier nextSequence,
     EffectRules.Choice rules) {
 
@@ -61,6 +64,7 @@ public record EntryContext(
         state.values.all(),
         state.definitions::get,
         state.pauses,
+        state.ready.holds,
         () -> state.nextSequence,
         rules);
   }
@@ -84,6 +88,7 @@ public record EntryContext(
         values,
         others,
         pauses,
+        holds,
         nextSequence,
         rules);
   }

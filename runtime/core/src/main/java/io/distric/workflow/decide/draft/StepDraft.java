@@ -57,6 +57,11 @@ public final class StepDraft {
     set(state().scheduled(values.readyAt(instance.now())));
   }
 
+  /** Moves the end of the time in which a ready task has to start. */
+  public void startBy(long time) {
+    set(state().scheduled(Objects.requireNonNull(state().scheduling()).dueAt(time)));
+  }
+
   /** Lets a running suspect keep no other tasks waiting. */
   public void endWatch() {
     set(state().scheduled(Objects.requireNonNull(state().scheduling()).dueAt(NEVER)));

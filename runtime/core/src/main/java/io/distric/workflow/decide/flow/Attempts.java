@@ -106,13 +106,22 @@ public final class Attempts {
         instance.has(EngineFeature.RETRY_BY_ERROR_CODE)
             ? policy.retries(cause.code(), exactCode, retryable && !mayHaveCompleted)
             : retryable && policy.retries(cause.code());
-    boolean repeats = fault.retry().orElse(verdict.repeats(instance, node, retryable, selected));
+    if (retryable) {
+      BusyServers.holdConnection(instance, ordinal, fault.retryAfterMillis());
+    }
+    long waitMillisMin = Math.min(fault.retryAfterMillis(), RETRY_AFTER_MILLIS_MAX);
+    boolean isFree = BusyServers.isFree(instance, ordinal, verdict, exactCode);
+    if (isFree) {
+      long wait = BusyServers.usePatience(instance, ordinal, entropy(instance, ordinal));
+      waitMillisMin = Math.max(waitMillisMin, wait);
+    }
+    boolean repeats =
+        fault.retry().orElse(isFree || verdict.repeats(instance, node, retryable, selected));
     if (!repeats || !allowsRetry(instance, ordinal)) {
       cause = Refusals.end(instance, node, verdict, cause);
     }
     if (repeats) {
-      retryOrFail(
-          instance, ordinal, cause, Math.min(fault.retryAfterMillis(), RETRY_AFTER_MILLIS_MAX));
+      retryOrFail(instance, ordinal, cause, waitMillisMin);
     } else {
       Flow.failed(instance, ordinal, cause);
     }
@@ -191,19 +200,18 @@ public final class Attempts {
   }
 
   private static boolean allowsRetry(InstanceDraft instance, int ordinal) {
-    int attemptsMax =
-        Math.min(
-            instance.header().policy(ordinal).retry().attempts(),
-            instance.context().limits().attemptsMax());
-    return instance.task(ordinal).failures() + 1 < attemptsMax && !startsOnce(instance, ordinal);
+    int failures = instance.task(ordinal).failures() + 1;
+    int counted = failures - BusyServers.patience(instance, ordinal).answers();
+    return counted < instance.header().policy(ordinal).retry().attempts()
+        && failures < instance.context().limits().attemptsMax()
+        && !startsOnce(instance, ordinal);
   }
 
   private static void retry(
       InstanceDraft instance, int ordinal, Event.Failure cause, long waitMillisMin) {
     int failures = instance.task(ordinal).failures() + 1;
-    long entropy =
-        Mix.mix(instance.context().seed() ^ instance.header().low, (long) ordinal << 32 | failures);
-    long wait = TimeOptions.policy(instance, ordinal).waitMillis(failures, entropy);
+    long wait =
+        TimeOptions.policy(instance, ordinal).waitMillis(failures, entropy(instance, ordinal));
     if (instance.has(EngineFeature.RETRY_AFTER)) {
       wait = Math.max(wait, waitMillisMin);
     }
@@ -211,6 +219,13 @@ public final class Attempts {
     if (wait == 0) {
       Steps.ready(instance, ordinal);
     }
+  }
+
+  /** Returns the random number for the jitter after the current attempt. */
+  private static long entropy(InstanceDraft instance, int ordinal) {
+    int failures = instance.task(ordinal).failures() + 1;
+    return Mix.mix(
+        instance.context().seed() ^ instance.header().low, (long) ordinal << 32 | failures);
   }
 
   /**

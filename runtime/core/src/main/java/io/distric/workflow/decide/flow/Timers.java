@@ -50,7 +50,9 @@ public final class Timers {
     if (task.stage() == TaskState.Stage.WAITING) {
       Steps.ready(instance, ordinal);
     } else if (task.stage() == TaskState.Stage.READY) {
-      Attempts.notStarted(instance, ordinal);
+      if (!BusyServers.extendsStart(instance, ordinal)) {
+        Attempts.notStarted(instance, ordinal);
+      }
     } else if (task.stage() == TaskState.Stage.RUNNING && task.mark() > instance.now()) {
       instance.step(ordinal).endWatch();
     } else if (task.stage() == TaskState.Stage.NESTED) {

@@ -110,7 +110,8 @@ public final class SchedulingValues {
         null,
         Long.MAX_VALUE,
         before.stops(),
-        before.partner());
+        before.partner(),
+        before.patience());
   }
 
   private Optional<Found> localityOfParent() {

@@ -3,6 +3,7 @@ package io.distric.workflow.state.codec;
 import io.distric.codec.WireReader;
 import io.distric.codec.WireWriter;
 import io.distric.dsl.ast.Locality;
+import io.distric.workflow.state.steps.Patience;
 import io.distric.workflow.state.steps.Scheduling;
 import io.distric.workflow.state.steps.SuspectTurn;
 import java.util.List;
@@ -14,6 +15,7 @@ final class SchedulingCodec {
   private static final int TURN = 1;
   private static final int STOPS = 2;
   private static final int PARTNER = 4;
+  private static final int PATIENCE = 8;
 
   private SchedulingCodec() {}
 
@@ -31,7 +33,8 @@ final class SchedulingCodec {
     out.u8(
         (turn == null ? 0 : TURN)
             + (values.stops().isEmpty() ? 0 : STOPS)
-            + (values.partner().isEmpty() ? 0 : PARTNER));
+            + (values.partner().isEmpty() ? 0 : PARTNER)
+            + (values.patience().answers() == 0 ? 0 : PATIENCE));
     if (turn != null) {
       out.signed(turn.group());
       out.signed(turn.team());
@@ -46,6 +49,10 @@ final class SchedulingCodec {
     }
     if (!values.partner().isEmpty()) {
       out.text(values.partner());
+    }
+    if (values.patience().answers() > 0) {
+      out.varint(values.patience().answers());
+      out.varint(values.patience().waitedMillis());
     }
   }
 
@@ -72,8 +79,9 @@ final class SchedulingCodec {
             null,
             0,
             List.of(),
-            "");
-    int flags = in.varintIn(0, TURN + STOPS + PARTNER);
+            "",
+            Patience.UNUSED);
+    int flags = in.varintIn(0, TURN + STOPS + PARTNER + PATIENCE);
     return values
         .with(
             (flags & TURN) == 0
@@ -81,7 +89,9 @@ final class SchedulingCodec {
                 : new SuspectTurn(in.signed(), in.signed(), in.varint(), count(in)))
         .dueAt(in.signed())
         .withStops((flags & STOPS) == 0 ? List.of() : in.list(1, in::signed))
-        .withPartner((flags & PARTNER) == 0 ? "" : in.text());
+        .withPartner((flags & PARTNER) == 0 ? "" : in.text())
+        .withPatience(
+            (flags & PATIENCE) == 0 ? Patience.UNUSED : new Patience(count(in), in.varint()));
   }
 
   static Locality readLocality(WireReader in) {

@@ -6,6 +6,7 @@ import io.distric.workflow.plan.TaskPolicy;
 import io.distric.workflow.state.collections.SortedTree;
 import io.distric.workflow.state.instance.KeyClaims;
 import io.distric.workflow.state.tables.InstanceTable;
+import io.distric.workflow.state.views.WaitingFor;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -44,6 +45,8 @@ public final class ReadyQueue {
   public final ClientUses clients = new ClientUses();
 
   public final ConnectionUses connections = new ConnectionUses();
+
+  public final ConnectionHolds holds = new ConnectionHolds();
 
   public final TypeCounts types = new TypeCounts();
 
@@ -401,8 +404,29 @@ public final class ReadyQueue {
     String type = lane.demand().type();
     return !isHeld(lane)
         && limits.room(type, attempts(type), now) > 0
-        && connectionLimits.room(lane.connection(), connections.running(lane.connection()), now)
-            > 0;
+        && connectionRoom(lane.connection(), now) > 0;
+  }
+
+  /** Returns how many more tasks of a connection can start. */
+  public int connectionRoom(String connection, long now) {
+    return holds.holds(connection, now)
+        ? 0
+        : connectionLimits.room(connection, connections.running(connection), now);
+  }
+
+  /** Returns the connections without room, each with the event for which its tasks wait. */
+  public Map<String, String> connectionReasons(long now) {
+    Map<String, String> reasons = connectionLimits.reasons(connections::running, now);
+    for (String name : holds.held(now)) {
+      String end = WaitingFor.time(holds.end(name));
+      reasons.put(
+          name,
+          "its turn: after a Retry-After, the connection '"
+              + name
+              + "' starts no task until "
+              + end);
+    }
+    return reasons;
   }
 
   /** Returns the next task of a lane, or null. Removes withdrawn tasks before it. */

@@ -35,6 +35,7 @@ public enum SnapshotSection {
   ERASURES(2 * 240 + 1),
   UNENDED_ATTEMPTS(2 * 41 + 1),
   PARTNER_ANSWERS(2 * 172 + 1),
+  CONNECTION_HOLDS(2 * 860 + 1),
   DEAD_LETTERS(2 * 4 + 1);
 
   /** The sections that follow the header. The header ends with the numbers of their elements. */

@@ -7,8 +7,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The values that decide where and when a task starts. Only tasks with computed options, a computed
- * host, stops or a {@link SuspectTurn} have them. Keys are hashes, so that they keep no data of
- * users.
+ * host, stops, used {@link Patience} or a {@link SuspectTurn} have them. Keys are hashes, so that
+ * they keep no data of users.
  *
  * @param locality replaces that of the policy, unless it is null. It can have no labels
  * @param startMillis longest wait for the start of an attempt; 0: no limit
@@ -29,10 +29,11 @@ public record Scheduling(
     @Nullable SuspectTurn turn,
     long due,
     List<Long> stops,
-    String partner) {
+    String partner,
+    Patience patience) {
 
   public static final Scheduling NONE =
-      new Scheduling(null, 0, 0, 0, 0, null, Long.MAX_VALUE, List.of(), "");
+      new Scheduling(null, 0, 0, 0, 0, null, Long.MAX_VALUE, List.of(), "", Patience.UNUSED);
 
   /**
    * Estimated memory with the entries in the ready queue, and that of a label without its texts.
@@ -42,19 +43,25 @@ public record Scheduling(
   private static final long LABEL_OVERHEAD = 400;
   private static final long STOP_BYTES = 24;
 
-  /** A task with only a partner needs no lane and no claim. */
+  /** A task with only a partner or used patience needs no lane and no claim. */
   private static final long PARTNER_OVERHEAD = 120;
 
   public Scheduling with(@Nullable SuspectTurn other) {
-    return new Scheduling(locality, startMillis, key, max, share, other, due, stops, partner);
+    return new Scheduling(
+        locality, startMillis, key, max, share, other, due, stops, partner, patience);
   }
 
   public Scheduling withStops(List<Long> workers) {
-    return new Scheduling(locality, startMillis, key, max, share, turn, due, workers, partner);
+    return new Scheduling(
+        locality, startMillis, key, max, share, turn, due, workers, partner, patience);
   }
 
   public Scheduling withPartner(String name) {
-    return new Scheduling(locality, startMillis, key, max, share, turn, due, stops, name);
+    return new Scheduling(locality, startMillis, key, max, share, turn, due, stops, name, patience);
+  }
+
+  public Scheduling withPatience(Patience used) {
+    return new Scheduling(locality, startMillis, key, max, share, turn, due, stops, partner, used);
   }
 
   /** Returns the values of a task that begins to wait. */
@@ -68,7 +75,8 @@ public record Scheduling(
   }
 
   public Scheduling dueAt(long time) {
-    return new Scheduling(locality, startMillis, key, max, share, turn, time, stops, partner);
+    return new Scheduling(
+        locality, startMillis, key, max, share, turn, time, stops, partner, patience);
   }
 
   /** Returns whether a running task keeps the other teams of its group waiting. */
@@ -77,7 +85,7 @@ public record Scheduling(
   }
 
   long bytes() {
-    if (!partner.isEmpty() && equals(NONE.withPartner(partner))) {
+    if (!equals(NONE) && equals(NONE.withPartner(partner).withPatience(patience))) {
       return PARTNER_OVERHEAD + partner.length();
     }
     long bytes = OVERHEAD + partner.length() + STOP_BYTES * stops.size();

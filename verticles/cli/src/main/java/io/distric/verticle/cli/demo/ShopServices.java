@@ -20,13 +20,15 @@ import java.util.random.RandomGenerator;
  */
 final class ShopServices implements AutoCloseable {
 
-  /** A task of the shop has three attempts, so three failures make a dead letter. */
+  /**
+   * A charge has one attempt and other tasks have three, so as many failures make a dead letter.
+   */
   private static final List<Outage> OUTAGES =
       List.of(
-          new Outage("/charges", 20, 3, 3, 503, "the payment provider is down for maintenance"),
+          new Outage("/charges", 20, 3, 1, 503, "the payment provider is down for maintenance"),
           new Outage("/labels", 30, 4, 3, 502, "the carrier does not answer"),
           new Outage("/mails", 45, 6, 1, 403, "the quota of the mail account is used up"),
-          new Outage("/charges", 8, 1, 1, 503, "the payment provider is busy"),
+          new Outage("/labels", 8, 1, 1, 503, "the carrier is busy"),
           new Outage("/refunds", 5, 2, 1, 409, "the card has expired"));
 
   private static final int REMEMBERED_MAX = 10_000;
