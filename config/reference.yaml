@@ -498,8 +498,9 @@ webhook:
   # and the time doubles with each one.
   retryDelayMax: 10m
   # How long to repeat an event that the receiver refuses with a status from 400 to 499, except
-  # 408, 425 and 429; then the next event is sent.
-  refusedMax: 1d
+  # 408, 425 and 429; then it is skipped, and the receiver gets a `stream.gap`. 0s: until an
+  # operator skips it.
+  refusedMax: 0s
 
 # The catalog of rules and workflows.
 catalog:
@@ -535,6 +536,9 @@ catalog:
   # Whether rules can contain MVEL code, `mvel("…")`. Allow this only if all authors are trusted.
   # All coordinators need the same value.
   mvel: false
+  # How long the audit log keeps each record. The newest 20 000 records, and many changes of the
+  # catalog and of keys, stay longer. All coordinators need the same value.
+  auditRetention: 400d
 
 # Settings of the gossip protocol, by which nodes detect which others are alive.
 gossip:

@@ -183,6 +183,32 @@ tests:
             exp_annotations: {summary: "2 webhooks cannot deliver their events"}
   - interval: 1m
     input_series:
+      - {series: 'distric_webhook_gap_entries{instance="a", webhook="3fa81c02"}', values: '40x5'}
+      - {series: 'distric_webhook_gap_entries{instance="b", webhook="3fa81c02"}', values: '40x5'}
+    alert_rule_test:
+      - eval_time: 2m
+        alertname: DistricWebhookSuspended
+        exp_alerts:
+          - exp_labels: {severity: critical, webhook: 3fa81c02}
+            exp_annotations: {summary: "webhook 3fa81c02 is suspended: the journal lacks its events of 40 log entries"}
+  - interval: 1m
+    input_series:
+      - {series: 'distric_history_full{instance="a"}', values: '1x5'}
+      - {series: 'distric_history_full{instance="b"}', values: '0x5'}
+      - {series: 'distric_audit_used{instance="a"}', values: '0.9x5'}
+    alert_rule_test:
+      - eval_time: 3m
+        alertname: DistricHistoryFull
+        exp_alerts:
+          - exp_labels: {severity: critical, instance: a}
+            exp_annotations: {summary: "a starts no workflows, because the history database lacks its full journal"}
+      - eval_time: 3m
+        alertname: DistricAuditLogFills
+        exp_alerts:
+          - exp_labels: {severity: warning}
+            exp_annotations: {summary: "the audit log is nearly full, and then drops records early"}
+  - interval: 1m
+    input_series:
       - {series: 'distric_catalog_folder_rejected{instance="a"}', values: '1x10'}
       - {series: 'distric_catalog_folder_skipped{instance="a"}', values: '0x10'}
       - {series: 'distric_catalog_folder_rejected{instance="b"}', values: '0x8 1 1'}

@@ -162,12 +162,28 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "the history database of {{ $labels.instance }} is {{ $value }} s behind"
+      - alert: DistricHistoryFull
+        expr: distric_history_full > 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} starts no workflows, because the history database lacks its full journal"
+      - alert: DistricAuditLogFills
+        expr: max by (namespace) (distric_audit_used) > 0.8
+        labels: {severity: warning}
+        annotations:
+          summary: "the audit log is nearly full, and then drops records early"
       - alert: DistricWebhookFails
         expr: max by (namespace) (distric_webhooks_failing) > 0
         for: 15m
         labels: {severity: warning}
         annotations:
           summary: "{{ $value }} webhooks cannot deliver their events"
+      - alert: DistricWebhookSuspended
+        expr: max by (namespace, webhook) (distric_webhook_gap_entries) > 0
+        labels: {severity: critical}
+        annotations:
+          summary: "webhook {{ $labels.webhook }} is suspended: the journal lacks its events of {{ $value }} log entries"
       - alert: DistricEndpointRefuses
         # Anybody can send a request that is not verified.
         expr: max by (namespace, endpoint, reason) (distric_endpoint_refusing{reason!="unverified"}) > 0

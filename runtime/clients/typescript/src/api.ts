@@ -1968,6 +1968,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/history/give-up": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Lets the journal delete the instances that the history database lacks at the moment, so that workflows start again */
+        post: operations["giveUpHistory"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/clock": {
         parameters: {
             query?: never;
@@ -2184,6 +2201,23 @@ export interface paths {
         put?: never;
         /** Sends events to a URL */
         post: operations["createWebhook"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/webhooks/{id}/skip": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Skips the event or gap at which a webhook waits; its receiver gets stream.gap instead */
+        post: operations["skipWebhookEvents"];
         delete?: never;
         options?: never;
         head?: never;
@@ -2409,7 +2443,7 @@ export interface paths {
         };
         /**
          * Lists changes by authors, operators and administrators, oldest first
-         * @description Lists the newest 20 000 records. With after or kind, the list also has the older changes of the catalog and of keys.
+         * @description Lists the records that have not expired. With after or kind, the list also has the older changes of the catalog and of keys.
          */
         get: operations["listAudit"];
         put?: never;
@@ -5123,10 +5157,10 @@ export interface components {
             created_at: string;
             created_by: string;
             /**
-             * @description stopped: the receiver has answered 410
+             * @description suspended: the journal lacks the next events; stopped: the receiver has answered 410
              * @enum {string}
              */
-            status: "active" | "failing" | "stopped";
+            status: "active" | "failing" | "suspended" | "stopped";
             /**
              * Format: date-time
              * @description time of the last successful request
@@ -5136,10 +5170,15 @@ export interface components {
             failures: number;
             /** Format: date-time */
             failing_since: string | null;
-            /** @description reason of the last failure */
+            /** @description reason of the last failure, or of the suspension */
             error: string | null;
             /** @description position of the next event */
             cursor: string;
+            /** @description only while it is suspended: the cursors before and after the missing events */
+            gap?: {
+                from: string;
+                to: string;
+            };
             /** @description signs the requests; only in the response to its creation */
             secret?: string;
         };
@@ -9450,6 +9489,33 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
+    giveUpHistory: {
+        parameters: {
+            query?: {
+                /** @description accepts the loss; without it, the request is refused */
+                accept_loss?: boolean;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The decision is stored */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        /** @description place of the change in the log */
+                        position: string;
+                    };
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
     getClock: {
         parameters: {
             query?: never;
@@ -9814,6 +9880,30 @@ export interface operations {
         };
         responses: {
             /** @description The webhook. Only this response contains its secret */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Webhook"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    skipWebhookEvents: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description webhook_id */
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The webhook before the skip */
             200: {
                 headers: {
                     [name: string]: unknown;

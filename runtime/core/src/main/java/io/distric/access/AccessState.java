@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -21,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  *     write it
  * @param approvals approval of catalog changes by a second person
  * @param logins logouts, and the names of people
- * @param archive changes that are older than the records in {@code audit}
+ * @param archive records that are older than those in {@code audit}
  * @param namespaceList the namespaces; empty in the state of a namespace other than {@code default}
  * @param revocations revoked certificates; also empty there
  */
@@ -34,7 +35,7 @@ public record AccessState(
     NamespaceList namespaceList,
     Revocations revocations) {
 
-  /** Maximum size of {@code audit}. A constant, because all replicas must behave the same. */
+  /** Number of the newest audit records that never expire. All replicas must have the same. */
   public static final int AUDIT_MAX = 20_000;
 
   /** No keys and no records. */
@@ -95,28 +96,54 @@ public record AccessState(
     return audit.isEmpty() ? 1 : audit.getLast().number() + 1;
   }
 
-  /** Adds a record to the audit log, and archives or removes the oldest one if the log is full. */
+  /** Adds a record to the audit log, and moves the oldest ones to the archive. */
   public AccessState with(AuditRecord record) {
     List<AuditRecord> records = new ArrayList<>(audit);
     records.add(record);
-    AuditArchive older =
-        records.size() > AUDIT_MAX
-            ? archive.with(records.removeFirst(), namespaceList.isUsed())
-            : archive;
+    boolean shared = namespaceList.isUsed();
+    AuditArchive older = archive;
+    if (archive.retentionMillis() == 0 && records.size() > AUDIT_MAX) {
+      older = archive.with(records.removeFirst(), shared);
+    } else if (records.size() >= AUDIT_MAX + AuditPage.RECORDS) {
+      List<AuditRecord> oldest = records.subList(0, AuditPage.RECORDS);
+      older = archive.with(AuditPage.of(oldest));
+      oldest.clear();
+    }
+    older = older.retained(record.when(), shared);
     return new AccessState(tokens, records, approvals, logins, older, namespaceList, revocations);
   }
 
   /** Returns all stored records of the audit log, the oldest first. */
   public Stream<AuditRecord> auditWithArchive() {
-    return Stream.concat(archive.records().stream(), audit.stream());
+    return auditAfter(0, true);
+  }
+
+  /**
+   * Returns the audit records after a number, the oldest first. Decompresses one page at a time.
+   *
+   * @param withChanges whether to begin with the expired changes, which have gaps between them
+   */
+  public Stream<AuditRecord> auditAfter(long number, boolean withChanges) {
+    List<Supplier<List<AuditRecord>>> parts = new ArrayList<>();
+    if (withChanges) {
+      parts.add(archive::records);
+    }
+    archive.pages().stream().filter(it -> it.last() > number).forEach(it -> parts.add(it::records));
+    parts.add(this::audit);
+    return parts.stream().flatMap(it -> it.get().stream()).filter(it -> it.number() > number);
+  }
+
+  /** Returns the audit records that have details and are in no page. */
+  public Stream<AuditRecord> unpagedWithDetails() {
+    return Stream.concat(archive.records().stream(), audit.stream())
+        .filter(it -> !it.details().isEmpty());
   }
 
   /** Replaces the details of some records, which are given by their numbers. */
   public AccessState withDetails(Map<Long, AuditDetails> details) {
     UnaryOperator<AuditRecord> changed =
         it -> details.containsKey(it.number()) ? it.with(details.get(it.number())) : it;
-    AuditArchive older =
-        new AuditArchive(archive.open(), archive.records().stream().map(changed).toList());
+    AuditArchive older = archive.changed(details.keySet(), changed);
     return new AccessState(
         tokens,
         audit.stream().map(changed).toList(),
@@ -196,7 +223,10 @@ public record AccessState(
                 .collect(Collectors.toMap(it -> it, _ -> AuditDetails.NONE)));
       }
       case TokenChange.OpenArchive _ -> {
-        return with(new AuditArchive(true, archive.records()));
+        return with(archive.withPages(archive.retentionMillis(), archive.pages()));
+      }
+      case TokenChange.RetainAudit(long millis) -> {
+        return with(archive.withPages(millis, archive.pages()));
       }
       case TokenChange.EndLogin end -> {
         return with(logins.with(end.logout(), end.when()));

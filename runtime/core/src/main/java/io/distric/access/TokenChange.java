@@ -9,7 +9,14 @@ public sealed interface TokenChange {
   default boolean isAudited() {
     return switch (this) {
       case None _, Detailed _, Create _, Revoke _, RevokeCertificates _, OfNamespace _ -> true;
-      case Use _, EndLogin _, NamePerson _, OpenArchive _, CopyRecords _, EraseDetails _ -> false;
+      case Use _,
+          EndLogin _,
+          NamePerson _,
+          OpenArchive _,
+          RetainAudit _,
+          CopyRecords _,
+          EraseDetails _ ->
+          false;
     };
   }
 
@@ -28,6 +35,9 @@ public sealed interface TokenChange {
 
   /** The {@link AuditArchive} begins to take records. */
   record OpenArchive() implements TokenChange {}
+
+  /** The {@link AuditArchive} keeps all records for a time, which is positive. */
+  record RetainAudit(long millis) implements TokenChange {}
 
   /** A client gets a new key. Its other keys stay valid. */
   record Create(Token token) implements TokenChange {}

@@ -25,12 +25,8 @@ public record UncopiedRecords(List<AuditRecord> records, boolean restored, Strin
     boolean restored = isRestored(own, position);
     List<AuditRecord> records =
         batch(
-            own.auditWithArchive()
-                .dropWhile(
-                    record ->
-                        restored
-                            ? record.when() <= position.when()
-                            : record.number() <= position.number())
+            own.auditAfter(restored ? 0 : position.number(), true)
+                .dropWhile(record -> restored && record.when() <= position.when())
                 .limit(RECORDS_MAX)
                 .toList());
     if (records.isEmpty()) {

@@ -162,11 +162,14 @@ public final class CatalogService implements AutoCloseable {
             level);
     this.freshness = new LogFreshness(group, System::nanoTime);
     reference.setBehind(() -> !freshness.isComplete() || !isActive());
-    this.access = new AccessService(machine, group, proposer, clock, freshness, level);
+    this.access =
+        new AccessService(
+            machine, group, proposer, clock, freshness, level, config.catalog().auditRetention());
     this.writing = QueueThreads.bounded("catalog-write", config.catalog().writesQueuedMax());
     this.loading = QueueThreads.repeating("catalog-load");
     this.writes = registry.timer(Metrics.CATALOG_WRITE);
     gauges(registry);
+    registry.gauge(Metrics.AUDIT_USED, machine, it -> it.access().archive().used());
     machine.listen(this::askForLoad, this::caughtUp);
   }
 

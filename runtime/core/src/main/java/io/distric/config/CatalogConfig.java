@@ -25,6 +25,8 @@ import java.time.Duration;
  *     client gets a response with {@code "outcome": "unknown"}
  * @param mvel whether rules can contain MVEL code, {@code mvel("…")}. Allow this only if all
  *     authors are trusted. All coordinators need the same value
+ * @param auditRetention how long the audit log keeps each record. The newest 20 000 records, and
+ *     many changes of the catalog and of keys, stay longer. All coordinators need the same value
  */
 public record CatalogConfig(
     @Default("") String dir,
@@ -38,7 +40,8 @@ public record CatalogConfig(
     @Default("512Ki") int entryBytesMax,
     @Default("16") int writesQueuedMax,
     @Default("60s") Duration writeTimeout,
-    @Default("false") boolean mvel) {
+    @Default("false") boolean mvel,
+    @Default("400d") Duration auditRetention) {
 
   /**
    * Memory for each byte of a body. The body exists as received parts, as one array and as text.
@@ -63,6 +66,7 @@ public record CatalogConfig(
             "must be at most half of catalog.entryBytesMax")
         .positive("writesQueuedMax", writesQueuedMax)
         .positive("writeTimeout", writeTimeout)
+        .positive("auditRetention", auditRetention)
         .verify();
   }
 

@@ -74,7 +74,7 @@ enum Inheritance {
       stream: connectionsMax subscriptionsMax stallTimeout pageEvents pagesInflightMax
       webhook: countMax timeout retryDelayMax refusedMax
       catalog: debounce versionsKept sourceBytesMax rescanInterval blobBytes writesQueuedMax
-      catalog: writeTimeout dirAcceptsEffects
+      catalog: writeTimeout dirAcceptsEffects auditRetention
       """),
 
   /**

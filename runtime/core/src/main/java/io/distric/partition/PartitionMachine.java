@@ -235,6 +235,11 @@ public final class PartitionMachine implements LogMachine {
     engine.outdateFiles();
   }
 
+  /** See {@link EventJournal#isOverfull}. */
+  public boolean hasOverfullJournal() {
+    return journal.isOverfull();
+  }
+
   /**
    * Returns the limits of the journal and the history database on a node. Empty while the state is
    * older than the journal, whose later events can have been stored under higher limits. Blocks, so

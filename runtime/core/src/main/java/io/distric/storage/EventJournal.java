@@ -100,6 +100,14 @@ public interface EventJournal extends AutoCloseable {
     }
   }
 
+  /**
+   * Returns whether the events that the history database lacks exceed the size limit, so that no
+   * workflow may start. Never blocks.
+   */
+  default boolean isOverfull() {
+    return false;
+  }
+
   /** Why the journal accepts no more batches; empty if it works. */
   default String failure() {
     return "";

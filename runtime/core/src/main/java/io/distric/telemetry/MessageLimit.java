@@ -27,6 +27,8 @@ public enum MessageLimit {
   OPEN_BYTES("coordinate.openBytesMax"),
   /** Dead letters, with {@code coordinate.keepDeadLetters}. */
   DEAD_LETTERS("coordinate.deadLetterBytesMax"),
+  /** Events that the history database still lacks. */
+  HISTORY("journal.retentionBytes"),
   /** Another partition has not told whether it has used a key of {@code once}. */
   PARTITIONS("coordinate.partitions"),
   /** Free space on the disk. */

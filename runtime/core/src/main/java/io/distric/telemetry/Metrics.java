@@ -318,6 +318,9 @@ public final class Metrics {
   /** Gauge: webhooks whose requests have failed for a minute or more. */
   public static final String WEBHOOKS_FAILING = "distric.webhooks.failing";
 
+  /** Gauge: log entries whose events a suspended webhook lacks, by tag {@link #WEBHOOK}. */
+  public static final String WEBHOOK_GAP = "distric.webhook.gap.entries";
+
   /** Counter: requests of webhooks, by tag {@link #STATUS}. */
   public static final String WEBHOOK_REQUESTS = "distric.webhook.requests";
 
@@ -419,6 +422,12 @@ public final class Metrics {
 
   /** Gauge: how far the history database is behind the event journal, in seconds. */
   public static final String HISTORY_LAG = "distric.history.lag";
+
+  /** Gauge: partitions that refuse starts, because the history database lacks too much. */
+  public static final String HISTORY_FULL = "distric.history.full";
+
+  /** Gauge: the used part of the audit log, from 0 to 1; a full log drops records early. */
+  public static final String AUDIT_USED = "distric.audit.used";
 
   /** Gauge: log entries whose ended instances will never be in the history database. */
   public static final String HISTORY_LOST = "distric.history.lost";
@@ -539,6 +548,9 @@ public final class Metrics {
 
   /** Tag: status or result. */
   public static final String STATUS = "status";
+
+  /** Tag: id of the webhook. */
+  public static final String WEBHOOK = "webhook";
 
   /** Tag: name of the endpoint. */
   public static final String ENDPOINT = "endpoint";

@@ -1,5 +1,7 @@
 package io.distric.webhook;
 
+import io.distric.api.CloudEventJson;
+import io.distric.api.ClusterCursors;
 import io.distric.api.Cursor;
 import io.distric.codec.JsonText;
 import io.distric.command.Command;
@@ -10,13 +12,20 @@ import io.distric.job.Jobs;
 import io.distric.job.NextRound;
 import io.distric.protocol.Assignment;
 import io.distric.protocol.TaskReferences;
+import io.distric.storage.EventJournal;
 import io.distric.task.run.TaskRunner;
+import io.distric.webhook.Obstacle.Kind;
+import io.distric.webhook.WebhookEvents.AtGap;
+import io.distric.webhook.WebhookEvents.Span;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -28,8 +37,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends the events of a webhook one after the other, and repeats failed requests. Confined to its
- * job; the status is for all threads.
+ * Sends the events of a webhook one after the other, and repeats failed requests. It waits at a gap
+ * until an operator skips it. Confined to its job, except for the status and the skips.
  */
 final class WebhookDelivery implements Jobs.Round, WebhookEvents.Receiver {
 
@@ -40,6 +49,15 @@ final class WebhookDelivery implements Jobs.Round, WebhookEvents.Receiver {
   private static final int DOUBLINGS_MAX = 20;
   private static final String GONE = "http_410";
 
+  /** A suspended webhook reads again after this time, because a gap can be filled. */
+  private static final Duration GAP_PAUSE = Duration.ofMinutes(1);
+
+  /**
+   * A webhook that begins at the oldest event gets this time to outrun the retention. Meanwhile it
+   * passes further gaps, until a request fails or it has caught up.
+   */
+  private static final long HEAD_START_MILLIS = Duration.ofMinutes(1).toMillis();
+
   private final Webhook webhook;
   private final WebhookConfig config;
   private final Function<Cursor, WebhookEvents> open;
@@ -49,7 +67,18 @@ final class WebhookDelivery implements Jobs.Round, WebhookEvents.Receiver {
 
   private final Requests requests;
   private final InstantSource clock;
+  private final Semaphore skipChanged = new Semaphore(0);
   private volatile WebhookStatus status;
+  private volatile @Nullable Obstacle skip;
+  private long headStartUntil;
+
+  /** The end of the attempts to send an event. */
+  private enum Outcome {
+    /** The receiver has the event, or the event was erased or has expired. */
+    DONE,
+    SKIPPED,
+    GONE
+  }
 
   /**
    * How requests are sent.
@@ -57,8 +86,13 @@ final class WebhookDelivery implements Jobs.Round, WebhookEvents.Receiver {
    * @param tasks runs the task {@code http.post}
    * @param threads threads for the requests
    * @param counter gets the result of each request: whether it has succeeded
+   * @param cursors writes the cursors of a {@code stream.gap}
    */
-  record Requests(TaskRunner tasks, ExecutorService threads, Consumer<Boolean> counter) {}
+  record Requests(
+      TaskRunner tasks,
+      ExecutorService threads,
+      Consumer<Boolean> counter,
+      ClusterCursors cursors) {}
 
   WebhookDelivery(
       Webhook webhook,
@@ -74,10 +108,22 @@ final class WebhookDelivery implements Jobs.Round, WebhookEvents.Receiver {
     this.clock = clock;
     this.open = events;
     this.events = reader();
+    List<Cursor.Position> first = Cursor.parse(status.cursor()).orElseThrow().positions();
+    if (first.stream().anyMatch(it -> it.index() == EventJournal.START)) {
+      headStartUntil = clock.millis() + HEAD_START_MILLIS;
+    }
   }
 
   WebhookStatus status() {
     return status;
+  }
+
+  /** Takes the last obstacle that an operator has skipped. */
+  void skip(@Nullable Obstacle latest) {
+    if (!Objects.equals(latest, skip)) {
+      skip = latest;
+      skipChanged.release();
+    }
   }
 
   /** Delivers a page of events. */
@@ -90,6 +136,9 @@ final class WebhookDelivery implements Jobs.Round, WebhookEvents.Receiver {
     events = null;
     boolean more = reader.read(this);
     events = reader;
+    if (!more) {
+      headStartUntil = 0;
+    }
     return more ? NextRound.AT_ONCE : IDLE;
   }
 
@@ -99,53 +148,114 @@ final class WebhookDelivery implements Jobs.Round, WebhookEvents.Receiver {
 
   @Override
   public void skipped(String next) {
-    status = status.withCursor(next);
+    status = status.movedTo(next);
   }
 
   @Override
-  public boolean take(String id, String event, String next, BooleanSupplier exists)
+  public boolean take(String id, String event, Span span, BooleanSupplier exists)
       throws InterruptedException {
+    return switch (repeat(id, event, Kind.EVENT, span, exists)) {
+      case DONE -> true;
+      case SKIPPED -> announce(span);
+      case GONE -> false;
+    };
+  }
+
+  @Override
+  public AtGap miss(Span gap, String reason) throws InterruptedException {
+    long now = clock.millis();
+    if (isSkipped(new Obstacle(Kind.GAP, gap.at()))) {
+      headStartUntil = now + HEAD_START_MILLIS;
+    }
+    if (now < headStartUntil) {
+      LOG.warn("Webhook {} skips a gap: {}", webhook.id(), reason);
+      return announce(gap) ? AtGap.PASS : AtGap.STOP;
+    }
+    if (!status.isSuspended()) {
+      LOG.error(
+          "Webhook {} is suspended: {}. To go on without them, run 'distric webhook skip {}'",
+          webhook.id(),
+          reason,
+          webhook.id());
+    }
+    status = status.suspended(now, gap, reason);
+    pause(GAP_PAUSE.toMillis());
+    return AtGap.READ_AGAIN;
+  }
+
+  /** Sends a {@code stream.gap} in place of some events. Returns false if the receiver is gone. */
+  private boolean announce(Span gap) throws InterruptedException {
+    String to = requests.cursors.stored(gap.to());
+    String id = "gap-" + to;
+    String notice = CloudEventJson.gap(id, requests.cursors.stored(gap.from()), to);
+    if (repeat(id, notice, Kind.NOTICE, gap, () -> true) == Outcome.GONE) {
+      return false;
+    }
+    status = status.movedTo(gap.to());
+    return true;
+  }
+
+  private Outcome repeat(String id, String event, Kind kind, Span span, BooleanSupplier exists)
+      throws InterruptedException {
+    Obstacle obstacle = new Obstacle(kind, span.at());
     long begin = clock.millis();
-    for (int attempt = 1; ; attempt++) {
+    for (int attempt = 1; !isSkipped(obstacle); attempt++) {
       Command report = send(id, event, attempt);
       long now = clock.millis();
+      requests.counter.accept(!(report instanceof Command.FailTask));
       if (!(report instanceof Command.FailTask failure)) {
-        requests.counter.accept(true);
-        status = status.delivered(now, next);
-        return true;
+        status = WebhookStatus.active(span.to(), now);
+        return Outcome.DONE;
       }
-      requests.counter.accept(false);
-      String reason = Webhook.withoutSecrets(failure.message());
-      boolean gone = failure.exactCode().equals(GONE);
-      if (status.failures() == 0 || gone) {
-        LOG.warn(
-            "Sending an event to webhook {} failed: {}. {}",
-            webhook.id(),
-            reason,
-            gone
-                ? "The webhook gets no more events. To continue, create a new one"
-                : "The request is repeated");
+      note(failure, obstacle, span);
+      if (status.gone()) {
+        return Outcome.GONE;
       }
-      status = status.failed(now, reason, gone);
-      if (gone) {
-        return false;
+      if (isRefusedTooLong(failure, now - begin)) {
+        break;
       }
-      boolean refused = !failure.retryable() && failure.exactCode().startsWith("http_4");
-      if (refused && now - begin >= config.refusedMax().toMillis()) {
-        LOG.warn(
-            "Webhook {} skips the event {}, which its receiver has refused for {}: {}",
-            webhook.id(),
-            id,
-            Times.spell(config.refusedMax()),
-            reason);
-        status = status.withCursor(next);
-        return true;
-      }
-      TimeUnit.MILLISECONDS.sleep(delay(attempt, failure.retryAfterMillis()));
+      pause(delay(attempt, failure.retryAfterMillis()));
       if (!exists.getAsBoolean()) {
-        return true;
+        return Outcome.DONE;
       }
     }
+    LOG.warn("Webhook {} skips the event {}", webhook.id(), id);
+    return Outcome.SKIPPED;
+  }
+
+  /** The skip of a {@code stream.gap} includes its events, which a new leader reads again. */
+  private boolean isSkipped(Obstacle obstacle) {
+    var _ = skipChanged.drainPermits();
+    Obstacle latest = skip;
+    return obstacle.equals(latest) || new Obstacle(Kind.NOTICE, obstacle.at()).equals(latest);
+  }
+
+  private void note(Command.FailTask failure, Obstacle obstacle, Span span) {
+    String reason = Webhook.withoutSecrets(failure.message());
+    boolean gone = failure.exactCode().equals(GONE);
+    if (status.failures() == 0 || gone) {
+      LOG.warn(
+          "Sending an event to webhook {} failed: {}. {}",
+          webhook.id(),
+          reason,
+          gone
+              ? "The webhook gets no more events. To continue, create a new one"
+              : "The request is repeated");
+    }
+    headStartUntil = 0;
+    status = status.withCursor(span.from()).failed(clock.millis(), obstacle, reason, gone);
+  }
+
+  private boolean isRefusedTooLong(Command.FailTask failure, long millis) {
+    return config.refusedMax().isPositive()
+        && millis >= config.refusedMax().toMillis()
+        && !failure.retryable()
+        && failure.exactCode().startsWith("http_4");
+  }
+
+  /** Waits for some time, or until an operator skips. */
+  private void pause(long millis) throws InterruptedException {
+    var _ = skipChanged.tryAcquire(millis, TimeUnit.MILLISECONDS);
   }
 
   /** Returns the time before the next attempt. It doubles each time, and varies by a quarter. */

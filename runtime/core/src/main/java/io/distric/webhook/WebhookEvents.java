@@ -29,7 +29,7 @@ final class WebhookEvents {
   /** An older page is read again, because its events may have been erased or have expired. */
   private static final long PAGE_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(100);
 
-  /** How long missing events can be copied from other coordinators before they are skipped. */
+  /** How long missing events can be copied from other coordinators before they are a gap. */
   private static final int FILL_SECONDS_MAX = 60;
 
   private final String webhook;
@@ -62,6 +62,22 @@ final class WebhookEvents {
     }
   }
 
+  /**
+   * One event, or some missing events of one partition.
+   *
+   * @param at position of the first event
+   * @param from cursor before them, as the cluster stores it
+   * @param to cursor after them
+   */
+  record Span(Position at, String from, String to) {}
+
+  /** The way in which a read goes on at a gap. */
+  enum AtGap {
+    PASS,
+    READ_AGAIN,
+    STOP
+  }
+
   /** Receives events. */
   interface Receiver {
     /**
@@ -69,12 +85,14 @@ final class WebhookEvents {
      *
      * @param id id of the event, the same whenever it is read
      * @param event the event as a CloudEvent in JSON
-     * @param next cursor after the event
      * @param exists returns false if the event was erased or has expired since it was read
      * @return false if no more events should come
      */
-    boolean take(String id, String event, String next, BooleanSupplier exists)
+    boolean take(String id, String event, Span span, BooleanSupplier exists)
         throws InterruptedException;
+
+    /** Learns that the journal lacks the next events. Blocks until the read should go on. */
+    AtGap miss(Span gap, String reason) throws InterruptedException;
 
     /** All events before a cursor were delivered, or were not selected. */
     void skipped(String next);
@@ -107,28 +125,37 @@ final class WebhookEvents {
 
   private boolean read(int partition, long last, Receiver receiver) throws InterruptedException {
     EventJournal journal = journals.get(partition);
-    long from = next[partition].index();
-    List<EventBatch> page;
-    try {
-      page = journal.readAt(from, PAGE_EVENTS);
-    } catch (EventJournal.GapException gap) {
-      // Events that retention has deleted are not copied.
-      long missing = from == EventJournal.START ? gap.from() : from;
-      boolean copied = awaitCopy(journal, missing) && missing >= journal.firstIndex();
-      return copied || skipTo(partition, gap.to(), receiver);
-    } catch (ClosedByInterruptException stopped) {
-      throw new InterruptedException();
-    } catch (IOException | RuntimeException e) {
-      LOG.error(
-          "Webhook {} skips the events of partition {} from index {} to {}, because the journal"
-              + " cannot be read. Its receiver gets an event stream.gap instead. Check the disk",
-          webhook,
-          partition,
-          from,
-          last,
-          e);
-      return skipTo(partition, last + 1, receiver);
+    AtGap answer = AtGap.READ_AGAIN;
+    while (answer == AtGap.READ_AGAIN) {
+      long from = next[partition].index();
+      List<EventBatch> page;
+      try {
+        page = journal.readAt(from, PAGE_EVENTS);
+      } catch (EventJournal.GapException gap) {
+        // Events that retention has deleted are not copied.
+        long missing = from == EventJournal.START ? gap.from() : from;
+        boolean copied = awaitCopy(journal, missing) && missing >= journal.firstIndex();
+        answer = copied ? AtGap.PASS : miss(partition, gap.to(), "the journal lacks", receiver);
+        continue;
+      } catch (ClosedByInterruptException stopped) {
+        throw new InterruptedException();
+      } catch (IOException | RuntimeException e) {
+        LOG.error(
+            "Webhook {} cannot read the journal of partition {} from index {}. Check the disk",
+            webhook,
+            partition,
+            from,
+            e);
+        answer = miss(partition, last + 1, "the node cannot read", receiver);
+        continue;
+      }
+      return deliver(partition, page, last, receiver);
     }
+    return answer == AtGap.PASS;
+  }
+
+  private boolean deliver(int partition, List<EventBatch> page, long last, Receiver receiver)
+      throws InterruptedException {
     long began = System.nanoTime();
     for (EventBatch batch : page) {
       Position start = next[partition];
@@ -154,12 +181,14 @@ final class WebhookEvents {
       throws InterruptedException {
     int partition = batch.partition();
     Event event = batch.events().get(ordinal);
-    next[partition] = new Position(partition, batch.index(), ordinal + 1);
+    Position after = new Position(partition, batch.index(), ordinal + 1);
+    next[partition] = after;
     if (event instanceof Event.Removed || !types.includes(EventJson.type(event))) {
       return true;
     }
     String id = cursors.after(partition, batch.index(), ordinal);
-    return receiver.take(id, CloudEventJson.of(id, event), cursor(), () -> exists(batch, ordinal));
+    Span span = span(new Position(partition, batch.index(), ordinal), after);
+    return receiver.take(id, CloudEventJson.of(id, event), span, () -> exists(batch, ordinal));
   }
 
   private boolean exists(EventBatch batch, int ordinal) {
@@ -191,12 +220,28 @@ final class WebhookEvents {
     return false;
   }
 
-  /** Tells the receiver that it misses the events up to an index. */
-  private boolean skipTo(int partition, long index, Receiver receiver) throws InterruptedException {
-    String from = cursors.text(List.of(next));
-    next[partition] = new Position(partition, index, 0);
-    String to = cursors.text(List.of(next));
-    return receiver.take(
-        "gap-" + to, CloudEventJson.gap("gap-" + to, from, to), cursor(), () -> true);
+  /** Tells the receiver that it misses the events before an index. */
+  private AtGap miss(int partition, long index, String fault, Receiver receiver)
+      throws InterruptedException {
+    Position first = next[partition];
+    Position after = new Position(partition, index, 0);
+    String reason =
+        "%s the unsent events of log entries %d to %d in partition %d"
+            .formatted(fault, Math.max(1, first.index()), index - 1, partition);
+    AtGap answer = receiver.miss(span(first, after), reason);
+    if (answer == AtGap.PASS) {
+      next[partition] = after;
+    }
+    return answer;
+  }
+
+  private Span span(Position first, Position after) {
+    return new Span(first, cursorWith(first), cursorWith(after));
+  }
+
+  private String cursorWith(Position position) {
+    Position[] all = next.clone();
+    all[position.partition()] = position;
+    return Cursor.of(all).text();
   }
 }

@@ -13,6 +13,8 @@ import io.distric.task.run.TaskRunner;
 import io.distric.telemetry.LogNamespace;
 import io.distric.telemetry.Metrics;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.MultiGauge;
+import io.micrometer.core.instrument.Tags;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -51,6 +53,7 @@ public final class Webhooks {
           LogNamespace.inheriting(Thread.ofVirtual().name("distric-webhook-", 0).factory()));
   private final InstantSource clock;
   private final Jobs jobs;
+  private final MultiGauge gaps;
   private final Map<String, Running> running = new ConcurrentSkipListMap<>();
 
   /** Ends the deliveries that a late check starts after {@link #close}. */
@@ -104,7 +107,9 @@ public final class Webhooks {
                         Metrics.WEBHOOK_REQUESTS,
                         Metrics.STATUS,
                         succeeded ? "delivered" : "failed")
-                    .increment());
+                    .increment(),
+            cursors);
+    gaps = MultiGauge.builder(Metrics.WEBHOOK_GAP).register(registry);
     registry.gauge(Metrics.WEBHOOKS_FAILING, this, Webhooks::failing);
   }
 
@@ -114,13 +119,32 @@ public final class Webhooks {
     return (int)
         Webhook.all(values).values().stream()
             .map(webhook -> WebhookStatus.of(webhook, values))
+            .filter(it -> !it.isSuspended())
             .filter(
                 it -> it.gone() || it.failures() > 0 && now - it.failingSince() > FAILING_MILLIS)
             .count();
   }
 
+  /** Updates the metric of suspended webhooks. It shows the stored state, on each coordinator. */
+  private void showGaps() {
+    SortedMap<String, byte[]> values = table.values();
+    gaps.register(
+        Webhook.all(values).values().stream()
+            .filter(webhook -> WebhookStatus.of(webhook, values).isSuspended())
+            .<MultiGauge.Row<?>>map(this::gap)
+            .toList());
+  }
+
+  private MultiGauge.Row<?> gap(Webhook webhook) {
+    return MultiGauge.Row.of(
+        Tags.of(Metrics.WEBHOOK, webhook.id()),
+        table,
+        it -> WebhookStatus.of(webhook, it.values()).gapEntries());
+  }
+
   /** Starts and stops deliveries, and stores their status. Call this several times a second. */
   public void check() throws InterruptedException {
+    showGaps();
     if (!table.leads() || config.countMax() == 0 || Hold.isIn(table.values())) {
       stopAllExcept(Map.of());
       return;
@@ -129,23 +153,24 @@ public final class Webhooks {
     SortedMap<String, Webhook> wanted = Webhook.all(values);
     stopAllExcept(wanted);
     for (Webhook webhook : wanted.values()) {
-      running.computeIfAbsent(
-          webhook.id(), id -> start(webhook, WebhookStatus.of(webhook, values)));
+      Running each = running.computeIfAbsent(webhook.id(), _ -> start(webhook, values));
+      each.delivery.skip(Obstacle.skipped(webhook.id(), values));
     }
     if (System.nanoTime() - savedNanos > SAVE_NANOS) {
       save(System.nanoTime() - positionsSavedNanos > POSITION_NANOS);
     }
   }
 
-  private Running start(Webhook webhook, WebhookStatus status) {
+  private Running start(Webhook webhook, SortedMap<String, byte[]> values) {
     WebhookDelivery delivery =
         new WebhookDelivery(
             webhook,
-            status,
+            WebhookStatus.of(webhook, values),
             config,
             from -> new WebhookEvents(webhook.id(), journals, cursors, webhook.types(), from),
             requests,
             clock);
+    delivery.skip(Obstacle.skipped(webhook.id(), values));
     return new Running(
         webhook,
         delivery,

@@ -8,6 +8,8 @@ import io.distric.storage.contract.TestHistory;
 import io.distric.verticle.launch.Node;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -40,7 +42,7 @@ final class NodeHistoryTest {
   @Test
   void shouldListInstancesOfTheDatabase() throws Exception {
     // given
-    Node node = start();
+    Node node = start(Map.of("history.store", "rocksdb"));
     try {
       for (int n = 1; n <= 20; n++) {
         send(node, "POST", "/api/v1/messages?wait=result", "{\"n\":" + n + "}");
@@ -62,25 +64,67 @@ final class NodeHistoryTest {
     }
   }
 
+  @Test
+  void shouldRefuseStartsInsteadOfDeletingInstancesUntilTheyAreGivenUp() throws Exception {
+    // given: a database that never answers, and a full journal
+    try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
+      Node node =
+          start(
+              Map.of(
+                  "history.store", "postgresql",
+                  "history.url", "postgresql://me@127.0.0.1:" + silent.getLocalPort() + "/db",
+                  "journal.segmentBytes", "64Ki",
+                  "journal.retentionBytes", "64Ki"));
+      try {
+        String first =
+            "/api/v1/instances/"
+                + new JsonObject(order(node)).getJsonArray("instances").getString(0);
+        TestHistory.await(() -> order(node).contains("give-up-history"));
+        assertTrue(call(node, "GET", first, "").contains("completed"));
+        assertTrue(
+            call(node, "GET", "/api/v1/cluster/findings", "").contains("starts no workflows"));
+        assertTrue(call(node, "POST", "/api/v1/history/give-up", "").contains("--accept-loss"));
+        assertTrue(order(node).contains("give-up-history"));
+
+        // when
+        call(node, "POST", "/api/v1/history/give-up?accept_loss=true", "");
+
+        // then
+        TestHistory.await(() -> order(node).contains("completed"));
+        assertTrue(call(node, "GET", first, "").contains("DC-3001"));
+      } finally {
+        node.stop();
+      }
+    }
+  }
+
+  private String order(Node node) {
+    String message = "{\"n\": 1, \"text\": \"" + "x".repeat(8000) + "\"}";
+    return call(node, "POST", "/api/v1/messages?wait=result", message);
+  }
+
   private String health(Node node) {
+    return call(node, "GET", "/health/ready", "");
+  }
+
+  private String call(Node node, String method, String path, String body) {
     try {
-      return send(node, "GET", "/health/ready", "");
+      return send(node, method, path, body);
     } catch (IOException | InterruptedException failed) {
       throw new AssertionError(failed);
     }
   }
 
-  private Node start() throws IOException, InterruptedException {
+  private Node start(Map<String, String> history) throws IOException, InterruptedException {
     Path rules = Files.createDirectories(dir.resolve("rules"));
     Files.writeString(rules.resolve("test.distric"), RULES);
-    Map<String, String> config = new TreeMap<>();
+    Map<String, String> config = new TreeMap<>(history);
     config.put("node.data", dir.resolve("data").toString());
     config.put("catalog.dir", rules.toString());
     config.put("http.port", "0");
     config.put("replica.port", "0");
     config.put("ports.grpc", "0");
     config.put("http.insecure", "true");
-    config.put("history.store", "rocksdb");
     return Node.start(ConfigLoader.with(config));
   }
 

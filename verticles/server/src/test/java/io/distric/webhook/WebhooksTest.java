@@ -28,6 +28,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -48,8 +49,7 @@ final class WebhooksTest {
   @TempDir private Path dir;
   private final SimpleMeterRegistry meters = new SimpleMeterRegistry();
   private final Values table = new Values();
-  private final NodeConfig config =
-      ConfigLoader.with(Map.of("webhook.refusedMax", "1s", "webhook.timeout", "1m"));
+  private NodeConfig config = ConfigLoader.with(Map.of("webhook.timeout", "1m"));
   private FileJournal journal;
   private Webhooks webhooks;
 
@@ -184,16 +184,13 @@ final class WebhooksTest {
 
   @Test
   @Tag("slow")
-  void shouldSkipRefusedEventsAndStopWhenTheReceiverIsGone() throws Exception {
+  void shouldSkipRefusedEventsAfterTheSetTimeAndStopWhenTheReceiverIsGone() throws Exception {
+    Map<String, Integer> answers = Map.of("1", 400, "3", 410);
     try (Receiver receiver =
-        new Receiver(
-            all ->
-                switch (numberOf(all.getLast())) {
-                  case 1 -> 400;
-                  case 2 -> 200;
-                  default -> 410;
-                })) {
+        new Receiver(all -> answers.getOrDefault(nameOf(all.getLast()), 200))) {
       // given
+      config = ConfigLoader.with(Map.of("webhook.refusedMax", "1ms"));
+      restart();
       add("a", receiver.url());
 
       // when
@@ -203,31 +200,86 @@ final class WebhooksTest {
       await(() -> status("a").gone());
 
       // then
-      List<Integer> sent = receiver.requests().stream().map(WebhooksTest::numberOf).toList();
-      assertEquals(List.of(1, 2, 3), sent.stream().distinct().toList());
-      assertEquals(1, sent.stream().filter(number -> number == 3).count());
+      assertEquals(List.of("1", "gap", "2", "3"), names(receiver).distinct().toList());
+      assertEquals(1, names(receiver).filter("3"::equals).count());
       assertEquals("stopped", status("a").word());
     }
   }
 
   @Test
-  void shouldTellTheReceiverThatEventsAreMissing() throws Exception {
+  @Tag("slow")
+  void shouldWaitAtARefusedEventAndAtItsRefusedGapUntilEachIsSkipped() throws Exception {
+    try (Receiver receiver = new Receiver(all -> nameOf(all.getLast()).equals("2") ? 200 : 401)) {
+      // given
+      add("a", receiver.url());
+      for (int i = 1; i <= 3; i++) {
+        append(i, "node.joined");
+      }
+      await(() -> status("a").failures() > 1);
+      assertEquals(List.of("1"), names(receiver).distinct().toList());
+
+      // when
+      skip(Obstacle.Kind.EVENT);
+      await(() -> names(receiver).anyMatch("gap"::equals));
+      restart();
+      skip(Obstacle.Kind.NOTICE);
+      await(() -> names(receiver).filter("3"::equals).count() > 1);
+
+      // then: the skips do not apply to the next refused event
+      assertEquals(List.of("1", "gap", "2", "3"), names(receiver).distinct().toList());
+      assertEquals("3", names(receiver).toList().getLast());
+
+      // and the skip is deleted with its webhook
+      table.values.remove(Webhook.key("a"));
+      await(table.values::isEmpty);
+    }
+  }
+
+  @Test
+  void shouldStaySuspendedAtAGapUntilItIsSkipped() throws Exception {
     try (Receiver receiver = new Receiver(all -> 200)) {
       // given
       append(1, "node.joined");
       journal.restored(50);
       append(51, "node.left");
-
-      // when
+      journal.retain(0);
       Webhook webhook = new Webhook("a", receiver.url(), NODES, secret(), cursor(2), 1, "ann");
       table.put(List.of(new SetValue(Webhook.key("a"), webhook.toBytes(), null)));
-      journal.retain(0);
-      await(() -> receiver.requests().size() == 2);
+      await(() -> status("a").isSuspended());
+      restart();
+      assertEquals("suspended", status("a").word());
+      assertEquals(cursor(51), status("a").gapEnd());
+      assertTrue(status("a").error().contains("entries 2 to 50"), status("a").error());
+      assertEquals(49, meters.get(Metrics.WEBHOOK_GAP).tag("webhook", "a").gauge().value());
+      assertEquals(List.of(), receiver.requests());
+
+      // when
+      skip(Obstacle.Kind.GAP);
+      await(() -> receiver.requests().size() == 2 && status("a").word().equals("active"));
 
       // then
-      assertTrue(receiver.requests().getFirst().body().contains("stream.gap"));
-      assertEquals(51, numberOf(receiver.requests().getLast()));
+      assertEquals(List.of("gap", "51"), names(receiver).toList());
+      await(() -> meters.find(Metrics.WEBHOOK_GAP).gauges().isEmpty());
     }
+  }
+
+  private void restart() throws InterruptedException {
+    webhooks.close();
+    webhooks = create(table);
+    webhooks.check();
+  }
+
+  private void skip(Obstacle.Kind kind) throws Exception {
+    await(() -> Stream.ofNullable(status("a").obstacle()).anyMatch(it -> it.kind() == kind));
+    table.put(List.of(Objects.requireNonNull(status("a").obstacle()).skipIn("a")));
+  }
+
+  private static Stream<String> names(Receiver receiver) {
+    return receiver.requests().stream().map(WebhooksTest::nameOf);
+  }
+
+  private static String nameOf(Receiver.Request request) {
+    return request.body().contains("stream.gap") ? "gap" : Integer.toString(numberOf(request));
   }
 
   @Test
@@ -240,8 +292,14 @@ final class WebhooksTest {
     WebhookEvents.Receiver receiver =
         new WebhookEvents.Receiver() {
           @Override
-          public boolean take(String id, String event, String next, BooleanSupplier exists) {
+          public boolean take(
+              String id, String event, WebhookEvents.Span span, BooleanSupplier exists) {
             throw new AssertionError(event);
+          }
+
+          @Override
+          public WebhookEvents.AtGap miss(WebhookEvents.Span gap, String reason) {
+            throw new AssertionError(reason);
           }
 
           @Override

@@ -113,7 +113,7 @@ final class EntrancesTest {
           tryMessage addCoordinator removeCoordinator transferLeader drainCoordinator scaleWorker
           pauseTaskType resumeTaskType pauseConnection resumeConnection pauseSchedule resumeSchedule
           pauseWorkflow resumeWorkflow pauseInstance
-          acceptLosses releaseTask previewRetry runCommand skipRecords
+          acceptLosses releaseTask previewRetry runCommand skipRecords skipWebhookEvents giveUpHistory
           limitTasks removeTaskLimit finishUpgrade releaseCluster createWebhook deleteWebhook createToken
           revokeToken revokeCertificates createTicket Subscribe openStream advanceClock confirmClock
           createNamespace placeNamespace limitNamespace recoverNamespace deleteNamespace

@@ -190,6 +190,8 @@ final class OpenApiAnswersTest {
       200 GET /api/v1/proposals
       200 POST /api/v1/webhooks {"url": "SERVER/hook", "types": ["node.conflict"]}
       200 GET /api/v1/webhooks
+      404 POST /api/v1/webhooks/none/skip
+      409 POST /api/v1/history/give-up
       200 GET /api/v1/sources
       200 GET /api/v1/endpoints
       404 POST /hooks/none {}
@@ -211,6 +213,7 @@ final class OpenApiAnswersTest {
    * {@code HangingAttemptsTest} compares the response of the first one, {@code HostRunTest} that of
    * the second, {@code TestClockTest} that of the last one, and {@code AccessTest} those of the
    * others, which need keys. A skip needs a broker: {@code KafkaPartitionsTest} checks its status.
+   * Giving up history needs a database, as in {@code NodeHistoryTest}.
    */
   private static final List<String> CHECKED_ELSEWHERE =
       List.of(
@@ -222,6 +225,7 @@ final class OpenApiAnswersTest {
           "post /api/v1/catalog/approval",
           "post /api/v1/sources/partitions/{id}/skip",
           "post /api/v1/cluster/revocations",
+          "post /api/v1/history/give-up",
           "post /api/v1/clock/advance");
 
   private static final HttpClient CLIENT = HttpClient.newHttpClient();

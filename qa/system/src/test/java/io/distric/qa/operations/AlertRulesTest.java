@@ -28,8 +28,8 @@ final class AlertRulesTest {
 
   /**
    * Only nodes with scheduled backups, a history database, TLS or a source have these metrics. The
-   * gauges of overloads, refusals, waits and missing labels have rows only while these last, and
-   * their rules need no increase. The rule for the ends of workflows also counts a new counter.
+   * gauges of overloads, refusals, waits, gaps and missing labels have rows only while these last,
+   * and their rules need no increase. The rule for the ends of workflows also counts a new counter.
    */
   private static final Set<String> OPTIONAL =
       Set.of(
@@ -37,6 +37,8 @@ final class AlertRulesTest {
           "distric_backup_interval",
           "distric_backup_failing",
           "distric_history_lag",
+          "distric_history_full",
+          "distric_webhook_gap_entries",
           "distric_certificate_expires",
           "distric_workers_certificate_expires",
           "distric_source_failing",

@@ -145,6 +145,19 @@ public final class Cluster {
   }
 
   /**
+   * Lets the journal delete the ended instances that the history database lacks at the moment, so
+   * that workflows start again.
+   *
+   * @param acceptLoss without it, the node refuses
+   * @return the position of the change in the log
+   */
+  public String giveUpHistory(boolean acceptLoss) {
+    return transport.call(
+        Request.post("/history/give-up").query("accept_loss", acceptLoss),
+        json -> json.text("position"));
+  }
+
+  /**
    * A replicated log of which a coordinator has lost a part.
    *
    * @param json the object as the node sent it

@@ -29,6 +29,15 @@ public final class Webhooks {
     return transport.call(Request.post("/webhooks").json(body), Webhook::new);
   }
 
+  /**
+   * Skips the event or gap at which a webhook waits. Its receiver gets a {@code stream.gap}.
+   *
+   * @return the webhook before the skip
+   */
+  public Webhook skip(String id) {
+    return transport.call(Request.post("/webhooks/{}/skip", id), Webhook::new);
+  }
+
   /** Ends a webhook. */
   public Webhook delete(String id) {
     return transport.call(Request.delete("/webhooks/{}", id), Webhook::new);

@@ -206,6 +206,7 @@ final class ApiContractTest {
         cluster.raiseEngineLevel(),
         List.of(cluster.readiness(), cluster.liveness()),
         List.of(cluster.clock(), cluster.previewClock(), cluster.confirmClock(Instant.EPOCH, true)),
+        cluster.giveUpHistory(true),
         cluster.endpoints(),
         cluster.findings().stream().map(it -> it.what() + it.advice()).toList(),
         client.namespaces().list(),
@@ -234,6 +235,7 @@ final class ApiContractTest {
         client.access().audit(1, "keys").page(),
         client.webhooks().list(),
         client.webhooks().create("u", List.of("t"), Subscription.NOW),
+        client.webhooks().skip("w"),
         client.webhooks().delete("w"));
   }
 

@@ -1,6 +1,7 @@
 package io.distric.catalog.keys;
 
 import io.distric.access.AccessState;
+import io.distric.access.AuditArchive;
 import io.distric.access.AuditDetails;
 import io.distric.access.AuditText;
 import io.distric.access.Client;
@@ -50,6 +51,7 @@ public final class AccessService {
   private final InstantSource clock;
   private final LogFreshness freshness;
   private final IntSupplier level;
+  private final long auditMillis;
   private final SecureRandom salts = new SecureRandom();
   private final OriginalRecords originals = new OriginalRecords();
 
@@ -65,7 +67,9 @@ public final class AccessService {
       CatalogProposer proposer,
       InstantSource clock,
       LogFreshness freshness,
-      IntSupplier level) {
+      IntSupplier level,
+      Duration auditRetention) {
+    this.auditMillis = Math.max(1, auditRetention.toMillis());
     this.level = level;
     this.machine = machine;
     this.group = group;
@@ -135,10 +139,12 @@ public final class AccessService {
    */
   public Optional<Problem> change(Author author, String what, TokenChange change)
       throws InterruptedException {
-    if (!state().archive().open()) {
-      // An entry of the log opens the archive, so that all replicas begin at the same record.
-      Optional<Problem> problem =
-          write(new Administer(clock.millis(), "", "", "", new TokenChange.OpenArchive()));
+    AuditArchive archive = state().archive();
+    if (isUpgraded() ? archive.retentionMillis() != auditMillis : !archive.open()) {
+      // An entry of the log sets up the archive, so that all replicas begin at the same record.
+      TokenChange setup =
+          isUpgraded() ? new TokenChange.RetainAudit(auditMillis) : new TokenChange.OpenArchive();
+      Optional<Problem> problem = write(new Administer(clock.millis(), "", "", "", setup));
       if (problem.isPresent()) {
         return problem;
       }

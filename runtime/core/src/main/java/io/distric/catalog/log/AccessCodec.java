@@ -4,6 +4,7 @@ import io.distric.access.AccessState;
 import io.distric.access.Approvals;
 import io.distric.access.AuditArchive;
 import io.distric.access.AuditDetails;
+import io.distric.access.AuditPage;
 import io.distric.access.AuditRecord;
 import io.distric.access.Logins;
 import io.distric.access.NamespaceList;
@@ -41,6 +42,7 @@ final class AccessCodec {
   private static final int OPEN_ARCHIVE = 119;
   private static final int DETAILED = 120;
   private static final int ERASE_DETAILS = 121;
+  private static final int RETAIN_AUDIT = 122;
 
   /** Marks a named role, so that it never becomes a built-in role that a later release adds. */
   private static final String NAMED = "+";
@@ -81,10 +83,36 @@ final class AccessCodec {
     return new AuditArchive(true, FieldCodec.readAll(in, AccessCodec::readRecord));
   }
 
+  static void writePages(DataOutputStream out, AuditArchive archive) throws IOException {
+    out.writeLong(archive.retentionMillis());
+    FieldCodec.writeAll(out, archive.pages(), AccessCodec::writePage);
+  }
+
+  static AuditArchive readPages(DataInputStream in, AuditArchive archive) throws IOException {
+    return archive.withPages(in.readLong(), FieldCodec.readAll(in, AccessCodec::readPage));
+  }
+
+  private static void writePage(DataOutputStream out, AuditPage page) throws IOException {
+    out.writeLong(page.last());
+    out.writeLong(page.oldest());
+    out.writeLong(page.newest());
+    out.writeInt(page.bytes());
+    FieldCodec.write(out, page.packed());
+  }
+
+  private static AuditPage readPage(DataInputStream in) throws IOException {
+    return new AuditPage(
+        in.readLong(), in.readLong(), in.readLong(), in.readInt(), FieldCodec.readBytes(in));
+  }
+
   static void write(DataOutputStream out, TokenChange change) throws IOException {
     switch (change) {
       case TokenChange.None _ -> out.writeByte(NONE);
       case TokenChange.OpenArchive _ -> out.writeByte(OPEN_ARCHIVE);
+      case TokenChange.RetainAudit retain -> {
+        out.writeByte(RETAIN_AUDIT);
+        out.writeLong(retain.millis());
+      }
       case TokenChange.Detailed detailed -> {
         out.writeByte(DETAILED);
         write(out, detailed.details());
@@ -139,6 +167,7 @@ final class AccessCodec {
     return switch (kind) {
       case NONE -> new TokenChange.None();
       case OPEN_ARCHIVE -> new TokenChange.OpenArchive();
+      case RETAIN_AUDIT -> new TokenChange.RetainAudit(in.readLong());
       case DETAILED -> new TokenChange.Detailed(readDetails(in));
       case ERASE_DETAILS ->
           new TokenChange.EraseDetails(FieldCodec.readAll(in, DataInputStream::readLong));

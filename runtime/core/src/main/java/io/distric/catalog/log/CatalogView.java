@@ -57,6 +57,9 @@ public record CatalogView(
   /** Follows the archive, because its records can have details too. */
   private static final int AUDIT_DETAILS = 120;
 
+  /** Follows the archive, of which it is a part. */
+  private static final int AUDIT_PAGES = 121;
+
   private static final int END = 0;
 
   public CatalogView {
@@ -105,8 +108,7 @@ public record CatalogView(
     boolean approvals = !access.approvals().equals(Approvals.NONE);
     boolean logins = !access.logins().equals(Logins.NONE);
     boolean namespaces = access.namespaceList().isUsed();
-    List<AuditRecord> detailed =
-        access.auditWithArchive().filter(it -> !it.details().isEmpty()).toList();
+    List<AuditRecord> detailed = access.unpagedWithDetails().toList();
     boolean revoked = !access.revocations().isEmpty();
     boolean sections =
         approvals
@@ -137,6 +139,10 @@ public record CatalogView(
     if (!detailed.isEmpty()) {
       out.writeInt(AUDIT_DETAILS);
       AccessCodec.writeDetails(out, detailed);
+    }
+    if (access.archive().retentionMillis() > 0) {
+      out.writeInt(AUDIT_PAGES);
+      AccessCodec.writePages(out, access.archive());
     }
     if (namespaces) {
       out.writeInt(NAMESPACES);
@@ -184,6 +190,7 @@ public record CatalogView(
             case REVOCATIONS -> all.with(AccessCodec.readRevocations(in));
             case AUDIT_ARCHIVE -> all.with(AccessCodec.readArchive(in));
             case AUDIT_DETAILS -> all.withDetails(AccessCodec.readAllDetails(in));
+            case AUDIT_PAGES -> all.with(AccessCodec.readPages(in, all.archive()));
             default ->
                 throw new IOException(
                     ("the snapshot of the catalog has the unknown section %d; start the newer"

@@ -7,6 +7,7 @@ import io.distric.cause.ReleasedTexts;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -70,10 +71,12 @@ public record AuditErasure(Mentions mentions, Set<String> bulkActions) {
       throws IOException {
     List<String> named = new ArrayList<>();
     Map<List<UUID>, Boolean> linked = new HashMap<>();
-    for (AuditRecord record :
+    Iterator<AuditRecord> kept =
         log.auditWithArchive()
             .filter(it -> !it.details().isEmpty() && !hasErasedDetails(it))
-            .toList()) {
+            .iterator();
+    while (kept.hasNext()) {
+      AuditRecord record = kept.next();
       Optional<String> action = ReleasedTexts.startedBulkAction(record.what());
       List<UUID> ids =
           action.map(ofBulkAction).orElseGet(() -> Mentions.instancesIn(record.what()).toList());

@@ -287,8 +287,7 @@ public final class DatabaseHistory implements HistoryStore, AutoCloseable {
                 Damage.Kind.HISTORY,
                 followers.stream().anyMatch(HistoryFollower::hasRecentGap),
                 gaps,
-                "the journal lost them before they were copied, and they do not come back. To"
-                    + " outlast a longer outage of the database, raise journal.retentionBytes"));
+                "the journal lost them before they were copied, and they do not come back"));
   }
 
   private String gaps() {

@@ -248,9 +248,8 @@ final class HistoryFollower {
     gaps = backend.gaps(partition);
     LOG.error(
         "The history database will never have the instances of partition {} that ended in log"
-            + " entries {} to {}: the event journal deleted them before they could be written,"
-            + " or a restore has left them out. In the first case, increase journal.retentionBytes,"
-            + " so that it can keep them for longer",
+            + " entries {} to {}: they were given up or damaged before they could be written,"
+            + " or a restore has left them out",
         partition,
         gap.after() + 1,
         gap.to());
@@ -258,6 +257,6 @@ final class HistoryFollower {
 
   private void moveTo(long stored) {
     position = stored;
-    journal.hold(stored + 1);
+    journal.hold().moveTo(stored + 1);
   }
 }

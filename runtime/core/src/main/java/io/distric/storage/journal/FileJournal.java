@@ -7,6 +7,7 @@ import io.distric.config.JournalConfig;
 import io.distric.protocol.EventBatch;
 import io.distric.protocol.JournalPart;
 import io.distric.storage.EventJournal;
+import io.distric.storage.JournalHold;
 import io.distric.storage.MessageQuery;
 import io.distric.storage.RetentionLimit;
 import io.distric.storage.block.DecisionBlock;
@@ -57,6 +58,7 @@ public final class FileJournal implements EventJournal {
   private final RecordEncoder encoder;
   private final RetentionLimit found;
   private final HiddenIds hidden;
+  private final JournalHold hold;
   private final JournalRepair repair;
   final GapReplay replay;
 
@@ -75,10 +77,8 @@ public final class FileJournal implements EventJournal {
 
   private volatile String failure = "";
 
-  /** Events from this index on are not deleted because of their age. */
-  private volatile long heldFrom;
-
   private volatile RetentionLimit limit;
+  private volatile boolean overfull;
 
   /** Null if only whole segments are deleted by age. */
   private volatile @Nullable AgeLimit upperLimit;
@@ -86,9 +86,13 @@ public final class FileJournal implements EventJournal {
   volatile Supplier<HiddenDecisions> hiddenDecisions = () -> HiddenDecisions.NONE;
 
   private FileJournal(
-      int partition, JournalConfig config, InstantSource clock, SegmentFolder folder, long heldFrom)
+      int partition,
+      JournalConfig config,
+      InstantSource clock,
+      SegmentFolder folder,
+      JournalHold hold)
       throws IOException {
-    this.heldFrom = heldFrom;
+    this.hold = hold;
     this.partition = partition;
     this.config = config;
     this.clock = clock;
@@ -99,7 +103,7 @@ public final class FileJournal implements EventJournal {
     segments = new SegmentList(folder, maintenance);
     segments.open(Long.MAX_VALUE);
     hidden = new HiddenIds(folder.erased(), folder.damage);
-    found = Retention.shownBy(Retention.parts(segments(), heldFrom));
+    found = Retention.shownBy(Retention.parts(segments(), hold.againstAge()));
     repair = new JournalRepair(this, folder, segments);
     replay = new GapReplay(this, clock);
     openActive();
@@ -117,16 +121,14 @@ public final class FileJournal implements EventJournal {
   public static FileJournal open(Path dir, int partition, JournalConfig config, InstantSource clock)
       throws IOException {
     return new FileJournal(
-        partition, config, clock, new SegmentFolder(dir, partition), Long.MAX_VALUE);
+        partition, config, clock, new SegmentFolder(dir, partition), JournalHold.open(dir, false));
   }
 
-  /**
-   * Opens the journal of a partition, and keeps all events until {@link #hold} is called. Until
-   * then, it is unknown which instances the history database has.
-   */
+  /** Opens a journal that keeps the events which the history database lacks, see {@link #hold}. */
   public static FileJournal openHeld(
       Path dir, int partition, JournalConfig config, InstantSource clock) throws IOException {
-    return new FileJournal(partition, config, clock, new SegmentFolder(dir, partition), 0);
+    return new FileJournal(
+        partition, config, clock, new SegmentFolder(dir, partition), JournalHold.open(dir, true));
   }
 
   @Override
@@ -250,7 +252,7 @@ public final class FileJournal implements EventJournal {
 
   @Override
   public List<Gap> gaps() {
-    long first = Math.min(unexpired(), heldFrom);
+    long first = Math.min(unexpired(), hold.againstAge());
     return segments.gaps().stream().filter(gap -> gap.to() >= first).toList();
   }
 
@@ -291,7 +293,7 @@ public final class FileJournal implements EventJournal {
     AgeLimit age = upperLimit;
     long first = age == null ? 0 : repair.read(all -> age.advance(all, now));
     return new JournalFilter(
-        hidden.ids(), now, first, Math.min(first, heldFrom), hiddenDecisions.get());
+        hidden.ids(), now, first, Math.min(first, hold.againstAge()), hiddenDecisions.get());
   }
 
   private long unexpired() {
@@ -344,7 +346,8 @@ public final class FileJournal implements EventJournal {
     RetentionLimit current = limit;
     long bytes = Math.min(bytesMax, current.bytes());
     Instant since = clock.instant().minus(current.age());
-    segments.removeOldest(all -> Retention.surplus(all, heldFrom, bytes, since));
+    segments.removeOldest(all -> Retention.surplus(all, hold, bytes, since));
+    overfull = Retention.heldBytes(segments(), hold) - config.segmentBytes() > current.bytes();
   }
 
   /**
@@ -365,21 +368,19 @@ public final class FileJournal implements EventJournal {
     return found;
   }
 
-  /**
-   * Keeps the events from an index on, also if they are older than the configured age. They are
-   * still deleted if the journal exceeds its maximum size. Any thread.
-   */
-  public void hold(long index) {
-    heldFrom = index;
+  public JournalHold hold() {
+    return hold;
   }
 
-  /**
-   * Deletes the oldest segments of a journal that is not open, so that there is space to open it.
-   * Ages are relative to the newest record of the journal, not to the current time.
-   */
-  public static void retain(Path dir, JournalConfig config, long bytesMax) throws IOException {
-    new SegmentFolder(dir, 0)
-        .retain(Math.min(bytesMax, config.retentionBytes()), config.retention());
+  /** Stores the beginning of the first held segment for the next start. Any thread. */
+  public void storeHold() throws IOException {
+    List<Segment> all = segments();
+    hold.store(Math.min(hold.againstSize(), all.get(Retention.unheld(all, hold)).base()));
+  }
+
+  @Override
+  public boolean isOverfull() {
+    return overfull;
   }
 
   @Override

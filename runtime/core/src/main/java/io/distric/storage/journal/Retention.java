@@ -1,5 +1,6 @@
 package io.distric.storage.journal;
 
+import io.distric.storage.JournalHold;
 import io.distric.storage.RetentionLimit;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -22,7 +23,7 @@ final class Retention {
    *
    * @param bytes size on disk
    * @param changed time of the last change; not before that of the newest record
-   * @param held whether the segment is only deleted because of the size, not of its age
+   * @param held whether the segment is not deleted because of its age
    */
   record Part(long bytes, Instant changed, boolean held) {}
 
@@ -33,9 +34,22 @@ final class Retention {
         .toList();
   }
 
+  /** Counts the oldest segments that a hold lets go for room; never the last one. */
+  static int unheld(List<Segment> all, JournalHold hold) {
+    long heldFrom = hold.againstSize();
+    return (int) all.stream().skip(1).takeWhile(next -> next.base() <= heldFrom).count();
+  }
+
+  /** Returns the size of the segments that a hold keeps, without the last one. */
+  static long heldBytes(List<Segment> all, JournalHold hold) {
+    return all.subList(unheld(all, hold), all.size() - 1).stream().mapToLong(Segment::bytes).sum();
+  }
+
   /** Counts the segments to delete in an open journal. Can read a block after a gap. */
-  static int surplus(List<Segment> all, long heldFrom, long bytesMax, Instant since) {
-    return surplus(parts(all, heldFrom), bytesMax, since, i -> marksLiveGap(all, i, since));
+  static int surplus(List<Segment> all, JournalHold hold, long bytesMax, Instant since) {
+    List<Part> parts = parts(all, hold.againstAge());
+    return Math.min(
+        unheld(all, hold), surplus(parts, bytesMax, since, i -> marksLiveGap(all, i, since)));
   }
 
   /**
@@ -45,7 +59,8 @@ final class Retention {
    * @param all the segments as their indexes describe them
    * @param sizes their sizes on disk
    */
-  static int surplusWhileClosed(List<Segment> all, List<Long> sizes, long bytesMax, Duration age)
+  static int surplusWhileClosed(
+      List<Segment> all, List<Long> sizes, long bytesMax, Duration age, JournalHold hold)
       throws IOException {
     List<Part> parts = new ArrayList<>();
     Instant now = Instant.EPOCH;
@@ -62,7 +77,8 @@ final class Retention {
       parts.add(new Part(sizes.get(i), newest.filter(file::isBefore).orElse(file), isUnknown));
     }
     Instant since = now.minus(age);
-    return surplus(parts, bytesMax, since, i -> marksLiveGap(all, i, since));
+    return Math.min(
+        unheld(all, hold), surplus(parts, bytesMax, since, i -> marksLiveGap(all, i, since)));
   }
 
   /**

@@ -3,6 +3,7 @@ package io.distric.storage.journal;
 import io.distric.codec.Slice;
 import io.distric.storage.DurableFile;
 import io.distric.storage.EventJournal.Gap;
+import io.distric.storage.JournalHold;
 import io.distric.storage.block.DecisionBlock;
 import io.distric.storage.format.RecordDecoder;
 import io.distric.storage.format.RecordEncoder;
@@ -225,7 +226,7 @@ final class SegmentFolder {
   }
 
   /** Deletes the oldest segments of a journal that is not open. */
-  void retain(long bytesMax, Duration age) throws IOException {
+  void retain(long bytesMax, Duration age, JournalHold hold) throws IOException {
     if (!Files.exists(dir)) {
       return;
     }
@@ -236,7 +237,7 @@ final class SegmentFolder {
       segments.add(indexed(name));
       sizes.add(bytes(name));
     }
-    int surplus = Retention.surplusWhileClosed(segments, sizes, bytesMax, age);
+    int surplus = Retention.surplusWhileClosed(segments, sizes, bytesMax, age, hold);
     if (surplus > 0) {
       marks().beginAt(names.get(surplus).base());
     }

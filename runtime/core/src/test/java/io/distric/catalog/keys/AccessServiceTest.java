@@ -189,22 +189,22 @@ final class AccessServiceTest {
 
   @Test
   @Tag("all")
-  void shouldKeepChangesThatActionsPushOutOfTheNewestRecords() throws Exception {
+  void shouldKeepRecordsThatActionsPushOutOfTheNewestOnes() throws Exception {
     // given
     harness.done(bundle("rule a 1"));
     access.change(AUTHOR, "revoke key 1 of client 'orders'", new TokenChange.Revoke("1"));
     List<AuditRecord> changes = access.state().audit();
 
     // when
-    for (int i = 0; i <= AccessState.AUDIT_MAX; i++) {
+    for (int i = 0; i < AccessState.AUDIT_MAX + 1000; i++) {
       access.record(AUTHOR, "requested: cancel instance " + i);
     }
     AccessState restored = CatalogHarness.restored(harness.machine).access();
 
     // then
-    assertEquals(changes, restored.archive().records());
-    assertEquals(AccessState.AUDIT_MAX, restored.audit().size());
-    assertEquals("requested: cancel instance 1", restored.audit().getFirst().what());
+    assertEquals(changes, restored.auditWithArchive().limit(changes.size()).toList());
+    assertEquals(1, restored.archive().pages().size());
+    assertEquals(restored.nextNumber() - 1, restored.auditWithArchive().count());
     assertEquals(access.state(), restored);
   }
 

@@ -165,7 +165,8 @@ final class AuditCopierTest {
             log,
             state.approvals(),
             state.logins(),
-            state.archive(),
+            // Before the upgrade, records leave the newest ones without waiting in a page.
+            state.archive().withPages(0, List.of()),
             state.namespaceList(),
             state.revocations());
 

@@ -296,10 +296,10 @@ class FileJournalTest {
     try (FileJournal journal = open()) {
       append(journal, 1, 150);
     }
-    JournalConfig config = new JournalConfig(SEGMENT, 1L << 40, Duration.ofDays(7), true, 1000);
+    JournalConfig config = new JournalConfig(SEGMENT, 2 * SEGMENT, Duration.ofDays(7), true, 1000);
 
     // when
-    FileJournal.retain(dir, config, 2 * SEGMENT);
+    new JournalFiles.Closed(dir, false).retain(config);
 
     // then
     try (FileJournal journal = open()) {

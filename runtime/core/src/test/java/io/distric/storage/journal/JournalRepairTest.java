@@ -148,7 +148,7 @@ final class JournalRepairTest {
     }
 
     // when
-    assertTrue(new JournalFiles.Closed(dir()).deleteOldest() > 0);
+    assertTrue(new JournalFiles.Closed(dir(), false).deleteOldest() > 0);
 
     // then
     assertEquals(List.of(), JournalCheck.inspect(dir()));

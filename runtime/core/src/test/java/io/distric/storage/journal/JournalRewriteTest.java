@@ -298,7 +298,7 @@ final class JournalRewriteTest {
       // given
       model.fill(2, journal);
       model.erase(4, journal);
-      journal.hold(2);
+      journal.hold().moveTo(2);
       model.advance(2 * AGE.toMillis());
 
       // when

@@ -44,7 +44,7 @@ final class RecordTimesTest {
     setDay(6);
 
     // when
-    FileJournal.retain(root.resolve("own"), CONFIG, Long.MAX_VALUE);
+    new JournalFiles.Closed(root.resolve("own"), false).retain(CONFIG);
     try (FileJournal journal = open("own")) {
       journal.limit(new RetentionLimit(CONFIG.retention(), CONFIG.retentionBytes()), upper);
       journal.rewrite();
@@ -67,7 +67,7 @@ final class RecordTimesTest {
     setTimes(ZIP_EPOCH);
 
     // when
-    FileJournal.retain(root.resolve("own"), CONFIG, Long.MAX_VALUE);
+    new JournalFiles.Closed(root.resolve("own"), false).retain(CONFIG);
 
     // then
     try (FileJournal journal = open("own")) {

@@ -12,7 +12,6 @@ import io.distric.verticle.route.PageJson;
 import io.distric.verticle.route.Parameters;
 import java.util.EnumSet;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -31,9 +30,7 @@ record AuditRoute(
     // Clients that send neither parameter can rely on a chain of hashes without gaps.
     boolean archived = number != null || kinds.size() == 1;
     String namespace = call.client().namespace();
-    Predicate<AuditRecord> wanted =
-        record -> record.number() > after && kinds.contains(record.kind());
-    threads.json(call, () -> page(archived, wanted, limit, namespace));
+    threads.json(call, () -> page(after, archived, kinds, limit, namespace));
   }
 
   private static Set<AuditRecord.Kind> kinds(@Nullable String word) {
@@ -47,14 +44,14 @@ record AuditRoute(
   }
 
   private JsonText page(
-      boolean archived, Predicate<AuditRecord> wanted, int limit, String namespace)
+      long after, boolean archived, Set<AuditRecord.Kind> kinds, int limit, String namespace)
       throws InterruptedException {
     pending.await();
     JsonText out = new JsonText(4096).object();
     AccessState state = access.state();
     UnaryOperator<AuditRecord> completed = access.originals().withFreeTexts();
     Stream<AuditRecord> records =
-        (archived ? state.auditWithArchive() : state.audit().stream()).filter(wanted);
+        state.auditAfter(after, archived).filter(record -> kinds.contains(record.kind()));
     return PageJson.end(
         out,
         "records",

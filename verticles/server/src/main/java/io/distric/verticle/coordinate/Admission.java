@@ -174,7 +174,7 @@ final class Admission {
     private final PartitionLeader leader;
     private final long nanos = System.nanoTime();
     private final boolean isAttempt;
-    private final boolean refusesStarts;
+    private final @Nullable MessageLimit ofStarts;
     private final Map<MessageLimit, Problem> replies = new EnumMap<>(MessageLimit.class);
 
     private int admitted;
@@ -189,7 +189,9 @@ final class Admission {
       this.open = leader.state().openInstances();
       this.openBytes = leader.openBytes();
       this.full = StorageLimits.ofPartition(config, open, openBytes);
-      this.refusesStarts = StorageLimits.refusesStarts(config, leader.state().deadLetterBytes());
+      this.ofStarts =
+          StorageLimits.ofStarts(
+              config, leader.state().deadLetterBytes(), machine.hasOverfullJournal());
     }
 
     /** Refuses a new start whose key could not be looked up. Its signals must not overtake it. */
@@ -242,13 +244,13 @@ final class Admission {
       if (limit == null) {
         reserve.refill();
       }
-      if ((limit == null && !refusesStarts) || wasAccepted(message)) {
+      if ((limit == null && ofStarts == null) || wasAccepted(message)) {
         return null;
       }
       List<Command.Run> starts = starts(message);
-      if (refusesStarts && !starts.isEmpty()) {
-        meters.refused(MessageLimit.DEAD_LETTERS, 1);
-        return StorageLimits.DEAD_LETTERS_FULL;
+      if (ofStarts != null && !starts.isEmpty()) {
+        meters.refused(ofStarts, 1);
+        return StorageLimits.refusedStart(ofStarts);
       }
       if (limit == null
           || (starts.isEmpty()
@@ -306,9 +308,9 @@ final class Admission {
         return full;
       }
       // An operator's restart takes the place of an ended instance, such as a dead letter.
-      if (refusesStarts
+      if (ofStarts != null
           && starts(message).stream().anyMatch(it -> it.fields().text(Field.RETRIED_BY) == null)) {
-        return MessageLimit.DEAD_LETTERS;
+        return ofStarts;
       }
       return exceedsPriority(message) && !mayFreeRoom(message) ? MessageLimit.PRIORITIES : null;
     }
@@ -411,8 +413,8 @@ final class Admission {
             StorageLimits.openBytesMax(config),
             open + " open workflow instances take " + openBytes + " bytes of memory");
       }
-      return limit == MessageLimit.DEAD_LETTERS
-          ? StorageLimits.DEAD_LETTERS_FULL
+      return limit == ofStarts
+          ? StorageLimits.refusedStart(limit)
           : lowPriority(Math.max(queueUse(), openUse()));
     }
 

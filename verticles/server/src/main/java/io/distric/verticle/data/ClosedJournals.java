@@ -1,9 +1,9 @@
 package io.distric.verticle.data;
 
 import io.distric.config.NodeConfig;
+import io.distric.storage.JournalHold;
 import io.distric.storage.damage.UnstoredDecisions;
 import io.distric.storage.journal.DecisionJournal;
-import io.distric.storage.journal.FileJournal;
 import io.distric.storage.journal.JournalFiles;
 import io.distric.storage.journal.StoredRetention;
 import java.io.IOException;
@@ -36,13 +36,16 @@ public final class ClosedJournals implements DiskUser {
         new History(
             dir,
             isDefault,
-            List.of(new JournalFiles.Closed(dir.resolve(DecisionJournal.FOLDER))),
-            IntStream.range(0, partitions(dir))
-                .<JournalFiles>mapToObj(
-                    p -> new JournalFiles.Closed(dir.resolve(Partitions.group(p))))
-                .toList(),
+            List.of(new JournalFiles.Closed(dir.resolve(DecisionJournal.FOLDER), false)),
+            IntStream.range(0, partitions(dir)).<JournalFiles>mapToObj(this::events).toList(),
             0,
             new Losses(dir, new UnstoredDecisions(), config.scope().clock()));
+  }
+
+  /** A namespace can have a database that the node has not, so its files count too. */
+  private JournalFiles.Closed events(int partition) {
+    Path dir = folder.resolve("journal").resolve(Partitions.group(partition));
+    return new JournalFiles.Closed(dir, config.history().enabled() || JournalHold.isIn(dir));
   }
 
   /** A namespace can have another number than the node, so the folders decide. */
@@ -61,8 +64,7 @@ public final class ClosedJournals implements DiskUser {
       WaitingFiles.deleteOld(folder, p);
       // Another namespace can have a longer retention than the node.
       if (history.isDefault()) {
-        Path dir = history.dir().resolve(Partitions.group(p));
-        FileJournal.retain(dir, StoredRetention.whileUnknown(config), Long.MAX_VALUE);
+        events(p).retain(StoredRetention.whileUnknown(config));
       }
     }
   }

@@ -8,13 +8,17 @@ import io.distric.telemetry.Metrics;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.Closeable;
 import java.io.IOException;
+import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.SimpleFileVisitor;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -50,6 +54,9 @@ public final class DiskWatch implements BooleanSupplier {
     long size() throws IOException;
 
     long free() throws IOException;
+
+    /** Returns the size of the data folder. */
+    long own() throws IOException;
   }
 
   private record DiskOf(Path dir) implements Disk {
@@ -61,6 +68,27 @@ public final class DiskWatch implements BooleanSupplier {
     @Override
     public long free() throws IOException {
       return Files.getFileStore(dir).getUsableSpace();
+    }
+
+    @Override
+    public long own() throws IOException {
+      // A file with several links counts once.
+      Map<Object, Long> sizes = new HashMap<>();
+      Files.walkFileTree(
+          dir.toRealPath(),
+          new SimpleFileVisitor<>() {
+            @Override
+            public FileVisitResult visitFile(Path file, BasicFileAttributes it) {
+              sizes.put(Objects.requireNonNullElse(it.fileKey(), file), it.size());
+              return FileVisitResult.CONTINUE;
+            }
+
+            @Override
+            public FileVisitResult visitFileFailed(Path file, IOException deletedMeanwhile) {
+              return FileVisitResult.CONTINUE;
+            }
+          });
+      return sizes.values().stream().mapToLong(Long::longValue).sum();
     }
   }
 

@@ -15,8 +15,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Confined to one thread at a time. Frees a full disk, in one order for all namespaces: decisions
- * are deleted before events, and the largest journal shrinks first.
+ * Confined to one thread at a time. Frees a disk that the node itself has filled, in one order for
+ * all namespaces: decisions are deleted before events, and the largest journal shrinks first.
  */
 final class EarlyDeletion {
 
@@ -25,7 +25,13 @@ final class EarlyDeletion {
   /** A further part of the minimum is freed, so that the disk is not full again at once. */
   private static final int RESERVE_PARTS = 4;
 
-  /** The events of {@code default} keep this part, because other programs may fill the disk. */
+  /**
+   * The data folder and the minimum may take this part of the disk without a deletion, so that the
+   * files of other programs delete nothing. The rest is for the reserve of the file system.
+   */
+  private static final double OWN_SHARE = 0.9;
+
+  /** The events of {@code default} keep this part, because the logs may fill the disk. */
   private static final int DEFAULT_DISK_PARTS = 8;
 
   /** All other namespaces of a node together keep as much as {@code default}. */
@@ -45,6 +51,9 @@ final class EarlyDeletion {
 
   private long deletedNanos;
 
+  /** The bytes by which the data folder exceeds its share of the disk. */
+  private long excess;
+
   /** An operation on a journal that returns a number of bytes. */
   @FunctionalInterface
   private interface Access {
@@ -63,6 +72,7 @@ final class EarlyDeletion {
     List<Candidate> decisions = new ArrayList<>();
     List<Candidate> events = new ArrayList<>();
     long size = disk.size();
+    excess = disk.own() + freeSpaceMin - (long) (size * OWN_SHARE);
     for (History each : namespaces) {
       long floor = size / (each.isDefault() ? DEFAULT_DISK_PARTS : NAMESPACE_DISK_PARTS);
       for (JournalFiles files : each.decisions()) {
@@ -94,11 +104,14 @@ final class EarlyDeletion {
     Queue<Candidate> largestFirst =
         new PriorityQueue<>(Comparator.comparingLong(Candidate::surplus).reversed());
     largestFirst.addAll(journals);
-    while (!largestFirst.isEmpty() && free() - freeSpaceMin < freeSpaceMin / RESERVE_PARTS) {
+    while (!largestFirst.isEmpty()
+        && excess > 0
+        && free() - freeSpaceMin < freeSpaceMin / RESERVE_PARTS) {
       Candidate next = largestFirst.remove();
       long freed = next.surplus() > 0 ? orZero(next.owner(), next.files()::deleteOldest) : 0;
       if (freed > 0) {
         expectedFree += freed;
+        excess -= freed;
         deletedNanos = System.nanoTime();
         largestFirst.add(new Candidate(next.owner(), next.files(), next.surplus() - freed));
         next.owner().losses().note(cause);

@@ -177,11 +177,15 @@ public final class Partitions implements AutoCloseable {
       machine(p)
           .knownRetention(config)
           .ifPresent(known -> journal.limit(known.journal(), known.upperLimit()));
+      journal.hold().giveUpBefore(GivenUpHistory.before(p, machine(0).engine().values()));
       journal.retain(Long.MAX_VALUE);
     }
     decisions.retain();
     noteLevel();
     space.measure(machines, journals);
+    for (FileJournal journal : journals) {
+      journal.storeHold();
+    }
   }
 
   public Losses losses() {
@@ -375,6 +379,11 @@ public final class Partitions implements AutoCloseable {
     return StorageLimits.isFull(config, machine(partition).engine());
   }
 
+  /** Whether a partition refuses messages that start workflows. */
+  public boolean refusesStarts(int partition) {
+    return StorageLimits.ofStarts(config.coordinate(), machine(partition)) != null;
+  }
+
   public FileJournal journal(int partition) {
     return journals.get(partition);
   }
@@ -435,6 +444,10 @@ public final class Partitions implements AutoCloseable {
     folder.damage().watch(opened::damage);
     health.register("history", () -> Health.Result.ok(opened.state()));
     Gauge.builder(Metrics.HISTORY_LAG, opened, DatabaseHistory::lagSeconds).register(registry);
+    registry.gauge(
+        Metrics.HISTORY_FULL,
+        journals,
+        all -> all.stream().filter(FileJournal::isOverfull).count());
     Gauge.builder(Metrics.HISTORY_LOST, opened, DatabaseHistory::entriesLost).register(registry);
   }
 

@@ -19,9 +19,6 @@ import java.util.stream.Stream;
 /** Finds problems of a cluster in the reports of its coordinators. */
 public final class Diagnosis {
 
-  /** Seconds that the history database can be behind without a finding. */
-  private static final int HISTORY_LAG_MAX = 60;
-
   /** Without a majority, no member can be removed. */
   private static final String RECOVER =
       "If the majority is gone for good, see 'distric cluster recover' in docs/operate/recovery.md";
@@ -352,17 +349,7 @@ public final class Diagnosis {
   private void checkInstances(List<Report> reports) {
     findings.addAll(DeadLetterFindings.of(reports));
     findings.addAll(UsedKeyFindings.of(reports));
-    long webhooks =
-        reports.stream()
-            .mapToLong(report -> report.metrics().sum("distric_webhooks_failing"))
-            .max()
-            .orElse(0);
-    if (webhooks > 0) {
-      addHint(
-          webhooks + " webhooks cannot deliver their events",
-          "see 'distric webhook list' for the reason, then correct the receiver or delete the"
-              + " webhook");
-    }
+    findings.addAll(HistoryFindings.of(reports));
   }
 
   /** Reports the shortest time for each limit. All coordinators forget the same ids. */
@@ -418,6 +405,8 @@ public final class Diagnosis {
               .formatted(report.command("dead-letter list"), report.toRaise(limit));
       case "coordinate.partitions" ->
           "starts with 'once' need a leader in each partition; see 'distric cluster status'";
+      case "journal.retentionBytes" ->
+          "the history database was far behind; see docs/operate/history.md";
       case "replica.freeSpaceMin" -> "free space on the disk of the node, or use a larger disk";
       default -> "increase the limit if the node has memory left, or add coordinators";
     };
@@ -447,18 +436,6 @@ public final class Diagnosis {
           unwritable && limit.equals("coordinate.openBytesMax")
               ? freeDisk
               : shedAdvice(report, limit));
-    }
-    long lag = metrics.sum("distric_history_lag");
-    if (lag > HISTORY_LAG_MAX) {
-      addHint(
-          "the history database of %s is %d s behind".formatted(report.name(), lag),
-          "check that the database runs and can be reached; the node catches up by itself");
-    }
-    if (metrics.sum("distric_history_lost") > 0) {
-      addProblem(
-          "some instances will always be missing in the history database of " + report.name(),
-          "the event journal deleted them while the database was unavailable; increase"
-              + " journal.retentionBytes");
     }
     for (Metrics.Sample sample : metrics.positive("distric_source_failing").toList()) {
       addProblem(

@@ -193,10 +193,12 @@ final class NamespaceFindings {
   private static void checkFull(String name, List<Report> inside, List<Finding> findings) {
     findings.addAll(DeadLetterFindings.forCluster(inside));
     findings.addAll(UsedKeyFindings.of(inside));
+    findings.addAll(HistoryFindings.of(inside));
     inside.forEach(report -> findings.addAll(RetentionFindings.of(report)));
     inside.forEach(report -> findings.addAll(PartitionHints.unkeyed(report)));
     if (inside.stream().anyMatch(it -> it.metrics().sum("distric_namespace_full") > 0)
-        && !DeadLetterFindings.refusesStarts(inside)) {
+        && !DeadLetterFindings.refusesStarts(inside)
+        && inside.stream().noneMatch(HistoryFindings::refusesStarts)) {
       findings.add(
           new Finding(
               true,

@@ -52,7 +52,7 @@ final class RetentionFindings {
         new Finding(
             false,
             ("the disk of %s has %d MiB, but the limits of its journals and replica.freeSpaceMin"
-                    + " add up to %d MiB. On a full disk, the node refuses messages and deletes"
+                    + " add up to %d MiB. On a full disk, the node refuses messages and can delete"
                     + " history early")
                 .formatted(report.name(), disk >> 20, limits >> 20),
             "enlarge the disk, or lower journal.decisionBytes (for each namespace) and"

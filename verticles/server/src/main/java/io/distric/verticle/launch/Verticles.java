@@ -30,7 +30,6 @@ import io.distric.verticle.ingest.source.MessageSendTask;
 import io.distric.verticle.ingest.source.RecordIds;
 import io.distric.verticle.ingest.source.SourceIngest;
 import io.distric.verticle.ingest.source.WaitingSends;
-import io.distric.verticle.refusal.StorageLimits;
 import io.distric.verticle.running.RunningNamespace;
 import io.distric.verticle.workers.WorkerSubject;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
@@ -73,9 +72,7 @@ final class Verticles {
             namespace.cluster::clockIsWrong,
             partitions::isHeld,
             p -> partitions.isFull(p, config.coordinate()),
-            p ->
-                StorageLimits.refusesStarts(
-                    config.coordinate(), partitions.machine(p).gauges().deadLetterBytes()),
+            partitions::refusesStarts,
             (p, it) ->
                 partitions.machine(p).engine().lists().isFree(it.workflow(), KeyText.of(it.key())),
             config.scope().name());

@@ -2,7 +2,6 @@ package io.distric.verticle.monitoring;
 
 import io.distric.config.CoordinateConfig;
 import io.distric.config.NodeConfig;
-import io.distric.verticle.refusal.StorageLimits;
 import io.distric.verticle.route.Routes;
 import io.distric.verticle.running.RunningNamespace;
 import io.distric.verticle.running.Subject;
@@ -47,6 +46,7 @@ public final class MonitoringSubject implements Subject {
     return List.of(
         own.forClients(namespace.clients.gate()::identify),
         new ActivityRoute(namespace),
+        new HistoryRoute(namespace),
         new CountRoute(namespace, counts));
   }
 
@@ -68,8 +68,7 @@ public final class MonitoringSubject implements Subject {
 
   private boolean isFull(int partition) {
     CoordinateConfig limits = namespace.config.coordinate();
-    long deadLetterBytes = namespace.partitions.machine(partition).gauges().deadLetterBytes();
     return namespace.partitions.isFull(partition, limits)
-        || StorageLimits.refusesStarts(limits, deadLetterBytes);
+        || namespace.partitions.refusesStarts(partition);
   }
 }

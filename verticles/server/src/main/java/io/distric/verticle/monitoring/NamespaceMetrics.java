@@ -31,14 +31,17 @@ public final class NamespaceMetrics {
   /** The beginnings of the metrics of other namespaces that {@code doctor} reads. */
   private static final List<String> FOR_DOCTOR =
       List.of(
+          "distric_audit_",
           "distric_clock_",
           "distric_damage",
           "distric_dead_letters",
+          "distric_history_",
           "distric_stored_",
           "distric_ingest_overload_",
           "distric_tasks_held",
           "distric_tasks_unreachable",
-          "distric_tasks_waiting_");
+          "distric_tasks_waiting_",
+          "distric_webhook_gap_");
 
   private final String node;
   private final Supplier<Map<String, NamespaceInfo>> list;
@@ -57,7 +60,8 @@ public final class NamespaceMetrics {
   /**
    * A namespace that runs on this node.
    *
-   * @param isFull returns whether its open instances or kept dead letters have reached their limit
+   * @param isFull returns whether its open instances, kept dead letters or uncopied history have
+   *     reached their limit
    */
   public record Open(PrometheusMeterRegistry registry, Health health, BooleanSupplier isFull) {}
 

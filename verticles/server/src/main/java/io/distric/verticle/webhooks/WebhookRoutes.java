@@ -36,6 +36,7 @@ final class WebhookRoutes implements Routes {
   public void bind(Handlers handlers) {
     handlers.on("listWebhooks", call -> threads.json(call, this::list));
     handlers.on("createWebhook", this::create);
+    handlers.on("skipWebhookEvents", this::skip);
     handlers.on("deleteWebhook", this::delete);
   }
 
@@ -75,6 +76,17 @@ final class WebhookRoutes implements Routes {
     }
   }
 
+  private void skip(Call call) {
+    String id = call.pathParam("id");
+    threads.json(
+        call,
+        () -> {
+          Changed<Webhooks.State> skipped = webhooks.skip(id);
+          String action = "skip at the cursor %s of".formatted(skipped.value().cursor());
+          return answer(call, action, skipped).endObject();
+        });
+  }
+
   private void delete(Call call) {
     String id = call.pathParam("id");
     threads.json(call, () -> answer(call, "delete", webhooks.delete(id)).endObject());
@@ -104,6 +116,10 @@ final class WebhookRoutes implements Routes {
     out.name("failures").number(status.failures());
     out.name("failing_since").timeOrNothing(status.failingSince());
     out.name("error").text(status.error().isEmpty() ? null : status.error());
+    if (status.isSuspended()) {
+      out.name("gap").object().name("from").text(state.cursor());
+      out.name("to").text(state.gapEnd()).endObject();
+    }
     return out.name("cursor").text(state.cursor());
   }
 }

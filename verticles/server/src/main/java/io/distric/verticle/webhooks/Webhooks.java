@@ -13,6 +13,7 @@ import io.distric.verticle.gateway.Changed;
 import io.distric.verticle.gateway.ClusterTable;
 import io.distric.verticle.gateway.PartitionGateway;
 import io.distric.verticle.refusal.RefusedException;
+import io.distric.webhook.Obstacle;
 import io.distric.webhook.Webhook;
 import io.distric.webhook.WebhookSecret;
 import io.distric.webhook.WebhookStatus;
@@ -27,7 +28,7 @@ import java.util.SortedMap;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
-/** Lists, creates and deletes webhooks. Thread-safe. */
+/** Lists, creates and deletes webhooks, and skips their events. Thread-safe. */
 final class Webhooks {
 
   private static final int ID_BYTES = 4;
@@ -45,8 +46,9 @@ final class Webhooks {
    * A webhook and the state of its deliveries.
    *
    * @param cursor the cursor of the status, as clients get it
+   * @param gapEnd the same for the end of its gap; empty unless it is suspended
    */
-  record State(Webhook webhook, WebhookStatus status, String cursor) {}
+  record State(Webhook webhook, WebhookStatus status, String cursor, String gapEnd) {}
 
   /**
    * The request for a new webhook.
@@ -87,7 +89,8 @@ final class Webhooks {
 
   private State state(Webhook webhook, SortedMap<String, byte[]> all) {
     WebhookStatus status = WebhookStatus.of(webhook, all);
-    return new State(webhook, status, cursors.stored(status.cursor()));
+    String gapEnd = status.isSuspended() ? cursors.stored(status.gapEnd()) : "";
+    return new State(webhook, status, cursors.stored(status.cursor()), gapEnd);
   }
 
   /** Creates a webhook with a new id and secret. */
@@ -160,19 +163,42 @@ final class Webhooks {
     return new Position(partition, index, 0);
   }
 
+  /** Lets a webhook pass the event or gap at which it waits, and returns its state before that. */
+  Changed<State> skip(String id) throws IOException {
+    return gateway.confirmed(
+        () -> {
+          State state = find(id);
+          Obstacle obstacle = state.status().obstacle();
+          if (state.status().gone() || obstacle == null) {
+            String reason =
+                state.status().gone()
+                    ? "its receiver has answered 410; create a new webhook"
+                    : "it waits at no event or gap; see 'distric webhook list'";
+            throw new RefusedException(
+                ProblemCode.NOT_POSSIBLE.problem(
+                    "webhook %s cannot skip, because %s".formatted(id, reason)));
+          }
+          return new Changed<>(state, gateway.submit(ClusterTable.PARTITION, obstacle.skipIn(id)));
+        });
+  }
+
   /** Deletes a webhook, and returns its last state. */
   Changed<State> delete(String id) throws IOException {
     return gateway.confirmed(
         () -> {
-          SortedMap<String, byte[]> before = values.get();
-          Webhook webhook = Webhook.all(before).get(id);
-          if (webhook == null) {
-            throw new RefusedException(
-                ProblemCode.WEBHOOK_NOT_FOUND.problem("there is no webhook with the id " + id));
-          }
+          State last = find(id);
           SetValue delete = new SetValue(Webhook.key(id), null, null);
-          return new Changed<>(
-              state(webhook, before), gateway.submit(ClusterTable.PARTITION, delete));
+          return new Changed<>(last, gateway.submit(ClusterTable.PARTITION, delete));
         });
+  }
+
+  private State find(String id) {
+    SortedMap<String, byte[]> all = values.get();
+    Webhook webhook = Webhook.all(all).get(id);
+    if (webhook == null) {
+      throw new RefusedException(
+          ProblemCode.WEBHOOK_NOT_FOUND.problem("there is no webhook with the id " + id));
+    }
+    return state(webhook, all);
   }
 }

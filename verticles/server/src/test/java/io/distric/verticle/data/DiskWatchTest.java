@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.config.NodeConfig;
+import io.distric.storage.JournalHold;
 import io.distric.storage.damage.Damage;
 import io.distric.storage.damage.UnstoredDecisions;
 import java.io.IOException;
@@ -32,6 +33,9 @@ final class DiskWatchTest {
   /** The units that the disk shows as freed for each deleted file. */
   private int gain = 1;
 
+  /** The units that other programs take. */
+  private int foreign;
+
   private final List<Path> files = new ArrayList<>();
 
   @Test
@@ -45,6 +49,35 @@ final class DiskWatchTest {
     // then
     assertEquals(10, left("default", DECISIONS));
     assertEquals(List.of(), reported("default"));
+  }
+
+  @Test
+  void shouldDeleteNothingForTheFilesOfOtherPrograms() throws Exception {
+    // given
+    fill("default", DECISIONS, 10);
+    fill("shop", EVENTS, 50);
+    foreign = 24;
+
+    // when
+    DiskWatch watch = checkWithFree(0);
+
+    // then
+    assertEquals(List.of(10L, 50L), List.of(left("default", DECISIONS), left("shop", EVENTS)));
+    assertTrue(watch.getAsBoolean());
+  }
+
+  @Test
+  void shouldDeleteNoEventsThatTheHistoryDatabaseLacks() throws Exception {
+    // given
+    fill("shop", EVENTS, 50);
+    JournalHold.open(journals("shop").resolve(EVENTS), true).store(4);
+
+    // when
+    DiskWatch watch = checkWithFree(2);
+
+    // then
+    assertEquals(47, left("shop", EVENTS));
+    assertTrue(watch.getAsBoolean());
   }
 
   @Test
@@ -173,6 +206,11 @@ final class DiskWatchTest {
           @Override
           public long size() {
             return 160 * UNIT;
+          }
+
+          @Override
+          public long own() {
+            return (160 - foreign - free - files.stream().filter(Files::notExists).count()) * UNIT;
           }
 
           @Override

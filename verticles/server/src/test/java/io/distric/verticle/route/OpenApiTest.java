@@ -254,6 +254,7 @@ final class OpenApiTest {
                     "getClock",
                     "previewClock",
                     "confirmClock",
+                    "giveUpHistory",
                     "getActivity",
                     "listFindings",
                     "getChecklist")

@@ -24,7 +24,7 @@ public record Webhook(JsonMap json) implements View {
     return json.texts("types");
   }
 
-  /** {@code active}, {@code failing} or {@code stopped}. */
+  /** {@code active}, {@code failing}, {@code suspended} or {@code stopped}. */
   public String status() {
     return json.text("status");
   }

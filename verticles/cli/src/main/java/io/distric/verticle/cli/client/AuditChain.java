@@ -91,7 +91,7 @@ final class AuditChain {
       throw CliException.of(
           ProblemCode.AUDIT_CHANGED,
           ("the newest records of the audit log do not have the hash %s. If --known is correct, the"
-                  + " record was replaced, or more than 20 000 records have followed it: compare"
+                  + " record was replaced, or it has expired: compare"
                   + " the log with an export or a backup")
               .formatted(known));
     }

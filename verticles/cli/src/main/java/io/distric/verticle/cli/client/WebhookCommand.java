@@ -17,7 +17,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code distric webhook create|list|delete}. */
+/** {@code distric webhook create|list|skip|delete}. */
 public final class WebhookCommand implements CliCommand {
 
   enum Verb {
@@ -35,6 +35,17 @@ public final class WebhookCommand implements CliCommand {
         description = "Lists the webhooks, and whether their requests fail.",
         options = "node output")
     list,
+
+    @VerbSpec(
+        description = {
+          "Skips the event or gap at which a webhook waits.",
+          "Its receiver never gets these events, but a stream.gap. If it refuses that too, skip"
+              + " again."
+        },
+        arguments = "ID",
+        options = "node output",
+        example = "\"$id\"")
+    skip,
 
     @VerbSpec(
         description = "Ends a webhook.",
@@ -85,6 +96,7 @@ public final class WebhookCommand implements CliCommand {
       case list ->
           new ItemList("webhook_id", "status", "url", "types", "delivered_at", "error")
               .print(terminal, output, node.client().webhooks().list());
+      case skip -> skip(terminal);
       case delete -> delete(terminal);
     }
     return ExitCode.OK;
@@ -102,6 +114,17 @@ public final class WebhookCommand implements CliCommand {
     // Only the secret, so that scripts can store the output in a file.
     terminal.print(
         output.json() ? AnswerJson.of(webhook).encode() : webhook.secret().orElseThrow());
+  }
+
+  private void skip(Terminal terminal) throws CliException {
+    String id =
+        CliException.required(subject, "skip needs the id of a webhook, see distric webhook list");
+    Webhook webhook = node.client().webhooks().skip(id);
+    String skipped = webhook.status().equals("suspended") ? "its gap" : "the event that fails";
+    terminal.print(
+        output.json()
+            ? AnswerJson.of(webhook).encode()
+            : "webhook %s to %s skips %s".formatted(id, webhook.url(), skipped));
   }
 
   private void delete(Terminal terminal) throws CliException {

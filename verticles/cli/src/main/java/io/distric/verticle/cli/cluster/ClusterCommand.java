@@ -34,10 +34,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/**
- * {@code distric cluster
- * status|nodes|add|remove|transfer-leader|drain|finish-upgrade|confirm-clock|recover|resume|release}.
- */
+/** {@code distric cluster VERB}: shows a cluster, and changes it. */
 public final class ClusterCommand implements CliCommand {
 
   enum Verb {
@@ -106,6 +103,17 @@ public final class ClusterCommand implements CliCommand {
         options = "node output clock",
         example = "--dry-run")
     confirmClock,
+
+    @VerbSpec(
+        description = {
+          "Lets workflows start again while the history database is far behind.",
+          "The journal then deletes ended instances that the database lacks at the moment, when it"
+              + " needs their room."
+        },
+        options = "node --accept-loss",
+        optionTexts = "--accept-loss Accept that the database never gets these instances.",
+        example = "--accept-loss")
+    giveUpHistory,
 
     @VerbSpec(
         description = {
@@ -191,6 +199,7 @@ public final class ClusterCommand implements CliCommand {
     Terminal terminal = session.terminal();
     return switch (verb) {
       case confirmClock -> clock.run(terminal, output, node.client(), node.namespace() != null);
+      case giveUpHistory -> giveUpHistory(terminal);
       case recover -> new Recovery(terminal, output).run(node.data(), acceptLoss);
       case resume -> new Recovery(terminal, output).resume(node.data());
       case nodes -> print(terminal, cluster().members());
@@ -212,6 +221,12 @@ public final class ClusterCommand implements CliCommand {
     boolean complete = upgrade.finish(terminal, output, node);
     // The second request waits until all coordinators report the new level.
     return print(terminal, complete ? cluster().finishUpgrade() : cluster().status());
+  }
+
+  private int giveUpHistory(Terminal terminal) throws CliException {
+    var _ = cluster().giveUpHistory(acceptLoss);
+    terminal.print("The journal may delete the instances that the history database lacks so far.");
+    return ExitCode.OK;
   }
 
   private int release(Terminal terminal) throws IOException, CliException, InterruptedException {
