@@ -1,6 +1,7 @@
 package io.distric.verticle.cli.client;
 
 import io.distric.access.VisibleText;
+import io.distric.api.ProblemCode;
 import io.distric.client.Client;
 import io.distric.client.DistricException;
 import io.distric.client.InstanceFilter;
@@ -31,6 +32,7 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
@@ -42,6 +44,10 @@ public final class WorkflowCommand implements CliCommand {
 
   private static final Set<String> ENDS =
       Set.of("instance.completed", "instance.failed", "instance.compensated", "instance.cancelled");
+
+  private static final String GONE =
+      ". That instance has expired, or this access key cannot read it. To look up instances for as"
+          + " long as 'once' keeps their keys, raise journal.retention";
 
   enum Verb {
     @VerbSpec(
@@ -155,7 +161,8 @@ public final class WorkflowCommand implements CliCommand {
       if (start.status().equals("skipped")) {
         terminal.printError(
             "warning: nothing has started, because instance %s has this business key%s"
-                .formatted(start.instance(), start.inputDiffers() ? ", with another input" : ""));
+                    .formatted(start.instance(), start.inputDiffers() ? ", with another input" : "")
+                + (isGone(client, start) ? GONE : ""));
       } else if (start.inputDiffers()) {
         deadLetter = true;
         terminal.printError(
@@ -194,6 +201,15 @@ public final class WorkflowCommand implements CliCommand {
     return watch.complete(
         ClientErrors.oneEvenIfIncomplete(
             () -> client.instances().start(workflow, input, waiting), Receipt::new));
+  }
+
+  private static boolean isGone(Client client, StartReceipt start) {
+    try {
+      var _ = client.instance(start.instance()).get();
+      return false;
+    } catch (DistricException e) {
+      return e.code().equals(Optional.of(ProblemCode.INSTANCE_NOT_FOUND.code()));
+    }
   }
 
   private int show(Terminal terminal, Client client) throws CliException {
