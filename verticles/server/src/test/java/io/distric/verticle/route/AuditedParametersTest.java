@@ -20,6 +20,7 @@ final class AuditedParametersTest {
           "by",
           "timeout",
           "accept_effects",
+          "accept_loss",
           "accept_unrecorded_effects",
           "confirm",
           "cursor",
