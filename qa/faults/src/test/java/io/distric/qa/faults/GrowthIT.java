@@ -42,19 +42,24 @@ final class GrowthIT {
   private static final String JSON = "application/json";
   private static final String CALM =
       "rule ping { run pong { n: n } } workflow pong { task a: core.echo { n: input.n } }";
+
+  /** A namespace without a rule answers messages with status 503, like a closed one. */
+  private static final String IDLE = "rule idle { enabled false  emit \"idle\" }\n";
+
   private static final String LONG_TEXT =
-      "workflow main { task a: core.echo { t: \"" + "${input.s}".repeat(900) + "\" } }";
+      IDLE + "workflow main { task a: core.echo { t: \"" + "${input.s}".repeat(900) + "\" } }";
   private static final String LOOPS =
-      """
-      // intended: R841
-      workflow main {
-        foreach a: x in input.l with { parallel: 1000 } {
-          foreach b: y in input.l with { parallel: 1000 } {
-            foreach c: z in input.l with { parallel: 1000 } { wait s: signal("go") }
+      IDLE
+          + """
+          // intended: R841
+          workflow main {
+            foreach a: x in input.l with { parallel: 1000 } {
+              foreach b: y in input.l with { parallel: 1000 } {
+                foreach c: z in input.l with { parallel: 1000 } { wait s: signal("go") }
+              }
+            }
           }
-        }
-      }
-      """;
+          """;
   private static final String INPUT =
       "{\"s\":\"€%s\",\"l\":[%s0]}".formatted("x".repeat(600_000), "0,".repeat(999));
 

@@ -103,7 +103,7 @@ final class ValidationTest {
         schedules: [{id: daily, cron: "0 3 * * *", workflow: tidy}]
         workflows: [{id: tidy, steps: [{id: rest, task: core.noop}]}]
         """;
-    try (LocalNode node = LocalNode.start(dir, catalog)) {
+    try (LocalNode node = LocalNode.start(dir, catalog + LocalNode.NO_MATCH)) {
       // when
       HttpResponse<String> run = node.request("POST", "/api/v1/schedules/daily/run", new byte[0]);
 
