@@ -227,11 +227,15 @@ final class LostSignals {
 
   private Senders senders() {
     if (senders == null) {
-      Stream<Rule> inUse =
-          oldRules.stream().filter(rule -> acts(rule) || acts(newRules.find(rule.id())));
-      senders = new Senders(byWorkflow(inUse), byWorkflow(newRules.stream()));
+      senders =
+          new Senders(byWorkflow(inUse(oldRules, newRules)), byWorkflow(inUse(newRules, oldRules)));
     }
     return senders;
+  }
+
+  /** Leaves out the rules that act neither before nor after the change. */
+  private static Stream<Rule> inUse(RulesById rules, RulesById others) {
+    return rules.stream().filter(rule -> acts(rule) || acts(others.find(rule.id())));
   }
 
   private static boolean acts(@Nullable Rule rule) {

@@ -79,6 +79,7 @@ final class StrandedInstancesTest {
       textBlock =
           """
           sent>dispatched | no rule sends the signal 'sent'
+          rule ship {>rule copy { enabled false | no rule sends the signal 'sent'
           tracking>label | rule 'ship' sends the signal 'sent' without the field 'tracking'
           size>volume | rule 'ship' sends the signal 'sent' without the field 'box.size'
           kilos: int>kilos: string | rule 'ship' sends the signal 'sent' with a text in place of a number as 'box.size'
@@ -121,6 +122,18 @@ final class StrandedInstancesTest {
           """)
   void shouldApplyAnOrdinaryEdit(String edits) {
     assertEquals(List.of(), work.refusals(edited(edits)));
+  }
+
+  @Test
+  void shouldIgnoreThePayloadOfARuleThatStaysOff() {
+    // given
+    String off =
+        "rule off { enabled false  on Shipped  signal order.sent { tracking: code } with { key: ref"
+            + " } }";
+    work.catalog.accepted(files(SHOP + off));
+
+    // when, then
+    assertEquals(List.of(), work.refusals(files(SHOP.replace("note", "remark") + off)));
   }
 
   @Test
