@@ -93,6 +93,22 @@ final class CatalogUpgradeTest {
   }
 
   @Test
+  void shouldListWhatNeedsMessagesWhileTheCatalogHasNoRule() {
+    // given
+    String items =
+        """
+        endpoint hook { verify bearer(secret("t")) }
+        workflow tell { task t: message.send { message: { type: "done" } } }
+        """;
+    storeBeforeUpgrade(apply(WORKFLOW + items));
+
+    // when, then
+    assertEquals(
+        List.of("endpoint/hook", "workflow/tell"), lackingARule(CatalogChange.Upgrade.PLAIN));
+    assertEquals(List.of(), lackingARule(upgrade("rule idle { enabled false  emit \"idle\" }")));
+  }
+
+  @Test
   void shouldNotOvertakeThePartitions() {
     storeBeforeUpgrade(apply(OLD));
     harness.level = 12;
@@ -221,6 +237,13 @@ final class CatalogUpgradeTest {
 
   private List<String> listed(CatalogChange upgrade) {
     return assertInstanceOf(Done.class, harness.apply(upgrade, true)).entries().stream()
+        .map(UpgradeEntry::name)
+        .toList();
+  }
+
+  private List<String> lackingARule(CatalogChange upgrade) {
+    return assertInstanceOf(Done.class, harness.apply(upgrade, true)).entries().stream()
+        .filter(it -> it.message().contains("has no rule"))
         .map(UpgradeEntry::name)
         .toList();
   }

@@ -18,6 +18,7 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
@@ -37,6 +38,11 @@ public record UpgradeList(
       "no connected worker offers it, so nothing has checked whether the upgrade refuses its"
           + " workers or isolates its code";
 
+  private static final String NO_RULE =
+      "the catalog has no rule, so its messages will be refused with status 503";
+
+  private static final String ADD_RULE = "add a rule; a disabled one is enough";
+
   /**
    * Returns the entries that a correction leaves, sorted by name. May take seconds.
    *
@@ -54,6 +60,9 @@ public record UpgradeList(
     if (!upgraded) {
       entries.addAll(changes(stored, corrected));
       addIsolation(corrected, entries);
+      if (corrected.rules().isEmpty()) {
+        addMessageUsers(corrected, entries);
+      }
     }
     return entries.stream().distinct().sorted(Comparator.comparing(UpgradeEntry::name)).toList();
   }
@@ -63,7 +72,7 @@ public record UpgradeList(
     IsolationSupport support = new IsolationSupport(types, "");
     Set<String> used = new HashSet<>();
     for (Workflow workflow : model.workflows()) {
-      workflow.allSteps().forEach(it -> IsolationSupport.eachTask(it, (type, _) -> used.add(type)));
+      used.addAll(taskTypes(workflow));
       support.check(workflow).forEach(it -> entries.add(entry("workflow", workflow.id(), it)));
     }
     for (Rule rule : model.rules()) {
@@ -81,6 +90,25 @@ public record UpgradeList(
           .map("if it needs more, write '%s' on its workers"::formatted)
           .ifPresent(remedy -> entries.add(new UpgradeEntry("task", type, "", ISOLATED, remedy)));
     }
+  }
+
+  /** Adds the items that count, receive or send messages, for a catalog without a rule. */
+  private static void addMessageUsers(Model model, List<UpgradeEntry> entries) {
+    BiConsumer<String, String> add =
+        (kind, id) -> entries.add(new UpgradeEntry(kind, id, "", NO_RULE, ADD_RULE));
+    model.windows().forEach(it -> add.accept("window", it.name()));
+    model.endpoints().forEach(it -> add.accept("endpoint", it.name()));
+    for (Workflow workflow : model.workflows()) {
+      if (taskTypes(workflow).contains(TaskDescriptions.MESSAGE_SEND)) {
+        add.accept("workflow", workflow.id());
+      }
+    }
+  }
+
+  private static Set<String> taskTypes(Workflow workflow) {
+    Set<String> used = new HashSet<>();
+    workflow.allSteps().forEach(it -> IsolationSupport.eachTask(it, (type, _) -> used.add(type)));
+    return used;
   }
 
   private static UpgradeEntry entry(String kind, String id, Diagnostic found) {
