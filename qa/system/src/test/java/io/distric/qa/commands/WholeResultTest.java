@@ -19,6 +19,8 @@ import io.distric.client.model.Receipt;
 import io.distric.qa.fixtures.LocalCluster;
 import io.distric.qa.fixtures.LocalNode;
 import io.distric.verticle.cli.Console;
+import io.distric.verticle.cli.session.Terminal;
+import io.distric.verticle.cli.work.ResultWatch;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -27,6 +29,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -43,6 +46,17 @@ final class WholeResultTest {
       rule release { on Release  run rollout { id: id } }
       message Broken match type == "broken" { type: string }
       rule broken { on Broken  run unhealthy {} }
+      message Both match type == "both" { type: string }
+      rule both { on Both  run rollout { id: "both" }  run unhealthy {} }
+      message Paid match type == "paid" { type: string, id: string }
+      rule paid { on Paid  signal invoice.paid with { key: id } }
+      workflow invoice { key input.id with { on_running: "skip" }  wait money: signal("paid") }
+      workflow parcel {
+        steps {
+          task pack: core.echo undo { task unpack: core.echo }
+          wait sent: signal("sent")
+        }
+      }
       workflow unhealthy { steps { fail check: "unhealthy" } }
       workflow rollout {
         input { id: string }
@@ -122,6 +136,50 @@ final class WholeResultTest {
     assertTrue(console.err().contains("workflow watch " + console.out().strip()), console::err);
     run(124, "message send {\"type\":\"release\",\"id\":\"late\"} --wait --timeout 100ms");
     run(2, "workflow run rollout --timeout 1s");
+  }
+
+  @Test
+  void shouldReadTheOtherInstancesWhenTheFirstHasUsedUpTheTime() throws Exception {
+    // given: the first instance stays open, and the receipt lacks the failure of the second
+    Receipt receipt = client.send(Map.of("type", "both"));
+    var _ = client.instance(receipt.instances().getLast()).await(Duration.ofMinutes(2));
+
+    // when
+    Receipt whole = new ResultWatch(client, Terminal.system(), "1ms").complete(receipt);
+
+    // then
+    assertEquals(1, whole.results().size());
+    assertEquals(1, ResultWatch.exitCode(List.of(whole)));
+  }
+
+  @Test
+  void shouldFailAWaitForASignalThatNoInstanceGets() {
+    String send = "message send {\"type\":\"paid\",\"id\":\"i1\"}";
+    run(0, send);
+    run(1, send + " --wait");
+    var _ = client.run("invoice", Map.of("id", "i1"));
+    run(0, send + " --wait");
+  }
+
+  @Test
+  void shouldNotCountCancellationsThatOnlyWaitForUndos() {
+    // given
+    InstanceFilter all = InstanceFilter.ALL.workflow("parcel");
+    List<String> parcels =
+        IntStream.range(0, 11).mapToObj(_ -> client.run("parcel", Map.of()).id()).toList();
+    LocalCluster.await(
+        "all are packed",
+        () -> client.instances().list(all.where("waiting_for", "sent")).stream().count() == 11);
+    run(0, "pause workflow parcel");
+
+    // when, then: one more than can run at once
+    for (String parcel : parcels) {
+      String id =
+          client.bulkActions().start(BulkRequest.cancel(null).where(all.search(parcel))).id();
+      LocalCluster.await("it waits", () -> client.bulkActions().get(id).message().isPresent());
+    }
+    assertEquals(
+        11, client.bulkActions().list().stream().filter(it -> it.endedAt().isEmpty()).count());
   }
 
   @Test

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Starts, lists and stops bulk actions. The {@link BulkRunner} runs them. Thread-safe. */
 final class BulkActions {
-  /** Maximum number of actions that run at once. */
+  /** Maximum number of actions that run at once, without those that only wait for undos. */
   private static final int RUNNING_MAX = 10;
 
   private static final int ID_LENGTH = 16;
@@ -196,7 +196,9 @@ final class BulkActions {
   }
 
   private void requireRoom() {
-    if (all().stream().filter(Action::runs).count() >= RUNNING_MAX) {
+    Stream<Action> working =
+        all().stream().filter(it -> it.runs() && !it.progress.undos().isAllCancelled());
+    if (working.count() >= RUNNING_MAX) {
       throw new RefusedException(
           ProblemCode.NOT_POSSIBLE.problem(
               "%d bulk actions are running, the maximum; wait for one, or stop it"

@@ -36,6 +36,7 @@ public final class ResultWatch {
   private static final Duration NO_LIMIT = Duration.ofDays(36_500);
   private static final List<String> RESULT_FIELDS =
       List.of("workflow_instance_id", "workflow_id", "status", "output", "error");
+  private static final List<String> LOST_SIGNALS = List.of("unmatched", "refused");
 
   private final Client client;
   private final Terminal terminal;
@@ -96,7 +97,7 @@ public final class ResultWatch {
   private Optional<Instance> await(Client reader, String id) {
     Duration left = (limit == null ? NO_LIMIT : limit).minusNanos(System.nanoTime() - began);
     if (!left.isPositive()) {
-      return Optional.empty();
+      return Optional.of(reader.instance(id).get()).filter(it -> it.completedAt().isPresent());
     }
     terminal.err().println("waiting for instance " + id + "; Ctrl-C does not stop it");
     try {
@@ -120,6 +121,7 @@ public final class ResultWatch {
   public static int exitCode(List<Receipt> receipts) throws CliException {
     for (Receipt receipt : receipts) {
       if (receipt.error().isPresent()
+          || receipt.signals().stream().anyMatch(it -> LOST_SIGNALS.contains(it.status()))
           || receipt.results().stream().anyMatch(it -> it.status() != Status.COMPLETED)) {
         return ExitCode.FAILED;
       }
