@@ -1,15 +1,18 @@
 package io.distric.access;
 
 import io.distric.access.AuditRecord.Kind;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.Deque;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -64,21 +67,17 @@ public record AuditArchive(
     return withPages(retentionMillis, Stream.concat(pages.stream(), Stream.of(page)).toList());
   }
 
-  /** Removes the pages that have expired or exceed the limit, and keeps their changes. */
+  /**
+   * Removes the oldest page if it has expired or the pages exceed the limit, and keeps its changes.
+   * Only one, so that a lower retention does not stall the thread that applies the log.
+   */
   AuditArchive retained(long now, boolean shared) {
-    AuditArchive rest = this;
-    long bytes = pageBytes();
-    for (AuditPage page : pages) {
-      if (bytes <= PAGE_BYTES_MAX && now - page.newest() < retentionMillis) {
-        break;
-      }
-      bytes -= page.bytes();
-      rest = rest.withPages(retentionMillis, rest.pages.subList(1, rest.pages.size()));
-      for (AuditRecord record : page.records()) {
-        rest = rest.with(record, shared);
-      }
+    if (pages.isEmpty()
+        || (pageBytes() <= PAGE_BYTES_MAX && now - pages.getFirst().newest() < retentionMillis)) {
+      return this;
     }
-    return rest;
+    return withPages(retentionMillis, pages.subList(1, pages.size()))
+        .withAll(pages.getFirst().records(), shared);
   }
 
   /** Changes the records with some numbers. Rewrites only their pages. */
@@ -100,29 +99,51 @@ public record AuditArchive(
    *     actions, which a busy namespace would push out
    */
   AuditArchive with(AuditRecord record, boolean shared) {
-    Kind kind = record.kind();
-    boolean foreign = record.isOfNamespace();
-    if (!open || (kind == Kind.ACTION && (foreign || !shared))) {
-      return this;
-    }
-    List<AuditRecord> all = new ArrayList<>(records);
-    all.add(record);
-    List<AuditRecord> same =
-        all.stream()
-            .filter(each -> each.isOfNamespace() == foreign && (foreign || each.kind() == kind))
-            .toList();
-    if (same.size() > OF_KIND_MAX) {
-      all.remove(foreign ? oldestOfBusiest(same) : same.getFirst());
-    }
-    return new AuditArchive(true, all, retentionMillis, pages);
+    return withAll(List.of(record), shared);
   }
 
-  /** Returns the oldest record of the namespace with the most records. */
-  private static AuditRecord oldestOfBusiest(List<AuditRecord> records) {
-    Map<String, List<AuditRecord>> byNamespace =
-        records.stream()
-            .collect(
-                Collectors.groupingBy(AuditRecord::namespace, TreeMap::new, Collectors.toList()));
-    return Collections.max(byNamespace.values(), Comparator.comparingInt(List::size)).getFirst();
+  private AuditArchive withAll(List<AuditRecord> added, boolean shared) {
+    List<AuditRecord> taken =
+        added.stream()
+            .filter(each -> each.kind() != Kind.ACTION || (shared && !each.isOfNamespace()))
+            .toList();
+    if (!open || taken.isEmpty()) {
+      return this;
+    }
+    List<AuditRecord> all = Stream.concat(records.stream(), taken.stream()).toList();
+    BitSet kept = kept(all, records.size());
+    return new AuditArchive(
+        true, kept.stream().mapToObj(all::get).toList(), retentionMillis, pages);
+  }
+
+  /**
+   * Returns the indexes of the records that stay. An added record above the limit pushes out the
+   * oldest one of its kind, or of the namespace with the most records.
+   */
+  private static BitSet kept(List<AuditRecord> all, int firstAdded) {
+    BitSet kept = new BitSet(all.size());
+    Map<Kind, Deque<Integer>> byKind = new EnumMap<>(Kind.class);
+    Map<String, Deque<Integer>> byNamespace = new TreeMap<>();
+    int foreign = 0;
+    for (int i = 0; i < all.size(); i++) {
+      AuditRecord record = all.get(i);
+      kept.set(i);
+      if (record.isOfNamespace()) {
+        byNamespace.computeIfAbsent(record.namespace(), _ -> new ArrayDeque<>()).add(i);
+        foreign++;
+        if (i >= firstAdded && foreign > OF_KIND_MAX) {
+          Deque<Integer> busiest =
+              Collections.max(byNamespace.values(), Comparator.comparingInt(Deque::size));
+          kept.clear(busiest.removeFirst());
+        }
+      } else {
+        Deque<Integer> same = byKind.computeIfAbsent(record.kind(), _ -> new ArrayDeque<>());
+        same.add(i);
+        if (i >= firstAdded && same.size() > OF_KIND_MAX) {
+          kept.clear(same.removeFirst());
+        }
+      }
+    }
+    return kept;
   }
 }

@@ -68,6 +68,28 @@ final class AuditPageTest {
     assertTrue(after.used() > 0.99 && after.used() <= 1);
   }
 
+  @Test
+  void shouldDropOneExpiredPageAtATimeAndKeepTheNewestRecordsOfAKind() {
+    // given
+    int max = AuditArchive.OF_KIND_MAX;
+    AuditPage expired = AuditPage.of(records(max + 2, max + 1001));
+    AuditPage next = AuditPage.of(records(max + 1002, max + 2001));
+    AuditArchive archive =
+        new AuditArchive(true, records(1, max + 1), RETENTION, List.of(expired, next));
+
+    // when
+    AuditArchive after = archive.retained(RETENTION, true);
+
+    // then: the first record is of another kind
+    assertEquals(List.of(next), after.pages());
+    assertEquals(record(1), after.records().getFirst());
+    assertEquals(records(1002, max + 1001), after.records().stream().skip(1).toList());
+  }
+
+  private static List<AuditRecord> records(long first, long last) {
+    return LongStream.rangeClosed(first, last).mapToObj(AuditPageTest::record).toList();
+  }
+
   /** Returns a log whose first page has just been filled. */
   private static AccessState paged() {
     List<AuditRecord> records = new ArrayList<>();
