@@ -21,6 +21,7 @@ public final class ClosedJournals implements DiskUser {
 
   private final Path folder;
   private final NodeConfig config;
+  private final boolean isDefault;
   private final History history;
 
   /**
@@ -31,6 +32,7 @@ public final class ClosedJournals implements DiskUser {
   public ClosedJournals(Path folder, NodeConfig config, boolean isDefault) {
     this.folder = folder;
     this.config = config;
+    this.isDefault = isDefault;
     Path dir = folder.resolve("journal");
     this.history =
         new History(
@@ -42,10 +44,11 @@ public final class ClosedJournals implements DiskUser {
             new Losses(dir, new UnstoredDecisions(), config.scope().clock()));
   }
 
-  /** A namespace can have a database that the node has not, so its files count too. */
+  /** Another namespace can have a database that the node has not, so its files count too. */
   private JournalFiles.Closed events(int partition) {
     Path dir = folder.resolve("journal").resolve(Partitions.group(partition));
-    return new JournalFiles.Closed(dir, config.history().enabled() || JournalHold.isIn(dir));
+    boolean copied = config.history().enabled() || (!isDefault && JournalHold.isIn(dir));
+    return new JournalFiles.Closed(dir, copied);
   }
 
   /** A namespace can have another number than the node, so the folders decide. */
@@ -63,7 +66,7 @@ public final class ClosedJournals implements DiskUser {
     for (int p = 0; p < history.events().size(); p++) {
       WaitingFiles.deleteOld(folder, p);
       // Another namespace can have a longer retention than the node.
-      if (history.isDefault()) {
+      if (isDefault) {
         events(p).retain(StoredRetention.whileUnknown(config));
       }
     }

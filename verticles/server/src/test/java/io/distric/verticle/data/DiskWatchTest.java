@@ -81,6 +81,20 @@ final class DiskWatchTest {
   }
 
   @Test
+  void shouldDeleteHeldEventsOfTheDefaultNamespaceAtAStartWithoutADatabase() throws Exception {
+    // given
+    fill("default", EVENTS, 50);
+    JournalHold.open(journals("default").resolve(EVENTS), true).store(0);
+
+    // when
+    DiskWatch watch = checkWithFree(2);
+
+    // then
+    assertTrue(left("default", EVENTS) < 50);
+    assertFalse(watch.getAsBoolean());
+  }
+
+  @Test
   void shouldDeleteEventsOfAPartitionThatOnlyItsNamespaceHas() throws Exception {
     // given
     fill("shop", "tasks-3", 50);
