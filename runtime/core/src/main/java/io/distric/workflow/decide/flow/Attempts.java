@@ -46,7 +46,7 @@ public final class Attempts {
    *
    * @param exactCode detailed error code, such as {@code http_503}, for {@code retry.on}
    * @param retryable false if another attempt would fail too
-   * @param retryAfterMillis shortest delay before the next attempt
+   * @param retryAfterMillis the delay that a server has asked for; it also holds the connection
    * @param retry the choice of the author in {@code fail_if}; empty: the policy decides
    * @param delivery how far the request got, as the worker says
    */
@@ -73,6 +73,10 @@ public final class Attempts {
 
   /** Handles a failed attempt: schedules a retry or fails the task. */
   public static void failed(InstanceDraft instance, int ordinal, Fault fault) {
+    failed(instance, ordinal, fault, Math.min(fault.retryAfterMillis(), RETRY_AFTER_MILLIS_MAX));
+  }
+
+  private static void failed(InstanceDraft instance, int ordinal, Fault fault, long delayMillis) {
     Event.Failure cause = fault.cause();
     String exactCode = fault.exactCode();
     boolean retryable = fault.retryable();
@@ -109,7 +113,7 @@ public final class Attempts {
     if (retryable) {
       BusyServers.holdConnection(instance, ordinal, fault.retryAfterMillis());
     }
-    long waitMillisMin = Math.min(fault.retryAfterMillis(), RETRY_AFTER_MILLIS_MAX);
+    long waitMillisMin = delayMillis;
     boolean isFree = BusyServers.isFree(instance, ordinal, verdict, exactCode);
     if (isFree) {
       long wait = BusyServers.usePatience(instance, ordinal, entropy(instance, ordinal));
@@ -138,7 +142,7 @@ public final class Attempts {
     String message = "attempt " + instance.task(ordinal).attempt() + " did not end in time";
     Event.Failure cause = new Event.Failure(Causes.TIMEOUT, message);
     long wait = isExclusive(instance, ordinal) ? Resets.INTERRUPT_MILLIS : 0;
-    failed(instance, ordinal, new Fault(cause, Causes.TIMEOUT, true, wait));
+    failed(instance, ordinal, new Fault(cause, Causes.TIMEOUT, true, 0), wait);
   }
 
   /** Fails the attempt of a ready task that has waited for too long. No worker has got it. */

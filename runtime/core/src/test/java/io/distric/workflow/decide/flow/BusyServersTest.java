@@ -151,6 +151,21 @@ final class BusyServersTest {
   }
 
   @Test
+  void shouldHoldNothingAfterTheTimeoutOfAnExclusiveTask() {
+    // given
+    EngineRig rig = rig("exclusive: true, timeout: 10s, retry: 0");
+    rig.start("main", "{}");
+    Applied late = rig.advance(rig.engine.gauges().nextTimer() - rig.now);
+
+    // when
+    Applied next = rig.start("next", "{}");
+
+    // then
+    assertEquals("timeout", finished(late).error().code());
+    assertEquals(List.of("n"), steps(next));
+  }
+
+  @Test
   void shouldCountAHoldAgainstNoStartTimeout() {
     // given: the connection lets one task run
     EngineRig rig = rig("retry: 0");
