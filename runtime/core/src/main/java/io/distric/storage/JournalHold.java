@@ -76,6 +76,11 @@ public final class JournalHold {
     givenUpBefore = index;
   }
 
+  /** Returns whether an operator has given up entries. */
+  public boolean hasGivenUp() {
+    return givenUpBefore > 0;
+  }
+
   /**
    * Stores a bound, unless the file has it already. Without a database, deletes the file.
    *

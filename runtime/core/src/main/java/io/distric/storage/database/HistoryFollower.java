@@ -218,8 +218,13 @@ final class HistoryFollower {
       if (BatchReader.awaitsReplay(journal, gap)) {
         return WATCH;
       }
-      // An empty database begins with the oldest instances that exist.
-      boolean first = position == 0 && gap.to() <= journal.firstIndex();
+      // An empty database begins with the oldest instances that exist, unless some were given up.
+      boolean empty = position == 0 && gap.to() <= journal.firstIndex();
+      if (empty && limits.get().isEmpty()) {
+        // After a start, what was given up is known only when the limits are.
+        return WATCH;
+      }
+      boolean first = empty && !journal.hold().hasGivenUp();
       if (!first && !alone && !waitedForOthers()) {
         writes = false;
         return WATCH;

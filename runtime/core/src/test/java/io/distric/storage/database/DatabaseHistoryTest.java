@@ -23,9 +23,13 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A history with a slow database. The module distric-history has the tests with real ones. */
 final class DatabaseHistoryTest {
@@ -33,6 +37,8 @@ final class DatabaseHistoryTest {
   private static final int INSTANCES = 1000;
   private static final int LIST_SCAN_MAX = 300;
   private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(60);
+  private static final Optional<RetentionLimit> LIMIT =
+      Optional.of(new RetentionLimit(Duration.ofDays(90), 1L << 40));
 
   @TempDir Path dir;
 
@@ -90,6 +96,35 @@ final class DatabaseHistoryTest {
     }
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void shouldStoreAGapInAnEmptyDatabaseOnlyIfHistoryWasGivenUp(boolean givenUp) throws Exception {
+    // given
+    SlowDatabase database = new SlowDatabase(INSTANCES);
+    try (FileJournal journal = journal()) {
+      journal.hold().moveTo(INSTANCES + 1);
+      journal.retain(0);
+      assertTrue(journal.firstIndex() > 1);
+      AtomicInteger calls = new AtomicInteger();
+      Supplier<Optional<RetentionLimit>> knownLate =
+          () -> {
+            if (calls.incrementAndGet() <= 2) {
+              return Optional.empty();
+            }
+            journal.hold().giveUpBefore(givenUp ? INSTANCES + 1 : 0);
+            return LIMIT;
+          };
+
+      // when
+      try (DatabaseHistory _ = history(journal, database, knownLate)) {
+        await(() -> database.position == INSTANCES);
+      }
+
+      // then
+      assertEquals(givenUp, database.hasGap);
+    }
+  }
+
   private FileJournal journal() throws IOException {
     JournalConfig config = new JournalConfig(64 << 10, 1L << 40, Duration.ofDays(7), false, 1000);
     FileJournal journal = FileJournal.openHeld(dir, 0, config, InstantSource.system());
@@ -104,9 +139,14 @@ final class DatabaseHistoryTest {
   }
 
   private static DatabaseHistory history(FileJournal journal, HistoryBackend database) {
+    return history(journal, database, () -> LIMIT);
+  }
+
+  private static DatabaseHistory history(
+      FileJournal journal, HistoryBackend database, Supplier<Optional<RetentionLimit>> limits) {
     return new DatabaseHistory(
         "slow",
-        () -> Optional.of(new RetentionLimit(Duration.ofDays(90), 1L << 40)),
+        limits,
         database,
         List.of(journal),
         LIST_SCAN_MAX,
@@ -129,6 +169,7 @@ final class DatabaseHistoryTest {
     private final Map<UUID, InstanceRecord> stored = new ConcurrentSkipListMap<>();
     private volatile long position;
     private volatile boolean storing;
+    private volatile boolean hasGap;
     private volatile Runnable whileStoring = () -> {};
 
     /**
@@ -156,6 +197,9 @@ final class DatabaseHistoryTest {
         throw new IOException("time-out");
       }
       batch.instances().forEach(instance -> stored.put(instance.id(), instance));
+      if (batch.gap()) {
+        hasGap = true;
+      }
       position = batch.to();
       return position;
     }

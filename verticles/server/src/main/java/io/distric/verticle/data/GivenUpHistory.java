@@ -3,6 +3,7 @@ package io.distric.verticle.data;
 import io.distric.api.Cursor;
 import io.distric.command.Command.SetValue;
 import io.distric.storage.EventJournal;
+import io.distric.storage.journal.FileJournal;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.SortedMap;
@@ -27,8 +28,15 @@ public final class GivenUpHistory {
     return new SetValue(KEY, Cursor.of(ends).text().getBytes(StandardCharsets.UTF_8), null);
   }
 
+  /** Tells the journals of all partitions which of their entries are given up. */
+  static void noteIn(List<FileJournal> journals, SortedMap<String, byte[]> values) {
+    for (int p = 0; p < journals.size(); p++) {
+      journals.get(p).hold().giveUpBefore(before(p, values));
+    }
+  }
+
   /** Returns the index before which the log entries of a partition are given up, or 0. */
-  static long before(int partition, SortedMap<String, byte[]> values) {
+  private static long before(int partition, SortedMap<String, byte[]> values) {
     byte[] value = values.get(KEY);
     return value == null
         ? 0

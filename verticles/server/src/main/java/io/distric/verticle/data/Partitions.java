@@ -172,12 +172,12 @@ public final class Partitions implements AutoCloseable {
             .map(it -> now - it.journal().age().toMillis())
             .orElse(0L));
     machines.forEach(machine -> WaitingFiles.move(machine, InstantSource.system()));
+    GivenUpHistory.noteIn(journals, machine(0).engine().values());
     for (int p = 0; p < size(); p++) {
       FileJournal journal = journal(p);
       machine(p)
           .knownRetention(config)
           .ifPresent(known -> journal.limit(known.journal(), known.upperLimit()));
-      journal.hold().giveUpBefore(GivenUpHistory.before(p, machine(0).engine().values()));
       journal.retain(Long.MAX_VALUE);
     }
     decisions.retain();
@@ -411,6 +411,15 @@ public final class Partitions implements AutoCloseable {
   }
 
   /**
+   * Returns the limits of the database. When they are known, the journals know what is given up.
+   */
+  private Optional<RetentionLimit> historyLimit() {
+    Optional<StoredRetention> known = machine(0).knownRetention(config);
+    GivenUpHistory.noteIn(journals, machine(0).engine().values());
+    return known.map(StoredRetention::history);
+  }
+
+  /**
    * Starts to copy finished instances to the database of {@code history.store}, if one is set.
    *
    * @throws IOException if it cannot be opened; the message is for the operator
@@ -433,7 +442,7 @@ public final class Partitions implements AutoCloseable {
     DatabaseHistory opened =
         new DatabaseHistory(
             config.history().store(),
-            () -> machine(0).knownRetention(config).map(StoredRetention::history),
+            this::historyLimit,
             backend,
             journals,
             listScanMax,
