@@ -109,7 +109,8 @@ final class WebhookDelivery implements Jobs.Round, WebhookEvents.Receiver {
     this.open = events;
     this.events = reader();
     List<Cursor.Position> first = Cursor.parse(status.cursor()).orElseThrow().positions();
-    if (first.stream().anyMatch(it -> it.index() == EventJournal.START)) {
+    boolean isNew = status.obstacle() == null && status.deliveredAt() == 0;
+    if (isNew && first.stream().anyMatch(it -> it.index() == EventJournal.START)) {
       headStartUntil = clock.millis() + HEAD_START_MILLIS;
     }
   }

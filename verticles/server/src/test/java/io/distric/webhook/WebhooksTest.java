@@ -15,6 +15,7 @@ import io.distric.config.ConfigLoader;
 import io.distric.config.NodeConfig;
 import io.distric.job.Jobs;
 import io.distric.protocol.EventBatch;
+import io.distric.storage.EventJournal;
 import io.distric.storage.journal.FileJournal;
 import io.distric.task.http.HttpTasks;
 import io.distric.task.run.TaskRegistry;
@@ -91,11 +92,15 @@ final class WebhooksTest {
   }
 
   private Webhooks create(Values values) {
+    return create(values, List.of(journal));
+  }
+
+  private Webhooks create(Values values, List<FileJournal> journals) {
     TaskRunner tasks = HttpTasks.runner(TaskRegistry.load(config.execute()));
     return new Webhooks(
         config.webhook(),
         values,
-        List.of(journal),
+        List.copyOf(journals),
         new ClusterCursors("c1"),
         tasks,
         InstantSource.system(),
@@ -260,6 +265,33 @@ final class WebhooksTest {
       // then
       assertEquals(List.of("gap", "51"), names(receiver).toList());
       await(() -> meters.find(Metrics.WEBHOOK_GAP).gauges().isEmpty());
+    }
+  }
+
+  @Test
+  void shouldGetNoNewHeadStartByARestart(@TempDir Path other) throws Exception {
+    try (Receiver receiver = new Receiver(all -> 200);
+        FileJournal quiet = FileJournal.open(other, 1, config.journal(), InstantSource.system())) {
+      // given: a webhook that has delivered an event, and is at the start of another partition
+      append(1, "node.joined");
+      journal.restored(50);
+      append(51, "node.left");
+      journal.retain(0);
+      String at =
+          Cursor.of(new Cursor.Position(0, 2, 0), new Cursor.Position(1, EventJournal.START, 0))
+              .text();
+      Webhook webhook = new Webhook("a", receiver.url(), NODES, secret(), at, 1, "ann");
+      table.values.put(Webhook.key("a"), webhook.toBytes());
+      table.values.put(WebhookStatus.key("a"), WebhookStatus.active(at, 1).toBytes());
+
+      // when
+      webhooks.close();
+      webhooks = create(table, List.of(journal, quiet));
+      await(() -> status("a").isSuspended() || !receiver.requests().isEmpty());
+      webhooks.close();
+
+      // then
+      assertEquals(List.of(), receiver.requests());
     }
   }
 
