@@ -52,7 +52,7 @@ final class ForwardingTest {
   private static final String CATALOG =
       """
       {"endpoints": [{"name": "shop", "id": "id",
-         "verify": "hmac_sha256(secret(\\"s\\"), header: \\"X-Sig\\", encoding: \\"base64\\")", "id": false},
+         "verify": "hmac_sha256(secret(\\"s\\"), header: \\"X-Sig\\", encoding: \\"base64\\")"},
          {"name": "alerts", "verify": "bearer(secret(\\"s\\"))", "each": "alerts"}],
        "rules": [{"id": "large", "when": {"expr": "amount > 100"}, "actions": [{"workflow": "pay"}]},
          {"id": "signed", "actions": [{"emit": "signed"}],
