@@ -204,7 +204,7 @@ final class OpenApiAnswersTest {
       200 GET /api/v1/namespaces
       200 GET /api/v1/cluster/status
       200 GET /api/v1/audit
-      404 POST /hooks/team/none {}
+      503 POST /hooks/team/none {}
       404 DELETE /api/v1/namespaces/none?confirm=none
       200 DELETE /api/v1/namespaces/team?confirm=team&report=true
       """;
