@@ -144,9 +144,14 @@ final class Ledger {
       journal.broke(Rule.OLD_KEY_AFTER_UNDO, effect);
     } else if (!effect.failure.equals(failure)) {
       journal.broke(Rule.OLD_KEY_FOR_NEW_FAILURE, effect);
-    } else if (effect.basis.stream().anyMatch(Effect::isKnownAsUndone)) {
+    } else if (!keepsKey(effect) && effect.basis.stream().anyMatch(Effect::isKnownAsUndone)) {
       journal.broke(Rule.OLD_KEY_BEHIND_UNDO, effect);
     }
+  }
+
+  /** Only its own undo gives such a task a new key. Otherwise, its effect would exist twice. */
+  private boolean keepsKey(Effect effect) {
+    return isMarked && !effect.place.step().inOnFailure && effect.place.step().undoSince <= 1;
   }
 
   /** Lets the tasks of {@code on failure} have new keys, because an instance repeats its undos. */
@@ -184,7 +189,7 @@ final class Ledger {
   }
 
   private void allowNewKeysBehind(Place place) {
-    effects.forEach(it -> it.mayGetNewKey |= it.place.mayBeBehind(place));
+    effects.forEach(it -> it.mayGetNewKey |= !keepsKey(it) && it.place.mayBeBehind(place));
   }
 
   private @Nullable Effect target(Request undo) {
