@@ -118,7 +118,10 @@ final class Judge {
     }
     switch (place.step.kind()) {
       case FAIL -> raise(place, Cause.FAIL);
-      case ESCALATE -> raise(place, Cause.ESCALATION);
+      case ESCALATE -> {
+        facts.marks.put(place, hasEnd(place) ? MAYBE : YES);
+        raise(place, Cause.ESCALATION);
+      }
       case TASK -> taskFailed(place, isRefused);
       case SIGNAL, APPROVAL, WHILE -> {
         if (!isOptional) {

@@ -149,6 +149,11 @@ final class Operator {
   private void wentBack(Place from) {
     play.facts.failedElements.removeIf(it -> from.contains(it) || from.isBefore(it));
     play.facts.effects.forEach(it -> it.isOfEarlierRun = true);
+    // These children are over until they run again, so a later end does not stop them.
+    play.main.all().stream()
+        .filter(it -> it.is(Kind.WORKFLOW) && (from.contains(it) || from.isBefore(it)))
+        .filter(play.facts.statuses::containsKey)
+        .forEach(play.facts.passed::add);
     askedAgain();
     play.facts.marks.replaceAll((_, _) -> Truth.MAYBE);
   }

@@ -97,7 +97,8 @@ record Verdict(Facts facts, Place scope, Cause cause) {
     if (mark.is(Kind.SIGNAL) || mark.is(Kind.WHILE)) {
       return cause == Cause.ACCIDENT ? keepsLikeEffect(mark, task) : NO;
     }
-    if (policy(mark.fork(task)) == Policy.UNDO_NOTHING) {
+    boolean endsWait = cause == Cause.WAIT_ENDED || cause == Cause.UNDO_ON;
+    if (policy(mark.fork(task)) == Policy.UNDO_NOTHING || (mark.is(Kind.ESCALATE) && endsWait)) {
       return NO;
     }
     if (mark.contains(task)) {

@@ -25,11 +25,13 @@ public record Point(String step, Kind kind, String name, int first, int last) {
     /** A certain effect has no undo, and may not stay. */
     EFFECT,
     /** The same for a possible effect. */
-    DOUBT;
+    DOUBT,
+    /** A nested instance has ended by {@code escalate}, and the outer one has not yet. */
+    ESCALATION;
 
     /** Returns whether it keeps only the steps before it, and not those beside it. */
     public boolean isCommit() {
-      return this == COMMIT || this == FAILED_LOOP;
+      return this == COMMIT || this == FAILED_LOOP || this == ESCALATION;
     }
   }
 
@@ -69,6 +71,7 @@ public record Point(String step, Kind kind, String name, int first, int last) {
       case SIGNAL -> "'" + name + "' has got its signal";
       case EFFECT -> "'" + name + "' has no undo, and has had its effect";
       case DOUBT -> "'" + name + "' has no undo, and may have had its effect";
+      case ESCALATION -> "'" + name + "' has left the instance to an operator";
     };
   }
 }

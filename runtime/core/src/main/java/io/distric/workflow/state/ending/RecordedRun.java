@@ -107,8 +107,19 @@ public record RecordedRun(@Nullable WorkflowPlan plan, EffectRecord record, Chil
             });
     for (EndedRun run : runs) {
       if (!run.place().onFailure()) {
-        inner(run).points().forEach(it -> it.at(run.place()).mergeInto(points));
+        inner(run).pointsForOuter().forEach(it -> it.at(run.place()).mergeInto(points));
       }
+    }
+    return points;
+  }
+
+  /** An escalation counts only as far out as its end has not been decided. */
+  private List<Point> pointsForOuter() {
+    List<Point> points = points();
+    points.removeIf(it -> it.kind() == Point.Kind.ESCALATION && !isCut());
+    EndCause cause = record.cause();
+    if (cause != null && cause.hasEscalated()) {
+      points.add(new Point(cause.requireEnd().reason().name(), Point.Kind.ESCALATION));
     }
     return points;
   }

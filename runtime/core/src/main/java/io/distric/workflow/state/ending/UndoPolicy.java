@@ -40,6 +40,9 @@ public enum UndoPolicy {
 
   /** Returns whether a point stops the undos of an end. */
   boolean stopsAt(Point point, End end) {
+    if (point.kind() == Point.Kind.ESCALATION) {
+      return undoes() && (end instanceof End.Failed || end instanceof End.Cancelled);
+    }
     return undoes()
         && !(end instanceof End.Undone)
         && (point.kind().isCommit()

@@ -62,7 +62,10 @@ public final class Verdicts {
       fates.trouble(Trouble.Kind.ESCALATED, reason.name(), ESCALATES);
     }
     Point commit =
-        points.all().stream().filter(it -> it.kind().isCommit()).findFirst().orElse(null);
+        points.all().stream()
+            .filter(it -> it.kind().isCommit() && it.kind() != Point.Kind.ESCALATION)
+            .findFirst()
+            .orElse(null);
     if (commit != null && end instanceof End.Failed && !scope.isOptional()) {
       String step = commit.kind() == Point.Kind.COMMIT ? "commit" : commit.name();
       fates.trouble(Trouble.Kind.ESCALATED, step, "keeps the steps before it");
