@@ -96,6 +96,9 @@ public final class MovedRecords {
       Pair outer = nesting == null ? null : pairs.get(nesting.outer());
       Pair pair = pair(outer, before, after, record, !record.isReopened());
       pairs.put(before.header.id(), pair);
+      if (outer != null && record.isReopened() && record.decidesOnce()) {
+        noteReopened(outer.old, before.header.id(), Objects.requireNonNull(record.place()));
+      }
       EffectRecord moved = WithheldSignals.moved(decision, pair, move(pair, record));
       family.set(i, new OpenInstances.Moved(before, after.with(moved)));
     }
@@ -104,6 +107,16 @@ public final class MovedRecords {
       decision.consequences.addAll(undos.changes());
     }
     return obstacle;
+  }
+
+  /** An instance that is open only for its undos lacks the same values as when it had ended. */
+  private void noteReopened(InstanceDraft outer, UUID id, RunPlace place) {
+    EndedRun run = outer.record().ended().get(place);
+    PlanNode node = place.in(outer.plan());
+    if (run != null && node != null) {
+      undos.noteEnded(
+          id, run, isContinued(outer, node, run) && !hasCounted(outer, node), outer.id());
+    }
   }
 
   private Pair pair(
