@@ -64,8 +64,10 @@ record Region(
     boolean reaches = isReached && run.isCut();
     WorkflowPlan child = place.kind() == RunPlace.Kind.CHILD ? run.plan() : null;
     EndCause cause = run.record().cause();
-    boolean hasEscalated =
-        end instanceof End.Escalated
+    // An end that undoes nothing here cannot mend what the nested instance has left.
+    boolean staysTroubled =
+        (end instanceof End.Escalated
+                || (end instanceof End.Cancelled && isReached && !policy.undoes()))
             && place.kind() != RunPlace.Kind.BLOCK
             && cause != null
             && cause.isTroubled();
@@ -74,7 +76,7 @@ record Region(
         prefix + place.name() + ".",
         child != null && (reaches || policy.undoes()) ? inChild(child) : policy,
         reaches,
-        isHalfDone || hasEscalated,
+        isHalfDone || staysTroubled,
         kept == null && run.record().counts().hasUndos()
             ? Kept.by(points.keeping(place, run.isCut()))
             : kept);
