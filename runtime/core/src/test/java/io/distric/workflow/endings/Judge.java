@@ -137,7 +137,13 @@ final class Judge {
 
   private void taskFailed(Place task, boolean isRefused) {
     boolean isHandled = isRefused && !task.inner.isEmpty();
-    Effect effect = facts.lastAt(task);
+    Effect last = facts.lastAt(task);
+    // The doubt can also be that of an earlier run, with another key.
+    Effect effect =
+        facts.standingIn(task).stream()
+            .filter(it -> isHandled && it.place.equals(task) && it.isInDoubt())
+            .findFirst()
+            .orElse(last);
     if (isRefused && effect != null && effect.stands()) {
       effect.isContested = true;
     }

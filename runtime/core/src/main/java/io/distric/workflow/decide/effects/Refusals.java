@@ -113,17 +113,25 @@ public final class Refusals {
     if (instance.phase() == Phase.SETTLING) {
       return cause;
     }
-    if (verdict.kind() == Kind.HANDLED_REFUSAL && !hasEffect(instance.record(), node)) {
-      instance.step(node).markRefused();
-    } else if (verdict.kind() == Kind.REFUSED_BEHIND_DOUBT && instance.phase() == Phase.MAIN) {
+    Effect doubt = null;
+    if (verdict.kind() == Kind.HANDLED_REFUSAL) {
+      List<Effect> standing = standing(instance.record(), node);
+      if (standing.isEmpty()) {
+        instance.step(node).markRefused();
+      } else if (instance.decidesOnce()) {
+        doubt = standing.stream().filter(Effect::isInDoubt).findFirst().orElse(null);
+      }
+    } else if (verdict.kind() == Kind.REFUSED_BEHIND_DOUBT) {
       // An answer between the doubt and the refusal, such as a repeated 402, can have denied the
       // effect.
       Effect last = last(instance, node);
-      Request possible = last.request().ended(Request.End.UNKNOWN);
-      instance.keep(instance.record().with(last.with(possible, last.order()).contested(true)));
-      return new Event.Failure(cause.code(), cause.message() + CONTESTED, cause.details());
+      doubt = last.with(last.request().ended(Request.End.UNKNOWN), last.order());
     }
-    return cause;
+    if (doubt == null || instance.phase() != Phase.MAIN) {
+      return cause;
+    }
+    instance.keep(instance.record().with(doubt.contested(true)));
+    return new Event.Failure(cause.code(), cause.message() + CONTESTED, cause.details());
   }
 
   /** Keeps an {@code optional} loop or child that has failed from hiding a trouble. */
@@ -151,9 +159,10 @@ public final class Refusals {
   }
 
   /** After {@code retry --from}, the effect of an earlier run can stand. */
-  private static boolean hasEffect(EffectRecord record, PlanNode node) {
+  private static List<Effect> standing(EffectRecord record, PlanNode node) {
     return record.own().candidatesOfStep(node.id()).stream()
-        .anyMatch(it -> it.step().equals(node.id()) && it.stands() && !isOfEarlierFailure(it));
+        .filter(it -> it.step().equals(node.id()) && it.stands() && !isOfEarlierFailure(it))
+        .toList();
   }
 
   private static boolean isOfEarlierFailure(Effect effect) {
