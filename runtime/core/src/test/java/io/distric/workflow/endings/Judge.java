@@ -209,7 +209,9 @@ final class Judge {
       facts.ends++;
       if (own.stream()
           .noneMatch(
-              it -> it.scope.equals(catcher(origin, cause)) || it.causes.contains(Cause.FINISH))) {
+              it ->
+                  it.scope.equals(catcher(origin, cause))
+                      || (it.causes.contains(Cause.FINISH) && !it.scope.equals(origin)))) {
         add(origin, catcher(origin, cause), cause).isLenient = true;
       }
     } else if (origin.is(Kind.FAIL) || origin.is(Kind.ESCALATE)) {

@@ -126,8 +126,9 @@ public final class Endings {
     } else {
       boolean mayAwaitAnswer = Refusals.mayAwaitAnswer(instance);
       if (!repeated) {
-        // The instance has failed, and its tasks are being undone. Only the reason changes.
-        String message = Failures.withEarlier(reason, earlier);
+        // The instance is ending already. Only the reason changes.
+        boolean hasFailed = !instance.decidesOnce() || !Causes.isStopping(instance);
+        String message = hasFailed ? Failures.withEarlier(reason, earlier) : reason;
         note(instance, -1, new Event.Failure(Causes.CANCELLED, message), end);
       }
       if (mayAwaitAnswer) {
