@@ -87,7 +87,13 @@ final class Judge {
       return;
     }
     if (next != null && next.is(Kind.COMMIT)) {
-      facts.marks.put(next, place.isIn(facts.stopped::contains) ? MAYBE : YES);
+      // The trouble of another scope stops the workflow when that scope has ended.
+      boolean mayBeStopped =
+          place.isIn(facts.stopped::contains)
+              || ends.stream()
+                  .anyMatch(
+                      it -> !it.isLenient && Verdict.of(facts, it, Verdict::isTroubled) == YES);
+      facts.marks.put(next, mayBeStopped ? MAYBE : YES);
     }
     if (!signal.isEmpty() && !place.is(Kind.APPROVAL)) {
       facts.marks.put(place, YES);
