@@ -372,6 +372,9 @@ final class Judge {
 
   void wentOnBehind(End end) {
     ends.remove(end);
+    if (end.is(Cause.UNDO_ON) && !end.isLenient) {
+      facts.failedElements.removeIf(end.scope::contains);
+    }
     // No optional step catches an escalation.
     boolean escalates = end.is(Cause.ESCALATION);
     if (end.isLenient

@@ -121,6 +121,7 @@ final class Operator {
     Runnable accepted =
         () -> {
           play.course.add(play.judge.ends.isEmpty() ? "move" : "move during an end");
+          play.course.add(play.facts.ends + " ends before the move");
           play.facts.effects.forEach(it -> it.predatesMove |= play.facts.version == 1);
           play.facts.version = 2;
           play.facts.wasMovedInEnd = !play.judge.ends.isEmpty();
