@@ -87,13 +87,7 @@ final class Judge {
       return;
     }
     if (next != null && next.is(Kind.COMMIT)) {
-      // The trouble of another scope stops the workflow when that scope has ended.
-      boolean mayBeStopped =
-          place.isIn(facts.stopped::contains)
-              || ends.stream()
-                  .anyMatch(
-                      it -> !it.isLenient && Verdict.of(facts, it, Verdict::isTroubled) == YES);
-      facts.marks.put(next, mayBeStopped ? MAYBE : YES);
+      facts.marks.put(next, place.isIn(facts.stopped::contains) || hasTrouble() ? MAYBE : YES);
     }
     if (!signal.isEmpty() && !place.is(Kind.APPROVAL)) {
       facts.marks.put(place, YES);
@@ -108,6 +102,28 @@ final class Judge {
     } else {
       facts.passed.add(place);
       place.inner.stream().filter(Place::isElement).forEach(facts.passed::add);
+    }
+  }
+
+  /** The trouble of an inner scope stops the workflow when that scope has ended. */
+  private boolean hasTrouble() {
+    return ends.stream()
+        .anyMatch(it -> !it.isLenient && Verdict.of(facts, it, Verdict::isTroubled) == YES);
+  }
+
+  /** Checks the ends of the optional steps that are over, before a move changes their undos. */
+  void beforeMove() {
+    for (End end : List.copyOf(ends)) {
+      Place step = end.scope.isElement() ? end.scope.parent() : end.scope;
+      if (!end.is(Cause.OPTIONAL_TASK)
+          && step.has(Trait.OPTIONAL)
+          && facts.passed.contains(step)
+          && !step.is(Kind.WHILE)
+          && !hasEnd(step.parent())
+          && !facts.failedElements.contains(end.scope)
+          && Verdict.of(facts, end, Verdict::isTroubled) == NO) {
+        wentOnBehind(end);
+      }
     }
   }
 
@@ -242,12 +258,12 @@ final class Judge {
   }
 
   End add(Place origin, Place scope, Cause cause) {
-    End end = new End(origin, scope, cause);
-    ends.add(end);
     if (origin.is(Kind.TASK)) {
       // Of two tasks that fail at the same moment, the second one may begin no end.
-      facts.stops.add("an end at " + origin);
+      facts.stops.add("an end at " + origin + (hasFailedUndo(main) ? " behind a failed undo" : ""));
     }
+    End end = new End(origin, scope, cause);
+    ends.add(end);
     facts.ends++;
     // The end that an inner scope has caught decides about the doubts in it.
     for (End inner : ends) {

@@ -120,6 +120,7 @@ final class Operator {
             play.instance(), 2, play.node.workflows.definitions(2), OTTO, options);
     Runnable accepted =
         () -> {
+          play.judge.beforeMove();
           play.course.add(play.judge.ends.isEmpty() ? "move" : "move during an end");
           play.course.add(play.facts.ends + " ends before the move");
           play.facts.effects.forEach(it -> it.predatesMove |= play.facts.version == 1);
