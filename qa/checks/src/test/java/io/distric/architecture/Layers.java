@@ -104,6 +104,7 @@ record Layers(String parent, List<Set<String>> layers) {
         root + ".workflow.state",
         List.of(
             Set.of(""),
+            Set.of("requests"),
             Set.of("messages", "queue"),
             Set.of("snapshot"),
             Set.of("tables"),

@@ -499,6 +499,9 @@ public enum EngineFeature {
   /** Status 429 and 503 use up no attempts of {@code retry} for five minutes. */
   PATIENT_RETRIES(13),
 
+  /** The dead letters also have the signals, starts and input that nothing has used. */
+  DEAD_REQUESTS(13),
+
   /** A {@code Retry-After} holds back all tasks of its connection. */
   CONNECTION_HOLDS(13),
 

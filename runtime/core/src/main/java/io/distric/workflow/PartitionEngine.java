@@ -36,6 +36,7 @@ import io.distric.workflow.state.messages.DedupRecord;
 import io.distric.workflow.state.messages.PlannedTimes;
 import io.distric.workflow.state.messages.RestartLinks;
 import io.distric.workflow.state.messages.SentSignal;
+import io.distric.workflow.state.requests.DeadRequests;
 import io.distric.workflow.state.snapshot.UnknownLevelException;
 import io.distric.workflow.state.steps.TaskState;
 import io.distric.workflow.state.steps.WorkerRef;
@@ -449,18 +450,12 @@ public final class PartitionEngine {
     return state.values.all();
   }
 
-  /**
-   * Returns the offset before which all records of a source part were processed; -1 if the part is
-   * unknown. Any thread.
-   */
+  /** Returns the offset before which a source part was processed; -1: unknown. Any thread. */
   public long sourcePosition(String part) {
     return state.sources.position(part);
   }
 
-  /**
-   * Returns the offset after the highest record of a source part that this partition has processed;
-   * -1 if the part is unknown. Any thread.
-   */
+  /** Returns the offset after the highest processed record of a part; -1: unknown. Any thread. */
   public long sourceEnd(String part) {
     return state.sources.end(part);
   }
@@ -470,9 +465,14 @@ public final class PartitionEngine {
     return state.sources.contains(record);
   }
 
-  /** Returns the last refused records of sources, the oldest first. Any thread. */
+  /** Returns the refused records of sources, the oldest first. Any thread. */
   public List<RefusedRecord> refusedRecords() {
     return state.refused.all();
+  }
+
+  /** Returns the dead letters that are not instances. Any thread. */
+  public DeadRequests deadRequests() {
+    return state.deadRequests;
   }
 
   /**

@@ -32,6 +32,8 @@ import io.distric.workflow.state.queue.TaskLane;
 import io.distric.workflow.state.queue.TaskLimits;
 import io.distric.workflow.state.queue.UnendedAttempts;
 import io.distric.workflow.state.queue.WaitingTask;
+import io.distric.workflow.state.requests.DeadRequests;
+import io.distric.workflow.state.requests.RequestLimits;
 import io.distric.workflow.state.snapshot.SnapshotSection;
 import io.distric.workflow.state.snapshot.StatePart;
 import io.distric.workflow.state.steps.Scheduling;
@@ -91,6 +93,7 @@ public final class EngineState {
   public final LastingIds lastingIds = new LastingIds(dedup);
   public final DefinitionTable definitions;
   public final DeadLetters deadLetters;
+  public final DeadRequests deadRequests = new DeadRequests(this::moment);
 
   /** The partition of each slot of message keys. Only stored, because slots cannot move yet. */
   public byte[] slots = new byte[SLOTS];
@@ -188,6 +191,7 @@ public final class EngineState {
           case LATE_LOGS -> lateLogs;
           case ERASURES -> erasures;
           case UNENDED_ATTEMPTS -> unended;
+          case DEAD_REQUESTS -> deadRequests;
           case DEAD_LETTERS -> deadLetters;
         };
     if (part.section() != section) {
@@ -268,6 +272,10 @@ public final class EngineState {
                     .filter(it -> !it.instance().equals(ignored)))
         .or(() -> firstUse(deadLetters.withKey(workflow, sought.key()), ignored))
         .orElseGet(() -> original == null ? null : original.usedKey(sought, time));
+  }
+
+  private DeadRequests.Moment moment() {
+    return new DeadRequests.Moment(slots[0], index, now, RequestLimits.of(values.all()));
   }
 
   private Optional<Duration> currentOnce(String workflow) {

@@ -32,7 +32,8 @@ public final class OtherInputs {
     return fields.textOrEmpty(Field.OTHER_INPUT);
   }
 
-  private static long hash(byte[] input) {
+  /** Returns a hash that does not depend on the order of fields. */
+  public static long hash(byte[] input) {
     try {
       return new JsonHash().of(input, 0, input.length);
     } catch (IllegalStateException beyondLimits) {

@@ -99,7 +99,7 @@ public record RoutedSignal(
             "the undone instance was not restarted, and no other could take it");
   }
 
-  void writeTo(WireWriter out) {
+  public void writeTo(WireWriter out) {
     NestedCodec.write(out, signal);
     out.text(messageId);
     out.text(ruleId);
@@ -108,7 +108,7 @@ public record RoutedSignal(
     out.signed(expiresAt);
   }
 
-  static RoutedSignal readFrom(WireReader in) {
+  public static RoutedSignal readFrom(WireReader in) {
     return new RoutedSignal(
         NestedCodec.readSignal(in), in.text(), in.text(), in.text(), in.textOrNull(), in.signed());
   }

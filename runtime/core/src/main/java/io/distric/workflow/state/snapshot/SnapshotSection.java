@@ -36,6 +36,7 @@ public enum SnapshotSection {
   UNENDED_ATTEMPTS(2 * 41 + 1),
   PARTNER_ANSWERS(2 * 172 + 1),
   CONNECTION_HOLDS(2 * 860 + 1),
+  DEAD_REQUESTS(2 * 800 + 1),
   DEAD_LETTERS(2 * 4 + 1);
 
   /** The sections that follow the header. The header ends with the numbers of their elements. */
