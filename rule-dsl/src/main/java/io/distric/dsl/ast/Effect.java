@@ -90,6 +90,7 @@ public sealed interface Effect {
    * @param labels the labels; empty if the signal has a key
    * @param keep how long the signal waits for an instance that has not started yet
    * @param computedKeep computes this time instead, if it is no literal
+   * @param drop whether it is dropped, and not listed as a dead letter, if nothing uses it
    */
   record Signal(
       String workflow,
@@ -99,6 +100,7 @@ public sealed interface Effect {
       List<Expr.Entry> labels,
       Optional<Duration> keep,
       Optional<Expr> computedKeep,
+      boolean drop,
       Span span)
       implements Effect {
     public Signal {
@@ -128,8 +130,13 @@ public sealed interface Effect {
     }
   }
 
-  /** Cancels the open instances of a workflow that have a business key, or some labels. */
-  record Cancel(String workflow, Optional<Expr> key, List<Expr.Entry> labels, Span span)
+  /**
+   * Cancels the open instances of a workflow that have a business key, or some labels.
+   *
+   * @param drop as in a {@link Signal}
+   */
+  record Cancel(
+      String workflow, Optional<Expr> key, List<Expr.Entry> labels, boolean drop, Span span)
       implements Effect {
     public Cancel {
       labels = List.copyOf(labels);

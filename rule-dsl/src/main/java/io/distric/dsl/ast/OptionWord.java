@@ -150,6 +150,11 @@ public enum OptionWord {
       Form.DURATION,
       "How long the signal waits for an instance that has not started: `1h`.",
       Place.SIGNAL),
+  DROP(
+      Form.BOOLEAN,
+      "`true`: if no instance takes it, it is dropped, and does not become a dead letter.",
+      Place.SIGNAL,
+      Place.CANCEL),
 
   SIGNAL_START(
       "start",

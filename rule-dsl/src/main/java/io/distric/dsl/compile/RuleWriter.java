@@ -161,11 +161,12 @@ final class RuleWriter {
       case Effect.Emit(var topic, var data, _) -> new RuleEffect.Emit(topic, body(data));
       case Effect.Signal signal -> signal(signal, Optional.empty());
       case Effect.StartingSignal(var signal, var input) -> signal(signal, Optional.of(body(input)));
-      case Effect.Cancel(var workflow, var key, var labels, var span) ->
+      case Effect.Cancel(var workflow, var key, var labels, boolean drop, var span) ->
           new RuleEffect.Cancel(
               workflow,
               expression(key.orElse(new Expr.Literal(Value.Null.NULL, span))),
-              labels(labels));
+              labels(labels),
+              drop);
       case Effect.Uncount(var window, _) -> new RuleEffect.Uncount(window);
       case Effect.Stop _ -> RuleEffect.Stop.STOP;
       case Effect.Reply(var fields, _) ->
@@ -183,7 +184,8 @@ final class RuleWriter {
         signal.keep().orElse(Duration.ZERO),
         signal.computedKeep().map(this::expression).orElse(RuleEffect.Run.NO_KEY),
         labels(signal.labels()),
-        start);
+        start,
+        signal.drop());
   }
 
   private List<RuleEffect.ComputedOption> labels(List<Expr.Entry> labels) {

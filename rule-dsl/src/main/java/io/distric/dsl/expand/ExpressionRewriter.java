@@ -136,8 +136,8 @@ public record ExpressionRewriter(UnaryOperator<Expr> change) {
       case Effect.Signal signal -> signal(signal);
       case Effect.StartingSignal(var signal, var input) ->
           new Effect.StartingSignal(signal(signal), entries(input));
-      case Effect.Cancel(var workflow, var key, var labels, var span) ->
-          new Effect.Cancel(workflow, key.map(change), entries(labels), span);
+      case Effect.Cancel(var workflow, var key, var labels, boolean drop, var span) ->
+          new Effect.Cancel(workflow, key.map(change), entries(labels), drop, span);
       case Effect.Reply(var fields, var span) -> new Effect.Reply(entries(fields), span);
       case Effect.Add(var score, var points, var span) ->
           new Effect.Add(score, change.apply(points), span);
@@ -160,6 +160,7 @@ public record ExpressionRewriter(UnaryOperator<Expr> change) {
         entries(signal.labels()),
         signal.keep(),
         signal.computedKeep().map(change),
+        signal.drop(),
         signal.span());
   }
 }

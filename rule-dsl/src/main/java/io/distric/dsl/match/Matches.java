@@ -109,6 +109,7 @@ public interface Matches {
    * @param computedKeep value of {@code keep} for this message if it is an expression; else missing
    * @param labels the values of the labels for this message, which can be missing; empty if the
    *     signal has a key
+   * @param drop whether the signal is dropped if nothing uses it
    */
   record Signal(
       String ruleId,
@@ -118,7 +119,21 @@ public interface Matches {
       byte[] payload,
       Duration keep,
       Value computedKeep,
-      Map<String, Value> labels) {
+      Map<String, Value> labels,
+      boolean drop) {
+
+    /** A signal without {@code drop}. */
+    public Signal(
+        String ruleId,
+        String workflow,
+        String name,
+        Value key,
+        byte[] payload,
+        Duration keep,
+        Value computedKeep,
+        Map<String, Value> labels) {
+      this(ruleId, workflow, name, key, payload, keep, computedKeep, labels, false);
+    }
 
     /** A signal without labels. */
     public Signal(
@@ -127,6 +142,13 @@ public interface Matches {
     }
   }
 
-  /** A cancellation of instances. The key and the labels are as in a {@link Signal}. */
-  record Cancel(String ruleId, String workflow, Value key, Map<String, Value> labels) {}
+  /** A cancellation of instances. The other components are as in a {@link Signal}. */
+  record Cancel(
+      String ruleId, String workflow, Value key, Map<String, Value> labels, boolean drop) {
+
+    /** A cancellation without {@code drop}. */
+    public Cancel(String ruleId, String workflow, Value key, Map<String, Value> labels) {
+      this(ruleId, workflow, key, labels, false);
+    }
+  }
 }

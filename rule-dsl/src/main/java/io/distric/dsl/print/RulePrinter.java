@@ -102,6 +102,7 @@ final class RulePrinter {
               .put("cancel", cancel.workflow())
               .putIfPresent("key", cancel.key().map(Parameters::value))
               .putUnlessEmpty("labels", Parameters.entries(cancel.labels()))
+              .putIfPresent("drop", drop(cancel.drop()))
               .done();
       case Effect.Reply reply -> MapBuilder.single("reply", Parameters.entries(reply.fields()));
       case Effect.Add(String score, Expr points, _) ->
@@ -119,6 +120,11 @@ final class RulePrinter {
         .putIfPresent("key", signal.key().map(Parameters::value))
         .putUnlessEmpty("labels", Parameters.entries(signal.labels()))
         .putIfPresent("keep", signal.keep().map(Times::spell).map(Value.Text::new))
-        .putIfPresent("keep", signal.computedKeep().map(Parameters::computed));
+        .putIfPresent("keep", signal.computedKeep().map(Parameters::computed))
+        .putIfPresent("drop", drop(signal.drop()));
+  }
+
+  private static Optional<Value> drop(boolean drop) {
+    return drop ? Optional.of(Value.Bool.TRUE) : Optional.empty();
   }
 }

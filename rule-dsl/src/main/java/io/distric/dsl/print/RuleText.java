@@ -118,10 +118,7 @@ final class RuleText {
       case Effect.StartingSignal(var signal, var input) ->
           signal(
               signal, List.of("start: " + MapText.map("", MapText.pairs(input)).inline()), lines);
-      case Effect.Cancel cancel ->
-          lines.clause(
-              "cancel " + PrintedNames.qualified(cancel.workflow()),
-              MapText.with(selection(cancel.key(), cancel.labels())));
+      case Effect.Cancel cancel -> cancel(cancel, lines);
       case Effect.Reply reply ->
           lines.clause("reply", List.of(MapText.map("", MapText.pairs(reply.fields()))));
       case Effect.Add(String score, Expr points, _) ->
@@ -145,6 +142,9 @@ final class RuleText {
     List<String> options = new ArrayList<>(selection(signal.key(), signal.labels()));
     signal.keep().ifPresent(keep -> options.add("keep: " + Times.spell(keep)));
     signal.computedKeep().ifPresent(keep -> options.add("keep: " + ExpressionPrinter.print(keep)));
+    if (signal.drop()) {
+      options.add("drop: true");
+    }
     options.addAll(more);
     lines.clause(
         "signal "
@@ -153,5 +153,13 @@ final class RuleText {
             + PrintedNames.key(signal.name()),
         MapText.entries(signal.payload()),
         MapText.with(options));
+  }
+
+  private static void cancel(Effect.Cancel cancel, LanguageLines lines) {
+    List<String> options = new ArrayList<>(selection(cancel.key(), cancel.labels()));
+    if (cancel.drop()) {
+      options.add("drop: true");
+    }
+    lines.clause("cancel " + PrintedNames.qualified(cancel.workflow()), MapText.with(options));
   }
 }

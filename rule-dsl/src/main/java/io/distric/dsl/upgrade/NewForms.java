@@ -2,9 +2,11 @@ package io.distric.dsl.upgrade;
 
 import io.distric.dsl.ast.Configured;
 import io.distric.dsl.ast.Decision;
+import io.distric.dsl.ast.Effect;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.Options;
+import io.distric.dsl.ast.Rule;
 import io.distric.dsl.ast.Schedule;
 import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.Table;
@@ -42,6 +44,11 @@ public final class NewForms {
       workflow.allSteps().forEach(step -> addOf(step, forms));
     }
 
+    if (declaration instanceof Rule rule
+        && Effect.parts(rule.effects()).stream().anyMatch(NewForms::drops)) {
+      forms.add("the option drop");
+    }
+
     if (declaration instanceof Schedule it && it.options().find(Schedule.DAYS).isPresent()) {
       forms.add("the option days");
     }
@@ -59,6 +66,11 @@ public final class NewForms {
     }
 
     return forms;
+  }
+
+  private static boolean drops(Effect action) {
+    return (action instanceof Effect.Signal signal && signal.drop())
+        || (action instanceof Effect.Cancel cancel && cancel.drop());
   }
 
   private static void addOf(Step step, List<String> forms) {

@@ -34,6 +34,7 @@ public record MessageSignals(List<RuleSignal> signals, List<String> roles, long 
    * @param payload a JSON object
    * @param keepMillis how long the signal waits for its instance; 0: it does not wait
    * @param start the run if no instance has the key; null without the option {@code start}
+   * @param drop whether it is dropped, and not listed as a dead letter, if nothing uses it
    */
   public record RuleSignal(
       String ruleId,
@@ -43,7 +44,8 @@ public record MessageSignals(List<RuleSignal> signals, List<String> roles, long 
       byte[] payload,
       long keepMillis,
       Reach reach,
-      Command.@Nullable Run start) {
+      Command.@Nullable Run start,
+      boolean drop) {
 
     /** A signal that starts nothing. */
     public RuleSignal(
@@ -54,11 +56,16 @@ public record MessageSignals(List<RuleSignal> signals, List<String> roles, long 
         byte[] payload,
         long keepMillis,
         Reach reach) {
-      this(ruleId, workflow, name, key, payload, keepMillis, reach, null);
+      this(ruleId, workflow, name, key, payload, keepMillis, reach, null, false);
     }
 
     public RuleSignal starting(Command.Run run) {
-      return new RuleSignal(ruleId, workflow, name, key, payload, keepMillis, reach, run);
+      return new RuleSignal(ruleId, workflow, name, key, payload, keepMillis, reach, run, drop);
+    }
+
+    /** Returns this signal with a value of the option {@code drop}. */
+    public RuleSignal dropping(boolean drops) {
+      return new RuleSignal(ruleId, workflow, name, key, payload, keepMillis, reach, start, drops);
     }
 
     private RuleSignal with(Reach other) {
@@ -81,6 +88,9 @@ public record MessageSignals(List<RuleSignal> signals, List<String> roles, long 
     }
     if (in.remaining() > 0) {
       signals.replaceAll(signal -> in.flag() ? signal.starting(readStart(in)) : signal);
+    }
+    if (in.remaining() > 0) {
+      signals.replaceAll(signal -> signal.dropping(in.flag()));
     }
     return new MessageSignals(signals, roles, keptBytesMax);
   }
@@ -139,7 +149,9 @@ public record MessageSignals(List<RuleSignal> signals, List<String> roles, long 
     out.varint(roles.size());
     roles.forEach(out::text);
     out.varint(keptBytesMax);
-    boolean starts = !starts().isEmpty();
+    // The last sections are left out if they hold only defaults.
+    boolean drops = signals.stream().anyMatch(RuleSignal::drop);
+    boolean starts = drops || !starts().isEmpty();
     if (starts || signals.stream().anyMatch(signal -> signal.reach.isBroadcast())) {
       signals.forEach(signal -> signal.reach.writeTo(out));
     }
@@ -150,6 +162,9 @@ public record MessageSignals(List<RuleSignal> signals, List<String> roles, long 
           writeStart(out, signal.start);
         }
       }
+    }
+    if (drops) {
+      signals.forEach(signal -> out.flag(signal.drop));
     }
     return fields.withBytes(TaggedFields.Field.SIGNALS, out.toByteArray());
   }

@@ -287,7 +287,7 @@ final class StoryProposals {
 
   private void selection(Phrase target, String workflow) {
     Shape labels = declarations.workflow(workflow).map("labels");
-    options(target, Keys.CANCEL_OPTIONS, Map.of("labels", labels));
+    options(target, Keys.SELECTION_OPTIONS, Map.of("labels", labels));
   }
 
   private void task(Phrase target, boolean isNegated) {

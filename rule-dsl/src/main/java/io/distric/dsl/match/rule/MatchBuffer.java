@@ -134,7 +134,8 @@ final class MatchBuffer implements Matches {
               var keep,
               int computedKeep,
               var labels,
-              var start) -> {
+              var start,
+              boolean drop) -> {
         signalStarts.add(
             start.map(
                 input -> new Run(rule.id(), workflow, json(input, rule, slots), Options.NONE)));
@@ -149,11 +150,13 @@ final class MatchBuffer implements Matches {
                 computedKeep == RuleEffect.Run.NO_KEY
                     ? Value.Missing.MISSING
                     : rule.kept(computedKeep, slots),
-                values(labels, rule, slots)));
+                values(labels, rule, slots),
+                drop));
       }
-      case RuleEffect.Cancel(var workflow, int key, var labels) ->
+      case RuleEffect.Cancel(var workflow, int key, var labels, boolean drop) ->
           cancels.add(
-              new Cancel(rule.id(), workflow, rule.kept(key, slots), values(labels, rule, slots)));
+              new Cancel(
+                  rule.id(), workflow, rule.kept(key, slots), values(labels, rule, slots), drop));
       case RuleEffect.Emit(var topic, var data) ->
           emits.add(new Emit(rule.id(), topic, json(data, rule, slots)));
       case RuleEffect.Uncount(var window) -> {

@@ -87,7 +87,8 @@ public sealed interface RuleEffect {
       Duration keep,
       int computedKeep,
       List<ComputedOption> labels,
-      Optional<Body> start)
+      Optional<Body> start,
+      boolean drop)
       implements RuleEffect {}
 
   /**
@@ -95,7 +96,8 @@ public sealed interface RuleEffect {
    *
    * @param key expression of the business key
    */
-  record Cancel(String workflow, int key, List<ComputedOption> labels) implements RuleEffect {}
+  record Cancel(String workflow, int key, List<ComputedOption> labels, boolean drop)
+      implements RuleEffect {}
 
   /** Takes the message out of a window. */
   record Uncount(String window) implements RuleEffect {}

@@ -148,6 +148,7 @@ final class RuleBuilder {
             new ParameterReader(parts.context()).labels(with),
             with.literalDuration("keep"),
             with.computed("keep"),
+            with.isTrue("drop"),
             parts.span(tree));
     return new ParameterReader(parts.context()).withStart(with, sent);
   }
@@ -159,6 +160,7 @@ final class RuleBuilder {
         parts.name(tree.qualified()),
         values.find(with, "key"),
         values.labels(with),
+        with.isTrue("drop"),
         parts.span(tree));
   }
 

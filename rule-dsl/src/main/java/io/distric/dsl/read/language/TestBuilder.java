@@ -249,7 +249,7 @@ record TestBuilder(ClauseParts parts, ClauseComments comments) {
 
   private Expectation signal(DistricParser.ExpectSignalContext tree) {
     SignalName signal = SignalName.of(parts, tree, tree.plainName());
-    CheckedMap with = parts.with(tree.with(), "expect signal", Keys.CANCEL_OPTIONS);
+    CheckedMap with = parts.with(tree.with(), "expect signal", Keys.SELECTION_OPTIONS);
     return new Expectation.Signal(
         signal.workflow(),
         signal.name(),
@@ -260,7 +260,7 @@ record TestBuilder(ClauseParts parts, ClauseComments comments) {
   }
 
   private Expectation cancel(DistricParser.ExpectCancelContext tree) {
-    CheckedMap with = parts.with(tree.with(), "expect cancel", Keys.CANCEL_OPTIONS);
+    CheckedMap with = parts.with(tree.with(), "expect cancel", Keys.SELECTION_OPTIONS);
     ParameterReader values = new ParameterReader(parts.context());
     return new Expectation.Cancel(
         parts.name(tree.plainName()),

@@ -124,6 +124,7 @@ public record EffectReader(ReadContext context, ParameterReader parameters, Opti
             parameters.labels(section),
             section.literalDuration("keep"),
             section.computed("keep"),
+            section.isTrue("drop"),
             fields.span());
     return parameters.withStart(section, sent);
   }
@@ -134,6 +135,7 @@ public record EffectReader(ReadContext context, ParameterReader parameters, Opti
         section.name("cancel"),
         parameters.find(section, "key"),
         parameters.labels(section),
+        section.isTrue("drop"),
         fields.span());
   }
 

@@ -38,6 +38,10 @@ public final class Keys {
   public static final Set<String> GIVEN_OPERATION_OPTIONS = of("key", "refused", "together");
 
   public static final Set<String> GIVEN_SIGNAL_OPTIONS = joined(GIVEN_OPTIONS, of("key", "step"));
+
+  /** Options of an expected signal or cancellation. */
+  public static final Set<String> SELECTION_OPTIONS = of("key", "labels");
+
   public static final Set<String> MOCK_OPTIONS = of("takes", "call", "effect", "lost");
   public static final Set<String> REQUEST_OPTIONS = of("times");
 

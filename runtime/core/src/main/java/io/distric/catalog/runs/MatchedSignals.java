@@ -56,7 +56,9 @@ public final class MatchedSignals {
         KeyText.of(signal.key()),
         signal.payload(),
         keepMillis(signal),
-        signal.labels().isEmpty() ? Reach.ONE : Reach.of(false, signal.labels()));
+        signal.labels().isEmpty() ? Reach.ONE : Reach.of(false, signal.labels()),
+        null,
+        signal.drop());
   }
 
   /** A message with an invalid value is refused before, see {@link #check}. */
@@ -89,7 +91,9 @@ public final class MatchedSignals {
         KeyText.of(cancel.key()),
         new byte[] {'{', '}'},
         0,
-        Reach.of(true, cancel.labels()));
+        Reach.of(true, cancel.labels()),
+        null,
+        cancel.drop());
   }
 
   /** Writes the field {@code start} of the signal at a position, if it has that option. */

@@ -148,7 +148,7 @@ final class ShopMessages {
     Command.Run run = new Command.Run("rule", "ship", 1, input(customer), Options.NONE, fields);
     var signal =
         new MessageSignals.RuleSignal(
-            "rule", "ship", "closed", customer, payload(), 0, Reach.ONE, run);
+            "rule", "ship", "closed", customer, payload(), 0, Reach.ONE, run, false);
     Requester sender = sender();
     MessageSignals signals = new MessageSignals(List.of(signal), sender.roles(), 1 << 20);
     return message(sender, List.of(), signals.addTo(TaggedFields.NONE), now);
