@@ -271,6 +271,32 @@ tests:
             exp_annotations: {summary: "workflow instances that failed with an error were removed, and cannot be retried"}
   - interval: 1m
     input_series:
+      - {series: 'distric_dead_requests{instance="a",partition="0",kind="signal"}', values: '2x20'}
+      - {series: 'distric_dead_requests{instance="b",partition="0",kind="signal"}', values: '2x20'}
+      - {series: 'distric_signals_unlisted{workflow="order",rule="paid"}', values: '7x20'}
+      - {series: 'distric_dead_input_ratio{partition="0"}', values: '0.5 0.8x20'}
+    alert_rule_test:
+      - eval_time: 0m
+        alertname: DistricDeadInputNearLimit
+      - eval_time: 1m
+        alertname: DistricDeadInputNearLimit
+        exp_alerts:
+          - exp_labels: {severity: critical}
+            exp_annotations: {summary: "invalid input and skipped starts take at least 80 % of coordinate.deadInputBytesMax"}
+      - eval_time: 1m
+        alertname: DistricSignalsUnlisted
+        exp_alerts:
+          - exp_labels: {severity: critical, workflow: order, rule: paid}
+            exp_annotations: {summary: "unused signals for workflow order were only counted, and cannot be delivered"}
+      - eval_time: 5m
+        alertname: DistricRequestsUnused
+      - eval_time: 16m
+        alertname: DistricRequestsUnused
+        exp_alerts:
+          - exp_labels: {severity: warning, kind: signal}
+            exp_annotations: {summary: "2 dead letters of the kind signal wait for an operator"}
+  - interval: 1m
+    input_series:
       - {series: 'distric_instances_room_full{partition="0"}', values: '1x12'}
     alert_rule_test:
       - eval_time: 5m

@@ -126,6 +126,24 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "failed workflow instances take at least 80 % of coordinate.deadLetterBytesMax"
+      - alert: DistricRequestsUnused
+        expr: sum by (namespace, kind) (max by (namespace, kind, partition) (distric_dead_requests)) > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $value }} dead letters of the kind {{ $labels.kind }} wait for an operator"
+      - alert: DistricSignalsUnlisted
+        expr: max by (namespace, workflow, rule) (distric_signals_unlisted) > 0
+        for: 0m
+        labels: {severity: critical}
+        annotations:
+          summary: "unused signals for workflow {{ $labels.workflow }} were only counted, and cannot be delivered"
+      - alert: DistricDeadInputNearLimit
+        expr: max by (namespace) (distric_dead_input_ratio) >= 0.8
+        for: 0m
+        labels: {severity: critical}
+        annotations:
+          summary: "invalid input and skipped starts take at least 80 % of coordinate.deadInputBytesMax"
       - alert: DistricDeadLettersRemoved
         expr: sum by (namespace) (increase(distric_dead_letters_removed_total{kind!="fail_step"}[10m])) > 0
         for: 0m

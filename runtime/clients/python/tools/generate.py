@@ -22,7 +22,7 @@ PROTOS = ROOT / "runtime/grpc-api/src/main/proto"
 ANSWERS = (
     "Receipt BatchItem Instance InstanceCounts Row LiveTable CatalogOutcome StreamFrame Problem"
     " BulkAction DeadLetter DeadLetterCause MoveResult OperationResult Pause WorkflowGraph"
-    " WorkflowSummary InstanceState"
+    " WorkflowSummary InstanceState DeadRequest DeadRequestResult"
 )
 SIMPLE = {"string": "str", "integer": "int", "number": "float | Decimal", "boolean": "bool"}
 HEADER = '''"""The answers of the HTTP API. tools/generate.py writes this file from openapi.json."""

@@ -2,7 +2,7 @@ import type { operations } from "../api.js";
 import { checkNames } from "./filters.js";
 import { acceptance, type AcceptOptions, confirmation, type ConfirmOptions } from "./instances.js";
 import { Listing } from "./listing.js";
-import { type CallOptions, json, type Query, type Request, type Transport } from "./transport.js";
+import { type CallOptions, json, path, type Query, type Request, type Transport } from "./transport.js";
 import type { DeadLetter, Schemas } from "./types.js";
 import { wholeChanges } from "./whole.js";
 
@@ -24,7 +24,25 @@ const FILTERS: Record<keyof DeadLetterFilter, true> = {
   position: true,
 };
 
-/** The operations on failed instances. */
+/** The parameters of `GET /api/v1/dead-letters/requests`. `limit` is the size of a page. */
+export type DeadRequestFilter = Omit<NonNullable<operations["listDeadRequests"]["parameters"]["query"]>, "cursor">;
+
+const REQUEST_FILTERS: Record<keyof DeadRequestFilter, true> = {
+  kind: true,
+  workflow: true,
+  rule: true,
+  signal: true,
+  error_code: true,
+  business_key: true,
+  message_id: true,
+  workflow_instance_id: true,
+  client: true,
+  oldest_first: true,
+  limit: true,
+  position: true,
+};
+
+/** The operations on failed instances, and on requests that nothing has used. */
 export class DeadLetters {
   readonly #transport: Transport;
 
@@ -70,6 +88,36 @@ export class DeadLetters {
   /** Returns the results and the effects that `discard` would have. Changes nothing. */
   previewDiscard(ids: readonly string[], options: AcceptOptions = {}): Promise<Schemas["OperationResult"][]> {
     return this.#change("/dead-letters/discard", ids, options, { ...acceptance(options), dry_run: true });
+  }
+
+  /** Lists the signals, cancellations, starts and input that nothing has used, the newest first. */
+  requests(filter: DeadRequestFilter = {}, { signal }: CallOptions = {}): Listing<Schemas["DeadRequest"]> {
+    checkNames(filter, REQUEST_FILTERS);
+    return new Listing(async (cursor) => {
+      const request: Request = { method: "GET", path: "/dead-letters/requests", query: { ...filter, cursor }, signal };
+      const { requests, next } = await this.#transport.call<Schemas["DeadRequestPage"]>(request);
+      return { items: requests, next };
+    });
+  }
+
+  /** Returns one of the `requests` with its whole content. */
+  async request(id: string, { signal }: CallOptions = {}): Promise<Schemas["DeadRequest"]> {
+    return await this.#transport.call({ method: "GET", path: path`/dead-letters/requests/${id}`, signal });
+  }
+
+  /** Delivers up to 1000 `requests` again. A refused one stays, and causes an `IncompleteError`. */
+  deliverRequests(ids: readonly string[], options: CallOptions = {}): Promise<Schemas["DeadRequestResult"][]> {
+    return this.#changeRequests("deliver", ids, options);
+  }
+
+  /** Removes up to 1000 `requests`. A refused one causes an `IncompleteError`. */
+  discardRequests(ids: readonly string[], options: CallOptions = {}): Promise<Schemas["DeadRequestResult"][]> {
+    return this.#changeRequests("discard", ids, options);
+  }
+
+  async #changeRequests(verb: string, ids: readonly string[], { signal }: CallOptions): Promise<Schemas["DeadRequestResult"][]> {
+    const request: Request = { method: "POST", path: `/dead-letters/requests/${verb}`, body: json({ ids }, "ids"), signal };
+    return wholeChanges((await this.#transport.call<Schemas["DeadRequestResults"]>(request)).results);
   }
 
   async #change(

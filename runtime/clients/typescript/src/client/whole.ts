@@ -34,13 +34,15 @@ export function wholeBatch(items: BatchItem[], awaitsResults: boolean): BatchIte
 }
 
 /** Requires that the change of no instance was refused. */
-export function wholeChanges<Result extends Schemas["OperationResult"] | Schemas["MoveResult"]>(
+export function wholeChanges<Result extends Schemas["OperationResult" | "MoveResult" | "DeadRequestResult"]>(
   results: Result[],
 ): Result[] {
   const first = results.find(({ error }) => error);
   if (!first?.error) return results;
   const count = results.filter(({ error }) => error).length;
-  const message = `refused instances: ${count}; the first is ${first.workflow_instance_id}: ${first.error.message}`;
+  const refused: Schemas["OperationResult" | "MoveResult" | "DeadRequestResult"] = first;
+  const [things, id] = "id" in refused ? ["dead letters", refused.id] : ["instances", refused.workflow_instance_id];
+  const message = `refused ${things}: ${count}; the first is ${id}: ${first.error.message}`;
   throw new IncompleteError(message, first.error.code, results);
 }
 

@@ -179,6 +179,10 @@ class _AsyncDeadLetters:
         self.causes = calls.awaitable(letters.causes)
         self.retry = calls.awaitable(letters.retry)
         self.discard = calls.awaitable(letters.discard)
+        self.requests = calls.iterable(letters.requests)
+        self.request = calls.awaitable(letters.request)
+        self.deliver_requests = calls.awaitable(letters.deliver_requests)
+        self.discard_requests = calls.awaitable(letters.discard_requests)
 
 
 class _AsyncBulkActions:

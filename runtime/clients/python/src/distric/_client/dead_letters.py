@@ -1,13 +1,13 @@
-"""Failed instances."""
+"""Failed instances, and requests that nothing has used."""
 
 import builtins
 import itertools
 from collections.abc import Iterator, Mapping, Sequence
 from typing import TYPE_CHECKING
 
-from ..models import DeadLetter, DeadLetterCause, OperationResult
-from .filters import DeadLetterFilter, dead_letter_query
-from .request import Request, json_body
+from ..models import DeadLetter, DeadLetterCause, DeadRequest, DeadRequestResult, OperationResult
+from .filters import DeadLetterFilter, DeadRequestFilter, dead_letter_query, dead_request_query
+from .request import Request, json_body, path
 from .transport import Transport
 from .whole import check_changes
 
@@ -59,6 +59,35 @@ class DeadLetters:
         """Removes up to 1000 instances from the dead letters, so that they cannot be retried."""
         query = {"accept_effects": accept_effects or None, "dry_run": dry_run or None}
         return self._change("/dead-letters/discard", query, ids)
+
+    def requests(
+        self, *, page_size: int | None = None, **conditions: "Unpack[DeadRequestFilter]"
+    ) -> Iterator[DeadRequest]:
+        """Yields the signals, cancellations, starts and input that nothing used, newest first."""
+        query = {**dead_request_query(conditions), "limit": page_size}
+        pages = self._transport.pages(Request("GET", "/dead-letters/requests", query), "requests")
+        return itertools.chain.from_iterable(pages)
+
+    def request(self, id: str) -> DeadRequest:
+        """Returns one of the `requests` with its whole content."""
+        found: DeadRequest = self._transport.call(
+            Request("GET", path("/dead-letters/requests/{}", id))
+        )
+        return found
+
+    def deliver_requests(self, ids: Sequence[str]) -> builtins.list[DeadRequestResult]:
+        """Delivers up to 1000 `requests` again. A refused one stays, and raises IncompleteError."""
+        return self._change_requests("/dead-letters/requests/deliver", ids)
+
+    def discard_requests(self, ids: Sequence[str]) -> builtins.list[DeadRequestResult]:
+        """Removes up to 1000 `requests`. A refused one raises IncompleteError."""
+        return self._change_requests("/dead-letters/requests/discard", ids)
+
+    def _change_requests(self, target: str, ids: Sequence[str]) -> builtins.list[DeadRequestResult]:
+        request = Request("POST", target, {}, json_body({"ids": ids}, "ids"))
+        results: builtins.list[DeadRequestResult] = self._transport.call(request)["results"]
+        check_changes(results)
+        return results
 
     def _change(
         self, target: str, query: Mapping[str, object], ids: Sequence[str]

@@ -25,6 +25,21 @@ class DeadLetterFilter(TypedDict, total=False):
     position: str | None
 
 
+class DeadRequestFilter(TypedDict, total=False):
+    """Selects dead letters that are not instances. `kind`: signal, cancellation, start or input."""
+
+    kind: str
+    workflow: str
+    rule: str
+    signal: str
+    error_code: str
+    business_key: str
+    message_id: str
+    workflow_instance_id: str
+    client: str
+    oldest_first: bool
+
+
 class BulkFilter(TypedDict, total=False):
     """The conditions of `instances.list` and `dead_letters.list`, for a bulk action."""
 
@@ -62,6 +77,12 @@ def label_texts(labels: Mapping[str, object]) -> Repeated:
 def dead_letter_query(conditions: DeadLetterFilter) -> dict[str, object]:
     """Returns the parameters of a list of dead letters."""
     _check_names(conditions, DeadLetterFilter.__annotations__)
+    return dict(conditions)
+
+
+def dead_request_query(conditions: DeadRequestFilter) -> dict[str, object]:
+    """Returns the parameters of a list of dead letters that are not instances."""
+    _check_names(conditions, DeadRequestFilter.__annotations__)
     return dict(conditions)
 
 

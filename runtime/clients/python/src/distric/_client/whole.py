@@ -37,8 +37,10 @@ def check_batch(items: Sequence[Mapping[str, Any]], awaits_results: bool) -> Non
 def check_changes(results: Sequence[Mapping[str, Any]]) -> None:
     """Requires that the change of no instance was refused."""
     if refused := [it for it in results if it.get("error")]:
-        id, error = refused[0]["workflow_instance_id"], refused[0]["error"]
-        message = f"refused instances: {len(refused)}; the first is {id}: {error['message']}"
+        first, error = refused[0], refused[0]["error"]
+        things = "dead letters" if "id" in first else "instances"
+        id = first.get("id") or first["workflow_instance_id"]
+        message = f"refused {things}: {len(refused)}; the first is {id}: {error['message']}"
         raise IncompleteError(message, error["code"], results)
 
 

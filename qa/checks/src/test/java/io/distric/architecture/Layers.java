@@ -29,6 +29,7 @@ record Layers(String parent, List<Set<String>> layers) {
         root + ".verticle",
         List.of(
             Set.of("launch"),
+            Set.of("requests"),
             Set.of("cli", "doctor", "erasure", "namespace", "sources"),
             Set.of(
                 "access",

@@ -250,10 +250,7 @@ public sealed interface Command {
     }
   }
 
-  /**
-   * Stores the lines that an attempt had sent to the leader, if its worker cannot report them. It
-   * changes nothing else.
-   */
+  /** Only stores the lines that an attempt had sent to the leader, if its worker is lost. */
   record KeepLog(UUID task, int attempt, LogLines log) implements EndAttempt {
 
     @Override
@@ -397,13 +394,16 @@ public sealed interface Command {
     }
   }
 
-  /** Removes a dead letter, so that it cannot be retried. */
+  /** Removes a dead letter of any kind, so that it cannot be retried or delivered. */
   record DiscardDeadLetter(UUID instance) implements Command {}
 
-  /**
-   * Removes dead letters until the others count at most this many bytes. From engine level 8 on,
-   * one command removes a limited number.
-   */
+  /** Delivers a dead letter that is a signal or a cancellation. */
+  record DeliverDeadLetter(UUID id) implements Command {}
+
+  /** Adds input to the dead letters. */
+  record KeepInput(RefusedRecord.InvalidInput input) implements Command {}
+
+  /** Removes failed instances above a limit; from engine level 8 on, only some at once. */
   record LimitDeadLetters(long bytesMax) implements Command {}
 
   /**
@@ -484,10 +484,7 @@ public sealed interface Command {
     }
   }
 
-  /**
-   * Changes the limits of the engine. The leader sends this command if its configuration differs
-   * from the limits in the state.
-   */
+  /** Changes the limits of the engine to those in the configuration of the leader. */
   record Configure(EngineLimits limits) implements Command {}
 
   /**

@@ -80,6 +80,9 @@ final class CommandReader {
           in.flag()
               ? new Command.DiscardDeadLetter(in.uuid())
               : new Command.LimitDeadLetters(in.varint());
+      case CommandWriter.DELIVER -> new Command.DeliverDeadLetter(in.uuid());
+      case CommandWriter.KEEP_INPUT ->
+          new Command.KeepInput(RefusedRecord.InvalidInput.readFrom(in));
       case CommandWriter.LIMIT_TASKS ->
           new Command.LimitTasks(word(), TaskLimit.readFrom(in), in.varintIn(1, Integer.MAX_VALUE));
       case CommandWriter.LIMIT_CONNECTION ->

@@ -55,6 +55,8 @@ final class CommandWriter {
   static final int FORGET_ERASED = 241;
   static final int CONFIRM_END = 40;
   static final int KEEP_LOG = 41;
+  static final int DELIVER = 80;
+  static final int KEEP_INPUT = 81;
 
   private final WireWriter out;
   private final Repeated<String> words = new Repeated<>();
@@ -179,11 +181,9 @@ final class CommandWriter {
         out.varint(move.version());
         definitions(move.definitions());
       }
-      case Command.DiscardDeadLetter(UUID instance) -> {
-        out.u8(DISCARD);
-        out.flag(true);
-        out.uuid(instance);
-      }
+      case Command.DiscardDeadLetter(UUID instance) -> writeDiscard(instance);
+      case Command.DeliverDeadLetter(UUID id) -> writeDeliver(id);
+      case Command.KeepInput(var input) -> writeInput(input);
       case Command.LimitDeadLetters(long bytesMax) -> {
         out.u8(DISCARD);
         out.flag(false);
@@ -208,6 +208,22 @@ final class CommandWriter {
         out.varint(level);
       }
     }
+  }
+
+  private void writeDiscard(UUID id) {
+    out.u8(DISCARD);
+    out.flag(true);
+    out.uuid(id);
+  }
+
+  private void writeDeliver(UUID id) {
+    out.u8(DELIVER);
+    out.uuid(id);
+  }
+
+  private void writeInput(RefusedRecord.InvalidInput input) {
+    out.u8(KEEP_INPUT);
+    input.writeTo(out);
   }
 
   private void writeAttempt(int tag, UUID task, int attempt) {

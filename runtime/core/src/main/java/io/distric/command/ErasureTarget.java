@@ -26,7 +26,9 @@ public record ErasureTarget(Kind kind, UUID id) {
     /** An instance that ends at once, without undos and guards. It is not erased yet. */
     OPEN_INSTANCE,
     /** The business key that {@code once} keeps. Its id is that of the instance. */
-    USED_KEY
+    USED_KEY,
+    /** A dead letter that is not an instance. */
+    DEAD_REQUEST
   }
 
   /** Returns the id of something that has no id of its own. The function must not change. */

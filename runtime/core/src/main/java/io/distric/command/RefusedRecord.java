@@ -55,11 +55,6 @@ public record RefusedRecord(String part, long offset, long at, String code, Stri
       @Nullable MessageContext context,
       byte @Nullable [] content) {
 
-    /** Returns the input of a source for which only the reason is known. */
-    public static InvalidInput withoutContent(RefusedRecord record) {
-      return new InvalidInput("", record, null, null, null, null, null);
-    }
-
     public void writeTo(WireWriter out) {
       out.text(client);
       origin.writeTo(out);

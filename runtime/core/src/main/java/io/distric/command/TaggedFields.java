@@ -207,6 +207,8 @@ public final class TaggedFields {
     AWAITED_SIGNALS(86),
     /** The steps that wait for earlier ones as a JSON list, in an instance read by its id. */
     LATER_STEPS(740),
+    /** Present if a message comes from the dead letters, and so must not answer an approval. */
+    DELIVERED_AGAIN(800, true),
     /** The wait that a signal names. */
     SIGNAL_STEP(240, true),
     /** The partition key of the message that started an instance with a business key. */

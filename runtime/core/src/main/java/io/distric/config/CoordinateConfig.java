@@ -48,6 +48,14 @@ import java.util.regex.Pattern;
  * @param keptSignalBytesMax maximum memory for the signals of a partition that wait for their
  *     workflow instance. One client can use half of it; further messages get status 429. Partitions
  *     share a percentage
+ * @param straySignalBytesMax maximum memory for the signals and cancellations among the dead
+ *     letters of a partition. One rule can use half of it; further ones are only counted, and no
+ *     message is refused. Partitions share a percentage
+ * @param straySignalRetention time after which a signal or cancellation that has found no instance
+ *     leaves the dead letters; 0s: no time limit
+ * @param deadInputBytesMax maximum memory for the invalid input and the skipped starts among the
+ *     dead letters of a partition. At the limit, further ones are not confirmed: clients have to
+ *     repeat them, and brokers wait. Partitions share a percentage
  * @param leaseDuration time without a heartbeat after which a worker is considered lost and its
  *     tasks are assigned again; at least twice {@code execute.heartbeat}
  * @param placement how tasks are distributed among workers: {@code least-loaded}, {@code
@@ -74,6 +82,9 @@ public record CoordinateConfig(
     @Default("0s") Duration deadLetterRetention,
     @Default("1d") Duration purgeWithin,
     @Default(HeapBudget.KEPT_SIGNALS) MemorySize keptSignalBytesMax,
+    @Default(HeapBudget.STRAY_SIGNALS) MemorySize straySignalBytesMax,
+    @Default("14d") Duration straySignalRetention,
+    @Default(HeapBudget.DEAD_INPUT) MemorySize deadInputBytesMax,
     @Default("10s") Duration leaseDuration,
     @Default("least-loaded") String placement,
     @Default("") String builtInTasks) {
@@ -111,6 +122,9 @@ public record CoordinateConfig(
             "purgeWithin",
             "must be from 1s to 1d")
         .positive("keptSignalBytesMax", keptSignalBytesMax.nodeBytes())
+        .positive("straySignalBytesMax", straySignalBytesMax.nodeBytes())
+        .require(!straySignalRetention.isNegative(), "straySignalRetention", "must not be negative")
+        .positive("deadInputBytesMax", deadInputBytesMax.nodeBytes())
         .positive("leaseDuration", leaseDuration)
         .filled("placement", placement)
         .verify();

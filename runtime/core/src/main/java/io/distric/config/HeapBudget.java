@@ -1,7 +1,7 @@
 package io.distric.config;
 
 /**
- * The default shares of the heap. They add up to 83 %, so that all limits can be reached at once.
+ * The default shares of the heap. They add up to 85 %, so that all limits can be reached at once.
  * The rest is for compiled rules, the newest log entries and the garbage collector.
  */
 public final class HeapBudget {
@@ -18,6 +18,8 @@ public final class HeapBudget {
   static final String REPLAYS = "3%";
   static final String KEPT_SIGNALS = "2%";
   static final String KEPT_MESSAGES = "2%";
+  static final String STRAY_SIGNALS = "1%";
+  static final String DEAD_INPUT = "1%";
 
   private HeapBudget() {}
 

@@ -22,6 +22,7 @@ enum Inheritance {
       facts: windowBytesMax idBytesMax keptBytesMax tableBytesMax
       coordinate: entriesInflightMax entryBytesMax entryCommandsMax openBytesMax
       coordinate: proposalTimeout dedupBytesMax deadLetterBytesMax keptSignalBytesMax leaseDuration
+      coordinate: straySignalBytesMax deadInputBytesMax
       execute: heartbeat grace
       replica: host port electionTimeoutMin electionTimeoutMax snapshotLogBytes snapshotInterval
       replica: segmentBytes freeSpaceMin firstElectionTimeoutMin firstElectionTimeoutMax

@@ -33,7 +33,8 @@ public final class EndpointList {
     record Valid(EndpointMessage message) implements Element {}
 
     /** An element that is no object, or has no valid id or key. */
-    record Invalid(Problem problem) implements Element {}
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    record Invalid(byte[] json, Problem problem) implements Element {}
   }
 
   private EndpointList(Endpoint endpoint, Expr each) {
@@ -84,7 +85,7 @@ public final class EndpointList {
         String own = id == null ? null : id.text() + suffix;
         elements.add(new Element.Valid(new EndpointMessage(texts.get(i), own, places.key())));
       } catch (EndpointRefusal e) {
-        elements.add(new Element.Invalid(e.problem()));
+        elements.add(new Element.Invalid(texts.get(i), e.problem()));
       }
     }
     return elements;
@@ -105,7 +106,7 @@ public final class EndpointList {
                 shown, list instanceof Value.Missing ? "missing" : "not a list", endpoint.name()));
   }
 
-  private static void checkObject(Value element) throws EndpointRefusal {
+  static void checkObject(Value element) throws EndpointRefusal {
     if (!(element instanceof Value.Fields)) {
       throw EndpointRefusal.ofPayload(
           "the element is not a JSON object, so it cannot be a message");

@@ -1,6 +1,7 @@
 package io.distric.endpoint;
 
 import io.distric.dsl.ast.Endpoint;
+import io.distric.dsl.value.Json;
 import io.distric.dsl.value.Value;
 import java.util.Map;
 import java.util.TreeMap;
@@ -31,6 +32,22 @@ public record EndpointMessage(byte[] json, @Nullable String id, @Nullable String
     PlaceReader places = new PlaceReader(endpoint, headers, body.value(), "the request");
     PlaceReader.Found id = places.id();
     return new EndpointMessage(body.json(), id == null ? null : id.text(), places.key());
+  }
+
+  /**
+   * Returns the message of an element that was stored without its request.
+   *
+   * @throws EndpointRefusal if the element is no object, or has no valid id or key
+   */
+  public static EndpointMessage ofElement(Endpoint endpoint, RequestHeaders headers, byte[] json)
+      throws EndpointRefusal {
+    Value element = Json.trusted(json);
+    EndpointList.checkObject(element);
+    PlaceReader places = new PlaceReader(endpoint, headers, element, "the element");
+    PlaceReader.Found id = endpoint.requiresId() ? places.id() : null;
+    // An id from the headers names the whole request.
+    return new EndpointMessage(
+        json, id == null || id.onlyHeaders() ? null : id.text(), places.key());
   }
 
   /** Returns the headers that rules can read in all messages of a request. */

@@ -32,6 +32,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -64,11 +65,18 @@ public final class ErasureSearch {
     END_AT_REST
   }
 
-  /** Says which messages, and which instances by their fields, have the subject of an erasure. */
-  public record Subject(Predicate<Event.MessageAccepted> message, Predicate<TaggedFields> fields) {
+  /**
+   * Says which messages, and which instances by their fields, have the subject of an erasure.
+   *
+   * @param content gets a client and any bytes from it, and tells whether they have the value
+   */
+  public record Subject(
+      Predicate<Event.MessageAccepted> message,
+      Predicate<TaggedFields> fields,
+      BiPredicate<String, byte[]> content) {
 
-    /** For the other kinds of selectors. */
-    public static final Subject NONE = new Subject(_ -> false, _ -> false);
+    /** Finds nothing. */
+    public static final Subject NONE = new Subject(_ -> false, _ -> false, (_, _) -> false);
   }
 
   /** Creates a search. It also selects the ids that the erasure has found earlier. */
@@ -229,6 +237,9 @@ public final class ErasureSearch {
         signals.remove(id(kept.routed()));
       }
     }
+    state.deadRequests().stream()
+        .filter(new RequestSearch(selection, subject, this::isOwnKey, namedMessages)::selects)
+        .forEach(it -> targets.add(new ErasureTarget(Kind.DEAD_REQUEST, it.id())));
     for (Cooldowns.Cooldown cooldown : state.cooldowns()) {
       if (belongs(cooldown.instance(), cooldown.key().workflow(), cooldown.key().businessKey())) {
         targets.add(new ErasureTarget(Kind.COOLDOWN, cooldown.id()));
@@ -317,7 +328,7 @@ public final class ErasureSearch {
     Map<String, Long> counts = new LinkedHashMap<>();
     counts.put("instances", count(Kind.INSTANCE));
     counts.put("open_instances", (long) instances.open.size());
-    counts.put("dead_letters", (long) instances.deadLetters);
+    counts.put("dead_letters", instances.deadLetters + count(Kind.DEAD_REQUEST));
     counts.put("messages", messages);
     counts.put("receipts", count(Kind.RECEIPT));
     counts.put("kept_signals", count(Kind.KEPT_SIGNAL));

@@ -7,7 +7,9 @@ import io.distric.command.RefusedRecord;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -22,6 +24,8 @@ public final class Delivery {
   private static final long WAIT_MILLIS_MIN = 50;
   private static final long WAIT_MILLIS_MAX = 1000;
   private static final int DETAIL_LENGTH_MAX = 500;
+  private static final CompletableFuture<Optional<Problem>> ACCEPTED =
+      CompletableFuture.completedFuture(Optional.empty());
 
   private final SourceNode node;
   private final Consumer<String> waiting;
@@ -39,7 +43,7 @@ public final class Delivery {
   /**
    * The outcome of a delivery.
    *
-   * @param refused refused records, with the reasons
+   * @param refused refused records whose content the node has not stored, with the reasons
    * @param reassigned parts of the source that another node has begun to read, so that some of
    *     their records were not processed
    * @param waiting records that have to be sent again, in their order and before all later ones
@@ -65,18 +69,18 @@ public final class Delivery {
     long wait = 0;
     while (!open.isEmpty()) {
       List<SourceRecord> again = new ArrayList<>();
-      List<Reply> replies = replies(open);
+      List<Reply> replies = await(node.take(open));
+      List<CompletableFuture<Optional<Problem>>> kept = keepInvalid(open, replies);
       for (int i = 0; i < open.size(); i++) {
-        switch (replies.get(i)) {
-          case Receipt accepted -> {}
-          case Problem problem when isTemporary(problem) -> {
-            again.add(open.get(i));
-            waiting.accept(
-                problem.outcomeUnknown()
-                    ? "waits: the outcome of a record is unknown, so the node sends it again"
-                    : "waits: " + problem.detail());
-          }
-          case Problem problem -> refused.add(refusal(open.get(i), problem));
+        Problem left = await(kept.get(i)).orElse(null);
+        if (left != null && isTemporary(left)) {
+          again.add(open.get(i));
+          waiting.accept(
+              left.outcomeUnknown()
+                  ? "waits: the outcome of a record is unknown, so the node sends it again"
+                  : "waits: " + left.detail());
+        } else if (left != null && replies.get(i) instanceof Problem why) {
+          refused.add(refusal(open.get(i), why));
         }
       }
       if (!again.isEmpty()) {
@@ -97,9 +101,25 @@ public final class Delivery {
     return new Result(refused, reassigned, List.of());
   }
 
-  private List<Reply> replies(List<SourceRecord> records) throws InterruptedException {
+  /** Returns for each record the problem that is left after the invalid ones were stored. */
+  private List<CompletableFuture<Optional<Problem>>> keepInvalid(
+      List<SourceRecord> records, List<Reply> replies) {
+    List<CompletableFuture<Optional<Problem>>> left = new ArrayList<>(records.size());
+    for (int i = 0; i < records.size(); i++) {
+      left.add(
+          switch (replies.get(i)) {
+            case Receipt _ -> ACCEPTED;
+            case Problem later when isTemporary(later) ->
+                CompletableFuture.completedFuture(Optional.of(later));
+            case Problem why -> node.keep(records.get(i), why);
+          });
+    }
+    return left;
+  }
+
+  private static <T> T await(CompletableFuture<T> answer) throws InterruptedException {
     try {
-      return node.take(records).get();
+      return answer.get();
     } catch (ExecutionException bug) {
       throw new IllegalStateException("internal error: records have no replies", bug);
     }
@@ -109,7 +129,8 @@ public final class Delivery {
     return problem.retryAfterSeconds() > 0 || problem.outcomeUnknown();
   }
 
-  private static RefusedRecord refusal(SourceRecord record, Problem problem) {
+  /** Returns the place of a record, and why it was refused. */
+  public static RefusedRecord refusal(SourceRecord record, Problem problem) {
     String detail = problem.detail();
     return new RefusedRecord(
         record.place().part(),

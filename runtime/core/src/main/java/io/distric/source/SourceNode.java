@@ -1,8 +1,10 @@
 package io.distric.source;
 
+import io.distric.api.Problem;
 import io.distric.api.Reply;
 import io.distric.command.RefusedRecord;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -52,6 +54,15 @@ public interface SourceNode {
    * @return one reply for each record, when the accepted ones are stored safely
    */
   CompletableFuture<List<Reply>> take(List<SourceRecord> records);
+
+  /**
+   * Adds a record that is not a valid message to the dead letters.
+   *
+   * @return an empty value when it is stored safely, or else why it was not stored
+   */
+  default CompletableFuture<Optional<Problem>> keep(SourceRecord record, Problem why) {
+    return CompletableFuture.completedFuture(Optional.of(why));
+  }
 
   /**
    * Returns how many refused records a reader may keep while it reads on, because later records can

@@ -1,5 +1,6 @@
 package io.distric.source;
 
+import io.distric.api.Problem;
 import io.distric.command.MessageContext;
 import io.distric.command.SourceOffset;
 import org.jspecify.annotations.Nullable;
@@ -14,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param contentType format of the content; null: JSON
  * @param context source, time and headers that rules can read
  * @param content the message; must not be changed
+ * @param fault why the reader knows that the record is not a valid message, or null
  */
 public record SourceRecord(
     SourceOffset place,
@@ -21,4 +23,17 @@ public record SourceRecord(
     @Nullable String key,
     @Nullable String contentType,
     @Nullable MessageContext context,
-    byte[] content) {}
+    byte[] content,
+    @Nullable Problem fault) {
+
+  /** Creates a record without a known fault. */
+  public SourceRecord(
+      SourceOffset place,
+      @Nullable String id,
+      @Nullable String key,
+      @Nullable String contentType,
+      @Nullable MessageContext context,
+      byte[] content) {
+    this(place, id, key, contentType, context, content, null);
+  }
+}

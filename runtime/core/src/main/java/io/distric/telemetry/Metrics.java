@@ -165,6 +165,15 @@ public final class Metrics {
   /** Gauge: failed instances that can be retried, by tag {@link #PARTITION}. */
   public static final String DEAD_LETTERS = "distric.dead.letters";
 
+  /** Gauge: dead letters that are not instances, by tags {@link #PARTITION} and {@code kind}. */
+  public static final String DEAD_REQUESTS = "distric.dead.requests";
+
+  /** Gauge: the used part of {@code coordinate.deadInputBytesMax}; 1 is the limit. */
+  public static final String DEAD_INPUT_RATIO = "distric.dead.input.ratio";
+
+  /** Gauge: unused signals that were only counted, by tags {@link #WORKFLOW} and {@code rule}. */
+  public static final String SIGNALS_UNLISTED = "distric.signals.unlisted";
+
   /** Gauge: bytes with which the dead letters count for their limit. */
   public static final String DEAD_LETTER_BYTES = "distric.dead.letters.bytes";
 

@@ -65,6 +65,7 @@ public final class DueWork {
         Kind.DEAD_LETTER,
         "",
         new Expiry(state).deadLettersAt(time, Integer.MAX_VALUE, Long.MAX_VALUE).size());
+    add(Kind.DEAD_LETTER, "", new Expiry(state).requestsAt(time, Integer.MAX_VALUE).size());
     if (state.dedup.oldest() <= time - state.limits.dedupWindowMillis()) {
       add(Kind.MESSAGE_ID, "", state.dedup.keys());
     }

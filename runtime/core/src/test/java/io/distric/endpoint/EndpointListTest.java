@@ -121,7 +121,7 @@ final class EndpointListTest {
             element ->
                 switch (element) {
                   case Element.Valid(var message) -> part.apply(message);
-                  case Element.Invalid(var problem) -> problem.detail();
+                  case Element.Invalid(_, var problem) -> problem.detail();
                 })
         .collect(Collectors.joining(";"));
   }

@@ -157,7 +157,8 @@ final class ErasureRig implements AutoCloseable {
         data,
         Erasure.of("e" + erasures++, kind, name, value, "key", now),
         kind == Erasure.Kind.SUBJECT
-            ? new ErasureSearch.Subject(_ -> false, it -> value.equals(it.text(Field.SUBJECT)))
+            ? new ErasureSearch.Subject(
+                _ -> false, it -> value.equals(it.text(Field.SUBJECT)), (_, _) -> false)
             : ErasureSearch.Subject.NONE,
         FoundIds.NONE,
         (to, command) -> {

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Finds, retries and discards failed workflow instances. */
+/** Finds, retries and discards failed workflow instances, and requests that nothing has used. */
 public final class DeadLetters {
 
   /**
@@ -166,6 +166,57 @@ public final class DeadLetters {
   public List<OperationResult> previewDiscard(List<String> instanceIds) {
     return change(
         Request.post("/dead-letters/discard").query("dry_run", true).withoutEffect(), instanceIds);
+  }
+
+  /** Groups the signals, cancellations, starts and input among the dead letters by their causes. */
+  public List<DeadLetterCause.OfRequests> requestCauses(Filter filter) {
+    Request request = Request.state("/dead-letters").query(filter.conditions());
+    return transport.list(request, "request_causes", DeadLetterCause.OfRequests::new);
+  }
+
+  /**
+   * Lists the signals, cancellations, starts and input, the newest first.
+   *
+   * @param filter can have a workflow, an error code, a business key, and the other parameters of
+   *     {@code GET /api/v1/dead-letters/requests}, such as {@code kind}
+   */
+  public Listing<DeadLetter.Request> requests(Filter filter) {
+    return Listing.of(
+            transport,
+            () -> Request.state("/dead-letters/requests"),
+            "requests",
+            DeadLetter.Request::new)
+        .where(filter.conditions());
+  }
+
+  /** Returns one of the {@link #requests} with its whole content. */
+  public DeadLetter.Request request(String id) {
+    return transport.call(Request.state("/dead-letters/requests/{}", id), DeadLetter.Request::new);
+  }
+
+  /**
+   * Delivers up to 1000 {@link #requests} again, the oldest first. A refused one stays in the list.
+   *
+   * @throws IncompleteException if one was refused
+   */
+  public List<DeadLetter.Result> deliverRequests(List<String> ids) {
+    return changeRequests(Request.post("/dead-letters/requests/deliver"), ids);
+  }
+
+  /**
+   * Removes up to 1000 {@link #requests}.
+   *
+   * @throws IncompleteException if one was refused
+   */
+  public List<DeadLetter.Result> discardRequests(List<String> ids) {
+    return changeRequests(Request.post("/dead-letters/requests/discard"), ids);
+  }
+
+  private List<DeadLetter.Result> changeRequests(Request request, List<String> ids) {
+    List<DeadLetter.Result> results =
+        transport.list(request.json(Map.of("ids", ids)), "results", DeadLetter.Result::new);
+    IncompleteException.checkChanges(results);
+    return results;
   }
 
   private List<OperationResult> change(Request request, List<String> ids) {

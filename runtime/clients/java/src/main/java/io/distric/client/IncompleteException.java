@@ -111,10 +111,14 @@ public final class IncompleteException extends DistricException {
       return;
     }
     Failure first = new Failure(refused.get(0).object("error"));
+    Optional<String> letter = refused.get(0).findText("id");
     String message =
-        "refused instances: %d; the first is %s: %s"
+        "refused %s: %d; the first is %s: %s"
             .formatted(
-                refused.size(), refused.get(0).text("workflow_instance_id"), first.message());
+                letter.isPresent() ? "dead letters" : "instances",
+                refused.size(),
+                letter.orElseGet(() -> refused.get(0).text("workflow_instance_id")),
+                first.message());
     throw new IncompleteException(new Lack(message, first.code()), Json.write(all));
   }
 

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.client.json.JsonMap;
+import io.distric.client.model.DeadLetter;
 import io.distric.client.model.MoveResult;
 import io.distric.client.model.OperationResult;
 import io.distric.client.model.Receipt;
@@ -135,6 +136,13 @@ final class ApiContractTest {
         client.bulkActions().list(),
         client.bulkActions().stop("b"),
         client.deadLetters().causes(letters),
+        client.deadLetters().requestCauses(letters),
+        client.deadLetters().requests(DeadLetters.Filter.ALL.where("kind", "signal")).page(),
+        client.deadLetters().request("i"),
+        incomplete(
+            () -> client.deadLetters().deliverRequests(List.of("i")), DeadLetter.Result::new),
+        incomplete(
+            () -> client.deadLetters().discardRequests(List.of("i")), DeadLetter.Result::new),
         client.deadLetters().list(letters).page(),
         incomplete(() -> client.deadLetters().retry(List.of("i")), OperationResult::new),
         incomplete(() -> client.deadLetters().discard(List.of("i")), OperationResult::new));

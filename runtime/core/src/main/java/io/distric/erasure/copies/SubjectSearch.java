@@ -3,6 +3,7 @@ package io.distric.erasure.copies;
 import io.distric.api.Event;
 import io.distric.catalog.ActiveCatalog;
 import io.distric.command.Erasure;
+import io.distric.command.FieldChanges;
 import io.distric.command.TaggedFields;
 import io.distric.dsl.ast.Schema;
 import io.distric.dsl.ast.Sender;
@@ -11,10 +12,12 @@ import io.distric.dsl.match.Matcher;
 import io.distric.dsl.match.Matches;
 import io.distric.dsl.match.MessageView;
 import io.distric.dsl.value.Json;
+import io.distric.dsl.value.MalformedJson;
 import io.distric.dsl.value.Value;
 import io.distric.dsl.value.ValueTooLargeException;
 import io.distric.facts.KeptMessage;
 import io.distric.message.SubjectFields;
+import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +32,7 @@ public final class SubjectSearch {
 
   private final Erasure erasure;
   private final ErasureHints hints;
+  private final Mentions mentions;
   private final Matcher matcher;
   private final MessageView view;
   private final Matches matches;
@@ -40,6 +44,7 @@ public final class SubjectSearch {
   public SubjectSearch(Erasure erasure, ActiveCatalog catalog) {
     this.erasure = erasure;
     this.hints = ErasureHints.of(erasure);
+    this.mentions = new Mentions(erasure, Erased.NOTHING);
     this.matcher = catalog.matcher();
     this.view = matcher.newView();
     this.matches = matcher.newMatches();
@@ -63,6 +68,27 @@ public final class SubjectSearch {
   public boolean covers(Event.MessageAccepted message) {
     return message.time() <= erasure.time()
         && (erasure.selectsMessage(message.client(), message.messageId()) || selects(message));
+  }
+
+  /**
+   * Returns whether bytes that no rule has read contain the value of an erasure of any kind. In
+   * JSON, a number counts only where a schema has its subject.
+   */
+  public boolean isIn(String client, byte[] content) {
+    String text = new String(content, StandardCharsets.UTF_8);
+    if (!isObject(content)) {
+      return mentions.isIn(text) || mentions.isInJson(text);
+    }
+    return mentions.isInJson(text)
+        || selects(client, new Event.KeptMessage(null, 0, content, FieldChanges.NONE, List.of()));
+  }
+
+  private static boolean isObject(byte[] content) {
+    try {
+      return Json.parse(content) instanceof Value.Fields;
+    } catch (MalformedJson _) {
+      return false;
+    }
   }
 
   boolean selects(KeptMessage kept) {

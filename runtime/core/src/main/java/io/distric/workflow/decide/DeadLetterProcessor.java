@@ -3,6 +3,7 @@ package io.distric.workflow.decide;
 import io.distric.api.Event;
 import io.distric.api.Status;
 import io.distric.command.EngineFeature;
+import io.distric.command.RefusedRecord.InvalidInput;
 import io.distric.workflow.decide.draft.Decision;
 import io.distric.workflow.decide.draft.EntryBudget;
 import io.distric.workflow.outcome.Outcome;
@@ -11,12 +12,13 @@ import io.distric.workflow.state.EngineState;
 import io.distric.workflow.state.Expiry;
 import io.distric.workflow.state.instance.InstanceHeader;
 import io.distric.workflow.state.instance.InstanceState;
+import io.distric.workflow.state.requests.DeadRequests;
 import io.distric.workflow.state.views.FailureKind;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 
-/** Removes dead letters on request, or because they exceed their limit or their age. */
+/** Adds input to the dead letters, and removes dead letters on request, by size or by age. */
 final class DeadLetterProcessor {
 
   /** Maximum number of dead letters that one command removes for the limit. */
@@ -24,8 +26,26 @@ final class DeadLetterProcessor {
 
   private DeadLetterProcessor() {}
 
+  /** Decides to add invalid input. Without room, its sender has to wait. */
+  static void keep(Decision decision, EngineState state, InvalidInput input) {
+    DeadRequests.Added added = DeadRequests.Added.of(input);
+    String noRoom =
+        state.has(EngineFeature.DEAD_REQUESTS)
+            ? state.deadRequests.noRoom(added.content())
+            : "the partition has not reached its new engine level yet; try again";
+    if (noRoom == null) {
+      decision.change(state.deadRequests, added);
+    } else {
+      decision.reject(Outcome.Reason.OVERLOADED, noRoom);
+    }
+  }
+
   /** Decides to remove a dead letter. */
   static void discard(Decision decision, EngineState state, UUID instance) {
+    if (state.deadRequests.all().containsKey(instance)) {
+      decision.change(state.deadRequests, new DeadRequests.Removed(List.of(instance)));
+      return;
+    }
     if (state.deadLetters.get(instance) == null) {
       decision.reject(Outcome.Reason.NOT_FOUND, "there is no dead letter with the id " + instance);
       return;
@@ -47,6 +67,8 @@ final class DeadLetterProcessor {
     List<UUID> expired = expiry.deadLetters(REMOVALS_MAX, EntryBudget.BYTES_MAX);
     decision.change(state.deadLetters, new DeadLetters.Discarded(expired));
     decision.change(state.refused, expiry.refusedRecords());
+    decision.change(
+        state.deadRequests, new DeadRequests.Removed(expiry.requestsAt(state.now, REMOVALS_MAX)));
   }
 
   /** Adds the events of as many dead letters as one entry may read, and returns these. */

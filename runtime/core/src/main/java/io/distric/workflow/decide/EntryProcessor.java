@@ -19,6 +19,7 @@ import io.distric.workflow.decide.repair.Retries;
 import io.distric.workflow.decide.signals.Broadcaster;
 import io.distric.workflow.decide.signals.Cancellations;
 import io.distric.workflow.decide.signals.ChildHolds;
+import io.distric.workflow.decide.signals.Redelivery;
 import io.distric.workflow.decide.signals.RuleSignals;
 import io.distric.workflow.decide.signals.StartingSignals;
 import io.distric.workflow.decide.starts.StartHeaders;
@@ -130,6 +131,9 @@ public final class EntryProcessor {
       case Command.MoveInstance move -> new Moves(state).process(move, runner);
       case Command.DiscardDeadLetter(UUID id) ->
           decide(d -> DeadLetterProcessor.discard(d, state, id));
+      case Command.DeliverDeadLetter(UUID id) ->
+          new Redelivery(new StartingSignals(state, StartHeaders::ofOnlyRun), id).process(runner);
+      case Command.KeepInput(var input) -> decide(d -> DeadLetterProcessor.keep(d, state, input));
       case Command.LimitDeadLetters(long max) ->
           decide(d -> DeadLetterProcessor.limit(d, state, max));
       case Command.Erase erase -> new ErasureProcessor(state, runner).erase(erase);

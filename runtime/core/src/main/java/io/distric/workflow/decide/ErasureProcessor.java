@@ -19,6 +19,7 @@ import io.distric.workflow.state.messages.Cooldowns;
 import io.distric.workflow.state.messages.DedupWindow;
 import io.distric.workflow.state.messages.KeptSignals;
 import io.distric.workflow.state.messages.UsedKeys;
+import io.distric.workflow.state.requests.DeadRequests;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -90,6 +91,7 @@ final class ErasureProcessor {
     decision.change(state.dedup, new DedupWindow.Erased(ids(erase, Kind.RECEIPT)));
     decision.change(state.cooldowns, new Cooldowns.Erased(ids(erase, Kind.COOLDOWN)));
     decision.change(state.keptSignals, new KeptSignals.Erased(ids(erase, Kind.KEPT_SIGNAL)));
+    decision.change(state.deadRequests, new DeadRequests.Removed(ids(erase, Kind.DEAD_REQUEST)));
     // The removal of a dead letter has just added its key.
     List<UUID> owners = new ArrayList<>(instances);
     owners.addAll(ids(erase, Kind.USED_KEY));

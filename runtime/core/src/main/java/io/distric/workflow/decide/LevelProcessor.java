@@ -14,6 +14,8 @@ import io.distric.workflow.state.KeyOrigin;
 import io.distric.workflow.state.StateHeader;
 import io.distric.workflow.state.StoredMeaning;
 import io.distric.workflow.state.instance.InstanceState;
+import io.distric.workflow.state.messages.RefusedRecords;
+import io.distric.workflow.state.requests.DeadRequests.Added;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -43,6 +45,10 @@ final class LevelProcessor {
         state.header, new StateHeader.LevelRaised(level, List.copyOf(plans.values()), instances));
     keepMeaning(decision, state, level);
     keepDefaultKeys(decision, state, level);
+    if (EngineFeature.DEAD_REQUESTS.isIn(level)) {
+      state.refused.all().forEach(it -> decision.change(state.deadRequests, Added.of(it)));
+      decision.change(state.refused, new RefusedRecords.Expired(Long.MAX_VALUE));
+    }
     if (EngineFeature.WITHHELD_SIGNALS.isIn(level)
         && !state.has(EngineFeature.WITHHELD_SIGNALS)
         && state.has(EngineFeature.EFFECT_RECORD)) {

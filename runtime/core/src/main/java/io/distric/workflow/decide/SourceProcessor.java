@@ -1,12 +1,15 @@
 package io.distric.workflow.decide;
 
 import io.distric.command.Command;
+import io.distric.command.EngineFeature;
 import io.distric.command.RefusedRecord;
 import io.distric.command.SourceOffset;
 import io.distric.workflow.decide.draft.Decision;
+import io.distric.workflow.outcome.Outcome;
 import io.distric.workflow.state.EngineState;
 import io.distric.workflow.state.messages.RefusedRecords;
 import io.distric.workflow.state.messages.SourcePositions;
+import io.distric.workflow.state.requests.DeadRequests;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -34,7 +37,16 @@ final class SourceProcessor {
             .filter(record -> record.offset() >= done)
             .map(record -> record.stored(now))
             .toList();
-    if (!added.isEmpty()) {
+    if (state.has(EngineFeature.DEAD_REQUESTS)) {
+      List<DeadRequests.Added> notes = added.stream().map(DeadRequests.Added::of).toList();
+      String noRoom =
+          notes.isEmpty() ? null : state.deadRequests.noRoom(notes.getFirst().content());
+      if (noRoom != null) {
+        decision.reject(Outcome.Reason.OVERLOADED, noRoom);
+        return;
+      }
+      notes.forEach(note -> decision.change(state.deadRequests, note));
+    } else if (!added.isEmpty()) {
       decision.change(state.refused, new RefusedRecords.Added(added));
     }
     decision.change(

@@ -9,7 +9,7 @@ import java.util.Map;
  * of the partition. 0 means no limit.
  *
  * @param deadLetterMillis counts from the failure of an instance
- * @param refusedMillis for the notes about refused records, which can quote their values
+ * @param refusedMillis for invalid input, which the limit of the journal covers too
  */
 public record AgeLimits(long deadLetterMillis, long refusedMillis) {
 

@@ -1,11 +1,17 @@
 package io.distric.workflow.state;
 
 import io.distric.workflow.state.messages.RefusedRecords;
+import io.distric.workflow.state.requests.DeadRequest;
+import io.distric.workflow.state.requests.DeadRequests.Life;
+import io.distric.workflow.state.requests.RequestLimits;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.UUID;
 
 /** Finds the data of a state that has reached its {@link AgeLimits}. Apply thread. */
 public final class Expiry {
+
+  private static final List<Life> LIVES = List.of(Life.values());
 
   private final EngineState state;
   private final AgeLimits limits;
@@ -19,8 +25,37 @@ public final class Expiry {
   public long next() {
     long letter = limits.deadLetterMillis() == 0 ? Long.MAX_VALUE : state.deadLetters.oldest();
     return Math.min(
-        end(letter, limits.deadLetterMillis()),
+        Math.min(end(letter, limits.deadLetterMillis()), nextRequest()),
         end(state.refused.oldest(), limits.refusedMillis()));
+  }
+
+  private long nextRequest() {
+    long next = Long.MAX_VALUE;
+    for (Life life : LIVES) {
+      NavigableSet<UUID> ids = state.deadRequests.with(life);
+      next = ids.isEmpty() ? next : Math.min(next, end(life, ids.first()));
+    }
+    return next;
+  }
+
+  /** Returns dead letters other than instances that have expired at an engine time. */
+  public List<UUID> requestsAt(long time, int countMax) {
+    return LIVES.stream()
+        .flatMap(
+            life -> state.deadRequests.with(life).stream().takeWhile(id -> end(life, id) <= time))
+        .limit(countMax)
+        .toList();
+  }
+
+  private long end(Life life, UUID request) {
+    long since = DeadRequest.timeOf(request);
+    long ownMillis =
+        switch (life) {
+          case STRAY -> RequestLimits.of(state.values.all()).strayMillis();
+          case INPUT -> limits.refusedMillis();
+          case OTHER -> 0;
+        };
+    return Math.min(end(since, ownMillis), end(since, limits.deadLetterMillis()));
   }
 
   private static long end(long since, long millis) {

@@ -9,6 +9,7 @@ import io.distric.workflow.state.messages.DedupRecord;
 import io.distric.workflow.state.messages.DedupWindow;
 import io.distric.workflow.state.messages.KeptSignals;
 import io.distric.workflow.state.messages.UsedKey;
+import io.distric.workflow.state.requests.DeadRequest;
 import io.distric.workflow.state.tables.InstanceFiles;
 import io.distric.workflow.state.tables.InstanceTable;
 import java.io.IOException;
@@ -30,6 +31,7 @@ public final class SearchedState implements AutoCloseable {
   private final InstanceTable.Copy open;
   private final InstanceTable.Copy failed;
   private final List<KeptSignals.Kept> keptSignals;
+  private final List<DeadRequest> deadRequests;
   private final List<Broadcast> broadcasts;
   private final Supplier<List<Cooldowns.Cooldown>> cooldowns;
   private final Supplier<Stream<UsedKey>> usedKeys;
@@ -46,6 +48,7 @@ public final class SearchedState implements AutoCloseable {
     open = state.instances.copy();
     failed = state.deadLetters.table();
     keptSignals = state.keptSignals.all();
+    deadRequests = List.copyOf(state.deadRequests.all().values());
     broadcasts = state.broadcasts.stream().toList();
     cooldowns = state.cooldowns.current();
     usedKeys = state.usedKeys.current();
@@ -64,6 +67,10 @@ public final class SearchedState implements AutoCloseable {
 
   public List<KeptSignals.Kept> keptSignals() {
     return keptSignals;
+  }
+
+  public List<DeadRequest> deadRequests() {
+    return deadRequests;
   }
 
   public List<Broadcast> broadcasts() {

@@ -423,7 +423,6 @@ final class KafkaReader implements AutoCloseable {
       }
       switch (KafkaRecords.convert(record, part.name(), part.done(), config.contentType())) {
         case KafkaRecords.Message(SourceRecord message) -> backlog.add(message);
-        case KafkaRecords.Invalid(RefusedRecord refusal) -> backlog.add(refusal);
         case KafkaRecords.Tombstone() -> listener.onTombstone();
       }
     }

@@ -1,9 +1,9 @@
 package io.distric.source.kafka;
 
 import io.distric.access.Sha256;
+import io.distric.api.Problem;
 import io.distric.api.ProblemCode;
 import io.distric.command.MessageContext;
-import io.distric.command.RefusedRecord;
 import io.distric.command.SourceOffset;
 import io.distric.source.SourceRecord;
 import java.nio.ByteBuffer;
@@ -38,9 +38,6 @@ final class KafkaRecords {
   /** A record for the node. */
   record Message(SourceRecord record) implements Converted {}
 
-  /** A record that cannot be a message. */
-  record Invalid(RefusedRecord refusal) implements Converted {}
-
   /** A record without a value, which deletes its key from a compacted topic. */
   record Tombstone() implements Converted {}
 
@@ -70,9 +67,6 @@ final class KafkaRecords {
     }
     byte[] value = record.value() == null ? new byte[0] : record.value();
     byte[] content = SchemaPrefix.strip(value, contentType);
-    if (content == null && !isEvent) {
-      return otherFormat(part, record.offset(), SchemaPrefix.schemaId(value));
-    }
     String key = key(record.key());
     if (key != null) {
       headers.put(KEY, key);
@@ -86,17 +80,17 @@ final class KafkaRecords {
             key,
             contentType,
             new MessageContext(record.topic(), time, headers),
-            content == null ? value : content));
+            content == null ? value : content,
+            content == null && !isEvent ? otherFormat(SchemaPrefix.schemaId(value)) : null));
   }
 
-  private static Invalid otherFormat(String part, long offset, int schemaId) {
+  private static Problem otherFormat(int schemaId) {
     String detail =
         ("the record begins with the prefix of a schema registry (schema id %d), but the rest does"
                 + " not have the expected format; set kafka.contentType, for example to"
                 + " application/x-protobuf, or to application/avro to pass the bytes on unread")
             .formatted(schemaId);
-    return new Invalid(
-        new RefusedRecord(part, offset, 0, ProblemCode.UNSUPPORTED_MEDIA_TYPE.code(), detail));
+    return ProblemCode.UNSUPPORTED_MEDIA_TYPE.problem(detail);
   }
 
   /** Returns the key as text, or its hash if it is binary or too long. */

@@ -22,7 +22,6 @@ final class MqttMessages {
   private static final int LEVELS_MAX = 16;
 
   private static final int HASH_BYTES = 8;
-  private static final int EXCERPT_BYTES = 100;
 
   /** Longer topics are cut, because the cluster keeps refused messages in memory. */
   private static final int TOPIC_LENGTH_MAX = 200;
@@ -66,22 +65,14 @@ final class MqttMessages {
     return levels;
   }
 
-  /** Adds the topic and the beginning of the message, because the broker deletes the message. */
+  /** Names the topic of a message whose content is not stored. */
   static RefusedRecord describe(RefusedRecord refused, MqttPublishMessage message, String source) {
-    int length = Math.min(message.payload().length(), EXCERPT_BYTES);
-    String start =
-        new String(message.payload().getBytes(0, length), StandardCharsets.UTF_8)
-            .replaceAll("\\p{Cntrl}", " ");
-    String detail =
-        length == 0
-            ? refused.detail()
-            : "%s; the message begins with '%s'".formatted(refused.detail(), start);
     String topic = message.topicName();
     return new RefusedRecord(
         source + "/" + topic.substring(0, Math.min(topic.length(), TOPIC_LENGTH_MAX)),
         refused.offset(),
         refused.at(),
         refused.code(),
-        detail);
+        refused.detail());
   }
 }

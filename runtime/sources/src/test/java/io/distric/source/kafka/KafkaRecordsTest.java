@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.distric.source.SourceRecord;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
+import java.util.Objects;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -41,7 +42,10 @@ final class KafkaRecordsTest {
     KafkaRecords.Converted converted = KafkaRecords.convert(record(value), "part", 0, type);
 
     // then
-    String detail = assertInstanceOf(KafkaRecords.Invalid.class, converted).refusal().detail();
+    String detail =
+        Objects.requireNonNull(
+                assertInstanceOf(KafkaRecords.Message.class, converted).record().fault())
+            .detail();
     assertTrue(detail.contains("schema registry (schema id 7)"), detail);
   }
 

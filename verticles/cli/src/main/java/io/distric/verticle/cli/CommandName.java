@@ -116,7 +116,8 @@ enum CommandName {
   PAUSE("Work", "pause tasks, connections, schedules or workflows", PauseCommand::verbs),
   RESUME("Work", "end a pause", ResumeCommand::verbs),
   SCHEDULE("Work", "list schedules, or run one now", ScheduleCommand::verbs),
-  DEAD_LETTER("Work", "retry or discard failed workflow instances", DeadLetterCommand::verbs),
+  DEAD_LETTER(
+      "Work", "repair failed instances, unused signals and input", DeadLetterCommand::verbs),
   DOCTOR("Cluster", "find problems of a node or cluster", DoctorCommand::new),
   HEALTH("Cluster", "check the node in this container", HealthCommand::new),
   CLUSTER("Cluster", "set up a cluster, show and change its nodes", CommandName::cluster),

@@ -19,7 +19,10 @@ import io.distric.telemetry.StoredMeters;
 import io.distric.tracing.LogIds;
 import io.distric.tracing.Tracing;
 import io.distric.verticle.refusal.StorageLimits;
+import io.distric.workflow.PartitionEngine;
 import io.distric.workflow.outcome.Applied;
+import io.distric.workflow.state.requests.DeadRequest;
+import io.distric.workflow.state.requests.RequestLimits;
 import io.distric.workflow.state.views.FailureKind;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.DistributionSummary;
@@ -126,6 +129,12 @@ final class CoordinateMeters {
     gauge(Metrics.DEFINITIONS_OLD, machine, it -> it.gauges().oldPlans());
     gauge(Metrics.DEAD_LETTERS, machine, it -> it.gauges().deadLetters());
     gauge(Metrics.DEAD_LETTER_BYTES, machine, it -> it.gauges().deadLetterBytes());
+    for (DeadRequest.Kind kind : DeadRequest.Kind.values()) {
+      Gauge.builder(Metrics.DEAD_REQUESTS, machine, it -> it.engine().deadRequests().count(kind))
+          .tags(Metrics.PARTITION, partition, "kind", kind.word())
+          .register(registry);
+    }
+    gauge(Metrics.DEAD_INPUT_RATIO, machine, it -> deadInputRatio(it.engine()));
     gauge(Metrics.PAUSES, machine, it -> it.engine().pauses().named().size());
     gauge(Metrics.INSTANCES_PAUSED, machine, it -> it.engine().pauses().waitingInstances());
     FunctionCounter.builder(
@@ -145,6 +154,11 @@ final class CoordinateMeters {
             it -> it.engine().forgottenIds().lastAge(clock.millis()).toMillis() / MILLIS_PER_SECOND)
         .tags(Metrics.LIMIT, "coordinate.dedupBytesMax", Metrics.GROUP, group)
         .register(registry);
+  }
+
+  private static double deadInputRatio(PartitionEngine engine) {
+    return (double) engine.deadRequests().otherBytes()
+        / RequestLimits.of(engine.values()).otherBytes();
   }
 
   void registerGauges(PartitionMachine machine, CoordinateConfig limits) {

@@ -1,6 +1,7 @@
 package io.distric.verticle.coordinate;
 
 import io.distric.command.Command;
+import io.distric.command.EngineFeature;
 import io.distric.command.EngineLimits;
 import io.distric.command.KeyLimit;
 import io.distric.config.CoordinateConfig;
@@ -13,6 +14,7 @@ import io.distric.storage.journal.StoredRetention;
 import io.distric.workflow.state.AgeLimits;
 import io.distric.workflow.state.EngineGauges;
 import io.distric.workflow.state.KeyOrigin;
+import io.distric.workflow.state.requests.RequestLimits;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -101,8 +103,8 @@ final class EngineSettings {
   }
 
   /**
-   * Returns the commands that store the limits of the journal and the history database, and the
-   * {@link AgeLimits}, if the state has others.
+   * Returns the commands that store the limits of the journal and the history database, the {@link
+   * AgeLimits} and the {@link RequestLimits}, if the state has others.
    */
   List<Command> retention(PartitionMachine machine) {
     Map<String, byte[]> values = machine.engine().values();
@@ -114,6 +116,16 @@ final class EngineSettings {
             limits.upperLimit() ? limits.journal().age().toMillis() : 0);
     if (!ages.equals(AgeLimits.of(values))) {
       changes.add(ages.toCommand());
+    }
+    CoordinateConfig own = config.coordinate();
+    RequestLimits requests =
+        new RequestLimits(
+            own.straySignalBytesMax().each(own.partitions()),
+            own.deadInputBytesMax().each(own.partitions()),
+            own.straySignalRetention().toMillis());
+    if (EngineFeature.DEAD_REQUESTS.isIn(machine.gauges().level())
+        && !requests.equals(RequestLimits.of(values))) {
+      changes.add(requests.toCommand());
     }
     return changes;
   }

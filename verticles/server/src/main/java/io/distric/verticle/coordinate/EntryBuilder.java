@@ -294,6 +294,7 @@ final class EntryBuilder {
     }
     boolean wakes =
         command instanceof Command.SendSignal
+            || command instanceof Command.DeliverDeadLetter
             || command instanceof Command.CancelInstance
             || command instanceof Command.MoveInstance
             || command instanceof Command.PauseWork
@@ -309,11 +310,11 @@ final class EntryBuilder {
       case Command.CompleteTask _, Command.FailTask _ -> READY_PER_COMMAND;
       case Command.CancelInstance _, Command.SendSignal _ -> READY_PER_COMMAND;
       case Command.RetryInstance _, Command.MoveInstance _ -> READY_PER_COMMAND;
-      case Command.ResumeWork _ -> READY_PER_COMMAND;
+      case Command.ResumeWork _, Command.DeliverDeadLetter _ -> READY_PER_COMMAND;
       case Command.Erase _, Command.ForgetErased _, Command.ForgetLogs _ -> 0;
       case Command.PauseWork _, Command.LimitConnection _ -> 0;
       case Command.ReleaseTask _, Command.ConfirmEnd _ -> 1;
-      case Command.KeepLog _ -> 0;
+      case Command.KeepLog _, Command.KeepInput _ -> 0;
       case Command.Advance _, Command.LoseWorkers _, Command.LimitTasks _ -> 0;
       case Command.DiscardDeadLetter _, Command.LimitDeadLetters _, Command.SetValue _ -> 0;
       case Command.AdvanceSource _, Command.Configure _, Command.RaiseLevel _ -> 0;

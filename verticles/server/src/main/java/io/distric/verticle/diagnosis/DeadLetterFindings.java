@@ -6,8 +6,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Finds dead letters and dropped signals, and warns before the limit of dead letters removes some
- * or refuses new work.
+ * Finds dead letters, and warns before the limit of dead letters removes some or refuses new work.
  */
 final class DeadLetterFindings {
 
@@ -52,25 +51,8 @@ final class DeadLetterFindings {
                   .formatted(removed),
               findRemoved(first)));
     }
-    findings.addAll(droppedSignals(reports));
+    findings.addAll(DeadRequestFindings.of(reports));
     return findings;
-  }
-
-  /** Only the leader of a partition counts a dropped signal. */
-  private static List<Finding> droppedSignals(List<Report> reports) {
-    long dropped =
-        reports.stream()
-            .flatMap(it -> it.metrics().positive("distric_signals_dropped_total"))
-            .mapToLong(it -> Math.round(it.value()))
-            .sum();
-    String advice =
-        reports.getFirst().command("event follow --type signal.unused --from start")
-            + " shows them; send the needed ones again with new message ids";
-    return dropped == 0
-        ? List.of()
-        : List.of(
-            new Finding(
-                false, dropped + " signals with 'start' were dropped without being used", advice));
   }
 
   /**

@@ -74,7 +74,7 @@ record ErasureStores(RunningNamespace namespace, OtherCopies copies, OldCopies o
     return new Eraser(
         data,
         erasure,
-        new ErasureSearch.Subject(subject::selects, subject::selects),
+        new ErasureSearch.Subject(subject::selects, subject::selects, subject::isIn),
         FoundIds.NONE,
         (partition, command) -> {
           var _ = namespace.gateway.submit(partition, command);

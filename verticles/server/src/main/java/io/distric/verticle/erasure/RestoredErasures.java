@@ -186,7 +186,7 @@ public record RestoredErasures(BackupTarget target, Consumer<String> output)
                 List.copyOf(state.journals()),
                 new FileHistory(state.journals(), Integer.MAX_VALUE)),
             erasure,
-            new ErasureSearch.Subject(subject::selects, subject::selects),
+            new ErasureSearch.Subject(subject::selects, subject::selects, subject::isIn),
             earlier,
             (partition, command) -> state.submit(partition, command, time));
     Findings found = eraser.endOpen();

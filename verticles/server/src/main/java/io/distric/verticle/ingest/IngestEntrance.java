@@ -18,6 +18,7 @@ import io.distric.verticle.ingest.http.Explanations;
 import io.distric.verticle.ingest.http.FastPath;
 import io.distric.verticle.ingest.http.MessageResource;
 import io.distric.verticle.ingest.http.RunPath;
+import io.distric.verticle.ingest.webhook.EndpointReports;
 import io.distric.verticle.ingest.webhook.EndpointResource;
 import io.distric.verticle.ingest.websocket.MessageSockets;
 import io.distric.verticle.vertx.Drain;
@@ -86,7 +87,12 @@ public final class IngestEntrance implements Entrance {
     otherRoute = setup.otherRoutes().apply(vertx);
     endpoints =
         new EndpointResource(
-            context, parts, setup.catalogs(), setup.secrets(), setup.registry(), setup.refusals());
+            context,
+            parts,
+            setup.catalogs(),
+            setup.secrets(),
+            new EndpointReports(setup.registry(), setup.refusals()),
+            setup.inputs());
     messages =
         new MessageResource(
             vertx,

@@ -10,6 +10,7 @@ import io.distric.verticle.http.KeyGate;
 import io.distric.verticle.ingest.batch.OverloadReport;
 import io.distric.verticle.ingest.webhook.RecentRefusals;
 import io.distric.verticle.instances.StateWaits;
+import io.distric.verticle.running.InvalidInputs;
 import io.distric.workflow.InstanceQueries;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.vertx.core.Handler;
@@ -26,6 +27,7 @@ import java.util.function.Function;
  * @param evaluators already deployed. One on the same event loop is called directly
  * @param overloads reports the clients that send too much
  * @param refusals reports the endpoints that refuse requests
+ * @param inputs keeps the invalid elements that endpoints confirm
  * @param queries finds workflow instances that have ended
  * @param catalogs current catalog for explanations and endpoints
  * @param secrets verify the requests of endpoints
@@ -38,6 +40,7 @@ public record IngestSetup(
     List<? extends Evaluator> evaluators,
     OverloadReport overloads,
     RecentRefusals refusals,
+    InvalidInputs inputs,
     InstanceQueries queries,
     Function<Vertx, StateWaits> stateWaits,
     CatalogReference catalogs,

@@ -19,6 +19,8 @@ import io.distric.verticle.route.PageJson;
 import io.distric.verticle.route.Parameters;
 import io.distric.verticle.route.Routes;
 import io.distric.workflow.outcome.MoveEffect;
+import io.distric.workflow.state.requests.DeadRequest;
+import io.distric.workflow.state.requests.DeadRequests;
 import io.distric.workflow.state.views.DeadLetter;
 import io.distric.workflow.state.views.DeadLetterGroup;
 import java.util.ArrayList;
@@ -29,16 +31,23 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.function.BiFunction;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 
 /**
  * Routes for dead letters: workflow instances that ended as {@code failed}, and were neither
  * retried nor discarded. Thread-safe.
  */
-record DeadLetterRoutes(DeadLetters deadLetters, BlockingReads threads, FilterNames names)
+record DeadLetterRoutes(
+    DeadLetters deadLetters,
+    Supplier<List<DeadRequests>> requests,
+    BlockingReads threads,
+    FilterNames names)
     implements Routes {
 
   private static final int BODY_BYTES_MAX = 64 << 10;
+  private static final String KIND = "instance";
 
   @Override
   public void bind(Handlers handlers) {
@@ -51,7 +60,25 @@ record DeadLetterRoutes(DeadLetters deadLetters, BlockingReads threads, FilterNa
   private void causes(Call call) {
     Conditions given = Conditions.of(call.request());
     DeadLetterSelection filter = DeadLetterSelection.of(given, given.flag("by_kind"));
-    threads.json(call, () -> causes(filter, call.workflows()));
+    Predicate<DeadRequest> ofRequests =
+        Stream.of(
+                    "step",
+                    "search",
+                    "error_text",
+                    "error_kind",
+                    "end_reason",
+                    "failed_from",
+                    "failed_before")
+                .anyMatch(name -> given.get(name) != null)
+            ? _ -> false
+            : RequestSelection.filter(given);
+    threads.json(
+        call,
+        () -> {
+          JsonText out = causes(filter, call.workflows());
+          new RequestSelection(requests.get(), call.workflows()).writeCauses(out, ofRequests);
+          return out.endObject();
+        });
   }
 
   private JsonText causes(DeadLetterSelection filter, NamePatterns allowed) {
@@ -59,7 +86,7 @@ record DeadLetterRoutes(DeadLetters deadLetters, BlockingReads threads, FilterNa
     out.name("causes").list();
     for (DeadLetterGroup group : deadLetters.groups(withNumber(filter, allowed), allowed)) {
       DeadLetter newest = group.newest();
-      out.object();
+      out.object().name("kind").text(KIND);
       out.name("workflow_id").text(newest.workflow());
       out.name("task_definition_id").text(newest.innermostStep());
       out.name("error_code").text(newest.error().code());
@@ -74,7 +101,7 @@ record DeadLetterRoutes(DeadLetters deadLetters, BlockingReads threads, FilterNa
       ErrorParts.of(newest.error().message()).writeTo(out);
       out.endObject();
     }
-    return out.endList().endObject();
+    return out.endList();
   }
 
   private void instances(Call call) {
@@ -151,7 +178,7 @@ record DeadLetterRoutes(DeadLetters deadLetters, BlockingReads threads, FilterNa
   }
 
   private static void write(JsonText out, DeadLetter letter) {
-    out.object();
+    out.object().name("kind").text(KIND);
     out.name("workflow_instance_id").id(letter.instance());
     out.name("workflow_id").text(letter.workflow());
     out.name("workflow_version").number(letter.version());

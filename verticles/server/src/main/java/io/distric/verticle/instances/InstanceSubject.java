@@ -66,7 +66,11 @@ public final class InstanceSubject implements Subject {
             namespace.clients.gate().rates(),
             reads,
             namespace.config.ingest()),
-        new DeadLetterRoutes(deadLetters(), reads, filterNames()));
+        new DeadLetterRoutes(
+            deadLetters(),
+            () -> RequestSelection.listsOf(namespace.partitions),
+            reads,
+            filterNames()));
   }
 
   public Instances instances() {

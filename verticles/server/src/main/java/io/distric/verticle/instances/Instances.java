@@ -27,6 +27,7 @@ import io.distric.workflow.RestartChain;
 import io.distric.workflow.RestartLosses;
 import io.distric.workflow.outcome.MoveEffect;
 import io.distric.workflow.state.instance.InstanceIds;
+import io.distric.workflow.state.requests.RequestContent;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -263,29 +264,53 @@ public final class Instances {
    * @param more further fields of the start
    */
   Receipt startAgain(InstanceRecord ended, byte[] input, TaggedFields more, Client client) {
-    TaggedFields fields =
-        Starter.ofRetry(ended.fields(), client.name())
-            .with(Field.MESSAGE, ended.fields().text(Field.MESSAGE))
-            .with(Field.BUSINESS_KEY, ended.fields().text(Field.BUSINESS_KEY))
-            .with(Field.SUBJECT, ended.fields().text(Field.SUBJECT))
-            .with(Field.KEY_LIMIT, ended.fields().text(Field.KEY_LIMIT))
-            .with(Batch.ofRestart(ended.fields()));
+    TaggedFields fields = ofRestart(ended.fields(), client);
     if (RestartLosses.lacksTraces(ended)) {
       fields = losses(ended).addTo(fields);
     }
+    return send(
+        new Earlier(ended.id(), ended.workflow(), ended.fields()),
+        input,
+        fields.with(more),
+        client);
+  }
+
+  /**
+   * Starts the instance of a skipped start from the dead letters, as a restart does it.
+   *
+   * @throws RefusedException if its key is still used
+   */
+  public void startSkipped(UUID id, RequestContent.SkippedStart start, Client client) {
+    Earlier skipped = new Earlier(id, start.address().workflow(), start.fields());
+    var _ = send(skipped, start.input(), ofRestart(start.fields(), client), client);
+  }
+
+  /** The instance or the skipped start whose place a new instance takes. */
+  private record Earlier(UUID id, String workflow, TaggedFields fields) {}
+
+  private static TaggedFields ofRestart(TaggedFields earlier, Client client) {
+    return Starter.ofRetry(earlier, client.name())
+        .with(Field.MESSAGE, earlier.text(Field.MESSAGE))
+        .with(Field.BUSINESS_KEY, earlier.text(Field.BUSINESS_KEY))
+        .with(Field.SUBJECT, earlier.text(Field.SUBJECT))
+        .with(Field.KEY_LIMIT, earlier.text(Field.KEY_LIMIT))
+        .with(Batch.ofRestart(earlier));
+  }
+
+  private Receipt send(Earlier earlier, byte[] input, TaggedFields start, Client client) {
     InboundMessage message =
         new InboundMessage(
             0,
             Starter.RETRIES,
-            retryId(ended),
+            Starter.RETRY_PREFIX + earlier.id,
             null,
-            ended.fields().text(Field.MESSAGE_KEY),
+            earlier.fields.text(Field.MESSAGE_KEY),
             null,
             input,
             0,
             input.length,
-            ended.workflow(),
-            fields.with(more),
+            earlier.workflow,
+            start,
             InboundMessage.Format.JSON,
             null,
             false,

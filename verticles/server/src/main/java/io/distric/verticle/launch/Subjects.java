@@ -25,12 +25,16 @@ import io.distric.verticle.messages.MessageSubject;
 import io.distric.verticle.monitoring.MonitoringSubject;
 import io.distric.verticle.monitoring.NamespaceMetrics;
 import io.distric.verticle.pauses.PauseSubject;
+import io.distric.verticle.requests.InputDelivery;
+import io.distric.verticle.requests.RequestActions;
+import io.distric.verticle.requests.RequestRoutes;
 import io.distric.verticle.route.ApiDocuments;
 import io.distric.verticle.route.ApiRouter;
 import io.distric.verticle.route.CatalogGate;
 import io.distric.verticle.route.ReplayGate;
 import io.distric.verticle.route.RequestGate;
 import io.distric.verticle.route.Routes;
+import io.distric.verticle.running.InvalidInputs;
 import io.distric.verticle.running.Readiness;
 import io.distric.verticle.running.RunningNamespace;
 import io.distric.verticle.running.Subject;
@@ -122,6 +126,7 @@ final class Subjects {
             monitoring,
             backup,
             sources,
+            () -> List.of(requestRoutes()),
             webhooks,
             streams,
             new AccessSubject(namespace),
@@ -134,6 +139,12 @@ final class Subjects {
             () -> List.of(new ConfirmationRoutes(namespace, partitions, InstantSource.system())),
             ofCluster);
     api = router(all, catalog.gate());
+  }
+
+  private Routes requestRoutes() {
+    InputDelivery inputs = new InputDelivery(namespace, sources);
+    return new RequestRoutes(
+        namespace, new RequestActions(namespace.gateway, instances.instances(), inputs));
   }
 
   private ApiRouter router(List<Subject> subjects, CatalogGate catalog) {
@@ -163,6 +174,7 @@ final class Subjects {
         evaluators,
         overloads,
         refusals,
+        new InvalidInputs(namespace),
         namespace.queries,
         instances::stateWaits,
         namespace.catalog.reference(),

@@ -2,6 +2,7 @@ package io.distric.verticle.monitoring;
 
 import io.distric.config.CoordinateConfig;
 import io.distric.config.NodeConfig;
+import io.distric.verticle.instances.RequestSelection;
 import io.distric.verticle.route.Routes;
 import io.distric.verticle.running.RunningNamespace;
 import io.distric.verticle.running.Subject;
@@ -30,7 +31,10 @@ public final class MonitoringSubject implements Subject {
     namespace.jobs.every(
         "workflow-gauges",
         WorkflowGauges.INTERVAL,
-        () -> gauges.update(namespace.queries.counts()));
+        () -> {
+          gauges.update(namespace.queries.counts());
+          gauges.updateUnlisted(RequestSelection.listsOf(namespace.partitions));
+        });
     NodeConfig config = namespace.config;
     own =
         new MonitoringRoutes(

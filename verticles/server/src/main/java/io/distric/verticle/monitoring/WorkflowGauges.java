@@ -2,6 +2,8 @@ package io.distric.verticle.monitoring;
 
 import io.distric.telemetry.Metrics;
 import io.distric.telemetry.TagLimits;
+import io.distric.workflow.state.requests.DeadRequests;
+import io.distric.workflow.state.requests.RequestContent;
 import io.distric.workflow.state.views.InstanceCounts;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.MultiGauge;
@@ -23,11 +25,13 @@ final class WorkflowGauges {
 
   private final MultiGauge open;
   private final MultiGauge deadLetters;
+  private final MultiGauge unlisted;
   private volatile Map<String, InstanceCounts> shown = Map.of();
 
   WorkflowGauges(MeterRegistry registry) {
     open = MultiGauge.builder(Metrics.WORKFLOW_OPEN).register(registry);
     deadLetters = MultiGauge.builder(Metrics.WORKFLOW_DEAD_LETTERS).register(registry);
+    unlisted = MultiGauge.builder(Metrics.SIGNALS_UNLISTED).register(registry);
   }
 
   /** Names the workflows with the most instances, and sums the others. */
@@ -42,6 +46,23 @@ final class WorkflowGauges {
     shown = limited;
     open.register(rows(WorkflowGauges::open));
     deadLetters.register(rows(InstanceCounts::deadLetters));
+  }
+
+  /** Sums the signals of each rule that the dead letters of the partitions have only counted. */
+  void updateUnlisted(List<DeadRequests> partitions) {
+    Map<Tags, Long> counts = new HashMap<>();
+    for (DeadRequests partition : partitions) {
+      for (RequestContent.Unlisted it : partition.unlisted()) {
+        Tags tags =
+            Tags.of(Metrics.WORKFLOW, it.senders().workflow(), "rule", it.senders().ruleId());
+        counts.merge(tags, it.count(), Long::sum);
+      }
+    }
+    unlisted.register(
+        counts.entrySet().stream()
+            .<MultiGauge.Row<?>>map(it -> MultiGauge.Row.of(it.getKey(), it.getValue()))
+            .toList(),
+        true);
   }
 
   private static long open(InstanceCounts counts) {

@@ -32,9 +32,9 @@ public final class DataAccess {
           """
           approvals business_key client created_before created_from cursor dry_run error_code \
           accept_effects end_reason ended_before ended_from failed_step \
-          failed_before failed_from format from input_of label limit message message_id \
+          failed_before failed_from format from input_of kind label limit message message_id \
           needs_attention now oldest_first parent paused planned_at position reason retry rule run \
-          search status step stranded_effects ticket timeout to topic type wait waiting_for with_state \
+          search signal status step stranded_effects ticket timeout to topic type wait waiting_for with_state \
           workflow workflow_id workflow_instance_id\
           """
               .split(" ", -1));

@@ -152,11 +152,16 @@ public record JsonBody(Value.Fields fields) {
 
   /** Returns the ids in the list {@code instances}. */
   public Set<UUID> instances() {
-    if (!(fields.fields().get("instances") instanceof Value.Items(var ids))
+    return ids("instances");
+  }
+
+  /** Returns the ids in a list that must exist. */
+  public Set<UUID> ids(String key) {
+    if (!(fields.fields().get(key) instanceof Value.Items(var ids))
         || ids.isEmpty()
         || ids.size() > INSTANCES_MAX) {
       throw RefusedException.badParameter(
-          "the body needs \"instances\", a list with 1 to " + INSTANCES_MAX + " ids", "instances");
+          "the body needs \"" + key + "\", a list with 1 to " + INSTANCES_MAX + " ids", key);
     }
     Stream<String> texts = ids.stream().map(id -> id instanceof Value.Text(String t) ? t : "");
     return texts.map(PathIds::parse).collect(Collectors.toCollection(java.util.LinkedHashSet::new));

@@ -4,9 +4,13 @@ import io.distric.api.Problem;
 import io.distric.api.Reply;
 import io.distric.command.Command;
 import io.distric.command.EngineFeature;
+import io.distric.command.MessageContext;
 import io.distric.command.RefusedRecord;
+import io.distric.command.RefusedRecord.InvalidInput;
+import io.distric.command.TaggedFields;
 import io.distric.config.CoordinateConfig;
 import io.distric.protocol.CommandResult;
+import io.distric.source.Delivery;
 import io.distric.source.SourceNode;
 import io.distric.source.SourceRecord;
 import io.distric.verticle.data.Partitions;
@@ -14,9 +18,12 @@ import io.distric.verticle.ingest.source.SourceIngest;
 import io.distric.verticle.refusal.RefusedAttempts;
 import io.distric.verticle.refusal.RefusedException;
 import io.distric.verticle.refusal.StorageLimits;
+import io.distric.verticle.running.InvalidInputs;
 import io.distric.verticle.running.RunningNamespace;
 import io.micrometer.core.instrument.Counter;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
@@ -97,7 +104,12 @@ record SourceHome(
 
   @Override
   public CompletableFuture<List<Reply>> take(List<SourceRecord> records) {
-    return ingest.take(records, this::globalUntil);
+    return take(records, TaggedFields.NONE);
+  }
+
+  /** Does the same for messages with additional fields. */
+  CompletableFuture<List<Reply>> take(List<SourceRecord> records, TaggedFields fields) {
+    return ingest.take(records, this::globalUntil, fields);
   }
 
   private long globalUntil() {
@@ -116,6 +128,40 @@ record SourceHome(
         raiseMark(client, GLOBAL_IDS, now + (wasGlobal.get() ? IN_FLIGHT_MILLIS : 0))
             .thenRun(() -> wasGlobal.set(false));
     return Long.MAX_VALUE;
+  }
+
+  @Override
+  public CompletableFuture<Optional<Problem>> keep(SourceRecord record, Problem why) {
+    InvalidInputs inputs = new InvalidInputs(namespace);
+    if (!inputs.areKept()) {
+      return CompletableFuture.completedFuture(Optional.of(why));
+    }
+    InvalidInput input =
+        new InvalidInput(
+            client,
+            origin(record, why),
+            Objects.requireNonNullElse(record.id(), record.place().messageId()),
+            record.key(),
+            record.contentType(),
+            record.context(),
+            record.content());
+    return inputs
+        .keep(input)
+        .thenApply(
+            problem -> {
+              refusals.increment(problem.isEmpty() ? 1 : 0);
+              return problem;
+            });
+  }
+
+  /** The place of a record with an id of its own means nothing to operators, but its topic does. */
+  private RefusedRecord origin(SourceRecord record, Problem why) {
+    RefusedRecord refusal = Delivery.refusal(record, why);
+    MessageContext context = record.context();
+    return record.id() == null || context == null
+        ? refusal
+        : new RefusedRecord(
+            client + "/" + context.source(), refusal.offset(), 0, refusal.code(), refusal.detail());
   }
 
   @Override

@@ -1,13 +1,20 @@
 package io.distric.verticle.sources;
 
 import io.distric.access.Client;
+import io.distric.api.ProblemCode;
+import io.distric.api.Reply;
 import io.distric.command.RefusedRecord;
+import io.distric.command.RefusedRecord.InvalidInput;
+import io.distric.command.SourceOffset;
+import io.distric.command.TaggedFields;
 import io.distric.config.ClientPriorities;
 import io.distric.config.KafkaConfig;
 import io.distric.config.MqttConfig;
 import io.distric.config.NodeConfig;
+import io.distric.dsl.ast.Sender;
 import io.distric.source.Source;
 import io.distric.source.SourcePackage;
+import io.distric.source.SourceRecord;
 import io.distric.telemetry.Health;
 import io.distric.telemetry.Metrics;
 import io.distric.verticle.data.AfterRelease;
@@ -18,6 +25,8 @@ import io.distric.verticle.process.OpenResources;
 import io.distric.verticle.route.Routes;
 import io.distric.verticle.running.RunningNamespace;
 import io.distric.verticle.running.Subject;
+import io.distric.workflow.state.requests.DeadRequest;
+import io.distric.workflow.state.requests.RequestContent;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
@@ -37,6 +46,9 @@ public final class SourceSubject implements Subject {
   private final Partitions partitions;
   private final Map<String, Source> open = new ConcurrentSkipListMap<>();
 
+  /** The sources by their names as senders. */
+  private final Map<String, SourceHome> homes = new ConcurrentSkipListMap<>();
+
   public SourceSubject(RunningNamespace namespace) {
     this.namespace = namespace;
     this.partitions = namespace.partitions;
@@ -52,9 +64,31 @@ public final class SourceSubject implements Subject {
     List<RefusedRecord> all = new ArrayList<>();
     for (int p = 0; p < partitions.size(); p++) {
       all.addAll(partitions.machine(p).engine().refusedRecords());
+      for (DeadRequest request : partitions.machine(p).engine().deadRequests().all().values()) {
+        if (request.content() instanceof RequestContent.Invalid(InvalidInput input)
+            && !input.client().startsWith(Sender.ENDPOINT_PREFIX)) {
+          all.add(input.origin().stored(request.at()));
+        }
+      }
     }
     all.sort(Comparator.comparingLong(RefusedRecord::at).reversed());
     return all;
+  }
+
+  /** Passes a record from the dead letters to its source again, and waits for the reply. */
+  public Reply takeAgain(InvalidInput input, byte[] content, TaggedFields fields) {
+    SourceHome home = homes.get(input.client());
+    if (home == null) {
+      return ProblemCode.NOT_POSSIBLE.problem(
+          "this node has no source with the name '%s'; configure it, or discard the dead letter"
+              .formatted(input.client()));
+    }
+    // With an id, the position of its part does not make the record a repetition.
+    SourceOffset place = new SourceOffset(input.origin().part(), 0, input.origin().offset());
+    SourceRecord record =
+        new SourceRecord(
+            place, input.id(), input.key(), input.contentType(), input.context(), content);
+    return home.take(List.of(record), fields).join().getFirst();
   }
 
   /**
@@ -93,6 +127,7 @@ public final class SourceSubject implements Subject {
       Source source = SourcePackage.open(name, section.packageDir(), config, home);
       resources.add(name, source);
       open.put(name, source);
+      homes.put(section.client().name(), home);
       namespace.health.register(name, () -> Health.Result.ok(source.state()));
       Tags tags = Tags.of(Metrics.SOURCE, name);
       registry.gauge(Metrics.SOURCE_LAG, tags, source, Source::lag);

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.distric.access.Client;
 import io.distric.command.MessageContext;
 import io.distric.command.SourceOffset;
+import io.distric.command.TaggedFields;
 import io.distric.message.PartitionFields;
 import io.distric.protocol.Addresses;
 import io.distric.protocol.InboundMessage;
@@ -65,7 +66,7 @@ final class PartitionChooserTest {
             RecordIds.global(false),
             stages.registry);
     var _ = stages.vertx.deployVerticle(source).await();
-    var _ = source.take(records, () -> -1);
+    var _ = source.take(records, () -> -1, TaggedFields.NONE);
     return sent.get(1, TimeUnit.MINUTES).messages();
   }
 

@@ -47,7 +47,7 @@ public final class InstanceFixture {
             new RateLimits(0, 1),
             reads,
             NodeConfig.defaults().ingest()),
-        new DeadLetterRoutes(new DeadLetters(repairs), reads, new FilterNames(List::of)));
+        new DeadLetterRoutes(new DeadLetters(repairs), List::of, reads, new FilterNames(List::of)));
   }
 
   public static Instances instances(PartitionGateway gateway, InstanceQueries queries) {

@@ -103,6 +103,11 @@ public final class Decision {
     return view(instance);
   }
 
+  /** Returns whether a start with a used key and another input becomes a dead letter of its own. */
+  public boolean listsOtherInput(InstanceHeader start) {
+    return has(EngineFeature.DEAD_REQUESTS) && start.plan.source.otherInput().isEmpty();
+  }
+
   /** Reports a start whose key an instance with another input has used. */
   public void reportOtherInput(InstanceHeader start) {
     String option = start.plan.source.otherInput().orElse(Applied.OtherInput.DEFAULT);

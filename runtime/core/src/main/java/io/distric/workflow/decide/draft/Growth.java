@@ -123,6 +123,7 @@ public final class Growth {
         || !(command instanceof Command.AcceptMessage
             || command instanceof Command.EndAttempt
             || command instanceof Command.SendSignal
+            || command instanceof Command.DeliverDeadLetter
             || command instanceof Command.CancelInstance
             || command instanceof Command.RetryInstance
             || command instanceof Command.MoveInstance);

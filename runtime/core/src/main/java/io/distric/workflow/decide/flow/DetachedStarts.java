@@ -180,6 +180,9 @@ public final class DetachedStarts {
         outer.decision().reportOtherInput(header);
       }
       Event.Failure failure = owner.failure(node.id(), onRunning);
+      if (failure == null && owner.inputDiffers() && outer.decision().listsOtherInput(header)) {
+        failure = owner.list(outer.decision(), state);
+      }
       if (failure != null) {
         Flow.failed(outer, node.ordinal(), failure);
         return null;

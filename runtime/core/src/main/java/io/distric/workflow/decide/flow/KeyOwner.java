@@ -5,6 +5,7 @@ import io.distric.command.KeyLimit;
 import io.distric.command.TaggedFields.Field;
 import io.distric.dsl.ast.Step;
 import io.distric.workflow.decide.draft.Causes;
+import io.distric.workflow.decide.draft.Decision;
 import io.distric.workflow.decide.draft.Failures;
 import io.distric.workflow.plan.DeclaredKey;
 import io.distric.workflow.state.EngineState;
@@ -12,6 +13,9 @@ import io.distric.workflow.state.instance.InstanceHeader;
 import io.distric.workflow.state.instance.OtherInputs;
 import io.distric.workflow.state.messages.HomePartition;
 import io.distric.workflow.state.messages.UsedKey;
+import io.distric.workflow.state.requests.DeadRequests;
+import io.distric.workflow.state.requests.RequestContent.SkippedStart;
+import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -62,6 +66,18 @@ record KeyOwner(
     return started.fields.text(Field.KEY_OWNER) == null
         ? state.openWithKey(started.plan.workflow, key)
         : state.openOrFailedWithKey(started.plan.workflow, key);
+  }
+
+  /** Adds a start with another input to the dead letters. Without room, returns a failure. */
+  Event.@Nullable Failure list(Decision decision, EngineState state) {
+    SkippedStart start = SkippedStart.of(started, UUID.fromString(Objects.requireNonNull(id)));
+    String noRoom = state.deadRequests.noRoom(start);
+    if (noRoom != null) {
+      String why = "instance " + id + " has used the business key with another input, and ";
+      return new Event.Failure(OtherInputs.CODE, why + noRoom);
+    }
+    decision.change(state.deadRequests, DeadRequests.Added.of(start));
+    return null;
   }
 
   /** Returns why a step fails, or null. */

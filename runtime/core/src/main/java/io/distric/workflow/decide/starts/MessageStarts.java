@@ -37,6 +37,8 @@ import io.distric.workflow.state.instance.OtherInputs;
 import io.distric.workflow.state.messages.Broadcast;
 import io.distric.workflow.state.messages.Cooldowns;
 import io.distric.workflow.state.messages.Cooldowns.Cooldown;
+import io.distric.workflow.state.requests.DeadRequests;
+import io.distric.workflow.state.requests.RequestContent.SkippedStart;
 import io.distric.workflow.state.steps.ApprovalHistory;
 import java.util.ArrayList;
 import java.util.List;
@@ -68,6 +70,9 @@ public final class MessageStarts {
 
   /** The runs whose keys were used with another input. */
   private final List<InstanceHeader> differing = new ArrayList<>(0);
+
+  /** Those of them that become dead letters. */
+  private final List<SkippedStart> listed = new ArrayList<>(0);
 
   private final List<Cooldown> cooldowns = new ArrayList<>(0);
   private final List<StartReceipt> receipts = new ArrayList<>(0);
@@ -150,6 +155,17 @@ public final class MessageStarts {
         PendingAuditEntry.add(state.values, decision, header, verdict);
       }
     }
+    return hasRoomForListed();
+  }
+
+  private boolean hasRoomForListed() {
+    for (SkippedStart start : listed) {
+      String noRoom = state.deadRequests.noRoom(start);
+      if (noRoom != null) {
+        decision.reject(Outcome.Reason.OVERLOADED, noRoom);
+        return false;
+      }
+    }
     return true;
   }
 
@@ -180,6 +196,9 @@ public final class MessageStarts {
       return skipped;
     }
     differing.add(run);
+    if (decision.listsOtherInput(run)) {
+      listed.add(SkippedStart.of(run, skipped.instance()));
+    }
     if (!DeclaredKey.failsOtherInput(run.plan)) {
       return skipped;
     }
@@ -399,6 +418,7 @@ public final class MessageStarts {
       }
     }
     differing.forEach(decision::reportOtherInput);
+    listed.forEach(start -> decision.change(state.deadRequests, DeadRequests.Added.of(start)));
     cooldowns.forEach(cooldown -> decision.change(state.cooldowns, cooldown));
   }
 

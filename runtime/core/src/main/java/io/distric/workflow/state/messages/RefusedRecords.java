@@ -11,8 +11,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The last records of sources that were not valid messages. Only the apply thread changes them; any
- * thread may read them.
+ * The last records of sources that were not valid messages, below engine level 13. From that level
+ * on, they are dead letters. Only the apply thread changes them; any thread may read them.
  */
 public final class RefusedRecords implements StatePart<RefusedRecords.Change> {
 

@@ -62,7 +62,7 @@ public record RoutedSignal(
     return event(now, status, instance, reason, Reach.ONE);
   }
 
-  Event.SignalChanged event(
+  public Event.SignalChanged event(
       long now,
       SignalStatus status,
       @Nullable UUID instance,

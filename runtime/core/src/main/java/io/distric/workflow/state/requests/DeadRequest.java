@@ -19,7 +19,7 @@ public record DeadRequest(UUID id, String code, String reason, RequestContent co
   private static final long OVERHEAD = 700;
 
   private static final int TIME_SHIFT = 16;
-  private static final long VERSION = 0x8000;
+  private static final long VERSION = 0x7000;
   private static final long PARTITION_MASK = 0xFF;
   private static final int INDEX_SHIFT = 20;
 
@@ -46,7 +46,7 @@ public record DeadRequest(UUID id, String code, String reason, RequestContent co
   }
 
   /**
-   * Returns a UUID of version 8, which no instance has.
+   * Returns a UUID of version 7, which no instance has.
    *
    * @param number counts the requests of the log entry with the {@code index}
    */

@@ -1,7 +1,9 @@
 package io.distric.workflow.state.requests;
 
 import io.distric.codec.WireReader;
+import io.distric.command.RefusedRecord;
 import io.distric.command.RefusedRecord.InvalidInput;
+import io.distric.workflow.state.instance.OtherInputs;
 import io.distric.workflow.state.requests.DeadRequest.Kind;
 import io.distric.workflow.state.requests.RequestContent.Invalid;
 import io.distric.workflow.state.requests.RequestContent.LostSignal;
@@ -80,8 +82,21 @@ public final class DeadRequests implements StatePart<DeadRequests.Change> {
    */
   public record Added(String code, String reason, RequestContent content) implements Change {
 
+    public static Added of(SkippedStart start) {
+      String reason =
+          "instance "
+              + start.address().instance()
+              + " has used the business key with another input, so this start was skipped";
+      return new Added(OtherInputs.CODE, reason, start);
+    }
+
     public static Added of(InvalidInput input) {
       return new Added(input.origin().code(), input.origin().detail(), new Invalid(input));
+    }
+
+    /** Returns the entry for records of a source whose content is lost or empty. */
+    public static Added of(RefusedRecord record) {
+      return of(new InvalidInput("", record, null, null, null, null, null));
     }
   }
 

@@ -3,10 +3,14 @@ package io.distric.workflow.state.requests;
 import io.distric.command.Reach;
 import io.distric.command.RefusedRecord.InvalidInput;
 import io.distric.command.TaggedFields;
+import io.distric.command.TaggedFields.Field;
 import io.distric.message.Xxh64;
+import io.distric.workflow.state.instance.InstanceHeader;
 import io.distric.workflow.state.instance.OtherInputs;
 import io.distric.workflow.state.messages.RoutedSignal;
 import io.distric.workflow.state.requests.DeadRequest.Kind;
+import java.util.Arrays;
+import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -16,6 +20,17 @@ public sealed interface RequestContent {
   Kind kind();
 
   Address address();
+
+  /** Returns false if it can only be discarded, whatever the rules and the instances are. */
+  default boolean isDeliverable() {
+    return switch (this) {
+      case LostSignal lost ->
+          !lost.isAnswer && (lost.instance != null || lost.routed.key() != null);
+      case Invalid(InvalidInput input) -> input.content() != null;
+      case SkippedStart _ -> true;
+      case Unlisted _ -> false;
+    };
+  }
 
   /** Returns a text that is equal for repetitions; null if they cannot be recognized here. */
   default @Nullable String fingerprint() {
@@ -97,6 +112,24 @@ public sealed interface RequestContent {
   @SuppressWarnings("ArrayRecordComponent") // never compared
   record SkippedStart(Address address, byte[] input, TaggedFields fields)
       implements RequestContent {
+
+    /** Returns the content for an instance that does not start, because another has its key. */
+    public static SkippedStart of(InstanceHeader start, UUID owner) {
+      byte[] message = start.message;
+      boolean hasMessage = message != null && !Arrays.equals(message, start.input);
+      return new SkippedStart(
+          new Address(
+              start.fields.textOrEmpty(Field.CLIENT),
+              start.messageId,
+              start.ruleId,
+              start.plan.workflow,
+              start.start.key(),
+              owner),
+          start.input,
+          hasMessage
+              ? start.fields.withBytes(Field.MESSAGE, Objects.requireNonNull(message))
+              : start.fields);
+    }
 
     @Override
     public Kind kind() {

@@ -2,6 +2,7 @@ package io.distric.verticle.cli.client;
 
 import io.distric.client.DeadLetters;
 import io.distric.client.model.DeadLetter;
+import io.distric.client.model.DeadLetterCause;
 import io.distric.client.model.OperationResult;
 import io.distric.verticle.cli.session.AnswerJson;
 import io.distric.verticle.cli.session.CliCommand;
@@ -13,8 +14,10 @@ import io.distric.verticle.cli.session.Session;
 import io.distric.verticle.cli.session.Terminal;
 import io.distric.verticle.cli.verbs.VerbSpec;
 import io.distric.verticle.cli.verbs.Verbs;
+import io.distric.verticle.cli.work.DeadRequestVerbs;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Gatherers;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -24,27 +27,34 @@ import picocli.CommandLine.Parameters;
 public final class DeadLetterCommand implements CliCommand {
 
   private static final int BATCH = 100;
+  private static final String INSTANCE = "instance";
+  private static final String REQUESTS = "requests";
+  private static final List<String> KINDS =
+      List.of(INSTANCE, "signal", "cancellation", "start", "input", REQUESTS);
 
   /** The options that all verbs have. */
   private static final String FILTERS =
-      "node output failure --workflow --error-code --end-reason --business-key --search";
+      "node output failure --workflow --error-code --end-reason --business-key --search --kind"
+          + " --rule";
 
   enum Verb {
-    @VerbSpec(
-        description = "Groups the failed instances by workflow, task and error code.",
-        options = FILTERS)
+    @VerbSpec(description = "Groups the dead letters by their causes.", options = FILTERS)
     list,
 
     @VerbSpec(
-        description = "Lists the failed instances.",
+        description = {
+          "Lists the failed instances, or the dead letters of another kind.",
+          "For the id of a signal, cancellation, start or input, prints its whole content."
+        },
+        arguments = "[ID...]",
         options = FILTERS,
         example = "--workflow order")
     show,
 
     @VerbSpec(
         description = {
-          "Retries failed instances, the oldest first.",
-          "Prints a result for each instance, and can be repeated after an interruption."
+          "Retries failed instances, or delivers other dead letters again, the oldest first.",
+          "Prints a result for each one, and can be repeated after an interruption."
         },
         arguments = "[ID...]",
         options = FILTERS + " --all --rate --dry-run --accept-effects --accept-unrecorded-effects",
@@ -53,8 +63,8 @@ public final class DeadLetterCommand implements CliCommand {
 
     @VerbSpec(
         description = {
-          "Removes instances from the dead letters.",
-          "Prints a result for each instance, and can be repeated after an interruption."
+          "Removes dead letters.",
+          "Prints a result for each one, and can be repeated after an interruption."
         },
         arguments = "[ID...]",
         options = FILTERS + " --all --rate --dry-run --accept-effects",
@@ -92,6 +102,16 @@ public final class DeadLetterCommand implements CliCommand {
       description = "Only instances with this id, or whose business key or label begins with TEXT.")
   private @Nullable String search;
 
+  @Option(
+      names = "--kind",
+      description =
+          "One of instance, signal, cancellation, start and input; requests: all but instances."
+              + " Default: instance.")
+  private String kind = INSTANCE;
+
+  @Option(names = "--rule", description = "With --kind: only those of this rule.")
+  private @Nullable String rule;
+
   @Option(names = "--all", description = "Select all instances.")
   private boolean all;
 
@@ -117,7 +137,7 @@ public final class DeadLetterCommand implements CliCommand {
     return Verbs.of(
             Verb.values(),
             DeadLetterCommand::new,
-            "Shows, retries or discards failed workflow instances.")
+            "Shows, retries or discards failed instances, and unused signals, starts and input.")
         .ignoring("--all --rate ARGUMENTS");
   }
 
@@ -127,13 +147,34 @@ public final class DeadLetterCommand implements CliCommand {
     if (rate < 1) {
       throw CliException.usage("--rate must be 1 or more");
     }
+    if (!KINDS.contains(kind)) {
+      throw CliException.usage("--kind must be one of " + String.join(", ", KINDS));
+    }
+    boolean namesRequests = ids.stream().anyMatch(DeadRequestVerbs::isId);
+    if (namesRequests && !ids.stream().allMatch(DeadRequestVerbs::isId)) {
+      throw CliException.usage("give the ids of instances and of other kinds in separate commands");
+    }
     DeadLetters letters = node.client().deadLetters();
+    DeadRequestVerbs requests = new DeadRequestVerbs(letters, terminal, output);
+    if (namesRequests || !kind.equals(INSTANCE)) {
+      return runForRequests(requests);
+    }
+    if (rule != null) {
+      throw CliException.usage("--rule selects no instances; add --kind requests");
+    }
     return switch (verb) {
       case list -> {
         String[] columns = {
           "workflow_id", "task_definition_id", "error_code", "count", "last_failed_at", "message"
         };
         new ItemList(columns).print(terminal, output, letters.causes(filter()));
+        List<DeadLetterCause.OfRequests> others =
+            output.json() || output.names() ? List.of() : letters.requestCauses(filter());
+        if (!others.isEmpty()) {
+          terminal.print("");
+          requests.printCauses(others);
+          terminal.printError("'distric dead-letter show --kind requests' lists the last table");
+        }
         yield ExitCode.OK;
       }
       case show -> {
@@ -149,6 +190,66 @@ public final class DeadLetterCommand implements CliCommand {
       }
       case redrive, discard -> change(terminal, accept ? letters.acceptEffects() : letters);
     };
+  }
+
+  private int runForRequests(DeadRequestVerbs requests) throws CliException, InterruptedException {
+    DeadLetters.Filter common =
+        new DeadLetters.Filter(workflow, null, errorCode).businessKey(businessKey);
+    if (!filter().equals(common)) {
+      throw CliException.usage(
+          "the kinds other than instance have only the filters --workflow, --rule, --error-code"
+              + " and --business-key");
+    }
+    DeadLetters.Filter filter =
+        common.where("kind", kind.equals(REQUESTS) ? null : kind).where("rule", rule);
+    switch (verb) {
+      case list ->
+          requests.printCauses(
+              requests.letters().requestCauses(common).stream()
+                  .filter(it -> kind.equals(REQUESTS) || kind.equals(it.kind()))
+                  .filter(it -> rule == null || rule.equals(it.ruleId().orElse(null)))
+                  .toList());
+      case show -> {
+        if (ids.isEmpty()) {
+          requests.printList(filter);
+        }
+        ids.forEach(requests::printWhole);
+      }
+      case redrive, discard -> {
+        if (ids.isEmpty() && !all && rule == null && common.equals(DeadLetters.Filter.ALL)) {
+          throw CliException.usage("nothing is selected; add ids, a filter or --all");
+        }
+        return changeRequests(requests, ids.isEmpty() ? requests.matching(filter) : ids);
+      }
+    }
+    return ExitCode.OK;
+  }
+
+  private int changeRequests(DeadRequestVerbs requests, List<String> selected)
+      throws InterruptedException {
+    if (selected.isEmpty()) {
+      requests.terminal().printError("no dead letter matches; see 'distric dead-letter list'");
+    }
+    if (dryRun) {
+      selected.forEach(requests::printWhole);
+      return ExitCode.OK;
+    }
+    boolean refused = false;
+    for (List<String> some : batches(selected)) {
+      refused |= requests.change(some, verb == Verb.redrive);
+      keepRate(some);
+    }
+    return refused ? ExitCode.FAILED : ExitCode.OK;
+  }
+
+  private List<List<String>> batches(List<String> selected) {
+    return selected.stream().gather(Gatherers.windowFixed(Math.min(BATCH, rate))).toList();
+  }
+
+  private void keepRate(List<String> changed) throws InterruptedException {
+    if (rate < Integer.MAX_VALUE && !dryRun) {
+      TimeUnit.MILLISECONDS.sleep(TimeUnit.SECONDS.toMillis(changed.size()) / rate);
+    }
   }
 
   private DeadLetters.Filter filter() throws CliException {
@@ -172,10 +273,8 @@ public final class DeadLetterCommand implements CliCommand {
           "no dead letter matches; 'distric dead-letter list' shows their workflows, steps and"
               + " error codes");
     }
-    int size = Math.min(BATCH, rate);
     boolean refused = false;
-    for (int from = 0; from < selected.size(); from += size) {
-      List<String> some = selected.subList(from, Math.min(selected.size(), from + size));
+    for (List<String> some : batches(selected)) {
       refused |= change(terminal, letters, some);
     }
     return refused ? ExitCode.FAILED : ExitCode.OK;
@@ -213,9 +312,7 @@ public final class DeadLetterCommand implements CliCommand {
           .warnings()
           .forEach(it -> terminal.printError("warning: " + result.instanceId() + ": " + it));
     }
-    if (rate < Integer.MAX_VALUE && !dryRun) {
-      TimeUnit.MILLISECONDS.sleep(TimeUnit.SECONDS.toMillis(some.size()) / rate);
-    }
+    keepRate(some);
     return refused;
   }
 

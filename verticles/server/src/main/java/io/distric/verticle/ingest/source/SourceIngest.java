@@ -88,15 +88,17 @@ public final class SourceIngest extends VerticleBase {
    * Processes records, see {@link io.distric.source.SourceNode#take}. Any thread.
    *
    * @param globalUntil returns {@link IdScope#globalUntil}, or -1 while ids count in all topics
+   * @param fields additional fields of the messages
    */
-  public CompletableFuture<List<Reply>> take(List<SourceRecord> records, LongSupplier globalUntil) {
+  public CompletableFuture<List<Reply>> take(
+      List<SourceRecord> records, LongSupplier globalUntil, TaggedFields fields) {
     CompletableFuture<List<Reply>> done = new CompletableFuture<>();
     if (records.isEmpty()) {
       done.complete(List.of());
       return done;
     }
     long until = ids.scope() == RecordIds.Scope.GLOBAL ? -1 : globalUntil.getAsLong();
-    context.runOnContext(event -> send(records, until, done));
+    context.runOnContext(event -> send(records, until, fields, done));
     return done;
   }
 
@@ -118,7 +120,10 @@ public final class SourceIngest extends VerticleBase {
   }
 
   private void send(
-      List<SourceRecord> records, long globalUntil, CompletableFuture<List<Reply>> done) {
+      List<SourceRecord> records,
+      long globalUntil,
+      TaggedFields fields,
+      CompletableFuture<List<Reply>> done) {
     long nanos = System.nanoTime();
     List<InboundMessage> messages = new ArrayList<>(records.size());
     int allowed = withinRate(records, nanos);
@@ -150,7 +155,8 @@ public final class SourceIngest extends VerticleBase {
         IdScope scope =
             topic == null || globalUntil < 0 ? null : new IdScope(topic, coversKey, globalUntil);
         long correlation = pending.add(replies, i, body.length(), nanos);
-        messages.add(message(correlation, record, body, scope, connection, repeated));
+        messages.add(
+            message(correlation, record, body, scope, new Attempt(connection, repeated, fields)));
       } catch (Refused e) {
         replies.reply(i, e.problem());
       } catch (RuntimeException bug) {
@@ -198,6 +204,10 @@ public final class SourceIngest extends VerticleBase {
   }
 
   private MessageBody read(SourceRecord record, MessageHeaders headers) throws Refused {
+    Problem fault = record.fault();
+    if (fault != null) {
+      throw new Refused(fault);
+    }
     MessageBody body =
         MessageBody.read(
             record.contentType(),
@@ -247,16 +257,18 @@ public final class SourceIngest extends VerticleBase {
     return CloudEvent.describe(attributes);
   }
 
+  /** The parts of a message that depend on how its record is passed, see {@link InboundMessage}. */
+  private record Attempt(int connection, boolean repeated, TaggedFields fields) {}
+
   private InboundMessage message(
       long correlation,
       SourceRecord record,
       MessageBody body,
       @Nullable IdScope scope,
-      int connection,
-      boolean repeated) {
+      Attempt attempt) {
     MessageHeaders headers = body.headers();
     String id = record.id();
-    TaggedFields fields = TaggedFields.NONE;
+    TaggedFields fields = attempt.fields;
     if (id == null) {
       // The cluster then recognizes a repeated record by its place in the source.
       id = record.place().messageId();
@@ -280,8 +292,8 @@ public final class SourceIngest extends VerticleBase {
         record.id() == null && record.context() != null ? record.context().time() : null,
         client,
         false,
-        connection,
-        repeated,
+        attempt.connection,
+        attempt.repeated,
         scope);
   }
 }

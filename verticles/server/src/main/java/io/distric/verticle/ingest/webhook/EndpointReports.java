@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
  * Counts the requests of endpoints, and logs why they are refused. Anybody can send such requests,
  * so each reason of an endpoint is logged once in a period. Confined to the context of its server.
  */
-final class EndpointReports {
+public final class EndpointReports {
 
   private static final Logger LOG = LoggerFactory.getLogger(EndpointReports.class);
   private static final long PERIOD_NANOS = TimeUnit.SECONDS.toNanos(10);
@@ -29,7 +29,7 @@ final class EndpointReports {
 
   private record Logged(String endpoint, EndpointRefusal.Reason reason) {}
 
-  EndpointReports(MeterRegistry registry, RecentRefusals recent) {
+  public EndpointReports(MeterRegistry registry, RecentRefusals recent) {
     this.recent = recent;
     this.registry = registry;
   }

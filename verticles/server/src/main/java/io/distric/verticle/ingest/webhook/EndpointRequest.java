@@ -38,6 +38,7 @@ import io.distric.verticle.ingest.body.MessageHeaders;
 import io.distric.verticle.ingest.body.MessageSplitter;
 import io.distric.verticle.ingest.http.ReceiptResponses;
 import io.distric.verticle.ingest.http.Upload;
+import io.distric.verticle.running.InvalidInputs;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
@@ -47,6 +48,7 @@ import java.time.InstantSource;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -95,7 +97,8 @@ final class EndpointRequest implements Upload.Receiver {
       Secrets secrets,
       MemoryBudget unverified,
       ReceiptResponses responses,
-      EndpointReports reports) {
+      EndpointReports reports,
+      InvalidInputs inputs) {
 
     long messageBytesMax() {
       return Math.min(
@@ -357,16 +360,20 @@ final class EndpointRequest implements Upload.Receiver {
     if (messages > 0) {
       admit(messages, bytes, context == null ? 0 : (long) messages * context.addedBytes());
     }
-    CollectedReplies replies = new CollectedReplies(elements.size(), all -> answer(all, expected));
+    Origin origin = origin();
+    InvalidElements invalid =
+        new InvalidElements(
+            server.inputs(), EndpointClients.name(endpoint.name()), context, elements);
+    CollectedReplies replies =
+        new CollectedReplies(elements.size(), all -> answer(all, expected, invalid));
     if (elements.isEmpty()) {
       replies.replyToNone();
       return;
     }
     MessageBatcher batcher = server.parts().batcher();
-    Origin origin = origin();
     for (int i = 0; i < elements.size(); i++) {
       switch (elements.get(i)) {
-        case Element.Invalid(var problem) -> replies.reply(i, problem);
+        case Element.Invalid(_, var problem) -> replies.reply(i, problem);
         case Element.Valid(var message) -> {
           byte[] json = message.json();
           var part = new EnvelopedMessage(headers(message, context), json, 0, json.length);
@@ -427,7 +434,7 @@ final class EndpointRequest implements Upload.Receiver {
         };
   }
 
-  private void answer(@Nullable Reply[] all, Answer expected) {
+  private void answer(@Nullable Reply[] all, Answer expected, InvalidElements invalid) {
     ElementReplies replies =
         new ElementReplies(Arrays.stream(all).map(Objects::requireNonNull).toList());
     replies
@@ -435,7 +442,16 @@ final class EndpointRequest implements Upload.Receiver {
         .ifPresentOrElse(
             refusal -> report(refusal, List.of()),
             () -> server.reports().verified(endpoint.name()));
-    Problem problem = replies.problem().orElse(null);
+    Optional<Problem> problem = replies.problem();
+    if (problem.isPresent()) {
+      var _ = answerProblem(problem.get());
+    } else {
+      Future.fromCompletionStage(invalid.keep(replies.replies()), server.context())
+          .onSuccess(unkept -> confirm(all, expected, unkept.orElse(null)));
+    }
+  }
+
+  private void confirm(@Nullable Reply[] all, Answer expected, @Nullable Problem problem) {
     if (problem != null) {
       var _ = answerProblem(problem);
     } else if (expected instanceof Answer.Empty) {

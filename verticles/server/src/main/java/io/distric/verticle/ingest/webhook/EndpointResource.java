@@ -12,7 +12,7 @@ import io.distric.verticle.http.Refused;
 import io.distric.verticle.ingest.batch.IngestParts;
 import io.distric.verticle.ingest.http.ReceiptResponses;
 import io.distric.verticle.ingest.http.Upload;
-import io.micrometer.core.instrument.MeterRegistry;
+import io.distric.verticle.running.InvalidInputs;
 import io.vertx.core.Context;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
@@ -43,8 +43,8 @@ public final class EndpointResource {
       IngestParts parts,
       CatalogReference catalogs,
       Secrets secrets,
-      MeterRegistry registry,
-      RecentRefusals refusals) {
+      EndpointReports reports,
+      InvalidInputs inputs) {
     this.catalogs = catalogs;
     this.prefix = EndpointClients.path(parts.config().scope().name(), "");
     // The buffer of a body without Content-Length can have twice its size.
@@ -56,7 +56,8 @@ public final class EndpointResource {
             secrets,
             new MemoryBudget(unverifiedBytes),
             new ReceiptResponses(),
-            new EndpointReports(registry, refusals));
+            reports,
+            inputs);
   }
 
   /** Returns whether a request is for an endpoint, which need not exist. */
