@@ -104,7 +104,7 @@ final class ProposalWriter {
 
   /** Describes a change for its audit record. */
   static String what(Approvals approvals, CatalogChange change, ChangePlan plan, Author author) {
-    String commented = plan.what() + note(author.comment());
+    String commented = described(change, plan) + note(author.comment());
     return switch (change) {
       case CatalogChange.Approve approve -> {
         Proposal proposal = approvals.find(approve.proposal()).orElseThrow();
@@ -113,10 +113,20 @@ final class ProposalWriter {
       }
       case CatalogChange.Adopt _ -> "adopt today's meaning: " + commented;
       case CatalogChange.Emergency emergency ->
-          "emergency: " + plan.what() + note(emergency.reason());
+          "emergency: " + described(emergency.change(), plan) + note(emergency.reason());
       case CatalogChange.Put _, CatalogChange.Delete _, CatalogChange.Bundle _ -> commented;
       case CatalogChange.Folder _, CatalogChange.Reversal _, CatalogChange.Upgrade _ -> commented;
     };
+  }
+
+  private static String described(CatalogChange change, ChangePlan plan) {
+    if (change instanceof CatalogChange.Rollback rollback) {
+      return "rollback to version %d: %s".formatted(rollback.to(), plan.what());
+    }
+    if (change instanceof CatalogChange.RollbackItems rollback) {
+      return "rollback of items to version %d: %s".formatted(rollback.to(), plan.what());
+    }
+    return plan.what();
   }
 
   private static String note(String comment) {
