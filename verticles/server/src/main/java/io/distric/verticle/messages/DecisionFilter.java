@@ -3,6 +3,7 @@ package io.distric.verticle.messages;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +18,9 @@ import org.jspecify.annotations.Nullable;
  */
 record DecisionFilter(long since, long before, String rule, String id, String reply, String text) {
 
+  /** The spaces after the name of a field, and before it. */
+  private static final Pattern LAYOUT = Pattern.compile("(?<=\":)\\s+|(?<=[,{])\\s+(?=\")");
+
   /** Tests everything but the time. */
   boolean selects(String messageId, List<String> matched, byte @Nullable [] answer, byte[] json) {
     return messageId.startsWith(id)
@@ -29,9 +33,13 @@ record DecisionFilter(long since, long before, String rule, String id, String re
     if (part.isEmpty()) {
       return true;
     }
-    return json != null
-        && new String(json, StandardCharsets.UTF_8)
-            .toLowerCase(Locale.ROOT)
-            .contains(part.toLowerCase(Locale.ROOT));
+    if (json == null) {
+      return false;
+    }
+    String stored = new String(json, StandardCharsets.UTF_8).toLowerCase(Locale.ROOT);
+    String wanted = part.toLowerCase(Locale.ROOT);
+    // People copy a field from formatted JSON.
+    return stored.contains(wanted)
+        || (wanted.contains("\": ") && stored.contains(LAYOUT.matcher(wanted).replaceAll("")));
   }
 }
