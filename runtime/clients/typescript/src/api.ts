@@ -2443,7 +2443,7 @@ export interface paths {
         };
         /**
          * Lists changes by authors, operators and administrators, oldest first
-         * @description Lists the records that have not expired. With after or kind, the list also has the older changes of the catalog and of keys.
+         * @description Lists the records that have not expired. With after, kind or newest_first, the list also has the older changes of the catalog and of keys.
          */
         get: operations["listAudit"];
         put?: never;
@@ -10318,6 +10318,8 @@ export interface operations {
                 after?: number;
                 /** @description only records of this kind */
                 kind?: "catalog" | "keys" | "action";
+                /** @description reverses the order */
+                newest_first?: boolean;
                 /** @description maximum number of rows in a page */
                 limit?: components["parameters"]["Limit"];
                 /** @description value of next in the previous page */

@@ -133,6 +133,21 @@ public record AccessState(
     return parts.stream().flatMap(it -> it.get().stream()).filter(it -> it.number() > number);
   }
 
+  /** Returns the audit records before a number, the newest first, like {@link #auditAfter}. */
+  public Stream<AuditRecord> auditBefore(long number) {
+    List<Supplier<List<AuditRecord>>> parts = new ArrayList<>(List.of(archive::records));
+    for (AuditPage page : archive.pages()) {
+      parts.add(page::records);
+      if (page.last() >= number) {
+        break;
+      }
+    }
+    parts.add(this::audit);
+    return parts.reversed().stream()
+        .flatMap(it -> it.get().reversed().stream())
+        .filter(it -> it.number() < number);
+  }
+
   /** Returns the audit records that have details and are in no page. */
   public Stream<AuditRecord> unpagedWithDetails() {
     return Stream.concat(archive.records().stream(), audit.stream())

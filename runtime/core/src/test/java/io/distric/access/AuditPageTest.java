@@ -28,6 +28,10 @@ final class AuditPageTest {
         LongStream.rangeClosed(1, FULL + 1).boxed().toList(),
         log.auditAfter(0, false).map(AuditRecord::number).toList());
     assertEquals(List.of(record(2)), log.auditAfter(1, false).limit(1).toList());
+    List<AuditRecord> all = log.auditAfter(0, true).toList();
+    for (int before : List.of(1, 2, 999, 1000, 1001, 1002, all.size() + 1)) {
+      assertEquals(all.subList(0, before - 1).reversed(), log.auditBefore(before).toList());
+    }
   }
 
   @Test

@@ -12,6 +12,7 @@ import io.distric.verticle.route.PageJson;
 import io.distric.verticle.route.Parameters;
 import java.util.EnumSet;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -25,12 +26,17 @@ record AuditRoute(
     String number = call.request().getParam("after");
     long first =
         number == null ? 0 : Parameters.number(number, "'after' is the number of a record");
-    long after = Parameters.after(call.request(), first);
+    boolean newestFirst = Parameters.flag(call.request(), "newest_first");
+    long start = Parameters.after(call.request(), newestFirst ? Long.MAX_VALUE : first);
     Set<AuditRecord.Kind> kinds = kinds(call.request().getParam("kind"));
     // Clients that send neither parameter can rely on a chain of hashes without gaps.
     boolean archived = number != null || kinds.size() == 1;
     String namespace = call.client().namespace();
-    threads.json(call, () -> page(after, archived, kinds, limit, namespace));
+    Function<AccessState, Stream<AuditRecord>> read =
+        newestFirst
+            ? state -> state.auditBefore(start).takeWhile(record -> record.number() > first)
+            : state -> state.auditAfter(start, archived);
+    threads.json(call, () -> page(read, kinds, limit, namespace));
   }
 
   private static Set<AuditRecord.Kind> kinds(@Nullable String word) {
@@ -44,14 +50,16 @@ record AuditRoute(
   }
 
   private JsonText page(
-      long after, boolean archived, Set<AuditRecord.Kind> kinds, int limit, String namespace)
+      Function<AccessState, Stream<AuditRecord>> read,
+      Set<AuditRecord.Kind> kinds,
+      int limit,
+      String namespace)
       throws InterruptedException {
     pending.await();
     JsonText out = new JsonText(4096).object();
     AccessState state = access.state();
     UnaryOperator<AuditRecord> completed = access.originals().withFreeTexts();
-    Stream<AuditRecord> records =
-        state.auditAfter(after, archived).filter(record -> kinds.contains(record.kind()));
+    Stream<AuditRecord> records = read.apply(state).filter(record -> kinds.contains(record.kind()));
     return PageJson.end(
         out,
         "records",
