@@ -1,8 +1,7 @@
 // Follows an action on a filter while the cluster runs it.
-import { useEffect } from 'preact/hooks';
 import { Effects, Examples } from '../repairs/effects.tsx';
 import { api, type Schema } from '../shell/api.ts';
-import { useAction, useLoad, type Load } from '../shell/load.ts';
+import { useAction, useLoad, usePolling, type Load } from '../shell/load.ts';
 import { may } from '../shell/session.ts';
 import { Button } from '../ui/controls.tsx';
 import { Dialog } from '../ui/dialog.tsx';
@@ -25,12 +24,7 @@ export const readAgain = ({ bulk_action_id: id, position }: BulkAction) =>
 /** Loads an action until it has ended. */
 function useProgress(first: BulkAction): Load<BulkAction> {
   const load = useLoad(() => readAgain(first), [first.bulk_action_id]);
-  const running = (load.data ?? first).status === 'running';
-  useEffect(() => {
-    if (!running) return;
-    const timer = setInterval(() => document.hidden || load.reload(), POLL_MILLIS);
-    return () => clearInterval(timer);
-  }, [running, load.reload]);
+  usePolling(load.reload, (load.data ?? first).status === 'running' ? POLL_MILLIS : undefined);
   return load;
 }
 

@@ -1,7 +1,7 @@
 // Leads back to actions on filters, whoever has started them.
 import { useState } from 'preact/hooks';
 import { api } from '../shell/api.ts';
-import { useLoad } from '../shell/load.ts';
+import { POLL_MILLIS, useLoad } from '../shell/load.ts';
 import { may } from '../shell/session.ts';
 import { Button } from '../ui/controls.tsx';
 import { Dialog } from '../ui/dialog.tsx';
@@ -10,8 +10,6 @@ import { Status } from '../ui/status.tsx';
 import { Table, type Column } from '../ui/table.tsx';
 import { countsOf, ProgressDialog, type BulkAction } from './progress.tsx';
 import { ACTIONS, describeTarget } from './words.ts';
-
-const POLL_MILLIS = 5000;
 
 async function loadActions(): Promise<BulkAction[]> {
   if (!may('listBulkActions')) return [];

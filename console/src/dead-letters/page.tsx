@@ -1,5 +1,5 @@
 // Failed instances, grouped by their cause.
-import { useEffect, useState } from 'preact/hooks';
+import { useState } from 'preact/hooks';
 import { RecentActions } from '../bulk/recent.tsx';
 import { SelectedDialog, type Selected } from '../bulk/selected.tsx';
 import { FilterActionDialog } from '../bulk/start.tsx';
@@ -156,7 +156,7 @@ async function pageOf(filter: Filter, cursor?: string) {
 }
 
 function Letters({ filter }: { filter: Filter }) {
-  const list = usePages((cursor) => pageOf(filter, cursor), [JSON.stringify(filter)]);
+  const list = usePages((cursor) => pageOf(filter, cursor), [JSON.stringify(filter)], POLL_MILLIS);
   const selection = useSelection(list.data ?? []);
   const [changes, setChanges] = useState(0);
   function changed(): void {
@@ -164,13 +164,6 @@ function Letters({ filter }: { filter: Filter }) {
     selection.clear();
     list.reload();
   }
-  // A reload would drop further pages.
-  const live = (list.data?.length ?? 0) <= PAGE_ROWS;
-  useEffect(() => {
-    if (!live) return;
-    const timer = setInterval(() => document.hidden || list.reload(), POLL_MILLIS);
-    return () => clearInterval(timer);
-  }, [live, list.reload]);
   const { status, keywords } = partsOfKind(filter.error_kind);
   const narrowed = NARROWING.some((name) => name in filter);
   return (

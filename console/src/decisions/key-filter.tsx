@@ -1,18 +1,16 @@
 // Selects the messages of one key of a window. Keys can be confidential, so the page's URL has only the window.
-import { signal } from '@preact/signals';
 import { useState } from 'preact/hooks';
 import { keyFields } from '../rules/window.tsx';
 import { api } from '../shell/api.ts';
 import { useLoad } from '../shell/load.ts';
 import { parameter, setParameters } from '../shell/router.ts';
-import { identity } from '../shell/session.ts';
+import { signalOfUser } from '../shell/session.ts';
 import { trimmed } from '../tables/fields.tsx';
 import { Button, Field } from '../ui/controls.tsx';
 import { Problem } from '../ui/feedback.tsx';
 
 /** The values by the names of their fields. They stay while the user looks at a message. */
-const typed = signal<ReadonlyMap<string, string>>(new Map());
-identity.subscribe(() => (typed.value = new Map()));
+const typed = signalOfUser<ReadonlyMap<string, string>>(new Map());
 
 /** Returns the inputs, a hint for an empty result, and the parameters of the search. These are undefined while the key is incomplete. */
 export function useKeyFilter() {

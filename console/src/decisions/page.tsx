@@ -2,8 +2,9 @@
 import type { ComponentChildren } from 'preact';
 import { useMemo } from 'preact/hooks';
 import { api, type Schema } from '../shell/api.ts';
-import { usePages } from '../shell/load.ts';
-import { navigate } from '../shell/router.ts';
+import { useLoad, usePages } from '../shell/load.ts';
+import { href, navigate } from '../shell/router.ts';
+import { may } from '../shell/session.ts';
 import { Button } from '../ui/controls.tsx';
 import { Empty, Loaded } from '../ui/feedback.tsx';
 import { ClearFilters, FilterFields, parametersOf } from '../ui/filters.tsx';
@@ -29,13 +30,27 @@ const COLUMNS: Column<Decision>[] = [
   { title: 'Message', cell: (it) => <MessageCell preview={it.preview} /> },
 ];
 
+function RuleHint({ rule }: { rule: string }) {
+  const request = async () => (may('listRuleStatistics') ? api('get', '/api/v1/rule-statistics', { query: { rule } }) : undefined);
+  const found = useLoad(request, [rule]).data?.rules[0];
+  if (!found) return <p>Matched rule needs the whole name of a rule.</p>;
+  if (!found.shadow) return null;
+  return (
+    <p>
+      This is a shadow rule, which stored messages do not name.{' '}
+      <a class="underlined" href={href(['rules', rule], { tab: 'matches' })}>
+        Show its latest matches
+      </a>
+    </p>
+  );
+}
+
 function NoDecisions({ hint }: { hint: ComponentChildren }) {
   const filter = parametersOf([...FILTERS, 'window']);
   return (
     <Empty title={Object.keys(filter).length > 0 ? 'No message matches' : 'No messages are stored'}>
       {hint}
-      {filter.rule && <p>Matched rule needs the whole name of a rule.</p>}
-      {filter.reply?.includes(': ') && <p>Replies are stored without a space after the colon of a field.</p>}
+      {filter.rule && <RuleHint rule={filter.rule} />}
     </Empty>
   );
 }

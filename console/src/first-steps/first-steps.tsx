@@ -1,4 +1,5 @@
 // What a newcomer can do with a node that has neither rules nor workflows.
+import { FIRST_RULE } from '../rules/kinds.ts';
 import { api, url } from '../shell/api.ts';
 import { useReloadOnEvents } from '../shell/events.ts';
 import { useLoad } from '../shell/load.ts';
@@ -7,15 +8,6 @@ import { href } from '../shell/router.ts';
 import { login, may, showsNamespaces } from '../shell/session.ts';
 import { Code } from '../ui/json.tsx';
 import { Card } from '../ui/page.tsx';
-
-const RULE = `rule large {
-  when amount > 1000
-  run review
-}
-
-workflow review {
-  task note: core.echo { checked: true }
-}`;
 
 async function isEmpty(): Promise<boolean> {
   const query = { limit: 1 };
@@ -41,9 +33,9 @@ export function FirstSteps() {
       <div class="columns">
         <div class="stack">
           <h3>1. Write a rule and a workflow</h3>
-          <Code label="Rule" text={RULE} />
+          <Code label="Rule" text={FIRST_RULE} />
           {may('createRule') ? (
-            <a href={href(['rules', 'new', 'rule'])}>Open the editor</a>
+            <a href={href(['rules', 'new', 'rule'], { from: 'first-steps' })}>Open the editor</a>
           ) : (
             <p class="muted">This needs the role author.</p>
           )}

@@ -1,8 +1,7 @@
 // Finds the approvals that the user may answer.
-import { signal } from '@preact/signals';
 import { api, ApiError, type Schema } from '../shell/api.ts';
 import { stringify } from '../shell/json.ts';
-import { dataHidden, identity } from '../shell/session.ts';
+import { dataHidden, identity, signalOfUser } from '../shell/session.ts';
 
 export interface Approval {
   /** Names this opening of the wait: `INSTANCE/WAIT`, as in its URL. */
@@ -27,7 +26,7 @@ export interface Approvals {
 const PAGE_MAX = 1000;
 
 /** The number of approvals that the last search has found, and whether there may be more. */
-export const approvalCount = signal<{ found: number; more: boolean } | undefined>(undefined);
+export const approvalCount = signalOfUser<{ found: number; more: boolean } | undefined>(undefined);
 
 function mayAnswer({ roles, allow_signal = [], separate_from }: Schema<'AwaitedSignal'>): boolean {
   const own = identity.value?.roles ?? [];

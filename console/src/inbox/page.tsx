@@ -1,7 +1,7 @@
 // The approvals that the user may answer. A phone shows either their list or the form of one.
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { stringify } from '../shell/json.ts';
-import { useLoad } from '../shell/load.ts';
+import { POLL_MILLIS, useLoad } from '../shell/load.ts';
 import { href, mayDiscard, navigate, parameter, redirect, route, setParameters, setPath } from '../shell/router.ts';
 import { may } from '../shell/session.ts';
 import { Button } from '../ui/controls.tsx';
@@ -17,7 +17,6 @@ import { resolveLink } from './links.ts';
 import { WaitingProposals } from './proposals.tsx';
 
 const SEARCHED_MAX = 5000;
-const POLL_MILLIS = 5000;
 const CARDS_AT_ONCE = 50;
 const CARD_FIELDS_MAX = 4;
 
@@ -107,7 +106,13 @@ function Approvals({ approvals, onAnswer }: { approvals: readonly Approval[]; on
     setAnswered([...answered.filter((other) => approvals.some((it) => it.key === other)), key]);
     if (linkedKey() === key) setPath(['inbox'], 'same');
   };
-  function search(text: string): void {
+  async function search(input: HTMLInputElement): Promise<void> {
+    const text = input.value;
+    const closes = shown !== undefined && matching([shown], text).length === 0;
+    if (closes && !(await mayDiscard('Close this approval?'))) {
+      input.value = parameter('search');
+      return;
+    }
     setTyped(text);
     setParameters({ search: text });
   }
@@ -116,7 +121,7 @@ function Approvals({ approvals, onAnswer }: { approvals: readonly Approval[]; on
   }
   return (
     <div class={opened ? 'split inbox opened' : 'split inbox'}>
-      <Cards approvals={found} shown={shown} onSelect={(it) => void select(it)} onSearch={search} />
+      <Cards approvals={found} shown={shown} onSelect={(it) => void select(it)} onSearch={(it) => void search(it)} />
       <div class="inbox-back">
         <Button icon="undo" onClick={() => navigate(['inbox'], { search: parameter('search') })}>
           Back to the list
@@ -165,7 +170,7 @@ interface CardsProps {
   approvals: readonly Approval[];
   shown?: Approval;
   onSelect: (approval: Approval) => void;
-  onSearch: (text: string) => void;
+  onSearch: (input: HTMLInputElement) => void;
 }
 
 function Cards({ approvals, shown, onSelect, onSearch }: CardsProps) {
@@ -177,7 +182,7 @@ function Cards({ approvals, shown, onSelect, onSearch }: CardsProps) {
         aria-label="Search the approvals"
         placeholder="Search keys, labels, inputs and states"
         value={parameter('search')}
-        onInput={(event) => onSearch(event.currentTarget.value)}
+        onInput={(event) => onSearch(event.currentTarget)}
       />
       <div class="inbox-cards" role="group" aria-label="Approvals">
         {approvals.slice(0, cardsMax).map((it) => (

@@ -1,11 +1,9 @@
-import { useLoad } from '../shell/load.ts';
+import { POLL_MILLIS, useLoad } from '../shell/load.ts';
 import { href } from '../shell/router.ts';
 import { Empty, Loaded } from '../ui/feedback.tsx';
 import { Card } from '../ui/page.tsx';
 import { Who } from '../ui/who.tsx';
 import { loadProposals, proposalsToReview } from '../versions/reviews.tsx';
-
-const POLL_MILLIS = 5000;
 
 /** The changes of the catalog that wait for the user. `alone` says that the inbox has nothing else. */
 export function WaitingProposals({ alone }: { alone: boolean }) {

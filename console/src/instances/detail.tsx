@@ -4,9 +4,10 @@ import { LogView } from '../logs/view.tsx';
 import { FailuresNote, IncompleteNote, isLoop, LoopsView } from '../loops/elements.tsx';
 import { RunTree, valueOf } from '../loops/runs.ts';
 import { Timeline } from '../loops/timeline.tsx';
+import { usePause } from '../pauses/notice.tsx';
 import { api } from '../shell/api.ts';
 import { useReloadOnEvents } from '../shell/events.ts';
-import { useLoad } from '../shell/load.ts';
+import { useLoad, usePolling } from '../shell/load.ts';
 import { href, parameter, setParameters } from '../shell/router.ts';
 import { dataHidden } from '../shell/session.ts';
 import { Tabs } from '../ui/controls.tsx';
@@ -65,11 +66,8 @@ export function InstancePage({ id }: { id: string }) {
   const letter = instance !== undefined && isDeadLetter(instance);
   useReloadOnEvents({ workflow_instance_id: id }, load.reload, EVENT_PAUSE_MILLIS);
   useEffect(nested.reload, [instance && stageOf(instance), instance?.status]);
-  useEffect(() => {
-    if (!open && !letter) return;
-    const timer = setInterval(() => document.hidden || (open ? [load, nested] : [load]).forEach((it) => it.reload()), POLL_MILLIS);
-    return () => clearInterval(timer);
-  }, [open, letter, load.reload]);
+  usePolling(load.reload, open || letter ? POLL_MILLIS : undefined);
+  usePolling(nested.reload, open ? POLL_MILLIS : undefined);
   const steps = useMemo(
     () => (load.data ? withHandledTimeouts(stepsOf(load.data.instance, load.data.graph, tree), load.data.chart) : []),
     [load.data, tree],
@@ -119,6 +117,7 @@ function Badges({ instance }: { instance: Instance }) {
 }
 
 function Summary({ instance }: { instance: Instance }) {
+  const pause = usePause(instance.paused);
   const { parent_instance_id: parent, rule_id: rule, message_id: message, planned_at: planned } = instance;
   return (
     <Facts
@@ -136,7 +135,8 @@ function Summary({ instance }: { instance: Instance }) {
         'Reason of the end': instance.end_reason && <EndReasonLink instance={instance} />,
         Value: isPart(instance) && valueOf(instance.input),
         Labels: instance.labels && <Labels of={instance.labels} />,
-        'Paused by': instance.paused?.who && <Who of={instance.paused.who} />,
+        'Paused by': pause?.who && <Who of={pause.who} />,
+        'Reason of the pause': pause?.reason,
         Parent: parent && <a href={href(['instances', parent])}>Open the parent</a>,
         [planned ? 'Schedule' : 'Rule']: rule && (
           <a href={href(['rules', planned ? 'schedule' : 'rule', rule])}>{rule}</a>
@@ -206,7 +206,6 @@ function Reason({ instance, steps }: { instance: Instance; steps: readonly Step[
   return (
     <p class={`callout ${reason.needs_attention ? 'bad' : calm}`}>
       {formatTimesIn(sentence).replace(/\.?$/, '.')}
-      {instance.paused?.reason && ` Reason: ${instance.paused.reason}`}
       {others.length > 0 && ` Also waiting: ${formatCount(others.length, 'other step')}.`}{' '}
       {nested && <a href={href(['instances', cause], { step })}>Open this step</a>}
     </p>

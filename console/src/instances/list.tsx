@@ -1,4 +1,4 @@
-import { useRef, useState } from 'preact/hooks';
+import { useMemo, useRef, useState } from 'preact/hooks';
 import { RecentActions } from '../bulk/recent.tsx';
 import { SelectedDialog, type Selected } from '../bulk/selected.tsx';
 import { FilterActionDialog } from '../bulk/start.tsx';
@@ -17,7 +17,7 @@ import { Icon } from '../ui/icon.tsx';
 import { Page } from '../ui/page.tsx';
 import { useSelection } from '../ui/selection.tsx';
 import { Status } from '../ui/status.tsx';
-import { Table, type Column } from '../ui/table.tsx';
+import { Table, widthFor, type Column } from '../ui/table.tsx';
 import { currentFilters, Filters } from './filters.tsx';
 import { describeStranded } from './effects.tsx';
 import { Labels } from './labels.tsx';
@@ -76,7 +76,7 @@ const COLUMNS: Column<Row>[] = [
     phone: 0,
     cell: (it) => <a href={href(['instances', it.workflow_instance_id])}>{it.workflow_id}</a>,
   },
-  { title: 'Business key', width: 140, phone: 0, cell: (it) => it.business_key },
+  { title: 'Business key', phone: 0, cell: (it) => it.business_key },
   { title: 'Labels', width: 190, cell: (it) => <Labels of={it.labels} /> },
   { title: 'Status', width: 136, phone: 124, cell: (it) => <Status of={it.paused ? 'paused' : it.status} /> },
   { title: 'Reason', cell: (it) => <Reason of={it} /> },
@@ -89,42 +89,53 @@ const COLUMNS: Column<Row>[] = [
   },
 ];
 
+/** Returns the instances whose whole business key is the searched text. Many newer ones can begin with it. */
+async function exactMatches(filters: Schema<'BulkFilter'>): Promise<readonly Instance[]> {
+  if (!filters.search || filters.business_key) return [];
+  const query = { ...filters, search: undefined, business_key: filters.search, limit: FIRST_PAGE_ROWS };
+  return (await api('get', '/api/v1/instances', { query })).instances;
+}
+
 function useInstances() {
   const filters = currentFilters();
   const missing = useRef<string | undefined>(undefined);
-  const continuing = useRef(false);
+  const exact = useMemo(() => ({ ids: new Set<string>() }), [JSON.stringify(filters)]);
   const list = usePages(
     async (cursor) => {
-      continuing.current = cursor !== undefined;
-      const page = await api('get', '/api/v1/instances', {
-        query: { ...filters, cursor, limit: cursor ? PAGE_ROWS : FIRST_PAGE_ROWS },
-      }).finally(() => (continuing.current = false));
+      const first = cursor ? [] : await exactMatches(filters);
+      if (!cursor) exact.ids = new Set(first.map((it) => it.workflow_instance_id));
+      const page = await api('get', '/api/v1/instances', { query: { ...filters, cursor, limit: cursor ? PAGE_ROWS : FIRST_PAGE_ROWS } });
       missing.current = page.missing;
-      return { items: page.instances.map(rowOf), next: page.next };
+      const others = page.instances.filter((it) => !exact.ids.has(it.workflow_instance_id));
+      return { items: [...first, ...others].map(rowOf), next: page.next };
     },
     [JSON.stringify(filters)],
   );
-  // A reload would drop the page that the user has just scrolled to.
-  const refresh = () => continuing.current || list.reload();
-  return { list, refresh, missing: missing.current, filters };
+  return { list, missing: missing.current, filters };
+}
+
+/** The key is as wide as the longest one needs. A laptop has no room for both the labels and the duration beside the reason. */
+function columnsFor(rows: readonly Row[]): Column<Row>[] {
+  const omitted = rows.some((row) => row.labels) ? 'Duration' : 'Labels';
+  const width = widthFor(rows.map((row) => row.business_key));
+  return COLUMNS.filter((it) => it.title !== omitted).map((it) => (it.title === 'Business key' ? { ...it, width } : it));
 }
 
 export function InstanceList() {
-  const { list, refresh, missing, filters } = useInstances();
+  const { list, missing, filters } = useInstances();
   const rows = list.data ?? [];
   const selection = useSelection(rows);
   const [changes, setChanges] = useState(0);
   const [pointing, setPointing] = useState(false);
   // Rows do not move while the user points at them, selects them or has scrolled to further pages.
-  const live = !pointing && selection.ids.length === 0 && rows.length <= FIRST_PAGE_ROWS;
-  useReloadOnEvents(live ? { type: 'instance.*', workflow_id: filters.workflow } : null, () => live && refresh());
+  const live = !pointing && selection.ids.length === 0 && list.pages <= 1;
+  useReloadOnEvents(live ? { type: 'instance.*', workflow_id: filters.workflow } : null, () => live && list.reload());
   function changed(): void {
     setChanges(changes + 1);
     selection.clear();
     list.reload();
   }
-  // A laptop has no room for both beside the reason.
-  const columns = COLUMNS.filter((it) => it.title !== (rows.some((row) => row.labels) ? 'Duration' : 'Labels'));
+  const columns = useMemo(() => columnsFor(rows), [list.data]);
   return (
     <Page
       fill

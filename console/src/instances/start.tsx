@@ -1,12 +1,12 @@
-import { useState } from 'preact/hooks';
-import { api } from '../shell/api.ts';
-import { readJson } from '../shell/json.ts';
+import { useRef, useState } from 'preact/hooks';
+import { api, type Schema } from '../shell/api.ts';
+import { formatJson, readJson } from '../shell/json.ts';
 import { useLoad } from '../shell/load.ts';
 import { navigate } from '../shell/router.ts';
 import { Choice, Field } from '../ui/controls.tsx';
-import { FormDialog } from '../ui/dialog.tsx';
-import { notify } from '../ui/feedback.tsx';
-import { describeType, idempotencyKey, PayloadFields, readPayload } from './fields.tsx';
+import { FormDialog, formValues } from '../ui/dialog.tsx';
+import { notify, Problem } from '../ui/feedback.tsx';
+import { describeType, idempotencyKey, PayloadFields, readPayload, type Declared } from './fields.tsx';
 
 /** Suggests the first 1000 workflows to inputs with `list="workflows"`. */
 export function WorkflowSuggestions() {
@@ -18,6 +18,32 @@ export function WorkflowSuggestions() {
       ))}
     </datalist>
   );
+}
+
+function showStart({ instances: [started], starts, duplicate }: Schema<'Receipt'>): void {
+  const skipped = starts?.find((it) => it.status === 'skipped');
+  if (duplicate) notify('Your first attempt has reached the node, with the input that it had then. Nothing was started again.');
+  if (skipped) notify(`Nothing was started, because an earlier instance has this key.${skipped.input_differs ? ' Its input differs from yours.' : ''}`);
+  if (started) navigate(['instances', started]);
+  else notify('The node has accepted the request, but started no instance.');
+}
+
+/** Copies the fields of a form into a text area as JSON, unless the user has typed there. */
+function useCopyOfForm(declared: Declared) {
+  const ref = useRef<HTMLTextAreaElement>(null);
+  const copied = useRef('');
+  const [error, setError] = useState<unknown>();
+  function copy(): void {
+    const area = ref.current;
+    if (!area?.form || area.value !== copied.current) return;
+    try {
+      area.value = copied.current = formatJson(readPayload(declared, formValues(area.form)));
+      setError(undefined);
+    } catch (invalid) {
+      setError(invalid);
+    }
+  }
+  return { ref, copy, error };
 }
 
 export function StartDialog({ workflow, onClose }: { workflow: string; onClose: () => void }) {
@@ -32,6 +58,11 @@ export function StartDialog({ workflow, onClose }: { workflow: string; onClose: 
   const hasFields = Object.keys(declared).length > 0;
   const asForm = hasFields && mode === 'form';
   const loading = id !== '' && !graph.data && !graph.error;
+  const json = useCopyOfForm(declared);
+  function choose(chosen: typeof mode): void {
+    if (asForm) json.copy();
+    setMode(chosen);
+  }
   async function start(value: (name: string) => string): Promise<void> {
     const receipt = await api('post', '/api/v1/workflows/{id}/run', {
       path: { id: value('workflow') },
@@ -39,14 +70,7 @@ export function StartDialog({ workflow, onClose }: { workflow: string; onClose: 
       headers: { 'Idempotency-Key': key },
       body: asForm ? readPayload(declared, value) : readJson(value('input').trim() || '{}', 'The input'),
     });
-    const [started] = receipt.instances;
-    const skipped = receipt.starts?.find((it) => it.status === 'skipped');
-    if (skipped) {
-      const input = skipped.input_differs ? ' Its input differs from yours.' : '';
-      notify(`Nothing was started, because an earlier instance has this key.${input}`);
-    }
-    if (started) navigate(['instances', started]);
-    else notify('The node has accepted the request, but started no instance.');
+    showStart(receipt);
   }
   return (
     <FormDialog title="Start a workflow" action="Start" onSubmit={start} onClose={onClose}>
@@ -61,16 +85,17 @@ export function StartDialog({ workflow, onClose }: { workflow: string; onClose: 
       </Field>
       {hasFields && (
         <div>
-          <Choice label="Way to enter" options={{ form: 'Form', json: 'JSON' }} value={mode} onChange={setMode} />
+          <Choice label="Way to enter" options={{ form: 'Form', json: 'JSON' }} value={mode} onChange={choose} />
         </div>
       )}
+      {!asForm && <Problem error={json.error} />}
       {/* Both stay in the dialog, so that a switch loses nothing that was typed. */}
       <fieldset key={id} class="stack" hidden={!asForm} disabled={!asForm}>
         {hasFields && <PayloadFields declared={declared} defaults={graph.data?.input_defaults} />}
       </fieldset>
       <fieldset hidden={asForm || (loading && mode === 'form')} disabled={asForm}>
         <Field label="Input" hint={hasFields ? `JSON of the type ${describeType({ fields: declared })}.` : 'A JSON object.'}>
-          <textarea name="input" rows={8} placeholder="{}" spellcheck={false} onInput={() => setMode('json')} />
+          <textarea ref={json.ref} name="input" rows={8} placeholder="{}" spellcheck={false} onInput={() => setMode('json')} />
         </Field>
       </fieldset>
       <Field label="Business key (optional)">

@@ -1,7 +1,7 @@
 // Keys, and the audit log.
 import { useState } from 'preact/hooks';
 import { api, type Schema } from '../shell/api.ts';
-import { ROWS_MAX, useLoad } from '../shell/load.ts';
+import { POLL_MILLIS, useLoad, usePages } from '../shell/load.ts';
 import { DEFAULT_NAMESPACE, namespace } from '../shell/namespace.ts';
 import { showsNamespaces } from '../shell/session.ts';
 import { Button, Field } from '../ui/controls.tsx';
@@ -81,7 +81,7 @@ function keyColumns(keys: readonly Key[]): Column<Key>[] {
 }
 
 export function KeysPage() {
-  const load = useLoad(() => api('get', '/api/v1/tokens'), []);
+  const load = useLoad(() => api('get', '/api/v1/tokens'), [], POLL_MILLIS);
   async function create(value: (name: string) => string): Promise<string | undefined> {
     const body = {
       client: value('client'),
@@ -154,16 +154,15 @@ const AUDIT_KINDS = [
   { kind: 'action', title: 'Actions' },
 ] as const;
 
-/** The API lists the oldest record first. */
-async function newestRecords(kind: AuditRecord['kind']): Promise<AuditRecord[]> {
-  let records: AuditRecord[] = [];
-  let cursor: string | undefined;
-  do {
-    const page = await api('get', '/api/v1/audit', { query: { after: 0, kind, cursor, limit: 1000 } });
-    records = [...records, ...page.records].slice(-ROWS_MAX);
-    cursor = page.next ?? undefined;
-  } while (cursor);
-  return records.reverse();
+const AUDIT_PAGE_ROWS = 200;
+
+/** Reads a page of the log, and keeps the records that contain a text. */
+async function recordsOf(kind: AuditRecord['kind'], search: string, cursor?: string) {
+  const query = { newest_first: true, kind, cursor, limit: search ? 1000 : AUDIT_PAGE_ROWS };
+  const { records, next } = await api('get', '/api/v1/audit', { query });
+  const matches = ({ who, what, details, from }: AuditRecord) =>
+    `${who} ${what} ${details ?? ''} ${from}`.toLowerCase().includes(search.toLowerCase());
+  return { items: records.filter(matches), next };
 }
 
 /** A row has one line, which is too short for the values that an approval has shown. */
@@ -187,10 +186,9 @@ export function AuditPage() {
     cell: (it) => it.details && <Button onClick={() => open(it)}>Show</Button>,
   };
   const [kind, setKind] = useState<AuditRecord['kind']>();
-  const load = useLoad(() => newestRecords(kind), [kind]);
   const [search, setSearch] = useState('');
-  const matches = ({ who, what, details, from }: AuditRecord) =>
-    `${who} ${what} ${details ?? ''} ${from}`.toLowerCase().includes(search.toLowerCase());
+  // A search for something rare reads the whole log, so it is not repeated.
+  const load = usePages((cursor) => recordsOf(kind, search, cursor), [kind, search], search ? undefined : POLL_MILLIS);
   const actions = (
     <>
       <select
@@ -220,7 +218,8 @@ export function AuditPage() {
           <Table
             label="Audit log"
             columns={[...AUDIT_COLUMNS, ...namespaceColumn<AuditRecord>(), opener]}
-            rows={records.filter(matches)}
+            rows={records}
+            onEnd={load.more}
             rowKey={(it) => it.number}
             empty={<Empty title="No records" />}
           />

@@ -1,6 +1,6 @@
 // Where messages come from, and where events go.
 import { api, type Schema } from '../shell/api.ts';
-import { useLoad } from '../shell/load.ts';
+import { POLL_MILLIS, useLoad } from '../shell/load.ts';
 import { may } from '../shell/session.ts';
 import { Field } from '../ui/controls.tsx';
 import { Empty, Loaded } from '../ui/feedback.tsx';
@@ -8,7 +8,7 @@ import { formatCount, Time } from '../ui/format.tsx';
 import { Card, Page } from '../ui/page.tsx';
 import { Badge, Status } from '../ui/status.tsx';
 import { Table, type Column } from '../ui/table.tsx';
-import { FormButton, POLL_MILLIS, removal, words } from './parts.tsx';
+import { FormButton, removal, words } from './parts.tsx';
 
 type Webhook = Schema<'Webhook'>;
 
@@ -94,10 +94,22 @@ const WEBHOOK_COLUMNS: Column<Webhook>[] = [
   { title: 'Id', width: 100, cell: (it) => <code>{it.webhook_id}</code> },
   { title: 'URL', cell: (it) => it.url },
   { title: 'Events', cell: (it) => it.types.join(', ') },
-  { title: 'Status', width: 110, cell: (it) => <Status of={it.status} /> },
+  { title: 'Status', width: 126, cell: (it) => <Status of={it.status} /> },
   { title: 'Last error', cell: (it) => it.error },
   { title: 'Last delivery', width: 156, cell: (it) => <Time at={it.delivered_at} /> },
 ];
+
+function SkipButton({ webhook, onSkip }: { webhook: Webhook; onSkip: () => void }) {
+  const { webhook_id: id, status, gap, error } = webhook;
+  if (status !== 'failing' && status !== 'suspended') return null;
+  const skip = () => api('post', '/api/v1/webhooks/{id}/skip', { path: { id } }).then(onSkip);
+  return (
+    <FormButton removes text="Skip" title={`Skip ${gap ? 'the missing events' : 'the next event'} of the webhook ${id}`} action="Skip" onSubmit={skip}>
+      <p class="callout warn">{error}</p>
+      <p>The receiver never gets what is skipped. It gets the event stream.gap instead, and then the later events.</p>
+    </FormButton>
+  );
+}
 
 export function WebhooksPage() {
   const load = useLoad(() => api('get', '/api/v1/webhooks'), [], POLL_MILLIS);
@@ -124,7 +136,8 @@ export function WebhooksPage() {
       </Field>
     </FormButton>
   );
-  const columns = may('deleteWebhook') ? [...WEBHOOK_COLUMNS, remove] : WEBHOOK_COLUMNS;
+  const skip = { title: 'Skip', head: null, width: 80, cell: (it: Webhook) => <SkipButton webhook={it} onSkip={load.reload} /> };
+  const columns = [...WEBHOOK_COLUMNS, ...(may('skipWebhookEvents') ? [skip] : []), ...(may('deleteWebhook') ? [remove] : [])];
   const empty = (
     <Empty title="No webhooks">A webhook can tell another system about failed instances, for example.</Empty>
   );
@@ -132,7 +145,7 @@ export function WebhooksPage() {
     <Page fill title="Webhooks" description="URLs to which the cluster sends events." actions={form}>
       <Loaded from={load}>
         {({ webhooks }) => (
-          <Table label="Webhooks" columns={columns} rows={webhooks} rowKey={(it) => it.webhook_id} empty={empty} />
+          <Table wrap label="Webhooks" columns={columns} rows={webhooks} rowKey={(it) => it.webhook_id} empty={empty} />
         )}
       </Loaded>
     </Page>

@@ -1,12 +1,12 @@
 // Limits for task types.
 import { api, type Schema } from '../shell/api.ts';
-import { useLoad } from '../shell/load.ts';
+import { POLL_MILLIS, useLoad } from '../shell/load.ts';
 import { may } from '../shell/session.ts';
 import { Field } from '../ui/controls.tsx';
 import { Empty, Loaded } from '../ui/feedback.tsx';
 import { Page } from '../ui/page.tsx';
 import { Table, type Column } from '../ui/table.tsx';
-import { FormButton, POLL_MILLIS, removal } from './parts.tsx';
+import { FormButton, removal } from './parts.tsx';
 
 type Limit = Schema<'TaskLimit'>;
 

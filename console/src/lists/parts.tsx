@@ -5,15 +5,13 @@ import { Dialog, FormDialog } from '../ui/dialog.tsx';
 import { Code } from '../ui/json.tsx';
 import type { Column } from '../ui/table.tsx';
 
-export const POLL_MILLIS = 5000;
-
 export const words = (text: string) => text.split(/[\s,]+/).filter(Boolean);
 
 interface FormButtonProps {
   text: string;
   title: string;
   action: string;
-  /** The button is in a row of a table, and removes that row. */
+  /** The button is in a row of a table, and removes something. */
   removes?: boolean;
   /** Returns a secret if the user has to copy one. */
   onSubmit: (value: (name: string) => string) => Promise<string | void>;

@@ -2,7 +2,7 @@ import { useState } from 'preact/hooks';
 import { idempotencyKey } from '../instances/fields.tsx';
 import { PauseButton } from '../pauses/actions.tsx';
 import { api, type Schema } from '../shell/api.ts';
-import { usePages } from '../shell/load.ts';
+import { POLL_MILLIS, usePages } from '../shell/load.ts';
 import { href, navigate } from '../shell/router.ts';
 import { may } from '../shell/session.ts';
 import { Button, Field } from '../ui/controls.tsx';
@@ -15,17 +15,21 @@ import { Table, type Column } from '../ui/table.tsx';
 
 type Schedule = Schema<'Schedule'> & Partial<Record<'cron' | 'zone' | 'workflow' | 'overlap', string>>;
 
+const below = (text: string) => <p class="muted small">{text}</p>;
+
 const COLUMNS: Column<Schedule>[] = [
   {
     title: 'Schedule',
-    width: 150,
-    cell: (it) => <a href={href(['rules', 'schedule', it.schedule_id])}>{it.schedule_id}</a>,
+    cell: (it) => [<a href={href(['rules', 'schedule', it.schedule_id])}>{it.schedule_id}</a>, below(it.origin)],
   },
-  { title: 'Cron', cell: (it) => <code title={it.cron}>{it.cron}</code> },
-  { title: 'Time zone', cell: (it) => it.zone },
-  { title: 'Workflow', cell: (it) => <a href={href(['instances'], { workflow: it.workflow })}>{it.workflow}</a> },
-  { title: 'Overlap', width: 76, cell: (it) => it.overlap },
-  { title: 'Origin', width: 76, cell: (it) => it.origin },
+  { title: 'Cron', cell: (it) => [<code>{it.cron}</code>, it.zone && below(it.zone)] },
+  {
+    title: 'Workflow',
+    cell: (it) => [
+      <a href={href(['instances'], { workflow: it.workflow })}>{it.workflow}</a>,
+      it.overlap && below(`overlap: ${it.overlap}`),
+    ],
+  },
   { title: 'Last run', width: 156, cell: (it) => <Time at={it.last_run} /> },
   { title: 'Skipped', width: 76, right: true, cell: (it) => it.skipped_runs },
   { title: 'Next run', width: 156, cell: (it) => (it.paused ? <Status of="paused" /> : <Time at={it.next_runs[0]} />) },
@@ -35,7 +39,7 @@ export function SchedulesPage() {
   const list = usePages<Schedule>(async (cursor) => {
     const page = await api('get', '/api/v1/schedules', { query: { cursor, limit: 1000 } });
     return { items: page.schedules, next: page.next };
-  }, []);
+  }, [], POLL_MILLIS);
   const [toRun, setToRun] = useState<Schedule>();
   const cell = (it: Schedule) => (
     <>
@@ -53,6 +57,7 @@ export function SchedulesPage() {
       <Loaded from={list}>
         {(rows) => (
           <Table
+            wrap
             label="Schedules"
             columns={may('runSchedule') || may('pauseSchedule') ? [...COLUMNS, actions] : COLUMNS}
             rows={rows}

@@ -1,12 +1,20 @@
-import { api } from '../shell/api.ts';
-import { useLoad } from '../shell/load.ts';
+import { api, type Schema } from '../shell/api.ts';
+import { POLL_MILLIS, useLoad } from '../shell/load.ts';
 import { href } from '../shell/router.ts';
 import { may } from '../shell/session.ts';
 import { formatCount } from '../ui/format.tsx';
 import { nameOf } from './kinds.ts';
 
 const NAMED_MAX = 5;
-const POLL_MILLIS = 5000;
+const SEARCHED_MAX = 1000;
+
+/** Returns who has paused the work that holds an instance, and why. The instance has this only for its own pause. */
+export function usePause(mark: Schema<'InstancePause'> | undefined): { who?: string; reason?: string } | undefined {
+  const kind = mark?.who === undefined && may('listPauses') ? mark?.kind : undefined;
+  const request = async () => kind && api('get', '/api/v1/pauses', { query: { kind, limit: SEARCHED_MAX } });
+  const { data } = useLoad(request, [kind], kind && POLL_MILLIS);
+  return data?.pauses.find((it) => it.name === mark?.name) ?? mark;
+}
 
 /** Names the paused work, so that nobody forgets to resume it. Shows nothing without a pause. */
 export function PausesNotice() {

@@ -3,6 +3,8 @@ import {
   acceptCompletion,
   autocompletion,
   closeBrackets,
+  moveCompletionSelection,
+  selectedCompletionIndex,
   snippetCompletion,
   type CompletionSource,
 } from '@codemirror/autocomplete';
@@ -81,15 +83,21 @@ const replaceSelection = EditorView.domEventHandlers({
   },
 });
 
+function acceptProposal(view: EditorView): boolean {
+  if (selectedCompletionIndex(view.state) === null) moveCompletionSelection(true)(view);
+  return acceptCompletion(view);
+}
+
 function editing(onChange: (text: string) => void): Extension {
   return [
     history(),
     closeBrackets(),
-    autocompletion({ override: [complete], icons: false }),
+    // No proposal is selected at first, so that Enter after a whole word begins a new line.
+    autocompletion({ override: [complete], icons: false, selectOnOpen: false }),
     describe,
     replaceSelection,
     // Tab only accepts a proposal. Otherwise it leaves the editor, as users of the keyboard expect.
-    keymap.of([{ key: 'Tab', run: acceptCompletion }, ...historyKeymap]),
+    keymap.of([{ key: 'Tab', run: acceptProposal }, ...historyKeymap]),
     EditorView.updateListener.of(({ docChanged, transactions, state }) => {
       if (docChanged && !transactions.some((it) => it.annotation(shown))) onChange(state.doc.toString());
     }),

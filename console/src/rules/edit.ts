@@ -1,6 +1,7 @@
 // The unsaved changes on the page of an item, from the first key press to the save.
 import { useEffect, useState } from 'preact/hooks';
 import type { Schema } from '../shell/api.ts';
+import { useReloadOnEvents } from '../shell/events.ts';
 import { useAction } from '../shell/load.ts';
 import { navigate } from '../shell/router.ts';
 import { useUnsavedChanges } from '../shell/unsaved.ts';
@@ -52,6 +53,8 @@ export function useEdit({ kind, stored, template, known = [], reload }: Subject)
   const draft = edit?.draft;
   const check = useCheck(draft);
   useUnsavedChanges(draft !== undefined && draft.rules !== template && draft !== next?.draft);
+  // Under a draft, the item stays as the user has seen it. Save then shows the change of somebody else.
+  useReloadOnEvents(stored && !draft ? { type: 'catalog.changed' } : null, () => draft ?? reload?.());
   useEffect(() => void (next && navigate(next.path)), [next]);
   const leaveTo = (path: string[]) => setNext({ path, draft });
   const store = useAction(async (replaced?: Conflict) => {

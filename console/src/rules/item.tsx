@@ -190,7 +190,12 @@ function Tools({ stored, draft, check, before }: PartProps & { before: string | 
           stored &&
           (may('getWindow') ? <WindowLookup key={stored.version} window={stored} /> : <Hidden />)}
         {tab === 'try' && (may('tryMessage') ? <Playground draft={draft} rules={rules} /> : <Hidden />)}
-        {tab === 'replay' && <DraftReplay draft={draft} />}
+        {/* A replay can take minutes, so it and its report stay while another tab is shown. */}
+        {options.replay && (
+          <div class="stack" hidden={tab !== 'replay'}>
+            <DraftReplay draft={draft} />
+          </div>
+        )}
         {tab === 'matches' && stored && <Matches rule={stored.id} />}
         {tab === 'changes' && (
           <Difference label="Your changes" before={before ?? ''} after={draft?.rules ?? ''} />

@@ -32,6 +32,15 @@ export const KINDS = {
   connection: { title: 'Connections', template: 'connection payments {\n  url "https://pay.example/v1"\n}\n' },
 };
 
+export const FIRST_RULE = `rule large {
+  when amount > 1000
+  run review
+}
+
+workflow review {
+  task note: core.echo { checked: true }
+}`;
+
 export const DMN_TEMPLATE = 'decision route from "loan.dmn" {\n}\n';
 
 /** The catalog stores a `message` among the schemas. */

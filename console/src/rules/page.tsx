@@ -6,8 +6,14 @@ import { Loaded } from '../ui/feedback.tsx';
 import { ItemList } from './list.tsx';
 import './rules.css';
 import { ItemPage } from './item.tsx';
-import { DMN_TEMPLATE, KINDS, MESSAGE_TEMPLATE, isKind } from './kinds.ts';
+import { DMN_TEMPLATE, FIRST_RULE, KINDS, MESSAGE_TEMPLATE, isKind } from './kinds.ts';
 import { RevisionPage } from './revise.tsx';
+
+/** Further texts for new items, by their kind and the parameter `from`. */
+const TEMPLATES = new Map([
+  ['decision dmn', DMN_TEMPLATE],
+  ['rule first-steps', FIRST_RULE],
+]);
 
 /** The paths are `rules`, `rules/ID`, `rules/KIND/ID`, `rules/new/KIND` and `rules/revise/PROPOSAL`. */
 export function RulesPage() {
@@ -16,7 +22,7 @@ export function RulesPage() {
   if (first === 'new' && second === 'schema' && parameter('from') === 'message')
     return <ItemPage key="message" kind="schema" title="New message" template={MESSAGE_TEMPLATE} />;
   if (first === 'new' && isKind(second)) {
-    const template = second === 'decision' && parameter('from') === 'dmn' ? DMN_TEMPLATE : KINDS[second].template;
+    const template = TEMPLATES.get(`${second} ${parameter('from')}`) ?? KINDS[second].template;
     return <ItemPage key={template} kind={second} template={template} />;
   }
   if (first === 'revise' && second) return <RevisionPage key={second} id={Number(second)} />;

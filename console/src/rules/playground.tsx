@@ -1,10 +1,11 @@
-import { signal } from '@preact/signals';
 import { useState } from 'preact/hooks';
 import { Explanation } from '../decisions/explanation.tsx';
 import { api, type Schema } from '../shell/api.ts';
 import { formatJson, readJson, stringify } from '../shell/json.ts';
 import { useAction } from '../shell/load.ts';
 import { DEFAULT_NAMESPACE, namespace } from '../shell/namespace.ts';
+import { href, route } from '../shell/router.ts';
+import { signalOfUser } from '../shell/session.ts';
 import { Button, Field } from '../ui/controls.tsx';
 import { Problem } from '../ui/feedback.tsx';
 import { Json } from '../ui/json.tsx';
@@ -12,8 +13,16 @@ import { Facts } from '../ui/page.tsx';
 import { Badge } from '../ui/status.tsx';
 import type { Draft } from './draft.ts';
 
+interface Sample {
+  readonly text: string;
+  readonly type?: string;
+  readonly sender?: string;
+  /** The page on which the type and the sender were copied from a stored message. */
+  readonly copiedAt?: string;
+}
+
 /** The message to try. It stays while the user opens other rules. */
-export const sample = signal<{ text: string; type?: string; sender?: string }>({ text: '{\n  "amount": 1500\n}' });
+export const sample = signalOfUser<Sample>({ text: '{\n  "amount": 1500\n}' });
 
 const SEARCHED_MILLIS = [10_000, 10 * 60_000, 24 * 3600_000];
 const SEARCHED_PAGES_MAX = 10;
@@ -53,36 +62,46 @@ async function recentMessage(rules: readonly string[]): Promise<Schema<'StoredMe
   throw new Error('The node has stored no message in the last 24 hours. Type one instead.');
 }
 
+const thisPage = () => href(route.peek().path);
+
+function SampleFields() {
+  const { text, type = '', sender = '', copiedAt } = sample.value;
+  // A message that is typed for another item does not inherit the type and the sender of the copied one.
+  const write = (typed: string) => (sample.value = { ...((copiedAt ?? thisPage()) === thisPage() && sample.value), text: typed });
+  const set = (name: 'type' | 'sender', value: string) => (sample.value = { text, type, sender, [name]: value });
+  return (
+    <>
+      <Field label="Message" hint="Nothing is stored, started or counted.">
+        <textarea rows={7} spellcheck={false} value={text} onInput={(event) => write(event.currentTarget.value)} />
+      </Field>
+      <Field label="Type (optional)" hint="As in the header Message-Type.">
+        <input spellcheck={false} value={type} onInput={(event) => set('type', event.currentTarget.value)} />
+      </Field>
+      <Field label="Sender" hint={`Roles such as billing, sales; an endpoint as ${ENDPOINT_PATH}; or /workflows.`}>
+        <input spellcheck={false} value={sender} onInput={(event) => set('sender', event.currentTarget.value)} />
+      </Field>
+    </>
+  );
+}
+
 /** Evaluates a message without any effect. `rules` are explained first, also if they do not match. */
 export function Playground({ draft, rules }: { draft: Draft | undefined; rules: readonly string[] }) {
-  const [last, setLast] = useState<{ trial: Schema<'Trial'>; draft: Draft | undefined; text: string; sender: string }>();
+  const [last, setLast] = useState<{ trial: Schema<'Trial'>; draft: Draft | undefined; tried: Sample }>();
   const attempt = useAction(async (recent: boolean) => {
     if (recent) {
       const stored = await recentMessage(rules);
-      sample.value = { text: formatJson(stored.message), type: stored.type ?? undefined, sender: senderOf(stored) };
+      const text = formatJson(stored.message);
+      sample.value = { text, type: stored.type ?? undefined, sender: senderOf(stored), copiedAt: thisPage() };
     }
-    const { text, type, sender = '' } = sample.value;
-    const body = { message: readJson(text, 'The message'), type, explain: 'all', ...senderFields(sender.trim()), ...draft };
-    setLast({ trial: await api('post', '/api/v1/catalog/trial', { body }), draft, text, sender });
+    const tried = sample.value;
+    const message = readJson(tried.text, 'The message');
+    const type = tried.type?.trim() || undefined;
+    const body = { message, type, explain: 'all', ...senderFields(tried.sender?.trim() ?? ''), ...draft };
+    setLast({ trial: await api('post', '/api/v1/catalog/trial', { body }), draft, tried });
   });
-  const { text, type, sender = '' } = sample.value;
   return (
     <>
-      <Field label={type ? `Message of the type ${type}` : 'Message'} hint="Nothing is stored, started or counted.">
-        <textarea
-          rows={7}
-          spellcheck={false}
-          value={text}
-          onInput={(event) => (sample.value = { type, sender, text: event.currentTarget.value })}
-        />
-      </Field>
-      <Field label="Sender" hint={`Roles such as billing, sales; an endpoint as ${ENDPOINT_PATH}; or /workflows.`}>
-        <input
-          spellcheck={false}
-          value={sender}
-          onInput={(event) => (sample.value = { type, text, sender: event.currentTarget.value })}
-        />
-      </Field>
+      <SampleFields />
       <div class="row">
         <Button kind="primary" icon="play" disabled={attempt.busy} onClick={() => attempt.run(false)}>
           Try
@@ -90,7 +109,7 @@ export function Playground({ draft, rules }: { draft: Draft | undefined; rules: 
         <Button disabled={attempt.busy} onClick={() => attempt.run(true)}>
           Try a recent message
         </Button>
-        {last && (last.draft !== draft || last.text !== text || last.sender !== sender) && (
+        {last && (last.draft !== draft || last.tried !== sample.value) && (
           <Badge tone="warn">The result is of an earlier text</Badge>
         )}
       </div>

@@ -1,12 +1,12 @@
 import { api } from '../shell/api.ts';
-import { useLoad } from '../shell/load.ts';
+import { POLL_MILLIS, useLoad } from '../shell/load.ts';
 import { href } from '../shell/router.ts';
 import { Who } from '../ui/who.tsx';
 
 /** Names the open proposals that change or delete an item. */
 export function OpenProposals({ kind, id }: { kind: string; id: string }) {
   const item = `${kind}/${id}`;
-  const open = useLoad(() => api('get', '/api/v1/proposals', { query: { item } }), [item]);
+  const open = useLoad(() => api('get', '/api/v1/proposals', { query: { item } }), [item], POLL_MILLIS);
   return (
     <>
       {open.data?.proposals.map(({ proposal_id, who, what }) => (

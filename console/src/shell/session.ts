@@ -1,5 +1,5 @@
 // Who is logged in, and which operations their roles allow.
-import { computed, signal } from '@preact/signals';
+import { computed, signal, type Signal } from '@preact/signals';
 import { addressIn, DEFAULT_NAMESPACE, namespace, placeOf } from './namespace.ts';
 import { ApiError, sendWith, url, type Method, type Operation, type RequestOptions, type Schema } from './request.ts';
 
@@ -32,6 +32,15 @@ export const showsNamespaces = computed(
 );
 /** Whether the user lacks the right to read data. The node then sends `[hidden]` in its place. */
 export const dataHidden = computed(() => identity.value?.scope?.hide_data === true);
+
+const user = computed(() => identity.value?.client);
+
+/** Returns a signal for data that outlives a page, but that the next user of this tab must not see. */
+export function signalOfUser<T>(initial: T): Signal<T> {
+  const data = signal(initial);
+  user.subscribe(() => (data.value = initial));
+  return data;
+}
 
 let restoring: Promise<void> | undefined;
 

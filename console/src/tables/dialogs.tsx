@@ -63,15 +63,20 @@ function ConflictNotice({ conflict: { before, current } }: { conflict: Conflict 
   );
 }
 
+/** Returns a duration such as `29d23h5m`, rounded up to minutes. */
+function timeUntil(time: string): string {
+  const minutes = Math.max(1, Math.ceil((Date.parse(time) - Date.now()) / 60_000));
+  const parts = { d: Math.floor(minutes / 1440), h: Math.floor(minutes / 60) % 24, m: minutes % 60 };
+  return Object.entries(parts).map(([unit, count]) => (count > 0 ? `${count}${unit}` : '')).join('');
+}
+
 /** `others` are rows whose columns the form offers too. */
 export function RowDialog(props: RowDialogProps<Row | undefined> & { others: readonly Row[] }) {
   const { table, row, others, onClose, onChanged } = props;
   const { conflict, isNews } = useConflict(row, onChanged);
   const [cells, setCells] = useState(() => cellsOf(table, row, others));
   // A row that is saved without a time to live never expires.
-  const [minutesLeft] = useState(
-    () => row?.expires_at && Math.max(1, Math.ceil((Date.parse(row.expires_at) - Date.now()) / 60_000)),
-  );
+  const [ttl] = useState(() => (row?.expires_at ? timeUntil(row.expires_at) : ''));
   async function put(value: (name: string) => string): Promise<false | void> {
     const path = { id: table.name, key: row?.key ?? readKey(table, value) };
     const body = readCells(table, row, cells, value);
@@ -88,7 +93,7 @@ export function RowDialog(props: RowDialogProps<Row | undefined> & { others: rea
       <KeyFields table={table} row={row} />
       <CellFields cells={cells} onChange={setCells} />
       <Field label="Expires after" hint="For example 30d. Empty: never.">
-        <input name="ttl" defaultValue={minutesLeft ? `${minutesLeft}m` : ''} />
+        <input name="ttl" defaultValue={ttl} />
       </Field>
       {conflict && <ConflictNotice conflict={conflict} />}
     </FormDialog>

@@ -1,16 +1,17 @@
-// The fields for the key and the cells of a live row. A table declares no types, so its rows suggest them.
+// The fields for the key and the cells of a live row. Without declared types, the other rows suggest them.
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { Schema } from '../shell/api.ts';
 import { readJson, stringify } from '../shell/json.ts';
 import { Button, Field } from '../ui/controls.tsx';
-import { NumberInput, readNumber } from '../ui/number.tsx';
+import { isAmbiguous, NumberInput, readNumber } from '../ui/number.tsx';
 import { SEARCHES } from './searches.ts';
 
 type Table = Schema<'LiveTable'>;
 type Row = Schema<'Row'>;
 type Values = (name: string) => string;
 
-const KINDS = { text: 'Text', number: 'Number', boolean: 'Yes or no', json: 'JSON' };
+const KINDS = { guessed: 'As typed', text: 'Text', number: 'Number', boolean: 'Yes or no', json: 'JSON' };
+const GUESS_HINT = '1000 is a number, true is yes, and anything else is a text.';
 const SUGGESTED_MAX = 50;
 const SPACES = /^[\s\p{Cf}]+|[\s\p{Cf}]+$/gu;
 
@@ -24,6 +25,19 @@ export interface Cell {
 /** Removes the spaces and invisible characters at both ends. */
 export const trimmed = (text: string) => text.replace(SPACES, '');
 
+/** Returns what a text stands for in a column whose type is unknown. Leading zeros make it a text. */
+export function guessKind(text: string): 'text' | 'number' | 'boolean' {
+  if (/^-?(0|[1-9]\d*)(\.\d+)?$/.test(text)) return 'number';
+  return text === 'true' || text === 'false' ? 'boolean' : 'text';
+}
+
+function declaredKind(type: string): Cell['kind'] {
+  if (/^(int|decimal)\b/.test(type)) return 'number';
+  if (/^(list|map|\{)/.test(type)) return 'json';
+  if (type.startsWith('boolean')) return 'boolean';
+  return type === 'any' ? 'guessed' : 'text';
+}
+
 function cellOf(name: string, value: unknown): Cell {
   // A field for texts drops line breaks, and an empty field means no cell.
   if (typeof value === 'string' && /^[^\r\n]+$/.test(value)) return { name, kind: 'text', text: value };
@@ -32,17 +46,21 @@ function cellOf(name: string, value: unknown): Cell {
   return { name, kind: /^[-\d]/.test(text) ? 'number' : 'json', text };
 }
 
-/** Returns the cells of a row, and empty ones for the columns that other rows have or rules read. */
+/** Returns the cells of a row, and empty ones for the columns that are declared, that other rows have or that rules read. */
 export function cellsOf(table: Table, row: Row | undefined, others: readonly Row[]): Cell[] {
   const entries = (it: Row | undefined) => Object.entries(it?.row ?? {}).filter(([name]) => !table.key.includes(name));
   const cells = new Map(entries(row).map(([name, value]) => [name, cellOf(name, value)]));
+  for (const [column, type] of Object.entries(table.columns ?? {})) {
+    const name = column.replace(/\?$/, '');
+    if (!cells.has(name) && !table.key.includes(name)) cells.set(name, { name, kind: declaredKind(type), text: '' });
+  }
   for (const [name, value] of others.flatMap(entries)) {
     if (cells.size >= SUGGESTED_MAX) break;
     if (cells.has(name) || value === null || value === '') continue;
     cells.set(name, { name, kind: typeof value === 'string' ? 'text' : cellOf(name, value).kind, text: '' });
   }
   for (const name of table.read_columns?.slice(0, SUGGESTED_MAX) ?? []) {
-    if (!cells.has(name) && !table.key.includes(name)) cells.set(name, { name, kind: 'text', text: '' });
+    if (!cells.has(name) && !table.key.includes(name)) cells.set(name, { name, kind: 'guessed', text: '' });
   }
   return [...cells.values()];
 }
@@ -103,14 +121,14 @@ function KeyField({ column, hint }: { column: string; hint: string | undefined }
 /** Returns the key as the routes for rows take it. */
 export function readKey(table: Table, value: Values): string {
   const parts = table.key.map((column) => value(`key:${column}`));
-  const isNumber = (text: string) => table.by === 'range' && /^-?(0|[1-9]\d*)(\.\d+)?$/.test(text);
+  const isNumber = (text: string) => table.by === 'range' && guessKind(text) === 'number';
   return parts.length > 1 ? `[${parts.map((it) => (isNumber(it) ? it : stringify(it))).join()}]` : parts.join();
 }
 
 function controlOf({ kind, text }: Cell, name: string) {
   if (kind === 'number') return <NumberInput name={name} defaultValue={text} />;
   if (kind === 'json') return <textarea name={name} rows={2} spellcheck={false} defaultValue={text} />;
-  if (kind === 'text') return <input name={name} autocomplete="off" defaultValue={text} />;
+  if (kind !== 'boolean') return <input name={name} autocomplete="off" defaultValue={text} />;
   return (
     <select name={name}>
       {Object.entries({ '': 'Choose…', true: 'Yes', false: 'No' }).map(([value, word]) => (
@@ -132,7 +150,9 @@ export function CellFields({ cells, onChange }: { cells: readonly Cell[]; onChan
     }
     return (
       <div key={index} class="field-line">
-        <Field label={cell.name ?? 'Value'}>{controlOf(cell, name)}</Field>
+        <Field label={cell.name ?? 'Value'} hint={cell.kind === 'guessed' && GUESS_HINT}>
+          {controlOf(cell, name)}
+        </Field>
         <select name={`kind:${index}`} aria-label={`Type of ${cell.name ?? 'the new column'}`} value={cell.kind} onInput={changeKind}>
           {Object.entries(KINDS).map(([kind, word]) => (
             <option key={kind} value={kind}>
@@ -156,7 +176,7 @@ export function CellFields({ cells, onChange }: { cells: readonly Cell[]; onChan
     <>
       {cells.map((cell, index) => (cell.name === undefined ? added : line)(cell, index))}
       <div>
-        <Button icon="plus" onClick={() => onChange([...cells, { kind: 'text', text: '' }])}>
+        <Button icon="plus" onClick={() => onChange([...cells, { kind: 'guessed', text: '' }])}>
           Add a column
         </Button>
       </div>
@@ -173,8 +193,10 @@ export function readCells(table: Table, row: Row | undefined, cells: readonly Ce
     if (text === '') continue;
     if (cell.name === undefined && name === '') throw new Error(`Give the column with the value "${text}" a name.`);
     if (all.has(name) || table.key.includes(name)) throw new Error(`The row has the column "${name}" twice. Rename one.`);
-    const read = cell.kind === 'number' ? readNumber : readJson;
-    all.set(name, cell.kind === 'text' ? text : read(text, name));
+    if (cell.kind === 'guessed' && isAmbiguous(text)) throw new Error(`${text} has several meanings. Choose the type of ${name}.`);
+    const kind = cell.kind === 'guessed' ? guessKind(text) : cell.kind;
+    const read = kind === 'number' ? readNumber : readJson;
+    all.set(name, kind === 'text' ? text : read(text, name));
   }
   return Object.fromEntries(all);
 }

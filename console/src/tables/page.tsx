@@ -2,7 +2,7 @@ import { useState } from 'preact/hooks';
 import { itemLink } from '../rules/kinds.ts';
 import { api, unlessMissing, type Schema } from '../shell/api.ts';
 import { stringify } from '../shell/json.ts';
-import { useLoad, usePages, type PageOf } from '../shell/load.ts';
+import { POLL_MILLIS, useLoad, usePages, type PageOf } from '../shell/load.ts';
 import { href, navigate, parameter, route, setParameters } from '../shell/router.ts';
 import { may } from '../shell/session.ts';
 import { Button } from '../ui/controls.tsx';
@@ -12,13 +12,12 @@ import { Page } from '../ui/page.tsx';
 import { Badge } from '../ui/status.tsx';
 import { Table, type Column } from '../ui/table.tsx';
 import { DeleteDialog, RowDialog } from './dialogs.tsx';
-import { trimmed } from './fields.tsx';
+import { guessKind, trimmed } from './fields.tsx';
 import { SEARCHES } from './searches.ts';
 
 type LiveTable = Schema<'LiveTable'>;
 type Row = Schema<'Row'>;
 
-const READ_MILLIS = 5000;
 const COLUMNS_MAX = 12;
 const PARENT = { title: 'Live tables', href: href(['tables']) };
 
@@ -32,7 +31,7 @@ const TABLE_COLUMNS: Column<LiveTable>[] = [
 
 export function TablesPage() {
   const name = route.value.path[1];
-  const list = useLoad(() => api('get', '/api/v1/tables'), [], READ_MILLIS);
+  const list = useLoad(() => api('get', '/api/v1/tables'), [], POLL_MILLIS);
   if (name !== undefined)
     return <Rows key={name} name={name} table={list.data?.tables.find((it) => it.name === name)} onChanged={list.reload} />;
   return (
@@ -76,10 +75,13 @@ async function readRows(id: string, key: string, cursor?: string): Promise<PageO
 
 function cellColumns(rows: readonly Row[], keys: readonly string[]): Column<Row>[] {
   const names = new Set([...keys, ...rows.flatMap((it) => Object.keys(it.row))]);
-  const text = (value: unknown) =>
-    value === undefined || typeof value === 'string' ? (value ?? '') : stringify(value);
-  const cell = (name: string, shown: string) => (keys.includes(name) ? <Key text={shown} /> : shown);
-  return [...names].slice(0, COLUMNS_MAX).map((name) => ({ title: name, cell: (it) => cell(name, text(it.row[name])) }));
+  function cell(name: string, value: unknown) {
+    if (typeof value !== 'string') return value === undefined ? '' : stringify(value);
+    if (keys.includes(name)) return <Key text={value} />;
+    // The text "1000" must not look like the number.
+    return guessKind(value) === 'text' ? value : stringify(value);
+  }
+  return [...names].slice(0, COLUMNS_MAX).map((name) => ({ title: name, cell: (it) => cell(name, it.row[name]) }));
 }
 
 function Key({ text }: { text: string }) {
@@ -116,7 +118,7 @@ function RowButtons({ row, onChoose }: { row: Row; onChoose: (deletes: boolean) 
 
 function Rows({ name, table, onChanged }: { name: string; table: LiveTable | undefined; onChanged: () => void }) {
   const key = parameter('key');
-  const rows = usePages((cursor) => readRows(name, key, cursor), [key]);
+  const rows = usePages((cursor) => readRows(name, key, cursor), [key], POLL_MILLIS);
   const others = useSampleRows(name, key, rows.data);
   const [dialog, setDialog] = useState<{ row?: Row; deletes?: boolean }>();
   const buttons = (row: Row) => <RowButtons row={row} onChoose={(deletes) => setDialog({ row, deletes })} />;

@@ -17,6 +17,10 @@ export function bound(name: string, show = (text: string) => text, read = (text:
     },
     onChange: (event: { currentTarget: HTMLInputElement }) =>
       setParameters({ [name]: read(event.currentTarget.value) }),
+    // The cross of a search box causes no change event.
+    onInput({ currentTarget: { type, value } }: { currentTarget: HTMLInputElement }): void {
+      if (type === 'search' && value === '') setParameters({ [name]: '' });
+    },
   };
 }
 

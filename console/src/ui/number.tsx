@@ -10,6 +10,8 @@ const DECIMAL = String.raw`\s*-?\d+([.,]\d+)?([eE][+\-]?\d+)?\s*`;
 /** In `1.500` and `1,500`, the mark can separate thousands or decimals. */
 const AMBIGUOUS = /^\s*(-?[1-9]\d{0,2})[.,](\d{3})\s*$/;
 
+export const isAmbiguous = (text: string) => AMBIGUOUS.test(text);
+
 export const numberHint = (whole?: boolean) =>
   whole ? 'A whole number, such as 1200.' : 'A number, such as 1200 or 12.50.';
 

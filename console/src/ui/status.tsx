@@ -17,6 +17,7 @@ const LOOKS: Record<string, readonly [Tone, IconName]> = {
   skipped: ['neutral', 'skip'],
   active: ['good', 'check'],
   suspected: ['warn', 'alert'],
+  suspended: ['bad', 'pause'],
   failing: ['bad', 'alert'],
   stopped: ['neutral', 'stop'],
   done: ['good', 'check'],

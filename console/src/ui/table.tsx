@@ -44,6 +44,12 @@ narrow.addEventListener('change', () => (onPhone.value = narrow.matches));
 const forPhone = <T,>(columns: readonly Column<T>[]) =>
   columns.flatMap((it) => (it.phone === undefined ? [] : { ...it, width: it.phone > 0 ? it.phone : undefined }));
 
+/** Returns a width for a column of short texts, such as keys: enough for the longest one, but at most 300 pixels. */
+export function widthFor(texts: readonly (string | null | undefined)[]): number {
+  const longest = texts.reduce((length: number, text) => Math.max(length, text?.length ?? 0), 0);
+  return Math.min(300, Math.max(112, 24 + 8 * longest));
+}
+
 /** A table with rows of one line. It draws only the rows near the visible ones, so it can have any length. */
 export function Table<T>(props: TableProps<T>) {
   const { label, rows, rowKey, empty, onEnd } = props;

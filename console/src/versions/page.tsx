@@ -81,6 +81,7 @@ function VersionPage({ number }: { number: number }) {
     [from],
   );
   const newest = useLoad(() => api('get', '/api/v1/catalog/versions', { query: { limit: 1 } }), []);
+  useReloadOnEvents({ type: 'catalog.changed' }, newest.reload);
   const isActive = newest.data?.catalog_version === number;
   const actions = version.data && !isActive && may('rollbackCatalog') && (
     <Button icon="undo" onClick={() => setRollback({ to: number })}>

@@ -14,7 +14,7 @@ import { Table, type Column } from '../ui/table.tsx';
 import { Who } from '../ui/who.tsx';
 import { Difference } from './difference.tsx';
 import { withAcceptance } from './effects.ts';
-import { loadProposals, REASON_LENGTH_MAX } from './reviews.tsx';
+import { isOwn, loadProposals, REASON_LENGTH_MAX } from './reviews.tsx';
 
 type Proposal = Schema<'Proposal'>;
 
@@ -69,10 +69,15 @@ function ProposalList() {
   );
 }
 
+function decisionsOn(proposal: Proposal) {
+  return DECISIONS.filter(({ verb }) => may(`${verb}Proposal`) && !(verb === 'approve' && isOwn(proposal)));
+}
+
 function ProposalPage({ id }: { id: number }) {
   const proposal = useLoad(() => api('get', '/api/v1/proposals/{id}', { path: { id } }), [], READ_MILLIS);
   const [decision, setDecision] = useState<(typeof DECISIONS)[number]>();
-  const actions = DECISIONS.filter((it) => proposal.data?.status === 'open' && may(`${it.verb}Proposal`)).map((it) => (
+  const offered = proposal.data?.status === 'open' ? decisionsOn(proposal.data) : [];
+  const actions = offered.map((it) => (
     <Button key={it.verb} kind={it.kind} onClick={() => setDecision(it)}>
       {it.title}
     </Button>

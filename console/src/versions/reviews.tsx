@@ -1,20 +1,23 @@
 // What other pages know about the approval of catalog changes.
-import { computed, signal } from '@preact/signals';
+import { computed } from '@preact/signals';
 import { api, type Schema } from '../shell/api.ts';
 import { useLoad } from '../shell/load.ts';
-import { identity, may } from '../shell/session.ts';
+import { identity, may, signalOfUser } from '../shell/session.ts';
 import { Field } from '../ui/controls.tsx';
 
 export const REASON_LENGTH_MAX = 500;
 
-const proposals = signal<readonly Schema<'Proposal'>[]>([]);
+const proposals = signalOfUser<readonly Schema<'Proposal'>[]>([]);
+
+export function isOwn({ who }: Schema<'Proposal'>): boolean {
+  const client = identity.value?.client ?? '';
+  return who.toLowerCase() === client.toLowerCase() || who.endsWith(` (${client})`);
+}
 
 /** The open proposals that the user may approve, as of the last `loadProposals`. */
-export const proposalsToReview = computed(() => {
-  const client = identity.value?.client ?? '';
-  const isOwn = (who: string) => who.toLowerCase() === client.toLowerCase() || who.endsWith(` (${client})`);
-  return may('approveProposal') ? proposals.value.filter((it) => it.status === 'open' && !isOwn(it.who)) : [];
-});
+export const proposalsToReview = computed(() =>
+  may('approveProposal') ? proposals.value.filter((it) => it.status === 'open' && !isOwn(it)) : [],
+);
 
 export async function loadProposals() {
   const answer = await api('get', '/api/v1/proposals');

@@ -1,1 +1,0 @@
-import{B as s,g as n}from"./chunk-M7OFLBAD.js";function o({id:e,at:t,client:i}){return n("a",{class:"mono clip",href:s(["messages",e],{client:i,at:t}),title:e,children:e})}export{o as a};

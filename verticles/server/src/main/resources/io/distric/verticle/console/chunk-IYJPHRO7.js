@@ -1,0 +1,1 @@
+import{i as n}from"./chunk-44PEWIV4.js";import{c as e}from"./chunk-F2QNHTPE.js";var p=/^(.*) \(\/people\/([0-9a-f]{8})[0-9a-f]*\)$/;function t({of:s}){let a=p.exec(s);return a?n("span",{title:s,children:[a[1]," ",n("span",{class:"muted small",children:a[2]})]}):n(e,{children:s})}export{t as a};

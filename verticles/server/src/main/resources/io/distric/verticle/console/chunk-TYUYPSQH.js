@@ -1,1 +1,0 @@
-import{g as n}from"./chunk-M7OFLBAD.js";import{c as e}from"./chunk-BTI23VKP.js";var p=/^(.*) \(\/people\/([0-9a-f]{8})[0-9a-f]*\)$/;function t({of:s}){let a=p.exec(s);return a?n("span",{title:s,children:[a[1]," ",n("span",{class:"muted small",children:a[2]})]}):n(e,{children:s})}export{t as a};

@@ -1,0 +1,1 @@
+import{A as a,B as b,C as c,D as d}from"./chunk-4YD5WAF3.js";import"./chunk-RVU6MOC7.js";import"./chunk-EL4H7FMS.js";import"./chunk-44PEWIV4.js";import"./chunk-F2QNHTPE.js";export{d as CompensatedNotice,a as Failures,b as FailuresPage,c as OptionalNotice};

@@ -1,1 +1,0 @@
-import{A as a,B as b,C as c,D as d}from"./chunk-YVWTNWSI.js";import"./chunk-OFWCZH3B.js";import"./chunk-FSQ2WTGO.js";import"./chunk-M7OFLBAD.js";import"./chunk-BTI23VKP.js";export{d as CompensatedNotice,a as Failures,b as FailuresPage,c as OptionalNotice};
