@@ -100,6 +100,7 @@ public final class InstanceJson {
     if (awaited != null) {
       out.name("awaited_signals").raw(awaited.getBytes(StandardCharsets.UTF_8));
     }
+    waitingSignals(out, instance.fields());
     more.accept(out);
     out.name("input").raw(instance.input());
     ReceiptJson.violations(out, ViolationText.all(instance.fields()), List.of());
@@ -119,6 +120,15 @@ public final class InstanceJson {
     out.endList();
     AttemptJson.past(out, instance, logs);
     out.endObject();
+  }
+
+  private static void waitingSignals(JsonText out, TaggedFields fields) {
+    String signals = fields.text(TaggedFields.Field.WAITING_SIGNALS);
+    if (signals != null) {
+      out.name("waiting_signal_count")
+          .number(Long.parseLong(fields.textOrEmpty(TaggedFields.Field.WAITING_SIGNAL_COUNT)));
+      out.name("waiting_signals").raw(signals.getBytes(StandardCharsets.UTF_8));
+    }
   }
 
   private static void troubles(JsonText out, List<Trouble> troubles) {

@@ -11,9 +11,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * The part of a {@link Receipt} about one signal or cancellation of a rule.
  *
- * @param instance the instance that has got or refused the signal, or null
- * @param reason why the signal was refused or has an invalid label; null otherwise, and below
- *     engine level 7
+ * @param instance the instance that has got, keeps or has refused the signal, or null
+ * @param reason why the signal was refused, needs a move or has an invalid label; null otherwise,
+ *     and below engine level 7
  * @param counts the results of an action for all selected instances; null for a signal with a key
  * @param cause why a restart has refused the signal; {@code OTHER} below engine level 10
  */
@@ -30,6 +30,9 @@ public record SignalReceipt(
 
   /** With the position of the cause added, replaces {@code REFUSED} if a reason follows. */
   private static final int WITH_REASON = 64;
+
+  /** Replaces {@code KEPT} if a reason follows. */
+  private static final int KEPT_WITH_REASON = 32;
 
   /** The positions are stored. */
   private static final List<Cause> CAUSES =
@@ -92,10 +95,11 @@ public record SignalReceipt(
     for (SignalReceipt signal : signals) {
       out.text(signal.workflow);
       out.text(signal.name);
-      int plain =
-          signal.reason == null
-              ? signal.status.ordinal()
+      int explained =
+          signal.status == SignalStatus.KEPT
+              ? KEPT_WITH_REASON
               : WITH_REASON + CAUSES.indexOf(signal.cause);
+      int plain = signal.reason == null ? signal.status.ordinal() : explained;
       out.varint(signal.counts == null ? plain : COUNTED + signal.status.ordinal());
       out.flag(signal.instance != null);
       if (signal.instance != null) {
@@ -128,6 +132,9 @@ public record SignalReceipt(
               in.flag(), in.varintIn(0, Integer.MAX_VALUE), in.varintIn(0, Integer.MAX_VALUE));
       return new SignalReceipt(
           workflow, name, STATUSES[stored - COUNTED], instance, in.textOrNull(), counts);
+    }
+    if (stored == KEPT_WITH_REASON) {
+      return new SignalReceipt(workflow, name, SignalStatus.KEPT, instance, in.text(), null);
     }
     return stored >= WITH_REASON
         ? new SignalReceipt(

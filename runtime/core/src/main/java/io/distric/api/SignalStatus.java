@@ -8,7 +8,7 @@ import java.util.Locale;
 public enum SignalStatus {
   /** An instance has got the signal. */
   DELIVERED,
-  /** The signal is stored until an instance with its business key starts. */
+  /** The signal waits for the start, the repair or the move of its instance. */
   KEPT,
   /** No open instance has the business key, and the signal is not kept. */
   UNMATCHED,

@@ -295,9 +295,9 @@ public sealed interface Command {
    * @param key idempotency key, or null; see {@link EngineFeature#SIGNAL_KEYS}
    * @param businessKey the business key by which the client has selected the instance, or null
    * @param roles roles of the sender, see {@link EngineFeature#APPROVALS}
-   * @param afterRestart whether an instance has got the signal whose restart is or contains this
-   *     one
+   * @param afterRestart whether it repeats a signal to an instance that this one has restarted
    * @param step the name or id of the only wait that may take it, or null
+   * @param drop whether it is dropped, and becomes no dead letter, if no step takes it
    */
   record SendSignal(
       UUID instance,
@@ -308,14 +308,15 @@ public sealed interface Command {
       @Nullable String businessKey,
       List<String> roles,
       boolean afterRestart,
-      @Nullable String step)
+      @Nullable String step,
+      boolean drop)
       implements Command {
 
     public SendSignal {
       roles = List.copyOf(roles);
     }
 
-    /** Creates the command for a signal that names no wait. */
+    /** Creates the command for a signal without {@code drop}. */
     public SendSignal(
         UUID instance,
         String name,
@@ -324,8 +325,9 @@ public sealed interface Command {
         @Nullable String key,
         @Nullable String businessKey,
         List<String> roles,
-        boolean afterRestart) {
-      this(instance, name, payload, sender, key, businessKey, roles, afterRestart, null);
+        boolean afterRestart,
+        @Nullable String step) {
+      this(instance, name, payload, sender, key, businessKey, roles, afterRestart, step, false);
     }
 
     /** Creates the command for a signal that is not repeated after a restart. */

@@ -122,7 +122,8 @@ final class CommandReader {
         businessKey,
         SenderRoles.of(fields),
         afterRestart,
-        fields.text(TaggedFields.Field.SIGNAL_STEP));
+        fields.text(TaggedFields.Field.SIGNAL_STEP),
+        fields.text(TaggedFields.Field.SIGNAL_DROP) != null);
   }
 
   private static Command retry(UUID instance, @Nullable String from, TaggedFields fields) {

@@ -113,6 +113,7 @@ final class CommandWriter {
       return TaggedFields.NONE
           .with(TaggedFields.Field.SIGNAL_KEY, signal.key())
           .with(TaggedFields.Field.SIGNAL_STEP, signal.step())
+          .with(TaggedFields.Field.SIGNAL_DROP, signal.drop() ? "" : null)
           .with(TaggedFields.Field.ROLES, SenderRoles.toText(signal.roles()))
           .with(TaggedFields.Field.BUSINESS_KEY, signal.businessKey())
           .with(TaggedFields.Field.AFTER_RESTART, signal.afterRestart() ? "" : null);

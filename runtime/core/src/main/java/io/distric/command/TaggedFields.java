@@ -205,10 +205,16 @@ public final class TaggedFields {
     PROTECTIONS(115),
     /** The signals for which an open instance waits as a JSON list, in query results. */
     AWAITED_SIGNALS(86),
+    /** The first signals that an instance holds as a JSON list, in query results. */
+    WAITING_SIGNALS(820),
+    /** The number of all signals that it holds. */
+    WAITING_SIGNAL_COUNT(821),
     /** The steps that wait for earlier ones as a JSON list, in an instance read by its id. */
     LATER_STEPS(740),
     /** Present if a message comes from the dead letters, and so must not answer an approval. */
     DELIVERED_AGAIN(800, true),
+    /** Present if a signal may be dropped. */
+    SIGNAL_DROP(822),
     /** The wait that a signal names. */
     SIGNAL_STEP(240, true),
     /** The partition key of the message that started an instance with a business key. */

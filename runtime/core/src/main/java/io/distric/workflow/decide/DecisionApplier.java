@@ -11,6 +11,7 @@ import io.distric.workflow.outcome.Applied;
 import io.distric.workflow.outcome.Outcome;
 import io.distric.workflow.state.EngineState;
 import io.distric.workflow.state.OpenInstances;
+import io.distric.workflow.state.UnusedSignals;
 import io.distric.workflow.state.instance.InstanceState;
 import io.distric.workflow.state.queue.UnendedAttempts;
 import io.distric.workflow.state.steps.UnendedAttempt;
@@ -78,12 +79,12 @@ final class DecisionApplier {
     }
   }
 
+  /** Returns the signals that the entry has left unused. Call it after its last decision. */
+  List<UnusedSignals.Unused> takeUnusedSignals() {
+    return state.unusedSignals.take(events);
+  }
+
   Applied result(long index, int[] slotsUsed) {
-    for (Event unused : state.unusedSignals.takeEvents(events)) {
-      if (!state.erasures.hidden().hides(unused)) {
-        events.add(unused);
-      }
-    }
     return new Applied(
         index,
         outcomes,

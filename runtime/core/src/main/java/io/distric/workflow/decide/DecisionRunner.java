@@ -16,8 +16,8 @@ import io.distric.workflow.decide.flow.Endings;
 import io.distric.workflow.decide.flow.NestedSteps;
 import io.distric.workflow.decide.guards.Guards;
 import io.distric.workflow.decide.pauses.PauseMarks;
+import io.distric.workflow.decide.signals.EarlySignals;
 import io.distric.workflow.decide.signals.RestartHolds;
-import io.distric.workflow.decide.signals.RuleSignals;
 import io.distric.workflow.decide.signals.SignalSuccession;
 import io.distric.workflow.decide.signals.StartingSignals;
 import io.distric.workflow.decide.starts.StartHeaders;
@@ -227,7 +227,7 @@ final class DecisionRunner implements Decider {
   /** Applies a decision, and then the changes of other instances that follow from it. */
   private void apply(Decision decision) {
     if (state.keptSignals.size() > 0) {
-      RuleSignals.planHandOvers(decision, state);
+      EarlySignals.planHandOvers(decision, state);
     }
     new RestartHolds(state).release(decision);
     new PauseMarks(state, decision).planReviews();

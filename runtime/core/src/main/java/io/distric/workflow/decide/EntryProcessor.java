@@ -19,9 +19,10 @@ import io.distric.workflow.decide.repair.Retries;
 import io.distric.workflow.decide.signals.Broadcaster;
 import io.distric.workflow.decide.signals.Cancellations;
 import io.distric.workflow.decide.signals.ChildHolds;
+import io.distric.workflow.decide.signals.EarlySignals;
 import io.distric.workflow.decide.signals.Redelivery;
-import io.distric.workflow.decide.signals.RuleSignals;
 import io.distric.workflow.decide.signals.StartingSignals;
+import io.distric.workflow.decide.signals.Strays;
 import io.distric.workflow.decide.starts.StartHeaders;
 import io.distric.workflow.outcome.Applied;
 import io.distric.workflow.outcome.MoveEffect;
@@ -85,6 +86,11 @@ public final class EntryProcessor {
     }
     pauses.spread(runner::followed);
     int[] slotsUsed = new TaskAssigner(state, runner, pauses).assign(entry.reservations());
+    for (var unused : runner.applier.takeUnusedSignals()) {
+      if (!state.erasures.hidden().hides(unused.event(state.now))) {
+        var _ = decide(d -> new Strays(state, d).report(unused));
+      }
+    }
     state.ready.tidy(state.now);
     state.dedup.trim(state.now, state.limits.dedupWindowMillis(), state.limits.dedupBytesMax());
     state.definitions.trim(state.limits.definitionsIdleMax());
@@ -166,7 +172,7 @@ public final class EntryProcessor {
   private Outcome advance() {
     new Broadcaster(state, runner.budget, runner).resume();
     if (state.keptSignals.nextExpiry() <= state.now) {
-      var _ = decide(d -> RuleSignals.expireDue(d, state));
+      EarlySignals.expireDue(runner, state);
       endWaitsForRestarts();
     }
     Expiry expiry = new Expiry(state);

@@ -39,11 +39,14 @@ final class ErasureProcessor {
   }
 
   Outcome erase(Command.Erase erase) {
+    state.unusedSignals.erasing(true);
     // The end of one instance can end others, so each has a decision of its own.
     for (UUID id : ids(erase, Kind.OPEN_INSTANCE)) {
       var _ = decider.decide(decision -> end(decision, id));
     }
-    return decider.decide(decision -> remove(decision, erase));
+    Outcome outcome = decider.decide(decision -> remove(decision, erase));
+    state.unusedSignals.erasing(false);
+    return outcome;
   }
 
   Outcome forget(Command.ForgetErased forget) {

@@ -18,7 +18,7 @@ import io.distric.workflow.decide.flow.SignalWork;
 import io.distric.workflow.decide.flow.Starts;
 import io.distric.workflow.decide.flow.Undos;
 import io.distric.workflow.decide.pauses.PauseMarks;
-import io.distric.workflow.decide.signals.RuleSignals;
+import io.distric.workflow.decide.signals.EarlySignals;
 import io.distric.workflow.decide.signals.SignalDelivery;
 import io.distric.workflow.state.EngineState;
 import io.distric.workflow.state.Pauses;
@@ -87,7 +87,7 @@ final class FollowUps {
       case FollowUp.StartNext _ -> Starts.leaveQueue(decision.draft(target), state, turn);
       case FollowUp.TakeSignal step ->
           SignalDelivery.takeKept(state, decision.draft(target), step.ordinal());
-      case FollowUp.TakeKept _ -> RuleSignals.handOver(decision, target, state);
+      case FollowUp.TakeKept _ -> EarlySignals.handOver(decision, target, state);
       case FollowUp.Reply reply -> SignalWork.replied(decision, target, reply, state.dedup);
       case FollowUp.WaitBegan step -> SignalWork.waitBegan(decision, target, step.ordinal());
       case FollowUp.ReviewPauses review ->

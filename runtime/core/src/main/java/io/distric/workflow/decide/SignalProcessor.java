@@ -8,6 +8,7 @@ import io.distric.workflow.decide.effects.WithheldSignals;
 import io.distric.workflow.decide.signals.SignalAdmission;
 import io.distric.workflow.decide.signals.SignalDelivery;
 import io.distric.workflow.decide.signals.SignalDelivery.Address;
+import io.distric.workflow.decide.signals.Strays;
 import io.distric.workflow.outcome.Outcome;
 import io.distric.workflow.state.EngineState;
 import io.distric.workflow.state.instance.InstanceState;
@@ -16,6 +17,7 @@ import io.distric.workflow.state.messages.DedupRecord;
 import io.distric.workflow.state.messages.RestartLinks;
 import io.distric.workflow.state.messages.SentSignal;
 import io.distric.workflow.state.steps.Signal;
+import io.distric.workflow.state.steps.SignalOrigin;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -57,6 +59,9 @@ final class SignalProcessor {
             : Signal.NO_ID;
     Signal signal =
         new Signal(command.name(), command.payload(), command.sender(), roles, signalId);
+    if (decision.has(EngineFeature.DEAD_REQUESTS)) {
+      signal = signal.from(SignalOrigin.direct(decision.now(), command.drop()));
+    }
     Outcome.Rejection refusal =
         command.afterRestart() && decision.has(EngineFeature.SIGNAL_ADVICE)
             ? SignalAdmission.refusalAfterRestart(state, receiver, signal)
@@ -74,8 +79,14 @@ final class SignalProcessor {
       return;
     }
     Address address = command.businessKey() == null ? Address.ID : Address.KEY;
-    SignalDelivery.deliverDirect(state, decision, receiver, signal, address, command.step());
+    Strays strays = new Strays(state, decision);
+    if (!command.afterRestart() || !strays.hasDelivered(receiver, signal)) {
+      SignalDelivery.deliverDirect(state, decision, receiver, signal, address, command.step());
+    }
     if (decision.outcome() == Outcome.Done.DONE) {
+      if (command.afterRestart()) {
+        strays.repeated(receiver, signal);
+      }
       ids.forEach(id -> decision.change(state.dedup, record(decision.context(), command, id)));
       if (ids.size() > 1) {
         SignalDelivery.link(state, decision, receiver, signal);

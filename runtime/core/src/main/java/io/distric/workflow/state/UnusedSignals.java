@@ -3,11 +3,10 @@ package io.distric.workflow.state;
 import io.distric.api.Event;
 import io.distric.api.SignalStatus;
 import io.distric.command.EngineFeature;
-import io.distric.command.Labels;
 import io.distric.workflow.state.instance.InstanceHeader;
 import io.distric.workflow.state.instance.InstanceState;
+import io.distric.workflow.state.messages.RoutedSignal;
 import io.distric.workflow.state.steps.Signal;
-import io.distric.workflow.state.steps.SignalStart;
 import io.distric.workflow.state.steps.StoppedRun;
 import io.distric.workflow.state.steps.StoppedRuns;
 import io.distric.workflow.state.steps.TaskState;
@@ -36,31 +35,44 @@ public final class UnusedSignals {
   /** The holders that have left the state and have not returned, by their ids. */
   private final Map<UUID, Holder> gone = new LinkedHashMap<>();
 
-  /** An instance with signals. {@code outer} is the instance that stores it, or its own id. */
-  private record Holder(
-      UUID id, UUID outer, String workflow, @Nullable String key, List<Signal> signals) {
+  private boolean erases;
 
-    static Holder of(InstanceHeader header, List<Signal> signals) {
-      return new Holder(
-          header.id(), header.id(), header.plan.workflow, header.start.key(), signals);
+  /** An instance with signals. {@code stored} is the instance itself, or the one that stores it. */
+  private record Holder(
+      UUID id,
+      InstanceState stored,
+      String workflow,
+      @Nullable String key,
+      List<Signal> signals,
+      boolean isErased) {
+
+    Holder with(List<Signal> rest) {
+      return new Holder(id, stored, workflow, key, rest, isErased);
+    }
+  }
+
+  /**
+   * A signal that no instance will use.
+   *
+   * @param stored the last state of its holder, or of the instance that has stored a stopped holder
+   * @param isErased whether an erasure has removed the holder
+   */
+  public record Unused(
+      RoutedSignal routed, UUID holder, InstanceState stored, String reason, boolean isErased) {
+
+    /** Returns a signal that an instance drops although it goes on. */
+    public static Unused of(InstanceState holder, Signal signal, String reason) {
+      return new Unused(
+          RoutedSignal.from(holder.header, signal), holder.header.id(), holder, reason, false);
     }
 
-    Event event(Signal signal, long now, String reason) {
-      SignalStart start = signal.start();
-      return new Event.SignalChanged(
-          now,
-          start == null ? "" : start.origin().messageId(),
-          signal.sender(),
-          start == null ? "" : start.run().ruleId(),
-          workflow,
-          signal.name(),
-          key,
-          SignalStatus.UNUSED,
-          id,
-          signal.payload(),
-          reason,
-          false,
-          Labels.NONE);
+    /** Only the event of a signal with {@code start} names its message and its rule. */
+    public Event event(long now) {
+      RoutedSignal shown =
+          routed.signal().start() == null
+              ? new RoutedSignal(routed.signal(), "", "", routed.workflow(), routed.key(), 0)
+              : routed;
+      return shown.event(now, SignalStatus.UNUSED, holder, reason);
     }
   }
 
@@ -68,9 +80,9 @@ public final class UnusedSignals {
     this.state = state;
   }
 
-  /** Returns the event of a signal that an instance drops although it goes on. */
-  public static Event event(InstanceHeader holder, Signal signal, long now, String reason) {
-    return Holder.of(holder, List.of()).event(signal, now, reason);
+  /** Sets whether the instances that leave the state from here on are erased. */
+  public void erasing(boolean isErasure) {
+    erases = isErasure;
   }
 
   /** Returns the signals that have left the state with an instance. A dry run passes none on. */
@@ -84,7 +96,7 @@ public final class UnusedSignals {
     Holder holder = Objects.requireNonNull(gone.get(instance));
     Set<Signal> stored = new LinkedHashSet<>(passed);
     List<Signal> rest = holder.signals.stream().filter(it -> !stored.contains(it)).toList();
-    gone.put(instance, new Holder(holder.id, holder.outer, holder.workflow, holder.key, rest));
+    gone.put(instance, holder.with(rest));
   }
 
   /** Notes that this state of an instance is removed or replaced. */
@@ -93,7 +105,16 @@ public final class UnusedSignals {
       return;
     }
     if (!instance.signals.isEmpty()) {
-      gone.put(instance.header.id(), Holder.of(instance.header, instance.signals));
+      InstanceHeader header = instance.header;
+      gone.put(
+          header.id(),
+          new Holder(
+              header.id(),
+              instance,
+              header.plan.workflow,
+              header.start.key(),
+              instance.signals,
+              erases));
     } else if (!gone.isEmpty()) {
       gone.remove(instance.header.id());
     }
@@ -102,7 +123,7 @@ public final class UnusedSignals {
         run ->
             gone.put(
                 run.id(),
-                new Holder(run.id(), instance.header.id(), run.workflow(), null, run.signals())));
+                new Holder(run.id(), instance, run.workflow(), null, run.signals(), erases)));
   }
 
   /** Notes that an instance is stored with this state. */
@@ -123,11 +144,11 @@ public final class UnusedSignals {
   }
 
   /**
-   * Returns the events of the signals that have left the state. Call it at the end of an entry.
+   * Returns the signals that have left the state. Call it at the end of an entry.
    *
    * @param others the other events of the entry
    */
-  public List<Event> takeEvents(List<Event> others) {
+  public List<Unused> take(List<Event> others) {
     if (gone.isEmpty()) {
       return List.of();
     }
@@ -137,19 +158,22 @@ public final class UnusedSignals {
         removed.add(letter.instance());
       }
     }
-    List<Event> events = new ArrayList<>();
+    List<Unused> unused = new ArrayList<>();
     for (Holder holder : gone.values()) {
       // A stopped run can be open again before its outer instance gives it up.
       if (state.instances.slot(holder.id) == null) {
         String reason =
-            removed.contains(holder.outer)
+            removed.contains(holder.stored.header.id())
                 ? "the instance has failed, and coordinate.deadLetterBytesMax has removed its dead"
                     + " letter"
                 : "the instance has ended without using it";
-        holder.signals.forEach(signal -> events.add(holder.event(signal, state.now, reason)));
+        for (Signal signal : holder.signals) {
+          RoutedSignal routed = RoutedSignal.heldBy(holder.workflow, holder.key, signal);
+          unused.add(new Unused(routed, holder.id, holder.stored, reason, holder.isErased));
+        }
       }
     }
     gone.clear();
-    return events;
+    return unused;
   }
 }

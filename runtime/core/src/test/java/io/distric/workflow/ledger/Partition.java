@@ -9,8 +9,11 @@ import io.distric.workflow.outcome.MoveEffect;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An engine with its clock and its worker. Stories use it one after the other, because compiling
@@ -18,17 +21,24 @@ import java.util.function.Consumer;
  */
 final class Partition {
 
-  final PartitionEngine engine;
+  PartitionEngine engine;
   long now = EngineRig.START;
 
   /** The number of the worker's session. */
   int session;
 
   private final Consumer<Applied> observer;
+  private final Plot plot;
   private long index;
+
+  /** The entries since {@link #snapshot}; null if no story has asked for one. */
+  private @Nullable List<Entry> log;
+
+  private byte[] snapshot = new byte[0];
 
   Partition(Plot plot, Consumer<Applied> observer) {
     this.observer = observer;
+    this.plot = plot;
     this.engine = new PartitionEngine(0, plot);
   }
 
@@ -37,6 +47,9 @@ final class Partition {
     Entry entry = new Entry(now, seed, List.of(slots), definitions, List.of(command));
     Applied applied = engine.apply(++index, entry);
     observer.accept(applied);
+    if (log != null) {
+      log.add(entry);
+    }
     return applied;
   }
 
@@ -48,6 +61,23 @@ final class Partition {
     return command instanceof Command.RetryInstance retry
         ? engine.previewRepair(retry, now).effects()
         : List.of();
+  }
+
+  /** Writes the snapshot from which {@link #recover} begins. */
+  byte[] snapshot() {
+    snapshot = EngineRig.snapshot(engine);
+    log = new ArrayList<>();
+    return snapshot;
+  }
+
+  /** Replaces the engine by one that has read the snapshot and the log, as a replica does. */
+  void recover() {
+    List<Entry> entries = Objects.requireNonNull(log);
+    engine = new PartitionEngine(0, plot);
+    load(snapshot);
+    for (int i = 0; i < entries.size(); i++) {
+      var _ = engine.apply(index - entries.size() + i + 1, entries.get(i));
+    }
   }
 
   void load(byte[] snapshot) {

@@ -61,6 +61,14 @@ enum Rule {
   SIGNAL_LOST,
   /** Two waits have taken one signal, which was not repeated after a restart. */
   SIGNAL_USED_TWICE,
+  /** A confirmed request was neither used nor listed, and its sender has not let it be dropped. */
+  REQUEST_LOST,
+  /** A confirmed request was used or listed more than once. */
+  REQUEST_DOUBLED,
+  /** A request with {@code drop} was listed. */
+  DROPPED_REQUEST_LISTED,
+  /** A replica that has read the snapshot and the log has another state. */
+  REPLICA_DIFFERS,
   /** A signal was used while an older one waited. */
   SIGNAL_OVERTAKEN,
   /** One claim has two standing payments with different keys. */

@@ -120,6 +120,10 @@ final class Stories {
     return new Stories(level, level, random -> new Account(random, level));
   }
 
+  static Stories ofOrders(int level) {
+    return new Stories(level, level, Orders::new);
+  }
+
   static Stories ofClaims(int level) {
     return new Stories(level, level, random -> new Claims(random, level));
   }

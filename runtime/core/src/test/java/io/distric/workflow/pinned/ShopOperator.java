@@ -125,7 +125,8 @@ final class ShopOperator {
               signal.key(),
               signal.businessKey(),
               signal.roles(),
-              true);
+              true,
+              null);
       default -> command;
     };
   }

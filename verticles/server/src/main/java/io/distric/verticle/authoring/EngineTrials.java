@@ -11,7 +11,6 @@ import io.distric.dsl.compile.DecisionEvaluator;
 import io.distric.dsl.expand.WorkflowConstants;
 import io.distric.dsl.testing.WorkflowTrials;
 import io.distric.protocol.CatalogValues;
-import io.distric.protocol.ConnectionConditions;
 import io.distric.task.run.TaskRegistry;
 import io.distric.task.run.TaskRunner;
 import io.distric.tracing.Tracing;
@@ -49,7 +48,7 @@ public final class EngineTrials implements WorkflowTrials {
             workflows,
             GuardedWorkflows.of(model),
             ActiveConnections.of(model),
-            CatalogValues.changes(ConnectionConditions.of(model), new TreeMap<>()),
+            CatalogValues.changes(CatalogValues.of(model), new TreeMap<>()),
             signals,
             core,
             new DecisionEvaluator(model, 0),

@@ -183,7 +183,8 @@ record BulkCommands(
         order.sender().name(),
         order.sender().roles(),
         signalKey(order),
-        signal.step());
+        signal.step(),
+        false);
   }
 
   /**

@@ -161,9 +161,9 @@ record OperatorRoutes(InstanceRepairs repairs, InstanceRoutes answers, BlockingR
         Set.of("skip", "complete", "result", "undo", DRY_RUN),
         threads,
         body -> {
-          Retry way = flag(body, "undo") ? undo(body) : repair(body);
+          Retry way = body.flag("undo") ? undo(body) : repair(body);
           RepairAction action = new RepairAction.Continue(way);
-          if (flag(body, DRY_RUN) || dryRun) {
+          if (body.flag(DRY_RUN) || dryRun) {
             return preview(call, id, action, way instanceof Repair ? "a repair" : "an undo");
           }
           Done done = run(call, id, action, accepted);
@@ -187,14 +187,6 @@ record OperatorRoutes(InstanceRepairs repairs, InstanceRoutes answers, BlockingR
           "\"undo\" undoes the whole instance; leave out the step and its result", "undo");
     }
     return new Retry.UndoOnly(false);
-  }
-
-  private static boolean flag(JsonBody body, String name) {
-    if (body.fields().fields().getOrDefault(name, Value.Bool.of(false))
-        instanceof Value.Bool(boolean set)) {
-      return set;
-    }
-    throw RefusedException.badParameter("\"" + name + "\" must be true or false", name);
   }
 
   private static Repair repair(JsonBody body) {
@@ -225,11 +217,11 @@ record OperatorRoutes(InstanceRepairs repairs, InstanceRoutes answers, BlockingR
           "input");
     }
     String input = given == null ? null : new String(body.json("input"), StandardCharsets.UTF_8);
-    var restart = new RepairAction.Restart(input, flag(body, "undo"), flag(body, RESEND_SIGNALS));
-    boolean keepsDetached = flag(body, KEEP_DETACHED);
+    var restart = new RepairAction.Restart(input, body.flag("undo"), body.flag(RESEND_SIGNALS));
+    boolean keepsDetached = body.flag(KEEP_DETACHED);
     Optional<String> signals =
         repairs.lacks().ofRestart(repairs.instances().find(within(call, id)));
-    if (flag(body, DRY_RUN)) {
+    if (body.flag(DRY_RUN)) {
       JsonText effects = preview(call, id, restart, "a restart");
       signals.ifPresent(call.warningsWithoutData()::add);
       return effects;

@@ -47,7 +47,7 @@ record SignalRoutes(
     implements Routes {
 
   private static final int BYTES_MAX = 1 << 20;
-  private static final Set<String> KEYS = Set.of("name", "payload", "step");
+  private static final Set<String> KEYS = Set.of("name", "payload", "step", "drop");
 
   /** Sends a signal to the instance that a request names. */
   @FunctionalInterface
@@ -142,7 +142,8 @@ record SignalRoutes(
             sender.name(),
             sender.roleWords(),
             key,
-            Signals.step(body));
+            Signals.step(body),
+            body.flag("drop"));
     Changed<InstanceRecord> changed = receiver.send(signal);
     String workflow = changed.value().workflow();
     Signals.warnIfUnknown(

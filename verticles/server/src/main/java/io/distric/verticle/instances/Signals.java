@@ -43,6 +43,7 @@ public final class Signals {
    * @param roles roles of the client
    * @param key idempotency key: a repeated signal with this key has no further effect; null: none
    * @param step the name or id of the only wait that may take it, or null
+   * @param drop whether it becomes no dead letter if no step takes it
    */
   public record Signal(
       String name,
@@ -50,7 +51,8 @@ public final class Signals {
       String sender,
       List<String> roles,
       @Nullable String key,
-      @Nullable String step) {}
+      @Nullable String step,
+      boolean drop) {}
 
   /**
    * The receiver that a request names.
@@ -209,7 +211,8 @@ public final class Signals {
             receiver.businessKey(),
             signal.roles(),
             afterRestart,
-            signal.step()));
+            signal.step(),
+            signal.drop()));
   }
 
   /** Returns a warning if the instance that has got a signal was restarted without it. */

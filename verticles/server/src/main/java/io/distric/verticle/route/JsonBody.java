@@ -144,6 +144,15 @@ public record JsonBody(Value.Fields fields) {
         "the body needs \"" + key + "\", a text that is not empty", key);
   }
 
+  /** Returns a boolean, which is false if it is missing. */
+  public boolean flag(String key) {
+    if (fields.fields().getOrDefault(key, Value.Bool.of(false))
+        instanceof Value.Bool(boolean set)) {
+      return set;
+    }
+    throw RefusedException.badParameter("\"" + key + "\" must be true or false", key);
+  }
+
   /** Returns a value as JSON, or an empty object if it is missing. */
   public byte[] json(String key) {
     Value value = fields.fields().get(key);

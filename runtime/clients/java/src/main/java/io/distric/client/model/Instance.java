@@ -94,6 +94,11 @@ public record Instance(JsonMap json) implements View {
     return json.objects("awaited_signals", AwaitedSignal::new);
   }
 
+  /** The first signals that it holds, or an instance around it, and that no step has taken. */
+  public List<JsonMap> waitingSignals() {
+    return json.objects("waiting_signals", it -> it);
+  }
+
   public @Nullable Object input() {
     return json.get("input");
   }

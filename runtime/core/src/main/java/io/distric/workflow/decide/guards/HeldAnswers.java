@@ -5,7 +5,6 @@ import io.distric.workflow.decide.draft.Decision;
 import io.distric.workflow.plan.ChildPlans;
 import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.plan.WorkflowPlan;
-import io.distric.workflow.state.UnusedSignals;
 import io.distric.workflow.state.instance.InstanceState;
 import io.distric.workflow.state.steps.NestedRuns;
 import io.distric.workflow.state.steps.Protection;
@@ -51,19 +50,6 @@ public final class HeldAnswers {
         failed.signals.stream()
             .filter(signal -> repeated.values().stream().noneMatch(it -> answers(signal, it)))
             .toList());
-  }
-
-  /** Adds an event for each answer that a retry has dropped. */
-  public static void report(Decision decision, InstanceState failed, InstanceState retried) {
-    if (!decision.has(EngineFeature.UNUSED_SIGNALS)) {
-      return;
-    }
-    String reason = "a retry repeats the approval that it answers";
-    for (Signal signal : failed.signals) {
-      if (!retried.signals.contains(signal)) {
-        decision.events.add(UnusedSignals.event(failed.header, signal, decision.now(), reason));
-      }
-    }
   }
 
   /** Adds the approvals in a step that have begun, and that each retry begins again. */

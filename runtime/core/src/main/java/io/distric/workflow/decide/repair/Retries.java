@@ -23,6 +23,7 @@ import io.distric.workflow.decide.guards.Guards;
 import io.distric.workflow.decide.guards.HeldAnswers;
 import io.distric.workflow.decide.guards.PendingAuditEntry;
 import io.distric.workflow.decide.guards.Verdict;
+import io.distric.workflow.decide.signals.Strays;
 import io.distric.workflow.outcome.Outcome;
 import io.distric.workflow.plan.DeclaredKey;
 import io.distric.workflow.plan.PlanNode;
@@ -158,7 +159,7 @@ public final class Retries {
       next = repaired(decision, failed, next, repair, retry.requester());
     }
     if (next != null) {
-      HeldAnswers.report(decision, failed, next);
+      new Strays(state, decision).reportDropped(failed, next);
       PendingAuditEntry.add(state.values, decision, failed.header, verdict);
       InstanceState reset =
           rules.retriesOnlyUndos(failed)

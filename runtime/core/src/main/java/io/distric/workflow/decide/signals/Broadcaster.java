@@ -227,8 +227,21 @@ public final class Broadcaster {
   private SignalStatus report(
       Broadcast broadcast, SignalStatus status, @Nullable UUID instance, @Nullable String reason) {
     var _ =
-        decider.decide(it -> it.events.add(broadcast.event(state.now, status, instance, reason)));
+        decider.decide(
+            decision -> {
+              decision.events.add(broadcast.event(state.now, status, instance, reason));
+              if (isLoss(broadcast, status)) {
+                new Strays(state, decision)
+                    .list(broadcast.routed(), broadcast.reach(), status, instance, reason);
+              }
+            });
     firstReason = firstReason == null ? reason : firstReason;
     return status;
+  }
+
+  /** Labels select any number of instances, also none. */
+  private static boolean isLoss(Broadcast broadcast, SignalStatus status) {
+    return status == SignalStatus.REFUSED
+        || (status == SignalStatus.UNMATCHED && broadcast.reach().labels().isEmpty());
   }
 }

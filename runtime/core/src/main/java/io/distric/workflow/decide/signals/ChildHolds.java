@@ -80,7 +80,7 @@ public record ChildHolds(EngineState state) {
 
   void drop(Decision decision, KeptSignals.Kept kept) {
     String why = "the failed child workflow with its key was not continued";
-    RuleSignals.drop(
+    EarlySignals.drop(
         decision, state, kept, kept.routed().event(state.now, SignalStatus.UNUSED, null, why));
   }
 

@@ -105,6 +105,7 @@ public final class Redelivery {
       decision.events.clear();
       decision.answer(impossible(String.valueOf(receipt.reason())));
     } else {
+      new Strays(state, decision).settle(routed, receipt.status(), receipt.instance());
       remove(decision);
     }
   }
@@ -135,12 +136,13 @@ public final class Redelivery {
             .filter(it -> SignalDelivery.isAwaited(state, decision, it, signal))
             .findFirst()
             .orElse(open.getFirst());
-    if (SignalAdmission.refusalAfterRestart(state, receiver, signal) != null) {
+    if (SignalAdmission.isAnswer(state, receiver, signal)) {
       decision.answer(impossible(ANSWER));
       return;
     }
     SignalDelivery.deliver(state, decision, receiver, signal, SignalDelivery.Address.KEY);
     if (publish(decision, lost, receiver)) {
+      new Strays(state, decision).delivered(lost.routed(), receiver);
       remove(decision);
     }
   }

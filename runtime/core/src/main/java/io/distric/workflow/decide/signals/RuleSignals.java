@@ -1,6 +1,5 @@
 package io.distric.workflow.decide.signals;
 
-import io.distric.api.Event;
 import io.distric.api.SignalReceipt;
 import io.distric.api.SignalStatus;
 import io.distric.command.Command.AcceptMessage;
@@ -9,12 +8,9 @@ import io.distric.command.EngineFeature;
 import io.distric.command.MessageSignals;
 import io.distric.command.MessageSignals.RuleSignal;
 import io.distric.command.Reach;
-import io.distric.workflow.decide.draft.Causes;
 import io.distric.workflow.decide.draft.Decider;
 import io.distric.workflow.decide.draft.Decision;
 import io.distric.workflow.decide.draft.Failures;
-import io.distric.workflow.decide.draft.FollowUp;
-import io.distric.workflow.decide.draft.InstanceDraft;
 import io.distric.workflow.decide.effects.WithheldSignals;
 import io.distric.workflow.decide.values.InputChecks;
 import io.distric.workflow.outcome.Outcome;
@@ -25,15 +21,16 @@ import io.distric.workflow.state.instance.InstanceHeader;
 import io.distric.workflow.state.instance.InstanceState;
 import io.distric.workflow.state.instance.Phase;
 import io.distric.workflow.state.messages.Broadcast;
-import io.distric.workflow.state.messages.DedupWindow;
 import io.distric.workflow.state.messages.KeptSignals;
 import io.distric.workflow.state.messages.RestartLinks;
 import io.distric.workflow.state.messages.RoutedSignal;
 import io.distric.workflow.state.messages.UsedKey;
 import io.distric.workflow.state.steps.Signal;
+import io.distric.workflow.state.steps.SignalOrigin;
 import io.distric.workflow.state.steps.SignalStart;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.stream.Stream;
@@ -95,6 +92,15 @@ public final class RuleSignals {
 
   private RoutedSignal routed(AcceptMessage message, RuleSignal sent, List<String> roles) {
     Signal signal = new Signal(sent.name(), sent.payload(), message.client(), roles);
+    if (state.has(EngineFeature.DEAD_REQUESTS)) {
+      String id = message.messageId();
+      signal =
+          signal.from(
+              new SignalOrigin(id, sent.ruleId(), actions.size(), state.now, sent.drop(), false));
+      if (!sent.reach().isBroadcast()) {
+        signal = signal.withId(Signal.idOfMessage(message.client(), id));
+      }
+    }
     Run run = sent.start();
     if (run != null && sent.key() != null) {
       SignalStart start = SignalStart.of(message, run, actions.size());
@@ -145,7 +151,9 @@ public final class RuleSignals {
           return reason;
         }
         kept += routed.bytes();
-      } else if (receiver != null && isFull(decision, receiver, routed)) {
+      } else if (receiver != null
+          && isFull(decision, receiver, routed)
+          && !isNeverAwaited(state, receiver, routed.signal())) {
         return SignalDelivery.noRoom(receiver).message();
       }
     }
@@ -176,12 +184,16 @@ public final class RuleSignals {
         continue;
       }
       int place = state.has(EngineFeature.SIGNAL_ADVICE) ? receipts.size() : 0;
-      if (decider.decide(decision -> last = route(decision, routed, place))
+      if (decider.decide(decision -> conclude(decision, routed, route(decision, routed, place)))
           instanceof Outcome.Rejection(var _, String reason, _)) {
         // An internal error has discarded the decision.
         var _ =
             decider.decide(
-                decision -> last = report(decision, routed, SignalStatus.REFUSED, null, reason));
+                decision ->
+                    conclude(
+                        decision,
+                        routed,
+                        report(decision, routed, SignalStatus.REFUSED, null, reason)));
       }
       SignalReceipt receipt = Objects.requireNonNull(last);
       receipts.add(receipt);
@@ -203,6 +215,10 @@ public final class RuleSignals {
         accepted.starts());
   }
 
+  private void conclude(Decision decision, RoutedSignal routed, SignalReceipt result) {
+    last = new Strays(state, decision).listIfLost(routed, result);
+  }
+
   /**
    * Sends the signals of a repeated message whose receivers were restarted, and returns its
    * receipt.
@@ -214,7 +230,7 @@ public final class RuleSignals {
       SignalReceipt earlier = first.signals().get(i);
       RoutedSignal routed = take(left, earlier);
       if (state.has(EngineFeature.STARTING_SIGNALS)) {
-        String key = routed == null ? null : routed.key();
+        String key = routed == null || isKeptByDefault(routed, earlier) ? null : routed.key();
         PassedSignals.Sought sought =
             new PassedSignals.Sought(key, id(actions.getFirst().routed), i);
         earlier = new PassedSignals(state).locate(earlier, sought);
@@ -229,6 +245,13 @@ public final class RuleSignals {
       }
     }
     return receipt;
+  }
+
+  /** The receipt of such a signal is always up to date. */
+  private boolean isKeptByDefault(RoutedSignal routed, SignalReceipt earlier) {
+    return state.has(EngineFeature.DEAD_REQUESTS)
+        && earlier.status() == SignalStatus.KEPT
+        && routed.signal().start() == null;
   }
 
   /** Removes the action that has led to a result. The rules can have changed since. */
@@ -278,7 +301,11 @@ public final class RuleSignals {
       decision.answer(SignalDelivery.noRoom(receiver));
       return null;
     }
-    return deliver(state, decision, receiver, routed);
+    SignalReceipt receipt = deliver(state, decision, receiver, routed);
+    if (receipt.status() != SignalStatus.REFUSED) {
+      new Strays(state, decision).repeated(receiver, routed.signal());
+    }
+    return receipt;
   }
 
   private boolean isFull(Decision decision, InstanceState receiver, RoutedSignal routed) {
@@ -313,7 +340,10 @@ public final class RuleSignals {
       return receipt;
     }
     if (!waits(routed)) {
-      return report(decision, routed, SignalStatus.UNMATCHED, null, null);
+      SignalReceipt receipt = EarlySignals.keepByDefault(state, decision, routed, keptBytesMax);
+      return receipt == null
+          ? report(decision, routed, SignalStatus.UNMATCHED, null, null)
+          : receipt;
     }
     // The message has passed this check, but its expected receiver may have ended since.
     String noRoom = state.keptSignals.noRoom(routed, 0, keptBytesMax);
@@ -359,83 +389,18 @@ public final class RuleSignals {
   }
 
   /** With {@code once}, signals with {@code keep} wait for the correction of an invalid input. */
-  private static boolean leavesKeyFree(InstanceState instance) {
+  static boolean leavesKeyFree(InstanceState instance) {
     return DeclaredKey.isOnce(instance.header.plan) && UsedKey.isLeftFreeBy(instance);
-  }
-
-  /** Plans {@link #handOver} for instances that open: new ones, and failed ones after a retry. */
-  public static void planHandOvers(Decision decision, EngineState state) {
-    for (InstanceDraft draft : decision.drafts) {
-      // A dead letter that opens only for its undos leaves the signals to its restart.
-      if (state.instances.get(draft.header().high, draft.header().low) == null
-          && state.keptSignals.first(draft.header(), state.findsAnySpelling()) != null
-          && !ChildHolds.opensForUndos(draft)
-          && !(draft.has(EngineFeature.RESTARTS_AFTER_UNDO) && Causes.isCancelled(draft))) {
-        draft.follow(new FollowUp.TakeKept(draft.id()));
-      }
-    }
-  }
-
-  /** Gives an instance the first signal that was kept for it, and plans the next one. */
-  public static void handOver(Decision decision, InstanceState receiver, EngineState state) {
-    KeptSignals kept = state.keptSignals;
-    KeptSignals.Kept first = kept.first(receiver.header, state.findsAnySpelling());
-    if (first == null || leavesKeyFree(receiver)) {
-      return;
-    }
-    if (first.routed().expiresAt() <= decision.now() && first.routed().signal().start() == null) {
-      expire(decision, state, first);
-    } else {
-      decision.change(kept, new KeptSignals.Removed(first));
-      settle(decision, state, first, deliver(state, decision, receiver, first.routed()));
-    }
-    decision.followUps.add(new FollowUp.TakeKept(receiver.header.id()));
-  }
-
-  /** Removes kept signals whose time has passed, except for those with {@code start}. */
-  public static void expireDue(Decision decision, EngineState state) {
-    state.keptSignals.expired(decision.now(), state.limits.timersPerAdvance()).stream()
-        .filter(kept -> kept.routed().signal().start() == null)
-        .forEach(kept -> expire(decision, state, kept));
-  }
-
-  static void expire(Decision decision, EngineState state, KeptSignals.Kept kept) {
-    drop(decision, state, kept, kept.routed().expiry(decision.now()));
-  }
-
-  static void drop(Decision decision, EngineState state, KeptSignals.Kept kept, Event event) {
-    decision.change(state.keptSignals, new KeptSignals.Removed(kept));
-    decision.events.add(event);
-    RoutedSignal routed = kept.routed();
-    // Clients know no status "expired" in a receipt.
-
-    settle(
-        decision,
-        state,
-        kept,
-        new SignalReceipt(
-            routed.workflow(), routed.signal().name(), SignalStatus.UNMATCHED, null, null, null));
-  }
-
-  /** Lets a repetition of the message find out what has become of its kept signal. */
-  private static void settle(
-      Decision decision, EngineState state, KeptSignals.Kept kept, SignalReceipt result) {
-    if (decision.has(EngineFeature.SIGNAL_ADVICE)) {
-      RoutedSignal routed = kept.routed();
-      decision.change(
-          state.dedup,
-          new DedupWindow.Settled(
-              routed.signal().sender(), routed.messageId(), kept.place(), result));
-    }
   }
 
   private static long id(RoutedSignal routed) {
     return Signal.idOfMessage(routed.signal().sender(), routed.messageId());
   }
 
-  private static SignalReceipt deliver(
+  static SignalReceipt deliver(
       EngineState state, Decision decision, InstanceState receiver, RoutedSignal routed) {
-    Signal signal = routed.signal();
+    boolean needsMove = isNeverAwaited(state, receiver, routed.signal());
+    Signal signal = routed.signal().kept(needsMove);
     if (decision.has(EngineFeature.SHOWN_STATE)) {
       signal = signal.withId(id(routed));
     }
@@ -445,9 +410,27 @@ public final class RuleSignals {
       decision.answer(Outcome.Done.DONE);
       return report(decision, routed, SignalStatus.REFUSED, id, reason);
     }
+    if (needsMove) {
+      String reason =
+          String.format(
+              Locale.ROOT,
+              "the instance has version %d of workflow '%s', which never waits for the signal '%s';"
+                  + " move it to a version that does",
+              receiver.header.plan.version,
+              routed.workflow(),
+              signal.name());
+      return report(decision, routed, SignalStatus.KEPT, id, reason);
+    }
     SignalDelivery.link(state, decision, receiver, signal);
     SignalSuccession.link(state, decision, receiver, signal);
     return report(decision, routed, SignalStatus.DELIVERED, id, null);
+  }
+
+  /** A signal with {@code start} passes on to the next instance, which has the newer version. */
+  private static boolean isNeverAwaited(EngineState state, InstanceState receiver, Signal signal) {
+    return signal.origin() != null
+        && signal.start() == null
+        && !new SignalAdmission(receiver, state).awaits(signal);
   }
 
   /** Publishes the event of a signal, before the events of its effects. */

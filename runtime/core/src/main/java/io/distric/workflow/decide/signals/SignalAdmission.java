@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 public final class SignalAdmission {
 
   private final InstanceState receiver;
-  private final Lineage lineage;
+  private final EngineState state;
   private final List<Reachable> waits = new ArrayList<>();
 
   /** The plans of the child workflows. */
@@ -54,7 +54,7 @@ public final class SignalAdmission {
 
   SignalAdmission(InstanceState receiver, EngineState state) {
     this.receiver = receiver;
-    this.lineage = Lineage.of(receiver, state.instances::get);
+    this.state = state;
     addWaits(receiver.header.plan);
     Definitions definitions = state.definitions::get;
     definitions.allChildren(receiver.header.fields).forEach(it -> children.put(it.workflow, it));
@@ -78,8 +78,7 @@ public final class SignalAdmission {
    */
   public static Outcome.@Nullable Rejection refusalAfterRestart(
       EngineState state, InstanceState receiver, Signal signal) {
-    return new SignalAdmission(receiver, state)
-            .named(signal).stream().anyMatch(it -> it.rule().isApproval())
+    return isAnswer(state, receiver, signal)
         ? new Outcome.Rejection(
             Outcome.Reason.NOT_POSSIBLE,
             String.format(
@@ -91,6 +90,21 @@ public final class SignalAdmission {
                 receiver.header.id()),
             Cause.REPEATED_ANSWER)
         : null;
+  }
+
+  /** Returns whether a signal has the name of an approval that an instance can reach. */
+  public static boolean isAnswer(EngineState state, InstanceState receiver, Signal signal) {
+    return new SignalAdmission(receiver, state)
+        .named(signal).stream().anyMatch(it -> it.rule().isApproval());
+  }
+
+  /** Returns whether any wait has the name of a signal. */
+  boolean awaits(Signal signal) {
+    return !named(signal).isEmpty();
+  }
+
+  private Lineage lineage() {
+    return Lineage.of(receiver, state.instances::get);
   }
 
   private void addWaits(WorkflowPlan plan) {
@@ -116,7 +130,7 @@ public final class SignalAdmission {
   Outcome.@Nullable Rejection refusal(Signal signal, WorkflowLanguage language) {
     Requester sender = signal.requester();
     String subject = subject(receiver, signal);
-    String closed = Senders.signal(lineage, sender);
+    String closed = Senders.signal(lineage(), sender);
     if (closed != null) {
       return new Outcome.Rejection(Outcome.Reason.ROLE_MISSING, subject + closed);
     }
@@ -178,7 +192,7 @@ public final class SignalAdmission {
     String closed = closed(wait.plan.workflow, sender, new TreeSet<>());
     return closed != null
         ? closed
-        : Senders.answer(lineage.outermost(), wait.rule(), place(wait), sender);
+        : Senders.answer(lineage().outermost(), wait.rule(), place(wait), sender);
   }
 
   /** After a retry, a sender may answer the same wait again. */
@@ -186,7 +200,7 @@ public final class SignalAdmission {
   private String place(Reachable wait) {
     TaskState task = wait.plan == receiver.header.plan ? receiver.tasks.get(wait.ordinal) : null;
     return task != null && task.stage() == TaskState.Stage.PAUSED
-        ? lineage.place(wait.ordinal)
+        ? lineage().place(wait.ordinal)
         : "";
   }
 

@@ -90,6 +90,7 @@ public record SignalSuccession(
     EngineState state = starts.state();
     List<Signal> left =
         passable(state, ended, state.unusedSignals.leftBy(ended.header.id())).stream()
+            .filter(it -> it.start() != null)
             .filter(it -> forRestart || it.requireStart().stage() != SignalStart.Stage.LAST)
             .toList();
     for (int i = 0; i < left.size(); i++) {
@@ -113,11 +114,11 @@ public record SignalSuccession(
       EngineState state, InstanceState holder, List<Signal> signals) {
     Map<String, Boolean> byName = new TreeMap<>();
     return signals.stream()
-        .filter(it -> it.start() != null)
+        .filter(it -> it.start() != null || it.isKept())
         .filter(
             it ->
                 byName.computeIfAbsent(
-                    it.name(), _ -> SignalAdmission.refusalAfterRestart(state, holder, it) == null))
+                    it.name(), _ -> !SignalAdmission.isAnswer(state, holder, it)))
         .toList();
   }
 
@@ -127,7 +128,7 @@ public record SignalSuccession(
     Signal first = signals.getFirst().with(start.with(withVersion(starts.state(), start.run())));
     List<Signal> behind = signals.stream().skip(1).map(Signal::passed).toList();
     rejectIf(
-        decision, starts.start(decision, RoutedSignal.from(ended.header, first, 0), behind, turn));
+        decision, starts.start(decision, RoutedSignal.from(ended.header, first), behind, turn));
   }
 
   /**
@@ -164,7 +165,7 @@ public record SignalSuccession(
   private RoutedSignal leaving(EngineState state, Signal signal) {
     SignalStart start = signal.passed().requireStart();
     return RoutedSignal.from(
-        ended.header, signal.with(start.with(withVersion(state, start.run()))), 0);
+        ended.header, signal.with(start.with(withVersion(state, start.run()))));
   }
 
   /** Gives a signal to the owner of its key. Without an owner, it waits for the restart. */
@@ -175,7 +176,7 @@ public record SignalSuccession(
     if (receiver == null) {
       starts.keepForRestart(decision, routed);
     } else if (state.instances.slot(receiver.header.id()) == null) {
-      rejectIf(decision, starts.keepIn(decision, receiver, routed.signal()));
+      rejectIf(decision, StartingSignals.keepIn(state, decision, receiver, routed.signal()));
     } else {
       SignalDelivery.deliver(
           state, decision, receiver, routed.signal(), SignalDelivery.Address.KEY);
@@ -210,13 +211,19 @@ public record SignalSuccession(
     }
   }
 
-  /** Publishes the receiver of a signal that has passed on. Has no effect for other signals. */
+  /** Publishes the receiver of a signal that has passed on or was kept. Ignores other signals. */
   static void arrived(EngineState state, Decision decision, InstanceState receiver, Signal signal) {
     if (signal.hasPassed()) {
-      RoutedSignal routed = RoutedSignal.from(receiver.header, signal, 0);
+      RoutedSignal routed = RoutedSignal.from(receiver.header, signal);
       var _ =
           RuleSignals.report(decision, routed, SignalStatus.DELIVERED, receiver.header.id(), null);
       link(state, decision, receiver, signal);
+    } else if (signal.isKept()) {
+      RoutedSignal routed = RoutedSignal.from(receiver.header, signal);
+      var _ =
+          RuleSignals.report(decision, routed, SignalStatus.DELIVERED, receiver.header.id(), null);
+      new Strays(state, decision).settle(routed, SignalStatus.DELIVERED, receiver.header.id());
+      SignalDelivery.link(state, decision, receiver, signal);
     }
   }
 

@@ -77,7 +77,7 @@ public record StartingSignals(EngineState state, Headers headers) {
     RoutedSignal routed = withKeyOfStart(sent);
     InstanceState failed = deadLetter(routed);
     if (failed != null) {
-      String refusal = keepIn(decision, failed, routed.signal());
+      String refusal = keepIn(state, decision, failed, routed.signal());
       SignalStatus status = refusal == null ? SignalStatus.KEPT : SignalStatus.REFUSED;
       return RuleSignals.report(decision, routed, status, failed.header.id(), refusal);
     }
@@ -130,10 +130,11 @@ public record StartingSignals(EngineState state, Headers headers) {
   }
 
   /** Adds a signal to those of a dead letter. Returns why that is not possible, or null. */
-  @Nullable String keepIn(Decision decision, InstanceState failed, Signal signal) {
+  static @Nullable String keepIn(
+      EngineState state, Decision decision, InstanceState failed, Signal signal) {
     String refusal =
         SignalDelivery.hasRoom(state, failed, signal)
-            ? refusal(decision, failed, signal)
+            ? refusal(state, decision, failed, signal)
             : SignalDelivery.noRoom(failed).message();
     if (refusal == null) {
       List<Signal> all =
@@ -163,7 +164,7 @@ public record StartingSignals(EngineState state, Headers headers) {
     if (kept.routed().signal().start() != null
         && state.keptSignals.contains(kept)
         && decider.decide(it -> afterWait(it, kept)) != Outcome.Done.DONE) {
-      var _ = decider.decide(it -> RuleSignals.expire(it, state, kept));
+      var _ = decider.decide(it -> EarlySignals.expire(it, state, kept));
     }
   }
 
@@ -223,7 +224,7 @@ public record StartingSignals(EngineState state, Headers headers) {
     InstanceHeader header = headers.of(state, context, message, newId(context, message), use.plan);
     InstanceState empty = Decision.trial(context, state.instances).draft(header).toState();
     String refusal = new Guards(context).start(header, message, run).refusal();
-    refusal = refusal == null ? refusal(decision, empty, signal) : refusal;
+    refusal = refusal == null ? refusal(state, decision, empty, signal) : refusal;
     if (refusal == null) {
       InstanceDraft instance = decision.draft(header);
       instance.keep(signal.with(withNextKey(start)));
@@ -251,7 +252,8 @@ public record StartingSignals(EngineState state, Headers headers) {
         : start.with(start.run().with(Field.START_KEY, StartKeys.joined(key, "")));
   }
 
-  private @Nullable String refusal(Decision decision, InstanceState receiver, Signal signal) {
+  private static @Nullable String refusal(
+      EngineState state, Decision decision, InstanceState receiver, Signal signal) {
     SignalAdmission admission = new SignalAdmission(receiver, state);
     Outcome.Rejection refusal = admission.refusal(signal, decision.context().language());
     if (refusal == null) {

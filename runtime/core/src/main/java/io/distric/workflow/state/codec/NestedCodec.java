@@ -17,6 +17,7 @@ import io.distric.workflow.state.steps.FailedElements;
 import io.distric.workflow.state.steps.NestedRuns;
 import io.distric.workflow.state.steps.PastAttempt;
 import io.distric.workflow.state.steps.Signal;
+import io.distric.workflow.state.steps.SignalOrigin;
 import io.distric.workflow.state.steps.SignalStart;
 import io.distric.workflow.state.steps.StoppedRun;
 import io.distric.workflow.state.steps.StoppedRuns;
@@ -62,6 +63,9 @@ public final class NestedCodec {
 
   /** Precedes the id of a signal, which follows its roles. No role is empty. */
   private static final String SIGNAL_ID = "\n\n";
+
+  /** Follows the id of a signal that has an origin. */
+  private static final String WITH_ORIGIN = "+";
 
   /** Flag of a step for {@link NestedRuns#isReduced}. */
   private static final int REDUCED = 1;
@@ -112,14 +116,18 @@ public final class NestedCodec {
     out.bytes(signal.payload());
     StringBuilder sender = new StringBuilder(signal.sender());
     signal.roles().forEach(role -> sender.append('\n').append(role));
-    if (signal.id() != Signal.NO_ID) {
-      sender.append(SIGNAL_ID).append(signal.id());
+    SignalOrigin origin = signal.origin();
+    if (signal.id() != Signal.NO_ID || origin != null) {
+      sender.append(SIGNAL_ID).append(signal.id()).append(origin == null ? "" : WITH_ORIGIN);
     }
     SignalStart start = signal.start();
     // A second mark after the id announces the start.
     out.text(sender + (start == null ? "" : SIGNAL_ID));
     if (start != null) {
       start.writeTo(out);
+    }
+    if (origin != null) {
+      origin.writeTo(out);
     }
   }
 
@@ -129,10 +137,13 @@ public final class NestedCodec {
     String[] parts = in.text().split(SIGNAL_ID, 3);
     List<String> sender = List.of(parts[0].split("\n", -1));
     try {
-      long id = parts.length == 1 ? Signal.NO_ID : Long.parseLong(parts[1]);
+      long id =
+          parts.length == 1 ? Signal.NO_ID : Long.parseLong(parts[1].replace(WITH_ORIGIN, ""));
       SignalStart start = parts.length == 3 ? SignalStart.readFrom(in) : null;
+      SignalOrigin origin =
+          parts.length > 1 && parts[1].endsWith(WITH_ORIGIN) ? SignalOrigin.readFrom(in) : null;
       return new Signal(
-          name, payload, sender.getFirst(), sender.subList(1, sender.size()), id, start);
+          name, payload, sender.getFirst(), sender.subList(1, sender.size()), id, start, origin);
     } catch (NumberFormatException _) {
       throw in.damaged("the id of a signal is no number");
     }

@@ -55,7 +55,7 @@ public final class DedupWindow implements StatePart<DedupWindow.Change> {
   private long bytes;
 
   /** A change of the window. A {@link DedupRecord} is added, and hides older ones with its key. */
-  sealed interface Change permits DedupRecord, Erased, Resent, Settled {}
+  sealed interface Change permits DedupRecord, Erased, Resent, Settled, Changed {}
 
   /** A repeated message has sent signals to restarts, and so has another receipt. */
   public record Resent(String client, String messageId, Outcome.Accepted receipt)
@@ -68,6 +68,19 @@ public final class DedupWindow implements StatePart<DedupWindow.Change> {
    */
   public record Settled(String client, String messageId, int place, SignalReceipt signal)
       implements Change {}
+
+  /** The signal at a place in the receipt of a message has another result, whatever it had. */
+  public record Changed(String client, String messageId, int place, SignalReceipt signal)
+      implements Change {
+
+    private Outcome.Accepted appliedTo(Outcome.Accepted receipt) {
+      // After the window, another message can have the id.
+      boolean fits =
+          place < receipt.signals().size()
+              && receipt.signals().get(place).name().equals(signal.name());
+      return fits ? receipt.withSignal(place, signal) : receipt;
+    }
+  }
 
   /**
    * Records lose their values, but still recognize repetitions.
@@ -147,6 +160,7 @@ public final class DedupWindow implements StatePart<DedupWindow.Change> {
       case DedupRecord added -> add(0, added);
       case Erased(List<UUID> ids) -> ids.forEach(this::erase);
       case Resent it -> amend(it.client, it.messageId, _ -> it.receipt);
+      case Changed it -> amend(it.client, it.messageId, it::appliedTo);
       case Settled it ->
           amend(it.client, it.messageId, receipt -> settled(receipt, it.place, it.signal));
     }

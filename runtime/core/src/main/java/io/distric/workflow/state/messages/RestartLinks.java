@@ -17,6 +17,7 @@ public record RestartLinks(DedupWindow dedup) {
   private static final String RESTART = SentSignal.client("\nrestart");
   private static final String RECEIVER = SentSignal.client("\nreceiver");
   private static final String OUTERMOST = SentSignal.client("\noutermost");
+  private static final String AGAIN = SentSignal.client("\nagain");
 
   /** Returns the record that leads from an ended instance to its restart. */
   public static DedupRecord toRestart(UUID ended, UUID started, long now) {
@@ -33,6 +34,16 @@ public record RestartLinks(DedupWindow dedup) {
   /** Returns the record that leads from a signal with {@code start} to its latest receiver. */
   public static DedupRecord toReceiver(long signal, int place, UUID receiver, long now) {
     return link(RECEIVER, signal + "\n" + place, receiver, now);
+  }
+
+  /** Returns the record that a repetition or an operator has given a signal to an instance. */
+  public static DedupRecord toNewReceiver(UUID outermost, long signal, long now) {
+    return link(AGAIN, outermost + "\n" + signal, outermost, now);
+  }
+
+  /** Returns whether there is the record of {@link #toNewReceiver}. */
+  public boolean hasGotAgain(UUID outermost, long signal) {
+    return follow(AGAIN, outermost + "\n" + signal).isPresent();
   }
 
   /** Returns the latest receiver of a signal that has passed on. */

@@ -8,6 +8,7 @@ import io.distric.command.Reach;
 import io.distric.workflow.state.codec.NestedCodec;
 import io.distric.workflow.state.instance.InstanceHeader;
 import io.distric.workflow.state.steps.Signal;
+import io.distric.workflow.state.steps.SignalOrigin;
 import io.distric.workflow.state.steps.SignalStart;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -30,16 +31,22 @@ public record RoutedSignal(
   /** Estimated memory of the objects and index entries of a kept signal, in bytes. */
   private static final long OVERHEAD = 600;
 
-  /** Returns a signal with {@code start} on its way from an instance to another with its key. */
-  public static RoutedSignal from(InstanceHeader holder, Signal signal, long expiresAt) {
-    SignalStart start = signal.requireStart();
-    return new RoutedSignal(
-        signal,
-        start.origin().messageId(),
-        start.run().ruleId(),
-        holder.plan.workflow,
-        holder.start.key(),
-        expiresAt);
+  /** Returns a signal on its way from an instance to another with its key. */
+  public static RoutedSignal from(InstanceHeader holder, Signal signal) {
+    return heldBy(holder.plan.workflow, holder.start.key(), signal);
+  }
+
+  /** Returns a signal that an instance holds. Its message and rule are empty if it has none. */
+  public static RoutedSignal heldBy(String workflow, @Nullable String key, Signal signal) {
+    SignalOrigin origin = signal.origin();
+    SignalStart start = signal.start();
+    if (start != null) {
+      return new RoutedSignal(
+          signal, start.origin().messageId(), start.run().ruleId(), workflow, key, 0);
+    }
+    return origin == null
+        ? new RoutedSignal(signal, "", "", workflow, key, 0)
+        : new RoutedSignal(signal, origin.messageId(), origin.ruleId(), workflow, key, 0);
   }
 
   public RoutedSignal with(Signal other) {

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param roles roles of this client
  * @param id lets the sender follow its {@code SignalProgress}; {@link #NO_ID} if it has none
  * @param start null unless a rule has sent it with {@code start}
+ * @param origin null if it has arrived below engine level 13
  */
 public record Signal(
     String name,
@@ -21,7 +22,8 @@ public record Signal(
     String sender,
     List<String> roles,
     long id,
-    @Nullable SignalStart start) {
+    @Nullable SignalStart start,
+    @Nullable SignalOrigin origin) {
 
   /** The id of a signal that no request can wait for. */
   public static final long NO_ID = 0;
@@ -36,7 +38,7 @@ public record Signal(
 
   /** Creates a signal that starts nothing. */
   public Signal(String name, byte[] payload, String sender, List<String> roles, long id) {
-    this(name, payload, sender, roles, id, null);
+    this(name, payload, sender, roles, id, null, null);
   }
 
   /** Creates a signal without an id. */
@@ -55,11 +57,30 @@ public record Signal(
   }
 
   public Signal withId(long other) {
-    return new Signal(name, payload, sender, roles, other, start);
+    return new Signal(name, payload, sender, roles, other, start, origin);
   }
 
   public Signal with(SignalStart other) {
-    return new Signal(name, payload, sender, roles, id, other);
+    return new Signal(name, payload, sender, roles, id, other, origin);
+  }
+
+  public Signal from(SignalOrigin other) {
+    return new Signal(name, payload, sender, roles, id, start, other);
+  }
+
+  /** Sets {@link SignalOrigin#kept}. */
+  public Signal kept(boolean waits) {
+    return origin == null ? this : from(origin.kept(waits));
+  }
+
+  /** See {@link SignalOrigin#kept}. */
+  public boolean isKept() {
+    return origin != null && origin.kept();
+  }
+
+  /** Returns whether its sender lets it be dropped if no step takes it. */
+  public boolean mayBeDropped() {
+    return origin != null && origin.drop();
   }
 
   /** Returns the start of a signal that has one. */
@@ -67,11 +88,9 @@ public record Signal(
     return Objects.requireNonNull(start, "the signal has no start");
   }
 
-  /**
-   * Returns a signal with {@code start} on its way to an instance that its receipt does not name.
-   */
+  /** Returns the signal on its way to an instance that its receipt does not name. */
   public Signal passed() {
-    return with(requireStart().at(SignalStart.Stage.PASSED));
+    return start == null ? this : with(start.at(SignalStart.Stage.PASSED));
   }
 
   public boolean hasPassed() {
@@ -85,6 +104,9 @@ public record Signal(
 
   /** Returns the estimated memory in bytes. */
   public long bytes() {
-    return OVERHEAD + payload.length + (start == null ? 0 : start.bytes());
+    return OVERHEAD
+        + payload.length
+        + (start == null ? 0 : start.bytes())
+        + (origin == null ? 0 : origin.bytes());
   }
 }

@@ -54,9 +54,9 @@ public final class InstanceRecords {
     if (failed == null) {
       return Optional.empty();
     }
-    InstanceRecord record =
-        of(new Lineage(List.of(failed)), Status.FAILED, null, DeadLetter.endedAt(failed), null);
-    return Optional.of(EffectLists.addTo(record, failed, _ -> null));
+    Lineage alone = new Lineage(List.of(failed));
+    InstanceRecord record = of(alone, Status.FAILED, null, DeadLetter.endedAt(failed), null);
+    return Optional.of(EffectLists.addTo(WaitingSignals.addTo(record, alone), failed, _ -> null));
   }
 
   private static InstanceRecord withLaterSteps(InstanceRecord record, InstanceState open) {
@@ -67,7 +67,8 @@ public final class InstanceRecords {
   /** Converts an open instance. */
   public static InstanceRecord ofOpen(Lineage lineage, @Nullable LimitReasons limits) {
     InstanceState open = lineage.instance();
-    return EffectLists.addStranded(of(lineage, open.status(), null, 0, limits, true), open.effects);
+    InstanceRecord record = of(lineage, open.status(), null, 0, limits, true);
+    return EffectLists.addStranded(WaitingSignals.addTo(record, lineage), open.effects);
   }
 
   /**

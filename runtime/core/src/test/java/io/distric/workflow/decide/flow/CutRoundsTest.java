@@ -206,7 +206,15 @@ final class CutRoundsTest {
 
   private Command signal(String name) {
     return new Command.SendSignal(
-        world.instance(), name, TestWorld.json("{'n':30}"), "ann", name, null, List.of(), false);
+        world.instance(),
+        name,
+        TestWorld.json("{'n':30}"),
+        "ann",
+        name,
+        null,
+        List.of(),
+        false,
+        null);
   }
 
   /** Returns the sum, the fate of the payment, and the uncounted effects. */

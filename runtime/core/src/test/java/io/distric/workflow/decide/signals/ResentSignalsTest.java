@@ -230,7 +230,8 @@ final class ResentSignalsTest {
         "k",
         "L",
         List.of("finance"),
-        afterRestart);
+        afterRestart,
+        null);
   }
 
   private UUID receiver(Command message) {

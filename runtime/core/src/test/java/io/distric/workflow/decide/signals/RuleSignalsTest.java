@@ -210,16 +210,20 @@ final class RuleSignalsTest {
   @Test
   void shouldRefuseAMessageForAnInstanceWithTooManyUnusedSignals() {
     // given
-    rig.start("o1");
-    rig.send(
+    SignalRig later =
+        new SignalRig(
+            "workflow main { wait a: signal(\"shipped\")  wait b: signal(\"other\") after a }");
+    later.start("o1");
+    later.send(
         Collections.nCopies(Signal.KEPT_MAX, signal("other", "o1", "{}", 0))
             .toArray(RuleSignal[]::new));
 
     // when
-    Applied refused = rig.send(signal("other", "o1", "{}", 0));
+    Applied refused = later.send(signal("other", "o1", "{}", 0));
 
     // then
     assertEquals(Outcome.Reason.OVERLOADED, EngineRig.refusal(refused));
-    assertEquals(List.of("delivered"), statuses(rig.send(signal("shipped", "o1", "{}", 0))));
+    assertEquals(List.of("refused"), statuses(later.send(signal("unknown", "o1", "{}", 0))));
+    assertEquals(List.of("delivered"), statuses(later.send(signal("shipped", "o1", "{}", 0))));
   }
 }

@@ -9,6 +9,7 @@ import io.distric.verticle.cli.session.AnswerJson;
 import io.distric.verticle.cli.session.ItemList;
 import io.distric.verticle.cli.session.OutputOption;
 import io.distric.verticle.cli.session.Terminal;
+import io.vertx.core.json.Json;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
@@ -104,6 +105,7 @@ record WhyReport(Terminal terminal, OutputOption output, Client client) {
     }
     printWaiting(terminal, withoutLaterSteps(new JsonArray(tasks), item));
     printNestedWaits(terminal, item);
+    printWaitingSignals(terminal, instance);
     late.ifPresent(terminal::print);
     tasks.forEach(task -> printUnclear(instance, task, past));
     for (JsonObject fault : faults) {
@@ -215,6 +217,23 @@ record WhyReport(Terminal terminal, OutputOption output, Client client) {
       if (event != null) {
         terminal.print("task '%s' waits for %s".formatted(task.getString(STEP), event));
       }
+    }
+  }
+
+  /** Prints the signals that an instance holds, and that no step has taken. */
+  static void printWaitingSignals(Terminal terminal, JsonObject instance) {
+    List<JsonObject> signals = objects(instance, "waiting_signals");
+    for (JsonObject signal : signals) {
+      String payload =
+          signal.containsKey("payload") ? ": " + Json.encode(signal.getValue("payload")) : "";
+      terminal.print(
+          VisibleText.of(
+              "no step has taken the signal '%s' from '%s'%s"
+                  .formatted(signal.getString("name"), signal.getString("sender"), payload)));
+    }
+    int more = instance.getInteger("waiting_signal_count", 0) - signals.size();
+    if (more > 0) {
+      terminal.print("further signals that wait: " + more);
     }
   }
 

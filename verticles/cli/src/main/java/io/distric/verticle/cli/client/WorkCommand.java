@@ -437,6 +437,8 @@ public final class WorkCommand implements CliCommand {
             "stranded_effects",
             "nested_waits",
             "troubles",
+            "waiting_signals",
+            "waiting_signal_count",
             "later_steps")
         .forEach(item::remove);
     if (answer instanceof Task) {
@@ -462,6 +464,7 @@ public final class WorkCommand implements CliCommand {
       WhyReport.printNestedWaits(terminal, AnswerJson.of(answer));
     }
     if (answer instanceof Instance instance) {
+      WhyReport.printWaitingSignals(terminal, AnswerJson.of(instance));
       WhyReport.printTroubles(terminal, AnswerJson.of(instance));
       StandingEffectText.print(terminal, instance);
       StandingEffectText.printStranded(terminal, instance);

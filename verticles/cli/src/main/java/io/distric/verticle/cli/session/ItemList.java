@@ -38,10 +38,11 @@ public final class ItemList {
     }
   }
 
-  /** Returns a printer for instances that also shows their open waits. */
+  /** Returns a printer for instances that also shows their open waits and waiting signals. */
   public ItemList withWaits() {
     return new ItemList(
-        Stream.concat(fields.stream(), Stream.of("awaited_signals")).toArray(String[]::new));
+        Stream.concat(fields.stream(), Stream.of("awaited_signals", "waiting_signals"))
+            .toArray(String[]::new));
   }
 
   /** Returns the reason of an end as {@code --end-reason} takes it. */
@@ -76,6 +77,12 @@ public final class ItemList {
           .map(it -> waitText((JsonObject) it))
           .distinct()
           .collect(Collectors.joining("; "));
+    }
+    if (field.equals("waiting_signals") && value instanceof JsonArray signals) {
+      return signals.stream()
+          .map(it -> ((JsonObject) it).getString("name"))
+          .distinct()
+          .collect(Collectors.joining(", "));
     }
     return Objects.toString(value, "-");
   }
