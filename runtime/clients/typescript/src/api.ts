@@ -657,6 +657,74 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/dead-letters/requests": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Lists the confirmed signals, cancellations, starts and input that nothing has used, the newest first */
+        get: operations["listDeadRequests"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/dead-letters/requests/deliver": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Delivers signals, cancellations, starts and input from the dead letters again */
+        post: operations["deliverDeadRequests"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/dead-letters/requests/discard": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Removes signals, cancellations, starts and input from the dead letters */
+        post: operations["discardDeadRequests"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/dead-letters/requests/{id}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Returns a signal, cancellation, start or input from the dead letters, with its whole content */
+        get: operations["getDeadRequest"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/tasks": {
         parameters: {
             query?: never;
@@ -2510,10 +2578,10 @@ export interface components {
             refused?: number;
             /**
              * Format: uuid
-             * @description the instance that got or refused the signal
+             * @description the instance that got, keeps or refused the signal
              */
             workflow_instance_id: string | null;
-            /** @description why the signal was refused first, or which label has no valid value; otherwise absent */
+            /** @description why the signal was refused first, why its instance cannot use it, or which label has no valid value; otherwise absent */
             reason?: string;
         };
         Receipt: {
@@ -3285,6 +3353,13 @@ export interface components {
             paused?: components["schemas"]["InstancePause"];
             /** @description the signals for which its own steps wait */
             awaited_signals?: components["schemas"]["AwaitedSignal"][];
+            /**
+             * Format: int32
+             * @description number of the signals that it and the instances around it hold, and that no step has taken; absent if there are none
+             */
+            waiting_signal_count?: number;
+            /** @description the first of these signals */
+            waiting_signals?: components["schemas"]["WaitingSignal"][];
             /** @description any JSON value */
             input: unknown;
             /** @description any JSON value */
@@ -3794,6 +3869,22 @@ export interface components {
              */
             until: string | null;
         };
+        WaitingSignal: {
+            name: string;
+            /** @description the client that has sent it */
+            sender: string;
+            /**
+             * Format: date-time
+             * @description absent if it has arrived below engine level 13
+             */
+            received_at?: string;
+            /** @description present with received_at if a rule has sent it */
+            message_id?: string;
+            /** @description present with message_id */
+            rule_id?: string;
+            /** @description any JSON value; absent if it has more than 1 KiB */
+            payload?: unknown;
+        };
         PastAttempt: {
             task_definition_id: string;
             /** Format: int32 */
@@ -3825,6 +3916,8 @@ export interface components {
             name: string;
             /** @description any JSON value, the result of the step; default: {} */
             payload?: unknown;
+            /** @description true: if no step takes the signal, it is dropped and becomes no dead letter */
+            drop?: boolean;
             /** @description the name of a step of this very instance, or a wait_id. Only this wait takes the signal. If it is not open, the status is 409, and the signal is not buffered */
             step?: string;
         };
@@ -3947,6 +4040,96 @@ export interface components {
         };
         DeadLetterCauses: {
             causes: components["schemas"]["DeadLetterCause"][];
+            /** @description the dead letters that are not instances; empty with other filters than workflow, error_code and business_key */
+            request_causes?: components["schemas"]["DeadRequestCause"][];
+        };
+        DeadRequestCause: {
+            /** @description signal, cancellation, start or input */
+            kind: string;
+            error_code: string;
+            workflow_id?: string;
+            rule_id?: string;
+            signal?: string;
+            /** @description the source or endpoint of input */
+            client?: string;
+            /** Format: int32 */
+            count: number;
+            /** Format: date-time */
+            first_failed_at: string;
+            /** Format: date-time */
+            last_failed_at: string;
+            /** @description the reason of the newest one */
+            message: string;
+        };
+        DeadRequestPage: {
+            requests: components["schemas"]["DeadRequest"][];
+            next: string | null;
+        };
+        /** @description A confirmed request that nothing has used. A list leaves out content above 1 KiB. */
+        DeadRequest: {
+            /** Format: uuid */
+            id: string;
+            /** @description signal, cancellation, start or input */
+            kind: string;
+            /** Format: date-time */
+            failed_at: string;
+            error: components["schemas"]["Failure"];
+            /** @description false if it can only be discarded, such as the answer to an approval */
+            deliverable: boolean;
+            /** @description the client, source or endpoint that has sent it */
+            client?: string;
+            message_id?: string;
+            rule_id?: string;
+            workflow_id?: string;
+            business_key?: string;
+            /**
+             * Format: uuid
+             * @description the instance that has refused a signal or left it unused, or that has used the key of a start
+             */
+            workflow_instance_id?: string;
+            signal?: string;
+            labels?: {
+                [key: string]: string;
+            };
+            /** @description the place of input, such as kafka/orders/3/17 or /hooks/shop/2 */
+            origin?: string;
+            /**
+             * Format: int64
+             * @description stands for so many signals or cancellations that were only counted
+             */
+            unlisted?: number;
+            /**
+             * Format: int32
+             * @description length of the content in bytes
+             */
+            size?: number;
+            /** @description the payload of a signal, or the input of a start */
+            payload?: unknown;
+            /** @description the message for which a rule has made the start; not in lists */
+            message?: unknown;
+            /** @description input that is UTF-8 */
+            text?: string;
+            /** @description other input */
+            base64?: string;
+            content_type?: string;
+            headers?: {
+                [key: string]: string;
+            };
+        };
+        DeadRequestIds: {
+            ids: string[];
+        };
+        DeadRequestResults: {
+            results: components["schemas"]["DeadRequestResult"][];
+            /** @description place of the changes in the log */
+            position: string;
+        };
+        DeadRequestResult: {
+            /** Format: uuid */
+            id: string;
+            /** @enum {string} */
+            status: "done" | "refused";
+            error?: components["schemas"]["Failure"];
         };
         CountsOverTime: {
             /**
@@ -4014,6 +4197,8 @@ export interface components {
         };
         DeadLetterCause: {
             workflow_id: string;
+            /** @description always instance */
+            kind?: string;
             /** @description the innermost step that failed; empty if none did, for example after a deadline */
             task_definition_id: string;
             error_code: string;
@@ -4052,6 +4237,8 @@ export interface components {
             /** Format: int64 */
             workflow_version: number;
             business_key?: string;
+            /** @description always instance */
+            kind?: string;
             /** @description the step of the instance that failed */
             task_definition_id: string;
             /** @description the step inside its loops, blocks and children that failed, or else the same */
@@ -6762,6 +6949,131 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["OperationResults"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    listDeadRequests: {
+        parameters: {
+            query?: {
+                /** @description only of this kind */
+                kind?: "signal" | "cancellation" | "start" | "input";
+                /** @description only of this workflow */
+                workflow?: components["parameters"]["InWorkflow"];
+                /** @description only with this error code */
+                error_code?: components["parameters"]["FailedCode"];
+                /** @description only with this business key */
+                business_key?: components["parameters"]["FailedKey"];
+                /** @description only of this rule */
+                rule?: string;
+                /** @description only signals with this name */
+                signal?: string;
+                /** @description only of the message with this id */
+                message_id?: string;
+                /** @description only those that name this instance */
+                workflow_instance_id?: string;
+                /** @description only from this client, source or endpoint */
+                client?: string;
+                /** @description true: in the order to deliver them in */
+                oldest_first?: boolean;
+                /** @description maximum number of rows in a page */
+                limit?: components["parameters"]["Limit"];
+                /** @description value of next in the previous page */
+                cursor?: components["parameters"]["Cursor"];
+                /** @description position of a receipt or of the answer to a command: the answer includes this change, at any coordinator */
+                position?: components["parameters"]["Position"];
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description A page */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["DeadRequestPage"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    deliverDeadRequests: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["DeadRequestIds"];
+            };
+        };
+        responses: {
+            /** @description A result for each id, the oldest first */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["DeadRequestResults"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    discardDeadRequests: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["DeadRequestIds"];
+            };
+        };
+        responses: {
+            /** @description A result for each id, the oldest first */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["DeadRequestResults"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    getDeadRequest: {
+        parameters: {
+            query?: {
+                /** @description position of a receipt or of the answer to a command: the answer includes this change, at any coordinator */
+                position?: components["parameters"]["Position"];
+            };
+            header?: never;
+            path: {
+                /** @description id of the dead letter */
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The dead letter */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["DeadRequest"];
                 };
             };
             default: components["responses"]["Problem"];

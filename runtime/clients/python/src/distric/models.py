@@ -131,6 +131,7 @@ class DeadLetter(TypedDict):
     workflow_id: str
     workflow_version: int
     business_key: NotRequired[str]
+    kind: NotRequired[str]
     task_definition_id: str
     innermost_step: NotRequired[str]
     error: Failure
@@ -141,6 +142,7 @@ class DeadLetter(TypedDict):
 
 class DeadLetterCause(TypedDict):
     workflow_id: str
+    kind: NotRequired[str]
     task_definition_id: str
     error_code: str
     count: int
@@ -153,6 +155,37 @@ class DeadLetterCause(TypedDict):
     advice: NotRequired[str]
     advice_kind: NotRequired[str]
     message: str
+
+
+class DeadRequest(TypedDict):
+    id: str
+    kind: str
+    failed_at: str
+    error: Failure
+    deliverable: bool
+    client: NotRequired[str]
+    message_id: NotRequired[str]
+    rule_id: NotRequired[str]
+    workflow_id: NotRequired[str]
+    business_key: NotRequired[str]
+    workflow_instance_id: NotRequired[str]
+    signal: NotRequired[str]
+    labels: NotRequired[dict[str, str]]
+    origin: NotRequired[str]
+    unlisted: NotRequired[int]
+    size: NotRequired[int]
+    payload: NotRequired[Any]
+    message: NotRequired[Any]
+    text: NotRequired[str]
+    base64: NotRequired[str]
+    content_type: NotRequired[str]
+    headers: NotRequired[dict[str, str]]
+
+
+class DeadRequestResult(TypedDict):
+    id: str
+    status: Literal['done', 'refused']
+    error: NotRequired[Failure]
 
 
 class Diagnostic(TypedDict):
@@ -253,6 +286,8 @@ class Instance(TypedDict):
     waiting_for: NotRequired[str]
     paused: NotRequired[InstancePause]
     awaited_signals: NotRequired[list[AwaitedSignal]]
+    waiting_signal_count: NotRequired[int]
+    waiting_signals: NotRequired[list[WaitingSignal]]
     input: Any
     output: Any
     error: Failure | None
@@ -601,6 +636,15 @@ class UpgradeEntry(TypedDict):
     message: str
     remedy: str
     accepted: bool
+
+
+class WaitingSignal(TypedDict):
+    name: str
+    sender: str
+    received_at: NotRequired[str]
+    message_id: NotRequired[str]
+    rule_id: NotRequired[str]
+    payload: NotRequired[Any]
 
 
 class WorkflowGraph(TypedDict):
