@@ -1,7 +1,7 @@
 export type { components, operations, paths } from "./api.js";
 export type { BulkActions, BulkStartOptions, BulkWaitOptions } from "./client/bulk-actions.js";
 export { type ApplyOptions, Client, type RequestOptions, type RunOptions } from "./client/client.js";
-export type { DeadLetterFilter, DeadLetters } from "./client/dead-letters.js";
+export type { DeadLetterFilter, DeadLetters, DeadRequestFilter } from "./client/dead-letters.js";
 export type { EventStream, Gap, StreamEvent, Subscription } from "./client/events.js";
 export type {
   AcceptOptions,

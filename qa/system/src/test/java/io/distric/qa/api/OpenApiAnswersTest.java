@@ -106,6 +106,10 @@ final class OpenApiAnswersTest {
       200 DELETE /api/v1/tables/blocked/rows
       200 GET /api/v1/dead-letters
       200 GET /api/v1/dead-letters/instances
+      200 GET /api/v1/dead-letters/requests
+      404 GET /api/v1/dead-letters/requests/FAILED
+      200 POST /api/v1/dead-letters/requests/deliver {"ids": ["FAILED"]}
+      200 POST /api/v1/dead-letters/requests/discard {"ids": ["FAILED"]}
       200 POST /api/v1/instances/FAILED/retry/dry-run
       200 POST /api/v1/instances/FAILED/restart {"input": {}, "dry_run": true}
       200 POST /api/v1/dead-letters/retry {"instances": ["FAILED"]}

@@ -28,6 +28,9 @@ enum Limit {
   MESSAGES_IN_FLIGHT("ingest.inflightBytesMax"),
   MESSAGE_COUNT_IN_FLIGHT("ingest.inflightMax"),
   REPLAYS("messages of a replay on a node, at most 64 MiB"),
+  // These two only decide about new entries. A lower value deletes none.
+  STRAY_SIGNALS("coordinate.straySignalBytesMax"),
+  DEAD_INPUT("coordinate.deadInputBytesMax"),
   QUEUE_AGE("ingest.queueAgeMax"),
   FOLDER_AWAY("replica.folderAwayMax"),
   JOURNAL_FILES("journal.segmentBytes"),

@@ -114,7 +114,8 @@ final class OnceTest {
     var _ = instance(place(node, "t", 2));
 
     assertHas(node.get("/metrics").body(), "other_input=\"default\",workflow=\"order\"}");
-    assertHas(output(node, "doctor"), "'once' has skipped starts of 'order' that");
+    assertHas(output(node, "doctor"), "of the kind 'start'");
+    assertHas(output(node, "dead-letter show --kind start --business-key t -o json"), "\"n\":2");
   }
 
   @Test

@@ -94,6 +94,7 @@ final class StatePartTest {
 
     // then
     Stream.of(SnapshotSection.values())
+        .filter(section -> section != SnapshotSection.REFUSED_RECORDS) // only below level 13
         .forEach(section -> assertTrue(view.part(section).size() > 0, section + " is empty"));
     ByteArrayOutputStream after = new ByteArrayOutputStream();
     view.writeTo(after);
