@@ -115,8 +115,17 @@ export class DeadLetters {
     return this.#changeRequests("discard", ids, options);
   }
 
-  async #changeRequests(verb: string, ids: readonly string[], { signal }: CallOptions): Promise<Schemas["DeadRequestResult"][]> {
-    const request: Request = { method: "POST", path: `/dead-letters/requests/${verb}`, body: json({ ids }, "ids"), signal };
+  async #changeRequests(
+    verb: string,
+    ids: readonly string[],
+    { signal }: CallOptions,
+  ): Promise<Schemas["DeadRequestResult"][]> {
+    const request: Request = {
+      method: "POST",
+      path: `/dead-letters/requests/${verb}`,
+      body: json({ ids }, "ids"),
+      signal,
+    };
     return wholeChanges((await this.#transport.call<Schemas["DeadRequestResults"]>(request)).results);
   }
 

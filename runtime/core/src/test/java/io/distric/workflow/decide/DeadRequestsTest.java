@@ -39,7 +39,7 @@ final class DeadRequestsTest {
       workflow main { key input.id with { once: 1h }  steps { task pay: bank.pay { n: input.n } } }
       workflow quiet { key input.id with { once: 1h, other_input: "skip" }  steps { task t: a.b } }
       workflow outer {
-        steps { workflow start: main { id: input.id, n: input.n } with { detach: true } }
+        steps { workflow start: main { id: input.id, n: input.n } with { detached: true } }
       }
       workflow order {
         key input.id
