@@ -26,6 +26,7 @@ final class DeadRequestsNodeTest {
   private static final String RULES =
       """
       endpoints:
+        # intended: R512
         - {name: shop, verify: 'bearer(secret("token"))', each: body(), id: event, key: id}
       rules:
         - id: placed
@@ -89,7 +90,7 @@ final class DeadRequestsNodeTest {
     // when
     for (String selector : List.of("order ann", "invoice ann", "order ann-late")) {
       String[] parts = selector.split(" ", -1);
-      run("erase --workflow %s --business-key %s --yes".formatted(parts[0], parts[1]), eraser);
+      run("erase --workflow %s --business-key %s".formatted(parts[0], parts[1]), eraser);
     }
 
     // then
