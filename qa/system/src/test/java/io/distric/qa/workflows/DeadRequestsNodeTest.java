@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.distric.verticle.cli.Console;
 import io.distric.qa.fixtures.LocalCluster;
 import io.distric.qa.fixtures.LocalNode;
+import io.distric.verticle.cli.Console;
 import io.vertx.core.json.JsonObject;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
@@ -59,7 +59,8 @@ final class DeadRequestsNodeTest {
     node.close();
     start(RULES.replace("id: event", "id: number"));
     assertEquals(List.of("start", "signal", "input"), column("kind"));
-    assertHas(run("doctor"), "1 of the kind 'input', 1 of the kind 'signal', 1 of the kind 'start'");
+    assertHas(
+        run("doctor"), "1 of the kind 'input', 1 of the kind 'signal', 1 of the kind 'start'");
     assertHas(run("dead-letter list"), "input_differs", "unmatched", "/hooks/shop");
     List<String> ids = column("id");
     assertHas(run("dead-letter show " + ids.get(1)), "\"amount\" : 4711", "\"invoice\"");
@@ -107,13 +108,15 @@ final class DeadRequestsNodeTest {
     // given
     start(RULES);
     fill("a");
-    String support = run("token create s --role viewer --hide-data").lines().findFirst().orElseThrow();
+    String support =
+        run("token create s --role viewer --hide-data").lines().findFirst().orElseThrow();
     String billing =
         run("token create b --role operator --workflow invoice").lines().findFirst().orElseThrow();
     String ids = String.join(" ", column("id"));
 
     // when
-    String hidden = get(LIST, support).body() + get(LIST + "/" + column("id").get(1), support).body();
+    String hidden =
+        get(LIST, support).body() + get(LIST + "/" + column("id").get(1), support).body();
     String forbidden = run("dead-letter discard " + ids, support);
     String limited = run("dead-letter discard " + ids, billing);
 

@@ -3,10 +3,10 @@ package io.distric.workflow.decide;
 import static io.distric.workflow.EngineRig.bytes;
 import static io.distric.workflow.decide.StartRig.MINUTE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.distric.workflow.TestWorld;
 import io.distric.command.Command;
 import io.distric.command.FieldChanges;
 import io.distric.command.Labels;
@@ -17,6 +17,7 @@ import io.distric.command.RefusedRecord;
 import io.distric.command.RefusedRecord.InvalidInput;
 import io.distric.command.TaggedFields;
 import io.distric.workflow.EngineRig;
+import io.distric.workflow.TestWorld;
 import io.distric.workflow.outcome.Outcome;
 import io.distric.workflow.state.AgeLimits;
 import io.distric.workflow.state.requests.DeadRequest;
@@ -35,12 +36,8 @@ final class DeadRequestsTest {
       rule quiet { when q is present  run quiet { id: id, n: q } }
       rule opened { when open is present  run order { id: open } }
       rule asked { when ask is present  run claim { id: ask } }
-      rule outer { when inner is present  run outer { id: id, n: inner } }
       workflow main { key input.id with { once: 1h }  steps { task pay: bank.pay { n: input.n } } }
       workflow quiet { key input.id with { once: 1h, other_input: "skip" }  steps { task t: a.b } }
-      workflow outer {
-        steps { workflow start: main { id: input.id, n: input.n } with { detached: true } }
-      }
       workflow order {
         key input.id
         steps { wait paid: signal("paid")  task ship: shop.ship { n: paid.result.n } }
@@ -52,6 +49,7 @@ final class DeadRequestsTest {
       """;
 
   private final StartRig rig = new StartRig(TEXT);
+  private TaggedFields fields = TaggedFields.NONE;
   private int messages;
 
   @Test
@@ -61,7 +59,7 @@ final class DeadRequestsTest {
     rig.send("{'id':'a','q':1}");
 
     // when
-    List.of("'n':80", "'n':90", "'n':90", "'q':2", "'inner':70")
+    List.of("'n':80", "'n':90", "'n':90", "'q':2", "'n':70")
         .forEach(rest -> rig.send("{'id':'a'," + rest + "}"));
 
     // then
@@ -70,6 +68,28 @@ final class DeadRequestsTest {
     assertEquals("{\"id\":\"a\",\"n\":90}", EngineRig.text(start.input()));
     assertEquals(
         new RequestContent.Address("client", "m3", "placed", "main", "a", owner), start.address());
+  }
+
+  @Test
+  void shouldListADetachedStartWithAnotherInput() {
+    // given
+    TestWorld world =
+        new TestWorld(
+            """
+            workflow order { key input.id with { once: 1h }  steps { task pay: bank.pay } }
+            workflow main { steps { foreach each: n in input.all {
+              workflow o: order { id: "a", n: n } with { detached: true }
+            } } }
+            """);
+
+    // when
+    world.start("{'all':[10,10,900]}");
+
+    // then
+    assertEquals("completed", world.status());
+    assertEquals(
+        List.of("input_differs"),
+        world.rig.engine.deadRequests().all().values().stream().map(DeadRequest::code).toList());
   }
 
   @Test
@@ -139,6 +159,21 @@ final class DeadRequestsTest {
     assertRefused(Outcome.Reason.NOT_POSSIBLE, "answers an approval", outcome);
     rig.assertRequests();
     assertEquals("signal unmatched", shown());
+  }
+
+  @Test
+  void shouldLetNoInputFromTheDeadLettersAnswerAnApproval() {
+    // given
+    rig.send("{'ask':'k'}");
+    fields = TaggedFields.NONE.with(TaggedFields.Field.DELIVERED_AGAIN, "");
+
+    // when
+    signal("approve", "claim", Reach.ONE);
+
+    // then
+    rig.assertRequests();
+    assertEquals("signal refused", shown());
+    assertFalse(all().getFirst().content().isDeliverable());
   }
 
   @Test
@@ -213,7 +248,7 @@ final class DeadRequestsTest {
             FieldChanges.NONE,
             List.of(),
             List.of(),
-            signals.addTo(TaggedFields.NONE)));
+            signals.addTo(fields)));
   }
 
   private static Command input(String id) {

@@ -80,12 +80,15 @@ public final class Broadcaster {
   }
 
   /** Visits the first instances of a new broadcast, and stores the rest. */
-  SignalReceipt begin(Broadcast broadcast) {
+  SignalReceipt begin(Broadcast broadcast, boolean mayAnswer) {
     reached = 0;
     refused = 0;
     firstReason = null;
     RoutedSignal routed = broadcast.routed();
-    SignalStatus status = firstStep(broadcast);
+    SignalStatus status =
+        mayAnswer || !isAnswer(broadcast)
+            ? firstStep(broadcast)
+            : report(broadcast, SignalStatus.REFUSED, null, Redelivery.ANSWER);
     return new SignalReceipt(
         routed.workflow(),
         routed.signal().name(),
@@ -93,6 +96,14 @@ public final class Broadcaster {
         null,
         firstReason == null ? null : Failures.shortened(firstReason, REASON_CHARS_MAX),
         new SignalReceipt.Counts(broadcast.reach().cancels(), reached, refused));
+  }
+
+  /** Asks the newest instances, which all belong to one workflow. */
+  private boolean isAnswer(Broadcast broadcast) {
+    return !broadcast.reach().labels().isEmpty()
+        && candidates(broadcast, READ_MAX).stream()
+            .map(header -> Objects.requireNonNull(state.instances.get(header.id())))
+            .anyMatch(it -> SignalAdmission.isAnswer(state, it, broadcast.routed().signal()));
   }
 
   private SignalStatus firstStep(Broadcast broadcast) {

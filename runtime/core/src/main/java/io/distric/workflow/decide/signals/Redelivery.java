@@ -25,7 +25,7 @@ import java.util.UUID;
  */
 public final class Redelivery {
 
-  private static final String ANSWER =
+  static final String ANSWER =
       "it answers an approval, and its sender may not have seen what the instance asks today;"
           + " discard it, and let the approver answer again";
 

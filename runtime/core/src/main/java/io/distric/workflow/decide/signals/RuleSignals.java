@@ -8,6 +8,7 @@ import io.distric.command.EngineFeature;
 import io.distric.command.MessageSignals;
 import io.distric.command.MessageSignals.RuleSignal;
 import io.distric.command.Reach;
+import io.distric.command.TaggedFields;
 import io.distric.workflow.decide.draft.Decider;
 import io.distric.workflow.decide.draft.Decision;
 import io.distric.workflow.decide.draft.Failures;
@@ -57,6 +58,9 @@ public final class RuleSignals {
 
   private final long keptBytesMax;
 
+  /** False for input from the dead letters, whose sender may have seen an earlier question. */
+  private final boolean mayAnswer;
+
   /** The instances that the signals have started. */
   private final List<InstanceHeader> created = new ArrayList<>(0);
 
@@ -74,6 +78,7 @@ public final class RuleSignals {
     }
     this.firstStarted = state.nextSequence;
     this.keptBytesMax = sent.keptBytesMax();
+    this.mayAnswer = message.fields().text(TaggedFields.Field.DELIVERED_AGAIN) == null;
   }
 
   /** Returns the signals of a message, or null if it has none. */
@@ -180,7 +185,7 @@ public final class RuleSignals {
     for (Action action : actions) {
       RoutedSignal routed = action.routed;
       if (action.reach.isBroadcast()) {
-        receipts.add(broadcasts.begin(broadcast(action)));
+        receipts.add(broadcasts.begin(broadcast(action), mayAnswer));
         continue;
       }
       int place = state.has(EngineFeature.SIGNAL_ADVICE) ? receipts.size() : 0;
@@ -331,6 +336,12 @@ public final class RuleSignals {
 
   private SignalReceipt route(Decision decision, RoutedSignal routed, int place) {
     InstanceState receiver = receiver(decision, routed);
+    if (receiver != null
+        && !mayAnswer
+        && SignalAdmission.isAnswer(state, receiver, routed.signal())) {
+      return report(
+          decision, routed, SignalStatus.REFUSED, receiver.header.id(), Redelivery.ANSWER);
+    }
     if (receiver != null) {
       return deliver(state, decision, receiver, routed);
     }
