@@ -111,7 +111,7 @@ final class DeadRequestsNodeTest {
     String support =
         run("token create s --role viewer --hide-data").lines().findFirst().orElseThrow();
     String billing =
-        run("token create b --role operator --workflow invoice").lines().findFirst().orElseThrow();
+        run("token create b --role operator --workflows invoice").lines().findFirst().orElseThrow();
     String ids = String.join(" ", column("id"));
 
     // when
