@@ -63,7 +63,7 @@ enum Inheritance {
       evaluate: stalenessMax
       facts: latenessMax
       coordinate: queueMax openInstancesMax dedupWindow keepDeadLetters
-      coordinate: deadLetterRetention purgeWithin defaultKeys
+      coordinate: deadLetterRetention straySignalRetention purgeWithin defaultKeys
       execute: capacity instances isolatedJars isolatedTasks isolatedBytesMax isolationRequired
       execute: isolatedCommands timeout resultBytesMax httpPrivateAllowed mailHostName labels
       execute: privateHosts
