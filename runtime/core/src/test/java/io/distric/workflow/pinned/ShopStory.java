@@ -8,6 +8,7 @@ import io.distric.command.EngineFeature;
 import io.distric.command.Entry;
 import io.distric.command.EntryCodec;
 import io.distric.command.LogLines;
+import io.distric.command.TaggedFields;
 import io.distric.dsl.ast.Locality;
 import io.distric.protocol.Assignment;
 import io.distric.protocol.AttemptId;
@@ -96,7 +97,7 @@ final class ShopStory {
         fingerprint.add(EngineRig.snapshot(engine));
       }
       if (i % ENTRIES_PER_SNAPSHOT == 0 && takesWork()) {
-        fingerprint.add(EngineRig.open(engine));
+        fingerprint.add(EngineRig.open(engine).stream().map(ShopStory::released).toList());
       }
     }
   }
@@ -186,6 +187,14 @@ final class ShopStory {
       fingerprint.add(released(engine.previewRepair(retry, now)));
       fingerprint.add(engine.forNewStart(retry.instance()));
     }
+  }
+
+  /** A list is no decision, so it can show the signals that wait. The snapshots cover them. */
+  private static InstanceRecord released(InstanceRecord open) {
+    return open.with(
+        open.fields()
+            .without(TaggedFields.Field.WAITING_SIGNALS)
+            .without(TaggedFields.Field.WAITING_SIGNAL_COUNT));
   }
 
   /** A dry run is no decision, so it can warn of more than it did in the release. */

@@ -64,6 +64,19 @@ public final class WorkCommand implements CliCommand {
       "output filter data --idempotency-key --from --to --limit --cursor --reason --now"
           + " ARGUMENTS";
 
+  /** The fields that are not printed in the table of an instance. */
+  private static final List<String> BELOW_TABLE =
+      List.of(
+          "tasks",
+          "standing_effects",
+          "uncounted_effects",
+          "stranded_effects",
+          "nested_waits",
+          "troubles",
+          "waiting_signals",
+          "waiting_signal_count",
+          "later_steps");
+
   private static final ItemList INSTANCE_COLUMNS =
       new ItemList(
           "workflow_instance_id",
@@ -430,17 +443,7 @@ public final class WorkCommand implements CliCommand {
     }
     JsonArray tasks = item.getJsonArray("tasks");
     boolean hasNested = NestedInstances.areIn(item);
-    item.remove("tasks");
-    List.of(
-            "standing_effects",
-            "uncounted_effects",
-            "stranded_effects",
-            "nested_waits",
-            "troubles",
-            "waiting_signals",
-            "waiting_signal_count",
-            "later_steps")
-        .forEach(item::remove);
+    BELOW_TABLE.forEach(item::remove);
     if (answer instanceof Task) {
       List.of("log", "log_dropped", "past_attempts").forEach(item::remove);
     }
