@@ -152,17 +152,19 @@ final class SignalAdviceTest {
     String instance = open("loan", "b");
     Payer payer = new Payer("message", "b", instance);
     assertEquals("interrupted wait 0", payer.pay(13));
-    assertEquals("unused resend_new_id", payer.pay(20));
+    assertEquals("pending wait", payer.pay(20));
+    assertEquals("unused resend_new_id", send("paid", "nobody", 20, "stray"));
     assertEquals("pending wait", send("early", "b", 30, "kept"));
 
     // when
     api.run(0, api.admin, "instance retry " + instance + " --skip unlucky");
 
     // then
-    assertEquals("used done 43", send("early", "b", 30, "kept"));
-    assertEquals("used done 43", payer.pay(13));
-    assertEquals("unused resend_new_id", payer.pay(20));
-    assertEquals("used done 63", send("paid", "b", 20, "another"));
+    assertEquals("used done 63", send("early", "b", 30, "kept"));
+    assertEquals("used done 63", payer.pay(13));
+    assertEquals("used done 63", payer.pay(20));
+    assertEquals("unused resend_new_id", send("paid", "nobody", 20, "stray"));
+    assertEquals("used done 83", send("paid", "b", 20, "another"));
   }
 
   @Test

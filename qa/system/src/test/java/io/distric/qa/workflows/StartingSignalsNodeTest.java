@@ -160,7 +160,7 @@ final class StartingSignalsNodeTest {
           () ->
               get(node, "/api/v1/cluster/findings")
                   .body()
-                  .contains("1 signals with 'start' were dropped"));
+                  .contains("1 of the kind 'signal'"));
       JsonObject tried =
           signal(post(node, "catalog/trial", key(node, "admin"), "{\"message\": " + put(4) + "}"));
       assertEquals(JsonObject.of("first", 4), tried.getJsonObject("start"));
