@@ -16,6 +16,7 @@ public final class BehaviourChanges {
     changes.addAll(HostChanges.in(model));
     changes.addAll(ApprovalChanges.in(model));
     changes.addAll(MessageChanges.in(model));
+    changes.addAll(SignalChanges.in(model));
     changes.addAll(WindowChanges.in(model));
     changes.addAll(WorkflowDefaults.in(model));
     changes.addAll(EndingChanges.in(model));
