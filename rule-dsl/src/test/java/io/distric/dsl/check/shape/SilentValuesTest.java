@@ -62,7 +62,8 @@ final class SilentValuesTest {
           R378 | cancel plain with { labels: { customer: %s } }   | "{{who}}"     | who
           R345 | signal invoice.paid with { key: %s }             | id            | "inv-${id}"
           R345 | cancel invoice with { key: "%s${id}" }           | inv_          | inv-
-          R344 | signal dunning.paid with { key: id%s }           | ~~            | , keep: 1d
+          R344 | signal dunning.paid with { key: id%s }           | , drop: true  | ~~
+          R344 | signal dunning.paid with { key: id, drop: true%s } | ~~          | , keep: 1d
           R250 | reply { v: list[%s] }                            | 1.5           | 1
           R250 | reply { v: list[%s] }                            | true          | name
           R250 | let n = -1  reply { v: list[%s] }                | n             | LAST

@@ -1,6 +1,7 @@
 package io.distric.dsl.check.workflow.flow;
 
 import io.distric.dsl.ast.Step;
+import io.distric.dsl.expand.ReadPaths;
 import io.distric.dsl.order.Unnamed;
 import io.distric.dsl.source.DiagnosticCode;
 import java.util.ArrayList;
@@ -8,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Finds the waits for which the name of a signal does not tell which one its sender means. */
 final class AnswerSlips {
@@ -71,13 +73,15 @@ final class AnswerSlips {
       checkRules(wait);
     } else if (wait.at.source instanceof Step.Wait) {
       // A child workflow has an instance.id of its own, to which a service can send its answer.
-      checkParallel(wait);
+      checkLoops(wait);
     }
   }
 
-  private void checkParallel(Reached wait) {
+  private void checkLoops(Reached wait) {
+    boolean canBeLate = goesOnAfterTimeout(wait);
     for (FlowStep owner : wait.at.owners()) {
-      if (owner.source instanceof Step.Foreach loop && loop.parallel().orElse(1) > 1) {
+      if (owner.source instanceof Step.Foreach loop
+          && (canBeLate || loop.parallel().orElse(1) > 1)) {
         slips.add(
             DiagnosticCode.SIGNAL_OF_ANOTHER_ELEMENT,
             wait.at,
@@ -87,7 +91,32 @@ final class AnswerSlips {
                 .formatted(wait.at.id(), loop.as()));
         return;
       }
+      if (canBeLate && owner.source instanceof Step.Repeat loop && asksAnew(owner, loop, wait.at)) {
+        slips.add(
+            DiagnosticCode.SIGNAL_OF_ANOTHER_ELEMENT,
+            wait.at,
+            "%s can take a late signal that was meant for an earlier round of '%s'"
+                .formatted(wait.name(), loop.id()),
+            "send the round with the request, and compare it, as in where: %s.result.round == %s.round"
+                .formatted(wait.at.id(), loop.id()));
+        return;
+      }
     }
+  }
+
+  private boolean goesOnAfterTimeout(Reached wait) {
+    return wait.source.timesOut()
+        && wait.source.optional()
+        && flow.steps.stream()
+            .filter(it -> it.endsWorkflow() && it.source.condition().isEmpty())
+            .noneMatch(it -> isTimeoutOf(it.parent, wait.at));
+  }
+
+  /** A loop that the signal ends, such as that of reminders, asks one question in all rounds. */
+  private boolean asksAnew(FlowStep owner, Step.Repeat loop, FlowStep wait) {
+    return ReadPaths.of(loop.until()).stream().noneMatch(it -> it.head().equals(wait.id()))
+        && flow.steps.stream()
+            .anyMatch(it -> owner.contains(it) && it.hasEffect() && wait.follows(it));
   }
 
   private void checkRules(Reached wait) {
@@ -122,8 +151,12 @@ final class AnswerSlips {
   /** The block {@code on timeout} has not begun while its wait is open. */
   private static boolean isAfterTimeout(FlowStep step, FlowStep wait) {
     FlowStep around = step.parent;
-    return around != null
-        && ((Unnamed.TIMEOUT.marks(around.source) && around.source.after().contains(wait.id()))
-            || isAfterTimeout(around, wait));
+    return around != null && (isTimeoutOf(around, wait) || isAfterTimeout(around, wait));
+  }
+
+  private static boolean isTimeoutOf(@Nullable FlowStep block, FlowStep wait) {
+    return block != null
+        && Unnamed.TIMEOUT.marks(block.source)
+        && block.source.after().contains(wait.id());
   }
 }

@@ -213,7 +213,10 @@ public record KeyChecker(
 
   /** A signal matters for a failed instance if it stops steps, which a retry would continue. */
   private void checkKeep(Effect.Signal signal) {
-    if (signal.key().isEmpty() || signal.keep().isPresent() || signal.computedKeep().isPresent()) {
+    if (!signal.drop()
+        || signal.key().isEmpty()
+        || signal.keep().isPresent()
+        || signal.computedKeep().isPresent()) {
       return;
     }
     declared.workflow(signal.workflow()).stream()
@@ -228,7 +231,8 @@ public record KeyChecker(
                     signal.span(),
                     "an instance of '%s' that has failed misses the signal '%s', and a retry goes on with the steps of '%s'"
                         .formatted(signal.workflow(), signal.name(), wait.id()),
-                    "add keep with the time that a repair can take, as in keep: 3d"));
+                    "remove drop, or add keep with the time that a repair can take, as in keep:"
+                        + " 3d"));
   }
 
   private static boolean canFail(List<Step> steps) {

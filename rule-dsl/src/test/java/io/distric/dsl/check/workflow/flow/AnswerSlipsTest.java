@@ -24,6 +24,10 @@ final class AnswerSlipsTest {
           """
           R841 | foreach f: x in input.xs with { parallel: %s } { wait a: signal("ok") } | 2 | 1
           R841 | foreach f: x in input.xs with { parallel: 2 } { wait a: signal("ok") %s } | '' | with { where: a.result.id == x }
+          R841 | foreach f: x in input.xs { wait a: signal("ok") with { timeout: 1h%s } } | , optional: true | ''
+          R841 | foreach f: x in input.xs { wait a: signal("ok") with { timeout: 1h, optional: true%s } } | '' | , where: a.result.id == x
+          R841 | steps { foreach f: x in input.xs { wait a: signal("ok") with { timeout: 1h } on timeout { %s } } } | continue | fail late: "late"
+          R841 | repeat r: until %s with { max: 5 } { task t: x.y wait a: signal("ok") after t with { timeout: 1h, optional: true } } | r.round == 3 | a.status == "completed"
           R842 | key input.id with { once: 1d } foreach f: x in input.xs { wait a: approval("sent") %s } | ROLES | with { separate: true, payload: { "id?": "int" }, where: a.result.id == x }
           """)
   void shouldWarnOfAnAmbiguousSignal(String code, String steps, String wrong, String right) {
