@@ -82,6 +82,7 @@ public sealed interface Expectation {
    * @param payload expected payload; the signal may have other fields too
    * @param key expected business key; empty: any, but the signal must have one, or labels
    * @param labels expected labels of the receivers; the signal may have others too
+   * @param unused whether it must become a dead letter. A client or a mock can have sent it then
    */
   record Signal(
       String workflow,
@@ -89,6 +90,7 @@ public sealed interface Expectation {
       List<Expr.Entry> payload,
       Optional<Expr> key,
       List<Expr.Entry> labels,
+      boolean unused,
       Span span)
       implements Expectation {
     public Signal {
@@ -98,10 +100,10 @@ public sealed interface Expectation {
   }
 
   /**
-   * A rule cancelled the instances of a workflow. The key and the labels are as in a {@link
-   * Signal}.
+   * A rule cancelled the instances of a workflow. The other components are as in a {@link Signal}.
    */
-  record Cancel(String workflow, Optional<Expr> key, List<Expr.Entry> labels, Span span)
+  record Cancel(
+      String workflow, Optional<Expr> key, List<Expr.Entry> labels, boolean unused, Span span)
       implements Expectation {
     public Cancel {
       labels = List.copyOf(labels);

@@ -130,8 +130,26 @@ public record Test(
           together, span);
     }
 
-    /** Returns a request of an operator, without a pause. */
-    public static Given of(Direct.Operation operation) {
+    /** Returns a copy with another direct request. */
+    public Given with(Direct other) {
+      return new Given(
+          schema,
+          endpoint,
+          message,
+          after,
+          times,
+          roles,
+          sender,
+          Optional.of(other),
+          refused,
+          step,
+          id,
+          together,
+          span);
+    }
+
+    /** Returns a direct request without fields and without a pause. */
+    public static Given of(Direct request) {
       Expr.MapOf empty = new Expr.MapOf(List.of(), Span.NONE);
       Optional<String> none = Optional.empty();
       return new Given(
@@ -142,7 +160,7 @@ public record Test(
           1,
           List.of(),
           none,
-          Optional.of(operation),
+          Optional.of(request),
           false,
           none,
           none,

@@ -104,6 +104,8 @@ public final class Vocabulary {
           new Word("key", "The business key of the instance."),
           new Word("step", "In `given signal`: the open wait that the signal answers."),
           new Word("refused", "In `given`. `true`: the start or the signal must be refused."),
+          new Word(
+              "unused", "In `expect`. `true`: no instance uses it, so it becomes a dead letter."),
           new Word("takes", "In `mock`: the simulated time until the answer, such as `5m`."),
           new Word("id", "In `given`: the id of the message. A repetition with it has no effect."),
           new Word(

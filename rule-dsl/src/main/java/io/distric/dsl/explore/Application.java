@@ -50,7 +50,7 @@ final class Application {
     for (Workflow workflow : model.workflows()) {
       workflows.put(workflow.id(), workflow);
       for (Step step : workflow.allSteps()) {
-        if (step instanceof Step.Wait wait && wait.signal().isPresent()) {
+        if (step instanceof Step.Wait wait) {
           waits.put(workflow.id() + "." + wait.id(), wait);
         } else if (step instanceof Step.Detached start) {
           detached.add(start.workflow());
@@ -146,7 +146,29 @@ final class Application {
 
   /** Returns the step of a run if it waits for a signal. */
   Optional<Step.Wait> signalWait(StepRun step) {
+    return pause(step).filter(it -> it.signal().isPresent());
+  }
+
+  /** Returns the step of a run if it waits for a signal or a time. */
+  Optional<Step.Wait> pause(StepRun step) {
     return Optional.ofNullable(waits.get(step.name()));
+  }
+
+  /** Returns the waits of a workflow and of its children. */
+  List<Step.Wait> waits(String workflow) {
+    return WorkflowCalls.waits(workflow, this::workflow).toList();
+  }
+
+  /** Returns whether a rule sends a signal with {@code drop}. */
+  boolean drops(String workflow, String name) {
+    return model.rules().stream()
+        .flatMap(it -> Effect.parts(it.effects()).stream())
+        .anyMatch(
+            it ->
+                it instanceof Effect.Signal signal
+                    && signal.drop()
+                    && signal.workflow().equals(workflow)
+                    && signal.name().equals(name));
   }
 
   boolean isApproval(Matches.Signal signal) {

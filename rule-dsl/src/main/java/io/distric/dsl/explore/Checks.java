@@ -27,7 +27,7 @@ record Checks(Application application, Repetitions repetitions) {
               case Change.Raced change -> repetitions.check(experiment, change);
               case Change.Spoiled change -> InvalidValues.check(application, experiment, change);
               case Change.Unavailable change -> fragile(experiment, change);
-              case Change.Other _ -> List.<Harm>of();
+              case Change.Other _, Change.Untimely _ -> List.<Harm>of();
             });
     harms.addAll(repetitions.checkAny(experiment));
     harms.addAll(new Bookings(application, experiment).harms());
@@ -150,6 +150,7 @@ record Checks(Application application, Repetitions repetitions) {
       case Change.Unavailable it ->
           "give task '%s' a retry, and let the steps that depend on it wait for it"
               .formatted(it.task());
+      case Change.Untimely _ -> "handle this order of events";
       case Change.Other it -> it.advice();
     };
   }

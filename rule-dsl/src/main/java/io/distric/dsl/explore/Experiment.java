@@ -1,5 +1,6 @@
 package io.distric.dsl.explore;
 
+import io.distric.dsl.testing.WorkflowTrials.Unused;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -31,6 +32,13 @@ record Experiment(
 
     /** One call of a task gets a temporary error. */
     record Unavailable(String task, int call) implements Change {}
+
+    /**
+     * A signal comes early, late or once more.
+     *
+     * @param name empty for a cancellation
+     */
+    record Untimely(String workflow, String name) implements Change {}
 
     /** A disturbance for which no check needs the reference. */
     record Other(Trouble trouble, String advice) implements Change {
@@ -81,6 +89,16 @@ record Experiment(
    */
   boolean isPossible() {
     return !played().refusesBookedKey() || stage.play(stage.written()).refusesBookedKey();
+  }
+
+  /**
+   * Returns the lost signals that a row names. Other disturbances lose the later signals of their
+   * test, such as the shipment of an order that has failed, which nobody would have sent.
+   */
+  List<Unused> unused() {
+    return played().playback().unused().stream()
+        .filter(it -> depth() == 0 || change.equals(new Change.Untimely(it.workflow(), it.name())))
+        .toList();
   }
 
   Played played() {

@@ -13,6 +13,7 @@ import io.distric.dsl.testing.WorkflowTrials.Run;
 import io.distric.dsl.testing.WorkflowTrials.StepRun;
 import io.distric.dsl.testing.WorkflowTrials.Trial;
 import io.distric.dsl.testing.WorkflowTrials.Trouble;
+import io.distric.dsl.testing.WorkflowTrials.Unused;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -119,7 +120,12 @@ final class InstanceOutcome {
     return run;
   }
 
-  Outcome outcome() {
+  /**
+   * Returns the outcome.
+   *
+   * @param unused the lost signals that were meant for this instance
+   */
+  Outcome outcome(List<Unused> unused) {
     Map<Label, List<String>> facts = new EnumMap<>(Label.class);
     Ending ending = ending();
     if (ending == Ending.KEPT_REQUEST) {
@@ -156,11 +162,22 @@ final class InstanceOutcome {
       facts.put(Label.IN_EFFECT, inEffect);
       put(facts, Label.PERHAPS, mayStay);
     }
+    put(facts, Label.UNUSED, shown(unused, it -> it.at() <= run.until()));
+    put(facts, Label.UNUSED_AFTER_END, shown(unused, it -> it.at() > run.until()));
     if (ending == Ending.WAITS_FOR_EVER) {
       put(facts, Label.WAITING_FOR, signals((ran, _) -> waitsWithoutLimit(ran)));
     }
     Why why = run.reason().map(Why::of).orElse(Why.NONE);
     return new Outcome(run.workflow(), ending, why, facts);
+  }
+
+  private static List<String> shown(List<Unused> signals, Predicate<Unused> chosen) {
+    return signals.stream()
+        .filter(chosen)
+        .map(it -> it.name().isEmpty() ? "a cancellation" : Outcome.escaped(it.name()))
+        .distinct()
+        .sorted()
+        .toList();
   }
 
   private static List<String> kinds(Stream<Trouble> troubles) {

@@ -30,6 +30,8 @@ public record Outcome(String workflow, Ending ending, Why why, Map<Label, List<S
           .thenComparingInt(it -> it.why.rank())
           .thenComparingInt(it -> it.names(Label.SKIPPED).size())
           .thenComparingInt(it -> it.names(Label.RECEIVED).size())
+          .thenComparingInt(it -> it.names(Label.UNUSED).size())
+          .thenComparingInt(it -> it.names(Label.UNUSED_AFTER_END).size())
           .thenComparing(Outcome::text);
 
   static final String SOME = " (some)";
@@ -72,6 +74,8 @@ public record Outcome(String workflow, Ending ending, Why why, Map<Label, List<S
     /** Effects that may stay. In one story, these are also {@link #IN_EFFECT}. */
     PERHAPS("perhaps"),
     SKIPPED("went on without"),
+    UNUSED("not used"),
+    UNUSED_AFTER_END("not used after the end"),
     WAITING_FOR("waiting for"),
     TROUBLE("trouble"),
     UNDONE("undone"),

@@ -52,6 +52,7 @@ final class OutcomeDisturbances {
     found.all.addAll(Disturbances.of(application, reach, parent));
     found.withholdSignals();
     found.firstStarts().forEach(found::startAgain);
+    found.all.addAll(UntimelySignals.of(application, reach, parent));
     return found.all;
   }
 

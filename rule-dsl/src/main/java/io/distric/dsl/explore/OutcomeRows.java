@@ -14,7 +14,8 @@ import java.util.stream.IntStream;
 
 /**
  * Merges the outcomes of stories into rows. Those of a row differ only by the step that has failed,
- * by effects that may stay, and by optional steps that have left nothing else.
+ * by effects that may stay, by optional steps that have left nothing else, and by the signal that
+ * has come after the end.
  */
 final class OutcomeRows {
 
@@ -39,6 +40,7 @@ final class OutcomeRows {
         Label.IN_EFFECT,
         (_, names) ->
             names.stream().filter(it -> !outcome.names(Label.PERHAPS).contains(it)).toList());
+    facts.computeIfPresent(Label.UNUSED_AFTER_END, (_, _) -> List.of());
     Why why = outcome.why();
     return new Outcome(
         outcome.workflow(),
@@ -51,6 +53,7 @@ final class OutcomeRows {
     Outcome first = alike.getFirst();
     Map<Label, List<String>> facts = new EnumMap<>(Label.class);
     first.facts().keySet().forEach(label -> facts.put(label, inAll(alike, label)));
+    facts.computeIfPresent(Label.UNUSED_AFTER_END, (label, _) -> inAny(alike, label));
     facts.put(Label.PERHAPS, inSome(alike));
     facts.remove(Label.PERHAPS, List.of());
     facts.remove(Label.SKIPPED, List.of());
@@ -69,6 +72,10 @@ final class OutcomeRows {
     return alike.getFirst().names(label).stream()
         .filter(name -> alike.stream().allMatch(it -> it.names(label).contains(name)))
         .toList();
+  }
+
+  private static List<String> inAny(List<Outcome> alike, Label label) {
+    return alike.stream().flatMap(it -> it.names(label).stream()).distinct().sorted().toList();
   }
 
   /** The story with the most such effects gives the order. */

@@ -13,6 +13,7 @@ import io.distric.dsl.testing.TestRunner;
 import io.distric.dsl.testing.WorkflowTrials.Call;
 import io.distric.dsl.testing.WorkflowTrials.Run;
 import io.distric.dsl.testing.WorkflowTrials.StepRun;
+import io.distric.dsl.testing.WorkflowTrials.Unused;
 import io.distric.dsl.value.Value;
 import java.time.Duration;
 import java.time.Instant;
@@ -54,7 +55,13 @@ record OutcomeStory(Outcome outcome, Experiment experiment, int instance) {
     List<InstanceOutcome> instances = InstanceOutcome.all(application, played);
     List<OutcomeStory> all = new ArrayList<>();
     for (int i = 0; i < instances.size(); i++) {
-      all.add(new OutcomeStory(instances.get(i).outcome(), experiment, i));
+      Run run = instances.get(i).run();
+      List<Unused> unused =
+          experiment.unused().stream()
+              .filter(
+                  it -> played.receiver(it).filter(own -> isIn(own, run, application)).isPresent())
+              .toList();
+      all.add(new OutcomeStory(instances.get(i).outcome(unused), experiment, i));
     }
     for (String workflow : played.playback().dropped()) {
       all.add(
@@ -75,6 +82,15 @@ record OutcomeStory(Outcome outcome, Experiment experiment, int instance) {
       }
     }
     return all;
+  }
+
+  /** A child has no row of its own, unless it is detached. */
+  private static boolean isIn(Run receiver, Run run, Application application) {
+    return receiver.child() && !application.isDetached(receiver.workflow())
+        ? !run.child()
+            && run.message() == receiver.message()
+            && application.withStarted(run.workflow()).anyMatch(receiver.workflow()::equals)
+        : receiver.equals(run);
   }
 
   private static List<InstanceOutcome> of(String workflow, List<InstanceOutcome> instances) {
@@ -192,7 +208,15 @@ record OutcomeStory(Outcome outcome, Experiment experiment, int instance) {
         .flatMap(InstanceOutcome::tasks)
         .distinct()
         .forEach(task -> expected.add(Harm.effectsAsIn(played, task)));
+    played.playback().unused().stream().map(OutcomeStory::unused).distinct().forEach(expected::add);
     return expected;
+  }
+
+  private static Expectation unused(Unused lost) {
+    return lost.name().isEmpty()
+        ? new Expectation.Cancel(lost.workflow(), Optional.empty(), List.of(), true, Span.NONE)
+        : new Expectation.Signal(
+            lost.workflow(), lost.name(), List.of(), Optional.empty(), List.of(), true, Span.NONE);
   }
 
   private Expectation ended(Played played, Run run) {

@@ -39,6 +39,7 @@ public record OutcomeTable(
           "  perhaps          tasks whose effects may stay, in only some stories of the row",
           "  (some)           in only some elements or rounds of a loop",
           "  went on without  optional steps that have failed, in a loop at least once",
+          "  not used         signals that the case has not taken: an operator gets each one",
           "  trouble          the kinds of things that a dead letter leaves wrong",
           "  undone           the dead letter has undone these tasks, and others are in effect",
           "  the same key     the same id of a case, such as an order number",

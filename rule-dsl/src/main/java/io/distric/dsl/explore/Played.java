@@ -6,6 +6,7 @@ import io.distric.dsl.testing.StoryEffects;
 import io.distric.dsl.testing.WorkflowTrials.Call;
 import io.distric.dsl.testing.WorkflowTrials.Run;
 import io.distric.dsl.testing.WorkflowTrials.StepRun;
+import io.distric.dsl.testing.WorkflowTrials.Unused;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -42,6 +43,17 @@ record Played(Story story, Playback playback) {
 
   List<Run> runs() {
     return playback.runs();
+  }
+
+  /**
+   * Returns the instance for which a lost signal was meant: the last one with its key until then,
+   * or else the first one.
+   */
+  Optional<Run> receiver(Unused signal) {
+    return runs().stream()
+        .filter(it -> it.workflow().equals(signal.workflow()) && it.key().equals(signal.key()))
+        .filter(it -> !InstanceOutcome.isKeptRequest(it))
+        .reduce((first, next) -> next.from() <= signal.at() ? next : first);
   }
 
   Stream<StepRun> steps() {

@@ -39,6 +39,7 @@ final class Reach {
 
   private final Set<String> undos = new HashSet<>();
   private final Set<String> assumed = new TreeSet<>();
+  private final Map<List<String>, SignalSample> samples = new LinkedHashMap<>();
   private long work;
   private int cut;
 
@@ -51,6 +52,16 @@ final class Reach {
     playback.effects().calls().stream()
         .filter(it -> it.source() == Call.Source.MOCK && it.result() != Value.Missing.MISSING)
         .forEach(it -> answers.putIfAbsent(it.task(), it.result()));
+  }
+
+  /** Keeps the signals of a test, for the other tests. */
+  void noteSamples(Played played) {
+    SignalSample.in(played)
+        .forEach(it -> samples.putIfAbsent(List.of(it.workflow(), it.name()), it));
+  }
+
+  List<SignalSample> samples() {
+    return List.copyOf(samples.values());
   }
 
   /** Returns the result of another test. Nothing reads that of an undo, so it can be empty. */

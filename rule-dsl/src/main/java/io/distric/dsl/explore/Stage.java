@@ -63,6 +63,7 @@ final class Stage {
             STEPS_MAX,
             STEPS_ADDED + stepsOfRetries + (plain.isCut() ? 0 : 2 * plain.stepsOfOneMessage()));
     this.written = Story.of(test, plain, begin.toEpochMilli());
+    reach.noteSamples(new Played(written, plain));
   }
 
   /**

@@ -75,6 +75,11 @@ record Story(List<Beat> beats, List<Test.Mock> mocks) {
     return inserted(indexOf(beat.id) + 1, given, beat.at);
   }
 
+  /** Adds a beat directly before another one, at the same time. */
+  Story before(Beat beat, Test.Given given) {
+    return inserted(indexOf(beat.id), given, beat.at);
+  }
+
   private Story inserted(int index, Test.Given given, long at) {
     List<Beat> all = new ArrayList<>(beats);
     all.add(index, new Beat(nextId(), given, at));

@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Prints names in the rule language, with quotes if necessary. */
-final class PrintedNames {
+public final class PrintedNames {
 
   /** Keywords that need backticks as the first name of a path. */
   private static final Set<String> RESERVED =
@@ -39,7 +39,7 @@ final class PrintedNames {
   }
 
   /** Prints the name of a workflow, a package or a task type. It may contain dots. */
-  static String qualified(String name) {
+  public static String qualified(String name) {
     String[] parts = name.split("\\.", -1);
     boolean bare = !isKeyword(parts[0]) || name.startsWith("table.");
     for (String part : parts) {
@@ -69,7 +69,7 @@ final class PrintedNames {
   }
 
   /** Prints a key of a map. */
-  static String key(String name) {
+  public static String key(String name) {
     return isWord(name) ? name : TextLiterals.quoted(name);
   }
 

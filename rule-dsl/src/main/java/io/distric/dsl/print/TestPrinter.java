@@ -111,6 +111,7 @@ final class TestPrinter {
               .put("cancel", cancel.workflow())
               .putIfPresent("key", cancel.key().map(Parameters::value))
               .putUnlessEmpty("labels", Parameters.entries(cancel.labels()))
+              .putIfPresent("unused", flag(cancel.unused()))
               .done();
       case Expectation.Signal signal ->
           new MapBuilder()
@@ -119,6 +120,7 @@ final class TestPrinter {
               .putUnlessEmpty("payload", Parameters.entries(signal.payload()))
               .putIfPresent("key", signal.key().map(Parameters::value))
               .putUnlessEmpty("labels", Parameters.entries(signal.labels()))
+              .putIfPresent("unused", flag(signal.unused()))
               .done();
       case Expectation.Request request ->
           new MapBuilder()

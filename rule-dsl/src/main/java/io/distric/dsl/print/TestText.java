@@ -120,11 +120,11 @@ final class TestText {
           lines.clause(
               head + " signal " + part(signal.workflow(), signal.name()),
               MapText.entries(signal.payload()),
-              MapText.with(RuleText.selection(signal.key(), signal.labels())));
+              MapText.with(selection(signal.key(), signal.labels(), signal.unused())));
       case Expectation.Cancel cancel ->
           lines.clause(
               head + " cancel " + PrintedNames.qualified(cancel.workflow()),
-              MapText.with(RuleText.selection(cancel.key(), cancel.labels())));
+              MapText.with(selection(cancel.key(), cancel.labels(), cancel.unused())));
       case Expectation.Request request -> request(request, lines);
       case Expectation.Ended ended -> ended(ended, lines);
       case Expectation.Task task -> task(task, lines);
@@ -171,6 +171,15 @@ final class TestText {
 
   private static List<String> times(Optional<Integer> times) {
     return times.filter(it -> it > 0).map(it -> "times: " + it).stream().toList();
+  }
+
+  private static List<String> selection(
+      Optional<Expr> key, List<Expr.Entry> labels, boolean unused) {
+    List<String> options = new ArrayList<>(RuleText.selection(key, labels));
+    if (unused) {
+      options.add("unused: true");
+    }
+    return options;
   }
 
   private static void request(Expectation.Request request, LanguageLines lines) {

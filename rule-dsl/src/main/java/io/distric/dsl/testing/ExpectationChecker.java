@@ -61,6 +61,8 @@ final class ExpectationChecker {
           checkSent(
               emit, "event '%s' to be published", emit.topic(), emit.data(), Observation::emits);
       case Expectation.Reply reply -> checkReply(reply);
+      case Expectation.Signal signal when signal.unused() -> checkUnused(signal);
+      case Expectation.Cancel cancel when cancel.unused() -> checkUnused(cancel);
       case Expectation.Signal signal -> checkSignal(signal);
       case Expectation.Cancel cancel -> checkCancel(cancel);
       case Expectation.Request request ->
@@ -77,6 +79,10 @@ final class ExpectationChecker {
       case Expectation.Accept _ -> {}
       case Expectation.Holds holds -> checkCondition(holds);
     }
+  }
+
+  private void checkUnused(Expectation expected) throws MalformedMessage {
+    new UnusedSignals(story).check(expected).ifPresent(failures::add);
   }
 
   private void checkNever(Expectation.Never never) throws MalformedMessage {

@@ -28,6 +28,7 @@ public record Playback(
     List<Run> runs,
     StoryEffects effects,
     List<String> dropped,
+    List<WorkflowTrials.Unused> unused,
     Map<Expectation.Always, Failure> violations,
     Set<Test.Mock> usedMocks,
     Set<String> unknown,
@@ -50,6 +51,7 @@ public record Playback(
       List<String> rules,
       Map<String, Value.Fields> inputs,
       List<Matches.Signal> signals,
+      List<Matches.Cancel> cancels,
       Optional<Value.Fields> reply,
       boolean isMisjudged) {}
 }

@@ -114,6 +114,20 @@ record PlayedStory(TestScript script, TestExpressions expressions, WorkflowTrial
                 + ". To expect this, add refused: true");
   }
 
+  /**
+   * Returns the lost signals of the workflows that have an instance, because a test runs only those
+   * that it needs. An instance that could not go on might have used its signals. A refusal that the
+   * test expects is no loss.
+   */
+  List<WorkflowTrials.Unused> unused() {
+    return story.unused().stream()
+        .filter(
+            lost -> lost.refused().map(script.givens()::get).filter(Test.Given::refused).isEmpty())
+        .filter(lost -> runs().stream().anyMatch(run -> run.workflow().equals(lost.workflow())))
+        .filter(lost -> incompleteFor(Span.NONE, lost.workflow()::equals).isEmpty())
+        .toList();
+  }
+
   /** Returns a warning for each unexpected refusal of a message, and those of the workflows. */
   List<String> warnings() {
     Stream<String> refused =

@@ -60,7 +60,7 @@ record SelectionDifferences(
   }
 
   /** Keys and labels are compared as texts, so 17 and "17" are equal. */
-  private static @Nullable String text(Value value) {
+  static @Nullable String text(Value value) {
     return switch (value) {
       case Value.Missing _, Value.Null _, Value.Items _, Value.Fields _ -> null;
       case Value.Text(String text) -> text;

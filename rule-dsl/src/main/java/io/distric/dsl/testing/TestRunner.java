@@ -27,6 +27,12 @@ public final class TestRunner {
   private final FailureReasons reasons;
   private final Optional<CoverageProbes> coverage;
 
+  /** The result of a test that loses a signal, and does not expect this. */
+  private enum Losses {
+    FAIL,
+    PASS
+  }
+
   /**
    * Compiles the rules.
    *
@@ -56,20 +62,21 @@ public final class TestRunner {
    * @param today the time for tests without {@code at}
    */
   public TestOutcome run(Test test, Instant today) {
-    return run(test, today, coverage);
+    return run(test, today, coverage, Losses.FAIL);
   }
 
-  private TestOutcome run(Test test, Instant today, Optional<CoverageProbes> coverage) {
+  private TestOutcome run(
+      Test test, Instant today, Optional<CoverageProbes> coverage, Losses losses) {
     TestExpressions expressions = new TestExpressions(model, test, compiler);
     long begin = test.at().orElse(today).toEpochMilli();
     try {
       TestScript script = script(test, expressions, begin, /* awaitsCancellations= */ false);
-      TestOutcome outcome = play(test, script, expressions);
+      TestOutcome outcome = play(test, script, expressions, losses);
       if (!outcome.passed() && !script.missingMocks().isEmpty()) {
         List<String> hints = script.missingMocks().stream().filter(isIn(outcome)).toList();
         // Only now, because an instance that goes on could change a test that passes without it.
         script = script(test, expressions, begin, /* awaitsCancellations= */ true);
-        outcome = withHints(play(test, script, expressions), hints);
+        outcome = withHints(play(test, script, expressions, losses), hints);
       }
       for (Observation one : script.evaluated()) {
         if (coverage.isPresent() && one.refusal().isEmpty()) {
@@ -86,9 +93,12 @@ public final class TestRunner {
     }
   }
 
-  /** Returns whether a test passes. It does not count for the coverage. */
+  /**
+   * Returns whether a test meets its expectations, whichever signals it loses. It does not count
+   * for the coverage.
+   */
   public boolean passes(Test test, Instant today) {
-    return run(test, today, Optional.empty()).passed();
+    return run(test, today, Optional.empty(), Losses.PASS).passed();
   }
 
   /** Prepares the variations of a test. They do not count for the coverage. */
@@ -127,7 +137,7 @@ public final class TestRunner {
     return new TestScript(model, test, expressions, messages, begin, awaitsCancellations);
   }
 
-  private TestOutcome play(Test test, TestScript script, TestExpressions expressions)
+  private TestOutcome play(Test test, TestScript script, TestExpressions expressions, Losses losses)
       throws MalformedMessage {
     PlayedStory story = new PlayedStory(script, expressions, script.play(trials));
     if (script.fault().isPresent()) {
@@ -135,6 +145,9 @@ public final class TestRunner {
     }
     List<Failure> failures = new ArrayList<>(story.refusals());
     failures.addAll(new ExpectationChecker(story, reasons).failures(test.expectations()));
+    if (losses == Losses.FAIL) {
+      failures.addAll(new UnusedSignals(story).unexpected(test));
+    }
     TestOutcome outcome = new TestOutcome(test, failures, story.warnings());
     return outcome.passed()
         ? outcome

@@ -62,6 +62,10 @@ final class TestedWorkflows {
       } else if (expectation instanceof Expectation.Task task) {
         named.add(task.workflow());
         task.during().ifPresent(this::nameWorkflowOf);
+      } else if (expectation instanceof Expectation.Signal signal && signal.unused()) {
+        named.add(signal.workflow());
+      } else if (expectation instanceof Expectation.Cancel cancel && cancel.unused()) {
+        named.add(cancel.workflow());
       } else if (expectation instanceof Expectation.Always always) {
         ReadPaths.of(always.condition()).forEach(path -> nameWorkflowOf(StoryPaths.name(path)));
       } else if (expectation instanceof Expectation.Reply) {

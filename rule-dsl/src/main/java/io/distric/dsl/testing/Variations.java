@@ -65,6 +65,7 @@ public final class Variations {
         story.runs(),
         conditions.effects(),
         story.story().dropped(),
+        story.unused(),
         violations,
         script.usedMocks(),
         unknown,
@@ -90,6 +91,7 @@ public final class Variations {
         given.direct().isEmpty() ? List.copyOf(rules) : List.of(),
         inputs,
         one.signals(),
+        one.cancels(),
         one.reply(),
         story.isMisjudged(position, given));
   }

@@ -167,20 +167,22 @@ public interface WorkflowTrials {
    * @param runs the instances, in the order of their starts
    * @param notes a sentence for each signal that no instance has got, and each fault of a condition
    * @param refusals the starts and signals that had no effect
-   * @param warnings a sentence for each lost signal and each difference from a node
+   * @param warnings a sentence for each skipped start and each difference from a node
    * @param dropped the workflow of each start that {@code once} has skipped although its input is
    *     new
+   * @param unused the signals and cancellations that have become dead letters
    */
   record Story(
       List<Run> runs,
       List<String> notes,
       List<Refusal> refusals,
       List<String> warnings,
-      List<String> dropped) {
+      List<String> dropped,
+      List<Unused> unused) {
 
     /** A story without warnings. */
     public Story(List<Run> runs, List<String> notes, List<Refusal> refusals) {
-      this(runs, notes, refusals, List.of(), List.of());
+      this(runs, notes, refusals, List.of(), List.of(), List.of());
     }
 
     /** A story without refusals. */
@@ -188,6 +190,23 @@ public interface WorkflowTrials {
       this(runs, notes, List.of());
     }
   }
+
+  /**
+   * A signal that no instance has used.
+   *
+   * @param name empty for a cancellation
+   * @param key the business key of its receiver
+   * @param at the time at which it became a dead letter
+   * @param refused the position of its message, if an instance has refused it
+   */
+  record Unused(
+      String workflow,
+      String name,
+      Optional<String> key,
+      Value payload,
+      long at,
+      String why,
+      Optional<Integer> refused) {}
 
   /**
    * A start or a signal that was refused.

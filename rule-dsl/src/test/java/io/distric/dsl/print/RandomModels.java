@@ -191,6 +191,7 @@ final class RandomModels {
               exprs.entries(2),
               exprs.entries(2).stream().findFirst().map(Expr.Entry::value),
               List.of(),
+              random.nextBoolean(),
               Span.NONE);
       case 0 ->
           new Expectation.Match(

@@ -336,7 +336,9 @@ record StoryChecker(
               Effect.Emit::data);
       case Expectation.Signal signal when checkSignal(signal.workflow(), signal.name(), span) -> {
         checkLabels(signal.workflow(), signal.labels());
-        checkNever(signal, span);
+        if (!signal.unused()) {
+          checkNever(signal, span);
+        }
       }
       case Expectation.Cancel cancel when workflow(cancel.workflow(), span).isPresent() -> {
         checkLabels(cancel.workflow(), cancel.labels());

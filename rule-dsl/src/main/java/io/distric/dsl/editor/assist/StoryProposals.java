@@ -372,14 +372,14 @@ final class StoryProposals {
       proposals.missing(clause, "with");
     }
     Phrase map = TargetProposals.options(clause);
-    if (Stream.of("refused", "together", "effect", "lost")
+    if (Stream.of("refused", "together", "effect", "lost", "unused")
         .anyMatch(it -> map.value(it).cursor() == 0)) {
       proposals.keywords(0, "true", "false");
     }
     List<Field> fields = new ArrayList<>();
     for (String key : keys) {
       boolean isLiteral =
-          Set.of("times", "effects", "call", "effect", "lost").contains(key)
+          Set.of("times", "effects", "call", "effect", "lost", "unused").contains(key)
               || Keys.GIVEN_MESSAGE_OPTIONS.contains(key);
       Shape shape = known.getOrDefault(key, isLiteral ? LITERAL : Shape.UNKNOWN);
       fields.add(new Field(key, shape, Vocabulary.testOption(key)));

@@ -50,7 +50,7 @@ record ClauseParts(ExpressionBuilder expressions, SyntaxErrors errors, ReadConte
               .toList(),
           // The options in tests.
           Keys.of("ran", "not_run", "times", "error", "reason", "sender", "refused", "step"),
-          Keys.of("together", "call", "effect", "lost", "effects", "id"));
+          Keys.of("together", "call", "effect", "lost", "effects", "id", "unused"));
 
   private static final Node.Fields NO_OPTIONS =
       new Node.Fields(List.of(), Span.NONE, JsonPointer.ROOT);

@@ -256,6 +256,7 @@ record TestBuilder(ClauseParts parts, ClauseComments comments) {
         parts.entries(tree.map()),
         new ParameterReader(parts.context()).find(with, "key"),
         new ParameterReader(parts.context()).labels(with),
+        with.isTrue("unused"),
         parts.span(tree));
   }
 
@@ -266,6 +267,7 @@ record TestBuilder(ClauseParts parts, ClauseComments comments) {
         parts.name(tree.plainName()),
         values.find(with, "key"),
         values.labels(with),
+        with.isTrue("unused"),
         parts.span(tree));
   }
 

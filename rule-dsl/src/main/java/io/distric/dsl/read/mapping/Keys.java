@@ -40,7 +40,7 @@ public final class Keys {
   public static final Set<String> GIVEN_SIGNAL_OPTIONS = joined(GIVEN_OPTIONS, of("key", "step"));
 
   /** Options of an expected signal or cancellation. */
-  public static final Set<String> SELECTION_OPTIONS = of("key", "labels");
+  public static final Set<String> SELECTION_OPTIONS = of("key", "labels", "unused");
 
   public static final Set<String> MOCK_OPTIONS = of("takes", "call", "effect", "lost");
   public static final Set<String> REQUEST_OPTIONS = of("times");

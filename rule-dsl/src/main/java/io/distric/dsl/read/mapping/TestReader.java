@@ -234,8 +234,9 @@ record TestReader(ReadContext context, ParameterReader parameters, ConditionRead
               .map(s -> new Expectation.Emit(s.name("emit"), parameters.entries(s, "data"), span));
       case "reply" ->
           only(node, "reply").map(s -> new Expectation.Reply(parameters.entries(s, "reply"), span));
-      case "signal" -> only(node, "signal", "to", "payload", "key", "labels").map(this::signal);
-      case "cancel" -> only(node, "cancel", "key", "labels").map(this::cancel);
+      case "signal" ->
+          only(node, "signal", "to", "payload", "key", "labels", "unused").map(this::signal);
+      case "cancel" -> only(node, "cancel", "key", "labels", "unused").map(this::cancel);
       case "connection" ->
           only(node, "connection", "request", "values", "times").map(this::request);
       case "workflow" ->
@@ -280,6 +281,7 @@ record TestReader(ReadContext context, ParameterReader parameters, ConditionRead
         parameters.entries(section, "payload"),
         parameters.find(section, "key"),
         parameters.labels(section),
+        section.isTrue("unused"),
         section.node().span());
   }
 
@@ -288,6 +290,7 @@ record TestReader(ReadContext context, ParameterReader parameters, ConditionRead
         section.name("cancel"),
         parameters.find(section, "key"),
         parameters.labels(section),
+        section.isTrue("unused"),
         section.node().span());
   }
 

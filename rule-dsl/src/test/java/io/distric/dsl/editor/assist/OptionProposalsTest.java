@@ -32,7 +32,8 @@ final class OptionProposalsTest {
       key = "k" ; "k", max: 1
       exclusive at_most_once strict_input strict_values optional separate detached = true
       strict_effects read_only auto_retry auto_undo fail_if = true
-      ends_with_steps network processes refused where together effect lost = true
+      ends_with_steps network processes refused where together effect lost unused = true
+      drop = true ; true, key: "k"
       isolation = "process"
       limits = { memory: 64Mi }
       memory = 64Mi
@@ -157,6 +158,7 @@ final class OptionProposalsTest {
                 EndingReader.KEYS,
                 EndingReader.TASK_KEYS,
                 Keys.GIVEN_SIGNAL_OPTIONS,
+                Keys.SELECTION_OPTIONS,
                 Keys.MOCK_OPTIONS,
                 Keys.GIVEN_MESSAGE_OPTIONS,
                 Keys.REQUEST_OPTIONS)),

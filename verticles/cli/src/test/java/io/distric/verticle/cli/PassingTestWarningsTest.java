@@ -1,18 +1,16 @@
 package io.distric.verticle.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A test that passes names its lost signals, and the values that a node would refuse. */
+/** A test that passes names the values that a node would refuse. */
 final class PassingTestWarningsTest {
 
   private final Console console = new Console();
@@ -22,29 +20,6 @@ final class PassingTestWarningsTest {
     Path file = Files.writeString(folder.resolve("a.distric"), source);
     assertEquals(0, console.run("test -f " + file), () -> console.out() + console.err());
     return console.out();
-  }
-
-  @Test
-  void shouldCountTheLostSignalsOfTheWorkflowsThatRun() throws IOException {
-    String out =
-        passing(
-            """
-            rule begin { when n == 0  run chat with { key: "all" }  run other with { key: "all" } } // intended: R490
-            rule said { signal chat.said with { key: "all" }  signal other.said with { key: "all" } }
-            workflow chat { wait user: signal("said")  task answer: bot.answer after user }
-            workflow other { wait user: signal("said") }
-            test "it" {
-              given { n: 0 }
-              repeat 2 after 1s given { n: 1 }
-              after 1m given { n: 2 }
-              mock bot.answer => {} with { takes: 10s }
-              expect workflow chat completed
-            }
-            """);
-
-    assertTrue(out.contains("'chat.said' was lost 2 times: the instance has ended"), out);
-    assertTrue(out.contains("'chat.said' was lost: it found no open instance"), out);
-    assertFalse(out.contains("other.said"), out);
   }
 
   @ParameterizedTest

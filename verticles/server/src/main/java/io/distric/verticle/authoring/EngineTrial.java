@@ -26,6 +26,7 @@ import io.distric.protocol.Assignment;
 import io.distric.workflow.PartitionEngine;
 import io.distric.workflow.outcome.Applied;
 import io.distric.workflow.outcome.Outcome;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -56,6 +57,8 @@ final class EngineTrial {
   private static final Room ROOM = new Room(4 << 20, ValueBudget.BYTES_MIN);
 
   private static final long KEPT_BYTES_MAX = 64 << 20;
+
+  private static final long KEEP_MILLIS_MAX = Duration.ofDays(365).toMillis();
 
   /** A worker that has enough slots for all tasks. */
   private static final List<Entry.SlotReservation> RESERVATIONS =
@@ -89,7 +92,7 @@ final class EngineTrial {
   private final List<String> notes = new ArrayList<>();
   private final Set<String> faults = new LinkedHashSet<>();
   private final List<Refusal> refusals = new ArrayList<>();
-  private final LostSignals lost = new LostSignals();
+  private final LostSignals lost = new LostSignals(positions);
   private final DroppedRequests dropped = new DroppedRequests();
   private long numbers;
   private long calls;
@@ -145,17 +148,29 @@ final class EngineTrial {
       run.refuseOpenWaits(engine.lists()::isOpen);
       run.instances().noteEffects(engine::find);
     }
+    if (!going) {
+      expireKeptSignals();
+    }
     notes.addAll(faults);
     return new WorkflowTrials.Story(
         runs.values().stream().flatMap(run -> run.results().stream()).toList(),
         notes,
         refusals,
         Stream.concat(
-                Stream.concat(lost.sentences(), dropped.sentences()),
-                runs.values().stream().flatMap(run -> run.warnings().stream()))
+                dropped.sentences(), runs.values().stream().flatMap(run -> run.warnings().stream()))
             .distinct()
             .toList(),
-        dropped.workflows());
+        dropped.workflows(),
+        lost.all());
+  }
+
+  /** No instance starts any more, so the signals that are still kept will expire. */
+  private void expireKeptSignals() {
+    long end = now + KEEP_MILLIS_MAX;
+    while (engine.gauges().keptSignals() > 0 && engine.gauges().nextTimer() <= end) {
+      now = Math.max(now, engine.gauges().nextTimer());
+      var _ = apply(List.of(), List.of(new Command.Advance()));
+    }
   }
 
   /** Advances the time to what is due next, and applies it. Returns false if nothing is due. */
@@ -356,7 +371,10 @@ final class EngineTrial {
 
   private Applied apply(List<Entry.Definition> definitions, List<Command> commands) {
     index++;
-    return engine.apply(index, new Entry(now, index, RESERVATIONS, definitions, commands));
+    Applied applied =
+        engine.apply(index, new Entry(now, index, RESERVATIONS, definitions, commands));
+    lost.follow(engine.deadRequests().all());
+    return applied;
   }
 
   /** Gives the runs their events and attempts, and plans their reports. */
@@ -376,7 +394,6 @@ final class EngineTrial {
         note(signal);
       }
     }
-    applied.events().forEach(lost::follow);
     for (InstanceRecord ended : applied.finished()) {
       Optional.ofNullable(runs.get(ended.messageId()))
           .ifPresent(run -> run.instances().noteEffects(ended));

@@ -1,49 +1,56 @@
 package io.distric.verticle.authoring;
 
-import io.distric.api.Event;
-import java.util.HashSet;
-import java.util.LinkedHashMap;
+import io.distric.dsl.testing.WorkflowTrials.Unused;
+import io.distric.dsl.value.Json;
+import io.distric.workflow.state.messages.RoutedSignal;
+import io.distric.workflow.state.requests.DeadRequest;
+import io.distric.workflow.state.requests.RequestContent;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.stream.Stream;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.UUID;
 
-/** Confined to one thread. Counts the signals of a test that no wait has used. */
+/**
+ * Confined to one thread. Collects the signals of a test that become dead letters. The engine
+ * removes stray ones by age, so its list at the end of a long test is incomplete.
+ */
 final class LostSignals {
 
-  private final Set<String> started = new HashSet<>();
-  private final Map<Loss, Integer> counts = new LinkedHashMap<>();
+  /** The positions of the messages of the test, by their ids. */
+  private final Map<String, Integer> positions;
 
-  private record Loss(String workflow, String signal, String why) {}
+  private final List<Unused> all = new ArrayList<>();
+  private UUID last = new UUID(Long.MIN_VALUE, Long.MIN_VALUE);
 
-  void follow(Event event) {
-    if (event instanceof Event.InstanceChanged instance) {
-      started.add(instance.workflow());
-    } else if (event instanceof Event.SignalChanged signal && !signal.cancels()) {
-      switch (signal.status()) {
-        case DELIVERED, DELIVERING, KEPT, REFUSED -> {}
-        case UNMATCHED -> count(signal, "it found no open instance");
-        case EXPIRED -> count(signal, "it was kept, but no instance started in time");
-        case UNUSED -> count(signal, String.valueOf(signal.reason()));
+  LostSignals(Map<String, Integer> positions) {
+    this.positions = positions;
+  }
+
+  /** Reads the requests that the engine has listed since the last call. */
+  void follow(NavigableMap<UUID, DeadRequest> listed) {
+    for (DeadRequest request : listed.tailMap(last, false).values()) {
+      last = request.id();
+      if (request.content() instanceof RequestContent.LostSignal lost) {
+        all.add(unused(request, lost.routed()));
       }
     }
   }
 
-  private void count(Event.SignalChanged signal, String why) {
-    // Labels select any number of instances, also none.
-    if (signal.labels().isEmpty()) {
-      counts.merge(new Loss(signal.workflow(), signal.name(), why), 1, Integer::sum);
-    }
+  private Unused unused(DeadRequest request, RoutedSignal routed) {
+    return new Unused(
+        routed.workflow(),
+        routed.signal().name(),
+        Optional.ofNullable(routed.key()),
+        Json.trusted(routed.signal().payload()),
+        request.at(),
+        request.reason(),
+        Optional.ofNullable(positions.get(routed.messageId()))
+            .filter(_ -> request.code().equals("refused")));
   }
 
-  /** Leaves out workflows without an instance, because a test runs only those that it needs. */
-  Stream<String> sentences() {
-    return counts.entrySet().stream()
-        .filter(it -> started.contains(it.getKey().workflow))
-        .map(it -> sentence(it.getKey(), it.getValue()));
-  }
-
-  private static String sentence(Loss loss, int count) {
-    return "signal '%s.%s' was lost%s: %s"
-        .formatted(loss.workflow, loss.signal, count == 1 ? "" : " " + count + " times", loss.why);
+  List<Unused> all() {
+    return List.copyOf(all);
   }
 }
