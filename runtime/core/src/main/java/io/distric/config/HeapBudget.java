@@ -1,7 +1,7 @@
 package io.distric.config;
 
 /**
- * The default shares of the heap. They add up to 85 %, so that all limits can be reached at once.
+ * The default shares of the heap. They add up to 83 %, so that all limits can be reached at once.
  * The rest is for compiled rules, the newest log entries and the garbage collector.
  */
 public final class HeapBudget {
@@ -11,7 +11,7 @@ public final class HeapBudget {
   static final String CATALOG_UPLOADS = "9%";
   static final String ACCEPTED_IDS = "8%";
   static final String LIVE_TABLES = "7%";
-  static final String EVENT_STREAMS = "5%";
+  static final String EVENT_STREAMS = "3%";
   static final String DEAD_LETTERS = "5%";
   static final String MESSAGES_IN_FLIGHT = "4%";
   static final String COUNTED_IDS = "3%";

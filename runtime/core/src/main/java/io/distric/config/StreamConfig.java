@@ -9,7 +9,7 @@ import java.time.Duration;
  * @param subscriptionsMax maximum number of subscriptions for each WebSocket
  * @param queueBytesMax maximum size of the send queue of a stream. Clients that are further behind
  *     get their events from the event journal. If the heap is small, the limit is lower, so that
- *     {@code stream.connectionsMax} queues need at most 5% of the heap
+ *     {@code stream.connectionsMax} queues need at most 3% of the heap
  * @param frameBytesMax maximum size of a frame from a client
  * @param stallTimeout if the send queue of a stream is full and the client has not read half of it
  *     within this time, the connection is closed. A WebSocket is closed with code 1013 and the last

@@ -50,6 +50,7 @@ final class ApiContractTest {
           List.of(
               messages(client),
               instances(client),
+              deadRequests(client),
               repairs(client),
               catalog(client),
               operations(client)));
@@ -136,16 +137,20 @@ final class ApiContractTest {
         client.bulkActions().list(),
         client.bulkActions().stop("b"),
         client.deadLetters().causes(letters),
-        client.deadLetters().requestCauses(letters),
+        client.deadLetters().list(letters).page(),
+        incomplete(() -> client.deadLetters().retry(List.of("i")), OperationResult::new),
+        incomplete(() -> client.deadLetters().discard(List.of("i")), OperationResult::new));
+  }
+
+  private static List<?> deadRequests(Client client) {
+    return List.of(
+        client.deadLetters().requestCauses(DeadLetters.Filter.ALL),
         client.deadLetters().requests(DeadLetters.Filter.ALL.where("kind", "signal")).page(),
         client.deadLetters().request("i"),
         incomplete(
             () -> client.deadLetters().deliverRequests(List.of("i")), DeadLetter.Result::new),
         incomplete(
-            () -> client.deadLetters().discardRequests(List.of("i")), DeadLetter.Result::new),
-        client.deadLetters().list(letters).page(),
-        incomplete(() -> client.deadLetters().retry(List.of("i")), OperationResult::new),
-        incomplete(() -> client.deadLetters().discard(List.of("i")), OperationResult::new));
+            () -> client.deadLetters().discardRequests(List.of("i")), DeadLetter.Result::new));
   }
 
   private static List<?> repairs(Client client) {

@@ -12,6 +12,7 @@ import io.distric.dsl.ast.Options;
 import io.distric.workflow.EngineRig;
 import io.distric.workflow.outcome.Applied;
 import io.distric.workflow.state.AgeLimits;
+import io.distric.workflow.state.requests.DeadRequest;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -53,7 +54,7 @@ final class SourcePositionsTest {
     rig.apply(advance);
 
     // then
-    assertEquals(List.of(broken.stored(rig.now)), rig.engine.refusedRecords());
+    assertEquals(List.of("not JSON"), reasons());
     assertEquals(7, rig.engine.sourcePosition(PART));
     assertEquals(0, rig.apply(record(0, 6)).assignments().size());
   }
@@ -71,7 +72,7 @@ final class SourcePositionsTest {
     rig.apply(new Command.Advance());
 
     // then
-    assertEquals(List.of(), rig.engine.refusedRecords());
+    assertEquals(List.of(), reasons());
     assertEquals(Long.MAX_VALUE, rig.engine.gauges().nextTimer());
   }
 
@@ -121,5 +122,9 @@ final class SourcePositionsTest {
         message.runs(),
         message.emits(),
         TaggedFields.NONE.with(TaggedFields.Field.SOURCE_OFFSET, place));
+  }
+
+  private List<String> reasons() {
+    return rig.engine.deadRequests().all().values().stream().map(DeadRequest::reason).toList();
   }
 }
