@@ -486,7 +486,7 @@ stream:
   subscriptionsMax: 64
   # Maximum size of the send queue of a stream. Clients that are further behind get their events
   # from the event journal. If the heap is small, the limit is lower, so that
-  # `stream.connectionsMax` queues need at most 5% of the heap.
+  # `stream.connectionsMax` queues need at most 3% of the heap.
   queueBytesMax: 256Ki
   # Maximum size of a frame from a client.
   frameBytesMax: 64Ki
