@@ -201,7 +201,7 @@ test('lists a whole key first, clears the search at its cross, and names the rea
   await page.getByRole('cell', { name: 'held', exact: true }).waitFor();
   await visit(page, `instances/${held}`);
 
-  await see(page.getByRole('definition'), 'stocktaking');
+  await see(page, 'Reason: stocktaking');
 });
 
 test('copies the form of a start into its JSON, and says that a start with a lost answer has run', async (t) => {

@@ -67,8 +67,8 @@ export function startJar(command) {
 }
 
 /** Starts `distric dev` with further flags, or with `demo: true` the living demo. */
-export async function startNode({ flags = [], demo = false, port = 0 } = {}) {
-  const folder = await mkdtemp(join(tmpdir(), 'distric-console-'));
+export async function startNode({ flags = [], demo = false, port = 0, data } = {}) {
+  const folder = data ?? (await mkdtemp(join(tmpdir(), 'distric-console-')));
   const command = demo ? ['demo', '--stay'] : ['dev', '--data', folder, ...FREE_PORTS];
   const child = startJar([...command, '--http-port', String(port), ...flags]);
   const exited = once(child, 'exit');
@@ -90,6 +90,12 @@ export async function startNode({ flags = [], demo = false, port = 0 } = {}) {
     ...requestsTo(new URL(url).href, { 'X-API-Key': key }),
     /** Returns the same functions for requests to a namespace. */
     in: (namespace) => requestsTo(new URL(url).href, { 'X-API-Key': key, Namespace: namespace }),
+    /** Kills the node, and returns a function that starts another one with the same data and port. */
+    async crash() {
+      child.kill('SIGKILL');
+      await exited;
+      return () => startNode({ flags, port: new URL(url).port, data: folder });
+    },
     async stop() {
       child.kill(demo ? 'SIGTERM' : 'SIGKILL');
       await exited;

@@ -1,4 +1,4 @@
-// Failed instances, grouped by their cause.
+// Failed instances and unused requests, grouped by their cause.
 import { useState } from 'preact/hooks';
 import { RecentActions } from '../bulk/recent.tsx';
 import { SelectedDialog, type Selected } from '../bulk/selected.tsx';
@@ -8,7 +8,7 @@ import { CompensatedNotice } from '../counts/failures.tsx';
 import { api, type Schema } from '../shell/api.ts';
 import { useReloadOnEvents } from '../shell/events.ts';
 import { useLoad, usePages } from '../shell/load.ts';
-import { href, navigate, setParameters } from '../shell/router.ts';
+import { href, navigate, route, setParameters } from '../shell/router.ts';
 import { dataHidden, may } from '../shell/session.ts';
 import { Button } from '../ui/controls.tsx';
 import { describeEndReason, EndReasonFilter } from '../ui/end-reason.tsx';
@@ -19,6 +19,10 @@ import { formatCount, Time, withoutUrls } from '../ui/format.tsx';
 import { Page } from '../ui/page.tsx';
 import { useSelection } from '../ui/selection.tsx';
 import { Table, type Column } from '../ui/table.tsx';
+import { loadRequestCauses, RequestCauses } from './request-causes.tsx';
+import { RequestList } from './request-list.tsx';
+import { RequestPage } from './request.tsx';
+import { requestsLink } from './requests.ts';
 
 type Cause = Schema<'DeadLetterCause'>;
 type Filter = Record<string, string>;
@@ -82,7 +86,10 @@ const LETTER_COLUMNS: Column<Schema<'DeadLetter'>>[] = [
   { title: 'Failed', width: 156, phone: 150, cell: (it) => <Time at={it.failed_at} /> },
 ];
 
+/** The paths are `dead-letters`, `dead-letters/requests` and `dead-letters/requests/ID`. */
 export function DeadLettersPage() {
+  const [, part, id] = route.value.path;
+  if (part === 'requests') return id ? <RequestPage key={id} id={id} /> : <RequestList />;
   const filter = parametersOf([...CAUSE, ...NARROWING]);
   return filter.error_code ? <Letters filter={filter} /> : <Causes filter={filter} />;
 }
@@ -107,46 +114,66 @@ function Filters({ causes }: { causes?: boolean }) {
   );
 }
 
+/** A search leaves the requests out of the answer, so it is repeated for them as a business key. */
+async function loadCauses(filter: Filter) {
+  const { causes, request_causes = [] } = await api('get', '/api/v1/dead-letters', { query: { ...filter, by_kind: dataHidden.value ? undefined : true } });
+  return { causes, requests: filter.search ? await loadRequestCauses(filter) : request_causes };
+}
+
 function Causes({ filter }: { filter: Filter }) {
-  const query = { ...filter, by_kind: dataHidden.value ? undefined : true };
-  const load = useLoad(() => api('get', '/api/v1/dead-letters', { query }), [JSON.stringify(filter)], 10_000);
+  const load = useLoad(() => loadCauses(filter), [JSON.stringify(filter)], POLL_MILLIS);
   const [changes, setChanges] = useState(0);
   useReloadOnEvents({ type: 'instance.failed' }, load.reload);
   function changed(): void {
     setChanges(changes + 1);
     load.reload();
   }
-  const empty =
-    Object.keys(filter).length > 0 ? (
-      <Empty title="No dead letter matches">Change or clear the filters.</Empty>
-    ) : (
-      <Empty title="No dead letters">A failed instance stays here until somebody retries or discards it.</Empty>
-    );
   return (
     <Page
       fill
       title="Dead letters"
-      description="Failed instances that wait for a retry, grouped by their cause."
-      actions={<Changes filter={filter} any={!!load.data?.causes.length} ids={[]} onChange={changed} />}
+      description="Failed instances and unused requests, grouped by their cause. The buttons act on the instances."
+      actions={
+        <>
+          <a class="button" href={requestsLink({ workflow: filter.workflow, business_key: filter.search })}>
+            Unused requests
+          </a>
+          <Changes filter={filter} any={!!load.data?.causes.length} ids={[]} onChange={changed} />
+        </>
+      }
     >
       <Filters causes />
       <CompensatedNotice workflow={filter.workflow} />
       <Loaded from={load}>
-        {({ causes }) => (
-          <Table
-            fit
-            wrap
-            label="Causes"
-            columns={CAUSE_COLUMNS}
-            rows={causes.toSorted((a, b) => a.first_failed_at.localeCompare(b.first_failed_at))}
-            rowKey={(it) => JSON.stringify(filterOf(it))}
-            onRowClick={(it) => navigate(['dead-letters'], filterOf(it))}
-            empty={empty}
-          />
+        {({ causes, requests }) => (
+          <>
+            {(causes.length > 0 || requests.length === 0) && <InstanceCauses causes={causes} filtered={Object.keys(filter).length > 0} />}
+            {requests.length > 0 && <RequestCauses causes={requests} businessKey={filter.search} />}
+          </>
         )}
       </Loaded>
       <RecentActions revision={changes} />
     </Page>
+  );
+}
+
+function InstanceCauses({ causes, filtered }: { causes: readonly Cause[]; filtered: boolean }) {
+  const empty = filtered ? (
+    <Empty title="No dead letter matches">Change or clear the filters.</Empty>
+  ) : (
+    <Empty title="No dead letters">A failed instance or an unused request stays here until somebody repairs or discards it.</Empty>
+  );
+  return (
+    <Table
+      fit
+      wrap
+      label="Causes"
+      columns={CAUSE_COLUMNS}
+      rows={causes.toSorted((a, b) => a.first_failed_at.localeCompare(b.first_failed_at))}
+      rowKey={(it) => JSON.stringify(filterOf(it))}
+      onRowClick={(it) => navigate(['dead-letters'], filterOf(it))}
+      empty={empty}
+    />
   );
 }
 
@@ -157,7 +184,7 @@ async function pageOf(filter: Filter, cursor?: string) {
 
 function Letters({ filter }: { filter: Filter }) {
   const list = usePages((cursor) => pageOf(filter, cursor), [JSON.stringify(filter)], POLL_MILLIS);
-  const selection = useSelection(list.data ?? []);
+  const selection = useSelection(list.data ?? [], (it) => it.workflow_instance_id);
   const [changes, setChanges] = useState(0);
   function changed(): void {
     setChanges(changes + 1);

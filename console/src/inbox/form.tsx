@@ -2,6 +2,7 @@
 import { useRef, useState } from 'preact/hooks';
 import { checkedFields, idempotencyKey, PayloadFields, readPayload } from '../instances/fields.tsx';
 import { sendSignal } from '../instances/signal.tsx';
+import { WaitingSignals } from '../instances/waiting-signals.tsx';
 import { ApiError } from '../shell/api.ts';
 import { useAction } from '../shell/load.ts';
 import { href } from '../shell/router.ts';
@@ -74,6 +75,7 @@ export function AnswerForm({ approval, gone, onDone, onSent }: AnswerProps) {
       >
         {/* Enter in a field presses the first button. This one keeps it from choosing an answer. */}
         {several && <button type="submit" disabled hidden />}
+        <WaitingSignals of={instance} />
         <Question approval={approval} />
         <Details approval={approval} />
         {!gone && fields && <PayloadFields declared={fields} />}

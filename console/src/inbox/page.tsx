@@ -204,6 +204,9 @@ function ApprovalCard({ approval, current, onClick }: { approval: Approval; curr
   return (
     <button class="card inbox-card" aria-current={current} onClick={onClick}>
       <span class="strong">{[instance.workflow_id, instance.business_key].filter(Boolean).join(' · ')}</span>
+      {!!instance.waiting_signals?.length && (
+        <span class="toned warn strong">Has arrived: {[...new Set(instance.waiting_signals.map((it) => it.name))].join(', ')}</span>
+      )}
       <InputSummary input={wait.show ?? approval.input} fieldsMax={CARD_FIELDS_MAX} />
       {!wait.show && approval.element != null && <InputSummary input={approval.element} fieldsMax={CARD_FIELDS_MAX} />}
       <span class="muted small">

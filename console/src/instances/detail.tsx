@@ -1,10 +1,11 @@
 // The page of one instance.
 import { useEffect, useMemo, useRef } from 'preact/hooks';
+import { UnusedRequests } from '../dead-letters/request-causes.tsx';
 import { LogView } from '../logs/view.tsx';
 import { FailuresNote, IncompleteNote, isLoop, LoopsView } from '../loops/elements.tsx';
 import { RunTree, valueOf } from '../loops/runs.ts';
 import { Timeline } from '../loops/timeline.tsx';
-import { usePause } from '../pauses/notice.tsx';
+import { useReasonOfPause } from '../pauses/notice.tsx';
 import { api } from '../shell/api.ts';
 import { useReloadOnEvents } from '../shell/events.ts';
 import { useLoad, usePolling } from '../shell/load.ts';
@@ -43,6 +44,7 @@ import {
 import { loadNested, stageOf, type Nested } from './nested.ts';
 import { StepPanel } from './step-panel.tsx';
 import { StepTable } from './step-tables.tsx';
+import { WaitingSignals } from './waiting-signals.tsx';
 
 const EVENT_PAUSE_MILLIS = 300;
 /** Reasons of waits and the states of child workflows change without an event of this instance. So does a discard. */
@@ -117,7 +119,6 @@ function Badges({ instance }: { instance: Instance }) {
 }
 
 function Summary({ instance }: { instance: Instance }) {
-  const pause = usePause(instance.paused);
   const { parent_instance_id: parent, rule_id: rule, message_id: message, planned_at: planned } = instance;
   return (
     <Facts
@@ -135,8 +136,7 @@ function Summary({ instance }: { instance: Instance }) {
         'Reason of the end': instance.end_reason && <EndReasonLink instance={instance} />,
         Value: isPart(instance) && valueOf(instance.input),
         Labels: instance.labels && <Labels of={instance.labels} />,
-        'Paused by': pause?.who && <Who of={pause.who} />,
-        'Reason of the pause': pause?.reason,
+        'Paused by': instance.paused?.who && <Who of={instance.paused.who} />,
         Parent: parent && <a href={href(['instances', parent])}>Open the parent</a>,
         [planned ? 'Schedule' : 'Rule']: rule && (
           <a href={href(['rules', planned ? 'schedule' : 'rule', rule])}>{rule}</a>
@@ -163,6 +163,8 @@ function State({ instance, steps }: { instance: Instance; steps: readonly Step[]
       <UncountedNote instance={instance} />
       {discarded && <p class="callout neutral">The instance is not a dead letter any more, so it cannot be retried.</p>}
       {isOpen(instance) && <Reason instance={instance} steps={steps} />}
+      <WaitingSignals of={instance} />
+      {!isPart(instance) && <UnusedRequests instance={instance} />}
       <Advice instance={instance} />
       {instance.violations?.map(({ pointer, reason }) => (
         <p key={pointer} class="callout warn">
@@ -197,6 +199,7 @@ function sentenceOf(message: string, step: string | undefined): string {
 
 function Reason({ instance, steps }: { instance: Instance; steps: readonly Step[] }) {
   const { reason } = instance;
+  const why = useReasonOfPause(instance.paused);
   if (!reason) return null;
   const { message, workflow_instance_id: cause, task_definition_id: step } = reason;
   const nested = cause !== instance.workflow_instance_id;
@@ -206,6 +209,7 @@ function Reason({ instance, steps }: { instance: Instance; steps: readonly Step[
   return (
     <p class={`callout ${reason.needs_attention ? 'bad' : calm}`}>
       {formatTimesIn(sentence).replace(/\.?$/, '.')}
+      {why && ` Reason: ${why}`}
       {others.length > 0 && ` Also waiting: ${formatCount(others.length, 'other step')}.`}{' '}
       {nested && <a href={href(['instances', cause], { step })}>Open this step</a>}
     </p>

@@ -124,7 +124,7 @@ function columnsFor(rows: readonly Row[]): Column<Row>[] {
 export function InstanceList() {
   const { list, missing, filters } = useInstances();
   const rows = list.data ?? [];
-  const selection = useSelection(rows);
+  const selection = useSelection(rows, (it) => it.workflow_instance_id);
   const [changes, setChanges] = useState(0);
   const [pointing, setPointing] = useState(false);
   // Rows do not move while the user points at them, selects them or has scrolled to further pages.

@@ -8,12 +8,12 @@ import { nameOf } from './kinds.ts';
 const NAMED_MAX = 5;
 const SEARCHED_MAX = 1000;
 
-/** Returns who has paused the work that holds an instance, and why. The instance has this only for its own pause. */
-export function usePause(mark: Schema<'InstancePause'> | undefined): { who?: string; reason?: string } | undefined {
+/** Returns why the work that holds an instance was paused. The instance has this only for its own pause. */
+export function useReasonOfPause(mark: Schema<'InstancePause'> | undefined): string | undefined {
   const kind = mark?.who === undefined && may('listPauses') ? mark?.kind : undefined;
   const request = async () => kind && api('get', '/api/v1/pauses', { query: { kind, limit: SEARCHED_MAX } });
   const { data } = useLoad(request, [kind], kind && POLL_MILLIS);
-  return data?.pauses.find((it) => it.name === mark?.name) ?? mark;
+  return data?.pauses.find((it) => it.name === mark?.name)?.reason ?? mark?.reason;
 }
 
 /** Names the paused work, so that nobody forgets to resume it. Shows nothing without a pause. */

@@ -1,11 +1,11 @@
-// Lets the user tick the rows of a list of instances.
+// Lets the user tick the rows of a list.
 import { useState } from 'preact/hooks';
 import type { Column } from './table.tsx';
 
 /** Returns the ids that the user has selected among some, and a column with checkboxes for a table. */
-export function useSelection<T extends { workflow_instance_id: string }>(rows: readonly T[]) {
+export function useSelection<T,>(rows: readonly T[], idOf: (row: T) => string) {
   const [chosen, setChosen] = useState<ReadonlySet<string>>(new Set());
-  const all = rows.map((row) => row.workflow_instance_id);
+  const all = rows.map(idOf);
   const ids = all.filter((id) => chosen.has(id));
   const box = (label: string, checked: boolean, toggled: () => string[]) => (
     <input type="checkbox" aria-label={label} checked={checked} onChange={() => setChosen(new Set(toggled()))} />
@@ -16,9 +16,11 @@ export function useSelection<T extends { workflow_instance_id: string }>(rows: r
     width: 40,
     phone: 30,
     head: box('Select all loaded rows', allChosen, () => (allChosen ? [] : all)),
-    cell: ({ workflow_instance_id: id }) =>
-      box(`Select ${id}`, chosen.has(id), () => (chosen.has(id) ? ids.filter((it) => it !== id) : [...ids, id])),
+    cell(row) {
+      const id = idOf(row);
+      return box(`Select ${id}`, chosen.has(id), () => (chosen.has(id) ? ids.filter((it) => it !== id) : [...ids, id]));
+    },
   };
-  const selected = rows.filter((row) => chosen.has(row.workflow_instance_id));
+  const selected = rows.filter((row) => chosen.has(idOf(row)));
   return { ids, rows: selected, column, clear: () => setChosen(new Set()) };
 }
