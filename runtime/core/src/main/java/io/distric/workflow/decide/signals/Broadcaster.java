@@ -251,8 +251,18 @@ public final class Broadcaster {
   }
 
   /** Labels select any number of instances, also none. */
-  private static boolean isLoss(Broadcast broadcast, SignalStatus status) {
+  private boolean isLoss(Broadcast broadcast, SignalStatus status) {
     return status == SignalStatus.REFUSED
-        || (status == SignalStatus.UNMATCHED && broadcast.reach().labels().isEmpty());
+        || (status == SignalStatus.UNMATCHED
+            && broadcast.reach().labels().isEmpty()
+            && !hasStartedSuccessor(broadcast.routed()));
+  }
+
+  /** The first message that cancels the old instance and starts its successor finds no old one. */
+  private boolean hasStartedSuccessor(RoutedSignal routed) {
+    String key = routed.key();
+    return key != null
+        && state.keys.newest(routed.workflow(), key, Long.MAX_VALUE, 1).stream()
+            .anyMatch(it -> it.messageId.equals(routed.messageId()));
   }
 }

@@ -35,7 +35,7 @@ public final class EarlySignals {
   /** How long a signal without options waits for the start of a key with {@code once}. */
   private static final Duration ONCE_KEEP = Duration.ofHours(1);
 
-  private static final String EARLY_ANSWER =
+  static final String EARLY_ANSWER =
       "it answers an approval, but came before the start of the instance";
 
   private EarlySignals() {}

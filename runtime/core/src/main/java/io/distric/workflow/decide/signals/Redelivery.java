@@ -98,7 +98,7 @@ public final class Redelivery {
   }
 
   private void start(Decision decision, RoutedSignal routed) {
-    SignalReceipt receipt = starting.send(decision, routed);
+    SignalReceipt receipt = starting.send(decision, routed.with(routed.signal().kept(true)));
     if (receipt.status() == SignalStatus.REFUSED) {
       // The signal has its dead letter already.
       decision.changes.clear();

@@ -73,12 +73,12 @@ public final class RuleSignals {
     this.state = starting.state();
     this.starting = starting;
     this.starts = sent.starts();
+    this.mayAnswer = message.fields().text(TaggedFields.Field.DELIVERED_AGAIN) == null;
     for (RuleSignal signal : sent.signals()) {
       actions.add(new Action(routed(message, signal, sent.roles()), signal.reach()));
     }
     this.firstStarted = state.nextSequence;
     this.keptBytesMax = sent.keptBytesMax();
-    this.mayAnswer = message.fields().text(TaggedFields.Field.DELIVERED_AGAIN) == null;
   }
 
   /** Returns the signals of a message, or null if it has none. */
@@ -103,7 +103,7 @@ public final class RuleSignals {
           signal.from(
               new SignalOrigin(id, sent.ruleId(), actions.size(), state.now, sent.drop(), false));
       if (!sent.reach().isBroadcast()) {
-        signal = signal.withId(Signal.idOfMessage(message.client(), id));
+        signal = signal.withId(Signal.idOfMessage(message.client(), id)).kept(!mayAnswer);
       }
     }
     Run run = sent.start();

@@ -227,7 +227,7 @@ public record StartingSignals(EngineState state, Headers headers) {
     refusal = refusal == null ? refusal(state, decision, empty, signal) : refusal;
     if (refusal == null) {
       InstanceDraft instance = decision.draft(header);
-      instance.keep(signal.with(withNextKey(start)));
+      instance.keep(signal.kept(false).with(withNextKey(start)));
       instance.keepAll(behind);
       begin(instance, turn);
     }
@@ -254,6 +254,9 @@ public record StartingSignals(EngineState state, Headers headers) {
 
   private static @Nullable String refusal(
       EngineState state, Decision decision, InstanceState receiver, Signal signal) {
+    if (signal.isKept() && SignalAdmission.isAnswer(state, receiver, signal)) {
+      return EarlySignals.EARLY_ANSWER;
+    }
     SignalAdmission admission = new SignalAdmission(receiver, state);
     Outcome.Rejection refusal = admission.refusal(signal, decision.context().language());
     if (refusal == null) {

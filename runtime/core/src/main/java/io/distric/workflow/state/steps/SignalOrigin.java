@@ -11,8 +11,8 @@ import io.distric.codec.WireWriter;
  * @param place index of the signal in the receipt of its message
  * @param time engine time of its arrival
  * @param drop whether it is dropped in place of becoming a dead letter
- * @param kept whether it waits without the option {@code keep}. Its receipt says so until a step
- *     takes it
+ * @param kept whether it waits without the choice of an author, or comes from the dead letters. It
+ *     then answers no approval. In an instance, its receipt is {@code kept} until a step takes it
  */
 public record SignalOrigin(
     String messageId, String ruleId, int place, long time, boolean drop, boolean kept) {

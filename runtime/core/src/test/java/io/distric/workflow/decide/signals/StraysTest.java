@@ -8,6 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.api.SignalReceipt;
 import io.distric.command.Command;
+import io.distric.command.FieldChanges;
+import io.distric.command.MessageSignals;
 import io.distric.command.MessageSignals.RuleSignal;
 import io.distric.command.MoveOptions;
 import io.distric.command.Reach;
@@ -237,6 +239,82 @@ final class StraysTest {
 
     // then
     assertEquals("unmatched", listed());
+  }
+
+  @Test
+  void shouldNotListACancellationWhoseMessageStartsTheSuccessor() {
+    // given
+    var cancel = new RuleSignal("rule", "main", "", "A", new byte[0], 0, Reach.of(true, Map.of()));
+
+    // when
+    Applied applied = rig.world.run(rig.message(List.of(run(TaggedFields.NONE)), cancel));
+
+    // then
+    assertEquals(List.of("unmatched"), statuses(applied));
+    assertEquals("", listed());
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void shouldNotLetAMessageFromTheDeadLettersAnswerALaterApproval(boolean starts) {
+    // given
+    rig = rig("workflow main { wait ok: signal(\"ok\") with { roles: [\"finance\"] } }");
+    RuleSignal answer =
+        starts
+            ? signal("ok", "A", "{}", 0).starting(run(TaggedFields.NONE))
+            : signal("ok", "A", "{}", HOUR);
+    TaggedFields fields =
+        new MessageSignals(List.of(answer), List.of("finance"), 1 << 20)
+            .addTo(TaggedFields.NONE.with(Field.DELIVERED_AGAIN, ""));
+    byte[] empty = TestWorld.json("{}");
+
+    // when
+    rig.world.run(
+        new Command.AcceptMessage(
+            "client",
+            "m",
+            1,
+            null,
+            null,
+            EngineRig.START,
+            1,
+            List.of("rule"),
+            empty,
+            FieldChanges.NONE,
+            List.of(),
+            List.of(),
+            fields));
+    start();
+
+    // then
+    assertTrue(listed().startsWith("refused"), listed());
+    assertEquals(1, EngineRig.open(rig.world.rig.engine).size());
+  }
+
+  @Test
+  void shouldShowAChildTheSignalsOfItsParentWithoutTheirData() {
+    // given
+    TestWorld world =
+        new TestWorld(
+            "workflow main { workflow part: child {} } workflow child { wait go: signal(\"go\") }");
+    world.start("{}");
+
+    // when
+    world.run(new Command.SendSignal(world.instance(), "stop", TestWorld.json("{'why':1}"), "ann"));
+
+    // then
+    assertEquals(
+        List.of("child stop false", "main stop true"),
+        EngineRig.open(world.rig.engine).stream()
+            .map(
+                it -> {
+                  String shown = it.fields().textOrEmpty(Field.WAITING_SIGNALS);
+                  return it.workflow()
+                      + (shown.contains("stop") ? " stop " : " ")
+                      + shown.contains("why");
+                })
+            .sorted()
+            .toList());
   }
 
   private static SignalRig rig(String workflow) {
