@@ -97,7 +97,7 @@ record Experiment(
    */
   List<Unused> unused() {
     return played().playback().unused().stream()
-        .filter(it -> depth() == 0 || change.equals(new Change.Untimely(it.workflow(), it.name())))
+        .filter(it -> change.equals(new Change.Untimely(it.workflow(), it.name())))
         .toList();
   }
 

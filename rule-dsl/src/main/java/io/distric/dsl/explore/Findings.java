@@ -217,7 +217,23 @@ final class Findings {
                     stage.test().name(),
                     story(candidate),
                     harm.cure(),
-                    test));
+                    withExpectations(test, unusedAfterCure(candidate.experiment))));
+  }
+
+  /** The copy of a kept signal has no receiver once the next instance does not take it. */
+  private static List<Expectation> unusedAfterCure(Experiment experiment) {
+    if (!(experiment.change() instanceof Experiment.Change.Stale stale)) {
+      return List.of();
+    }
+    return experiment.played().message(stale.copy()).stream()
+        .flatMap(it -> it.signals().stream())
+        .filter(it -> !it.drop() && it.keep().isPositive())
+        .map(it -> OutcomeStory.unused(it.workflow(), it.name()))
+        .toList();
+  }
+
+  private static Test withExpectations(Test test, List<Expectation> more) {
+    return expecting(test, Stream.concat(test.expectations().stream(), more.stream()).toList());
   }
 
   /**
@@ -226,13 +242,17 @@ final class Findings {
   private static Test withoutExpectations(Test test) {
     Expectation none =
         new Expectation.Always(new Expr.Literal(Value.Bool.TRUE, Span.NONE), Span.NONE);
+    return expecting(test, List.of(none));
+  }
+
+  private static Test expecting(Test test, List<Expectation> expectations) {
     return new Test(
         test.name(),
         test.at(),
         test.rows(),
         test.givens(),
         test.mocks(),
-        List.of(none),
+        expectations,
         Comments.NONE,
         Span.NONE);
   }

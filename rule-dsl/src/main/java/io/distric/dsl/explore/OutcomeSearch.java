@@ -203,7 +203,7 @@ public final class OutcomeSearch {
                 });
   }
 
-  /** Counts the failing tasks, the requests of operators, and the repetitions of a test. */
+  /** Counts the failing tasks, the requests of operators, the repetitions and losses of a test. */
   private long faults(Stage stage) {
     Played played = stage.play(stage.written());
     if (played.playback().steps() > LONG_TEST_STEPS) {
@@ -228,7 +228,8 @@ public final class OutcomeSearch {
         Set.copyOf(requests).size() < requests.size()
             || !played.playback().dropped().isEmpty()
             || played.runs().stream().anyMatch(InstanceOutcome::isKeptRequest);
-    return ofTasks + ofOperators + (repeats ? 1 : 0);
+    boolean loses = !played.playback().unused().isEmpty();
+    return ofTasks + ofOperators + (repeats ? 1 : 0) + (loses ? 1 : 0);
   }
 
   /** A message that never comes opens another way through a workflow, which is disturbed too. */

@@ -208,15 +208,19 @@ record OutcomeStory(Outcome outcome, Experiment experiment, int instance) {
         .flatMap(InstanceOutcome::tasks)
         .distinct()
         .forEach(task -> expected.add(Harm.effectsAsIn(played, task)));
-    played.playback().unused().stream().map(OutcomeStory::unused).distinct().forEach(expected::add);
+    played.playback().unused().stream()
+        .map(it -> unused(it.workflow(), it.name()))
+        .distinct()
+        .forEach(expected::add);
     return expected;
   }
 
-  private static Expectation unused(Unused lost) {
-    return lost.name().isEmpty()
-        ? new Expectation.Cancel(lost.workflow(), Optional.empty(), List.of(), true, Span.NONE)
+  /** Expects that a signal is lost, or for an empty name a cancellation. */
+  static Expectation unused(String workflow, String name) {
+    return name.isEmpty()
+        ? new Expectation.Cancel(workflow, Optional.empty(), List.of(), true, Span.NONE)
         : new Expectation.Signal(
-            lost.workflow(), lost.name(), List.of(), Optional.empty(), List.of(), true, Span.NONE);
+            workflow, name, List.of(), Optional.empty(), List.of(), true, Span.NONE);
   }
 
   private Expectation ended(Played played, Run run) {

@@ -110,9 +110,16 @@ final class OutcomeTableTest {
     assertEquals(
         """
         hire | completed | received: taken, back | in effect: hold, charge | perhaps: thank
+        hire | completed | received: taken, back | in effect: hold, charge, thank | not used after the end: back, off, taken
+        hire | completed | received: taken, back | in effect: hold, charge, thank | not used: off
+        hire | completed | received: taken, back | in effect: hold, charge, thank | not used: taken
         hire | compensated | at gone | received: off | in effect: nothing
+        hire | compensated | at gone | received: off | in effect: nothing | not used after the end: back, off, taken
+        hire | compensated | at gone | received: off | in effect: nothing | not used: back
         hire | compensated | because: hold fails | in effect: nothing
         hire | compensated | because: start times out | in effect: nothing
+        hire | compensated | because: start times out | in effect: nothing | not used after the end: back, off, taken
+        hire | compensated | because: start times out | in effect: nothing | not used: back
         hire | cancelled | by a client | in effect: nothing
         hire | failed | because: hold fails | in effect: nothing
         hire | failed | at gone | trouble: failed undo

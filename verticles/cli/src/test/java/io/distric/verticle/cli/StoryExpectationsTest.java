@@ -196,7 +196,7 @@ final class StoryExpectationsTest {
           when all is present
           run outer { id: 2 }
           signal inner.go with { key: all }
-          cancel inner with { key: all }
+          cancel inner with { key: all, drop: true }
         }
         workflow outer { input { id: int }  workflow child: inner { id: input.id } }
         workflow inner {
