@@ -23,14 +23,12 @@ final class SignalChanges {
         .toList();
   }
 
-  /**
-   * Labels that match nothing make no dead letter, but an instance can leave their signal unused.
-   */
+  /** Labels that match nothing make no dead letter, but a label without a value does. */
   private static Optional<String> listed(Effect action) {
     return switch (action) {
       case Effect.Signal it when !it.drop() ->
           Optional.of("its signal '%s.%s'".formatted(it.workflow(), it.name()));
-      case Effect.Cancel it when !it.drop() && it.key().isPresent() ->
+      case Effect.Cancel it when !it.drop() ->
           Optional.of("its cancellation of '%s'".formatted(it.workflow()));
       default -> Optional.empty();
     };

@@ -25,7 +25,7 @@ final class SignalChangesTest {
           cancel w with { key: id }                            | its cancellation of 'w'
           signal w.paid with { key: id, keep: 1h, drop: true } |
           cancel w with { key: id, drop: true }                |
-          cancel w with { labels: { a: id } }                  |
+          cancel w with { labels: { a: id } }                  | its cancellation of 'w'
           """)
   void shouldListEachActionThatCanBecomeADeadLetter(String action, String listed) {
     // given

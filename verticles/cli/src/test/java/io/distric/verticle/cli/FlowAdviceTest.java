@@ -64,6 +64,9 @@ final class FlowAdviceTest {
       List.of(
           "R484",
           "R493",
+          "R550",
+          "R551",
+          "R552",
           "R801",
           "R802",
           "R808",

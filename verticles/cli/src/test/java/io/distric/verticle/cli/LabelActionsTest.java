@@ -39,7 +39,7 @@ final class LabelActionsTest {
           """
           OPEN CLOSE DONE { id: 1 } } | 0 | 0 failed
           OPEN given { type: "end", customer: "c" } CLOSE DONE {} } | 1 | rule 'end' cancelled it
-          OPEN given { type: "end" } CLOSE DONE { id: 1 } } | 0 | 0 failed
+          OPEN given { type: "end" } CLOSE DONE { id: 1 } } expect cancel order with { unused: true } | 0 | 0 failed
           OPEN given { type: "again", id: 2 } CLOSE DONE { id: 2 } } | 0 | 0 failed
           OPEN given { type: "again", id: 2 } CLOSE DONE { id: 1 } } | 1 | 1 failed
           OPEN given { type: "close" } DONE {} } | 1 | because the label 'customer' has no value
