@@ -41,7 +41,11 @@ test('finds a payment that came too late, leads to its order, and delivers it to
   const order = await run('order', 'A-17');
   await node.call('POST', `instances/${order}/cancel`);
   await pay(payment('A-17', 49.95));
-  const page = await open(t, 'dead-letters?search=A-17', await node.newKey('olga', 'operator'));
+  const page = await open(t, 'overview', await node.newKey('olga', 'operator'));
+  await link(page, '1 dead letter').click();
+  await button(page, 'Last hour').click();
+  await see(page, 'Only the workflow and the key filter these requests.');
+  await visit(page, 'dead-letters?search=A-17');
   await link(page, 'Signal paid: unmatched').waitFor();
   await assertAccessible(page);
   await picture(page, 'request-causes');

@@ -114,10 +114,11 @@ function Filters({ causes }: { causes?: boolean }) {
   );
 }
 
-/** A search leaves the requests out of the answer, so it is repeated for them as a business key. */
+/** Each filter but the workflow leaves the requests out of the answer. */
 async function loadCauses(filter: Filter) {
   const { causes, request_causes = [] } = await api('get', '/api/v1/dead-letters', { query: { ...filter, by_kind: dataHidden.value ? undefined : true } });
-  return { causes, requests: filter.search ? await loadRequestCauses(filter) : request_causes };
+  const narrowed = Object.keys(filter).some((name) => name !== 'workflow');
+  return { causes, requests: narrowed ? await loadRequestCauses(filter) : request_causes };
 }
 
 function Causes({ filter }: { filter: Filter }) {
@@ -148,7 +149,7 @@ function Causes({ filter }: { filter: Filter }) {
         {({ causes, requests }) => (
           <>
             {(causes.length > 0 || requests.length === 0) && <InstanceCauses causes={causes} filtered={Object.keys(filter).length > 0} />}
-            {requests.length > 0 && <RequestCauses causes={requests} businessKey={filter.search} />}
+            {requests.length > 0 && <RequestCauses causes={requests} filter={filter} />}
           </>
         )}
       </Loaded>

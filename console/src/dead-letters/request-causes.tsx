@@ -16,9 +16,10 @@ export async function loadRequestCauses({ workflow, search }: Record<string, str
   return (await api('get', '/api/v1/dead-letters', { query: { workflow, business_key: search } })).request_causes ?? [];
 }
 
-export function RequestCauses({ causes, businessKey }: { causes: readonly Cause[]; businessKey: string | undefined }) {
+export function RequestCauses({ causes, filter }: { causes: readonly Cause[]; filter: Record<string, string> }) {
+  const ignored = Object.keys(filter).some((it) => it !== 'workflow' && it !== 'search');
   const filterOf = ({ kind, error_code, workflow_id: workflow, rule_id: rule, signal, client }: Cause) =>
-    ({ kind, error_code, workflow, rule, signal, client, business_key: businessKey });
+    ({ kind, error_code, workflow, rule, signal, client, business_key: filter.search });
   const name = (it: Cause) => (
     <>
       <a href={requestsLink(filterOf(it))}>
@@ -35,15 +36,18 @@ export function RequestCauses({ causes, businessKey }: { causes: readonly Cause[
     { title: 'Last', width: 166, cell: (it) => <Time at={it.last_failed_at} /> },
   ];
   return (
-    <Table
-      fit
-      wrap
-      label="Causes of unused requests"
-      columns={columns}
-      rows={causes}
-      rowKey={(it) => requestsLink(filterOf(it))}
-      onRowClick={(it) => navigate(['dead-letters', 'requests'], filterOf(it))}
-    />
+    <>
+      {ignored && <p class="muted small">Only the workflow and the key filter these requests.</p>}
+      <Table
+        fit
+        wrap
+        label="Causes of unused requests"
+        columns={columns}
+        rows={causes}
+        rowKey={(it) => requestsLink(filterOf(it))}
+        onRowClick={(it) => navigate(['dead-letters', 'requests'], filterOf(it))}
+      />
+    </>
   );
 }
 

@@ -108,14 +108,16 @@ export function OverviewPage() {
 
 function Backlog() {
   const total = useLoad(() => api('get', '/api/v1/instance-counts'), [], READ_MILLIS).data?.total;
+  const causes = useLoad(() => api('get', '/api/v1/dead-letters'), [], DOCTOR_MILLIS).data?.request_causes ?? [];
   if (!total) return null;
+  const letters = causes.reduce((sum, it) => sum + it.count, total.dead_letters);
   return (
     <>
       <a class="button" href={href(['instances'], { status: 'running' })}>
         {formatCount(total.running, 'running instance')}
       </a>
-      <a class={total.dead_letters > 0 ? 'button danger' : 'button'} href={href(['dead-letters'])}>
-        {formatCount(total.dead_letters, 'dead letter')}
+      <a class={letters > 0 ? 'button danger' : 'button'} href={href(['dead-letters'])}>
+        {formatCount(letters, 'dead letter')}
       </a>
     </>
   );
