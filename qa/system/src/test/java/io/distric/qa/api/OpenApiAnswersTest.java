@@ -43,6 +43,7 @@ final class OpenApiAnswersTest {
       workflows:
         - {id: greet, tasks: [{id: look, task: core.echo, params: {a: 1}}]}
         - {id: loan, key: {ref: input.id}, tasks: [{id: paid, wait: {signal: paid}}], state: {a: 1}} # intended: R490
+        - {id: sale, key: {ref: input.id}, once: 1d, tasks: [{id: look, task: core.echo}]}
         - {id: fail, tasks: [{id: fail, task: core.fail, params: {code: no_luck}}]}
       tables:
         - {name: blocked, key: card, live: true}
@@ -104,12 +105,14 @@ final class OpenApiAnswersTest {
       200 POST /api/v1/tables/blocked/loads/a {"rows": [{"card": "1"}]}
       200 POST /api/v1/tables/blocked/loads/a/finish?rows=1
       200 DELETE /api/v1/tables/blocked/rows
+      202 POST /api/v1/workflows/sale/run {"id":"S1","n":1}
+      202 POST /api/v1/workflows/sale/run {"id":"S1","n":2}
       200 GET /api/v1/dead-letters
       200 GET /api/v1/dead-letters/instances
       200 GET /api/v1/dead-letters/requests
-      404 GET /api/v1/dead-letters/requests/FAILED
-      200 POST /api/v1/dead-letters/requests/deliver {"ids": ["FAILED"]}
-      200 POST /api/v1/dead-letters/requests/discard {"ids": ["FAILED"]}
+      200 GET /api/v1/dead-letters/requests/LETTER
+      200 POST /api/v1/dead-letters/requests/deliver {"ids": ["LETTER"]}
+      200 POST /api/v1/dead-letters/requests/discard {"ids": ["LETTER"]}
       200 POST /api/v1/instances/FAILED/retry/dry-run
       200 POST /api/v1/instances/FAILED/restart {"input": {}, "dry_run": true}
       200 POST /api/v1/dead-letters/retry {"instances": ["FAILED"]}
@@ -295,12 +298,18 @@ final class OpenApiAnswersTest {
   }
 
   private static String withActualIds(String text) {
-    return text.replace("INSTANCE", instance)
+    return (text.contains("LETTER") ? text.replace("LETTER", newestDeadRequest()) : text)
+        .replace("INSTANCE", instance)
         .replace("FAILED", failed)
         .replace("BULK", bulk)
         .replace("TASK", task)
         .replace("WORKER", worker)
         .replace("SERVER", node.node().url());
+  }
+
+  private static String newestDeadRequest() {
+    JsonObject page = node.json("/api/v1/dead-letters/requests");
+    return page.getJsonArray("requests").getJsonObject(0).getString("id");
   }
 
   private static HttpResponse<String> send(String method, String path, String body)

@@ -31,16 +31,16 @@ import org.jspecify.annotations.Nullable;
 public record RequestSelection(List<DeadRequests> partitions, NamePatterns allowed) {
 
   /** The conditions of a list, each with the value that it compares. */
-  private static final Map<String, Function<DeadRequest, @Nullable Object>> CONDITIONS =
+  private static final Map<String, Function<DeadRequest, String>> CONDITIONS =
       Map.of(
           "kind", it -> it.kind().word(),
           "error_code", DeadRequest::code,
           "signal", RequestSelection::signal,
           "workflow", it -> it.content().address().workflow(),
           "rule", it -> it.content().address().ruleId(),
-          "business_key", it -> it.content().address().key(),
+          "business_key", it -> Objects.toString(it.content().address().key(), ""),
           "message_id", it -> it.content().address().messageId(),
-          "workflow_instance_id", it -> it.content().address().instance(),
+          "workflow_instance_id", it -> Objects.toString(it.content().address().instance(), ""),
           "client", it -> it.content().address().sender());
 
   /** Dead letters with the same cause. A text is empty if it does not apply. */
@@ -80,7 +80,7 @@ public record RequestSelection(List<DeadRequests> partitions, NamePatterns allow
     for (var condition : CONDITIONS.entrySet()) {
       String wanted = given.get(condition.getKey());
       if (wanted != null) {
-        all = all.and(it -> wanted.equals(Objects.toString(condition.getValue().apply(it), "")));
+        all = all.and(it -> wanted.equals(condition.getValue().apply(it)));
       }
     }
     return all;
