@@ -45,6 +45,7 @@ record RequestSearch(
     Erasure erasure = selection.erasure;
     String key = address.key();
     return erasure.selectsMessage(address.sender(), address.messageId())
+        || (key != null && erasure.kind() == Erasure.Kind.SUBJECT && erasure.hasValue(key))
         || (key != null
             && (erasure.selectsKey(address.workflow(), key)
                 || isOwnKey.test(List.of(address.workflow(), key))));
@@ -69,7 +70,9 @@ record RequestSearch(
     MessageContext context = input.context();
     Stream<String> texts =
         Stream.concat(
-            Stream.ofNullable(input.key()),
+            Stream.concat(
+                Stream.ofNullable(input.key()),
+                Stream.of(input.origin().part(), input.origin().detail())),
             context == null
                 ? Stream.empty()
                 : Stream.concat(

@@ -5,7 +5,6 @@ import io.distric.command.EngineFeature;
 import io.distric.command.RefusedRecord;
 import io.distric.command.SourceOffset;
 import io.distric.workflow.decide.draft.Decision;
-import io.distric.workflow.outcome.Outcome;
 import io.distric.workflow.state.EngineState;
 import io.distric.workflow.state.messages.RefusedRecords;
 import io.distric.workflow.state.messages.SourcePositions;
@@ -38,14 +37,8 @@ final class SourceProcessor {
             .map(record -> record.stored(now))
             .toList();
     if (state.has(EngineFeature.DEAD_REQUESTS)) {
-      List<DeadRequests.Added> notes = added.stream().map(DeadRequests.Added::of).toList();
-      String noRoom =
-          notes.isEmpty() ? null : state.deadRequests.noRoom(notes.getFirst().content());
-      if (noRoom != null) {
-        decision.reject(Outcome.Reason.OVERLOADED, noRoom);
-        return;
-      }
-      notes.forEach(note -> decision.change(state.deadRequests, note));
+      // These report lost records. They are small and rare, so they pass the limit.
+      added.forEach(it -> decision.change(state.deadRequests, DeadRequests.Added.of(it)));
     } else if (!added.isEmpty()) {
       decision.change(state.refused, new RefusedRecords.Added(added));
     }

@@ -1,6 +1,5 @@
 package io.distric.source.mqtt;
 
-import io.distric.api.ProblemCode;
 import io.distric.command.RefusedRecord;
 import io.distric.command.SourceOffset;
 import io.distric.config.MqttConfig;
@@ -130,12 +129,11 @@ final class MqttReader {
     // Offsets must not be below the stored position, which is the epoch.
     long first = epoch + processed;
     processed += batch.size();
-    List<RefusedRecord> refused = new ArrayList<>();
-    Delivery.Result result = delivery.send(records(batch, first, refused));
+    Delivery.Result result = delivery.send(records(batch, first));
     if (!result.reassigned().isEmpty()) {
       throw new IOException("another coordinator reads " + part);
     }
-    refused.addAll(result.refused());
+    List<RefusedRecord> refused = new ArrayList<>(result.refused());
     if (!refused.isEmpty()) {
       refused.replaceAll(
           record ->
@@ -150,22 +148,14 @@ final class MqttReader {
    * Converts messages. Their offsets are consecutive, so that replies can be assigned to them.
    *
    * @param first offset of the first message
-   * @param refused gets the empty messages
    */
-  private List<SourceRecord> records(
-      List<Identified> batch, long first, List<RefusedRecord> refused) {
+  private List<SourceRecord> records(List<Identified> batch, long first) {
     List<SourceRecord> records = new ArrayList<>();
     for (int i = 0; i < batch.size(); i++) {
       MqttPublishMessage message = batch.get(i).message();
-      if (message.isRetain()) {
-        // It is older than the subscription.
-        continue;
-      }
-      SourceOffset offset = new SourceOffset(part, epoch, first + i);
-      if (message.payload().length() == 0) {
-        String code = ProblemCode.EMPTY_BATCH.code();
-        refused.add(new RefusedRecord(part, offset.offset(), 0, code, "the message is empty"));
-      } else {
+      // A retained message is older than the subscription, and an empty one only clears its topic.
+      if (!message.isRetain() && message.payload().length() > 0) {
+        SourceOffset offset = new SourceOffset(part, epoch, first + i);
         records.add(MqttMessages.convert(message, offset, batch.get(i).id(), config.contentType()));
       }
     }

@@ -171,7 +171,7 @@ final class MqttSourceTest {
       broker.publish("sensors/a/heat", "{\"n\": ", "", "{\"n\": 1}", "{\"n\": 1}");
       broker.publish("sensors/b/heat", "{\"n\": 2, \"message_id\": \"m\"}");
       broker.publish("sensors/b/heat", "{\"n\": 2, \"message_id\": \"m\"}");
-      ReadingNode.await(() -> node.instances().size() == 3 && node.refused().size() >= 2);
+      ReadingNode.await(() -> node.instances().size() == 3 && !node.refused().isEmpty());
 
       // when
       broker.stop();
@@ -189,7 +189,7 @@ final class MqttSourceTest {
           node.instances().stream().map(it -> it.substring(it.indexOf(' ') + 1)).sorted().toList());
       // A refused message is listed again if the broker has stopped before its acknowledgement.
       assertEquals(
-          Set.of("mqtt/sensors/a/heat DC-1001", "mqtt/sensors/a/heat DC-1014"),
+          Set.of("mqtt/sensors/a/heat DC-1001"),
           node.refused().stream()
               .map(it -> it.replaceFirst(" \\d+", ""))
               .collect(Collectors.toSet()));

@@ -94,7 +94,7 @@ public final class DeadRequests implements StatePart<DeadRequests.Change> {
       return new Added(input.origin().code(), input.origin().detail(), new Invalid(input));
     }
 
-    /** Returns the entry for records of a source whose content is lost or empty. */
+    /** Returns the entry for records of a source whose content is lost. */
     public static Added of(RefusedRecord record) {
       return of(new InvalidInput("", record, null, null, null, null, null));
     }
