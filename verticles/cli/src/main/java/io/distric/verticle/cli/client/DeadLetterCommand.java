@@ -178,6 +178,11 @@ public final class DeadLetterCommand implements CliCommand {
         yield ExitCode.OK;
       }
       case show -> {
+        if (!ids.isEmpty()) {
+          terminal.printError(
+              "distric: warning: 'dead-letter show' ignores arguments that name instances; use"
+                  + " 'distric instance show ID'");
+        }
         new ItemList(
                 "workflow_instance_id",
                 "workflow_id",
