@@ -180,7 +180,7 @@ public final class DeadLetterCommand implements CliCommand {
       case show -> {
         if (!ids.isEmpty()) {
           terminal.printError(
-              "distric: warning: 'dead-letter show' ignores arguments that name instances; use"
+              "warning: 'dead-letter show' ignores arguments that name instances; use"
                   + " 'distric instance show ID'");
         }
         new ItemList(
