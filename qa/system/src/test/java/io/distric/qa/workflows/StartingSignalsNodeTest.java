@@ -157,10 +157,7 @@ final class StartingSignalsNodeTest {
       assertEquals(JsonObject.of("n", 2), answer.getJsonObject("state"));
       await(
           "the finding",
-          () ->
-              get(node, "/api/v1/cluster/findings")
-                  .body()
-                  .contains("1 of the kind 'signal'"));
+          () -> get(node, "/api/v1/cluster/findings").body().contains("1 of the kind 'signal'"));
       JsonObject tried =
           signal(post(node, "catalog/trial", key(node, "admin"), "{\"message\": " + put(4) + "}"));
       assertEquals(JsonObject.of("first", 4), tried.getJsonObject("start"));

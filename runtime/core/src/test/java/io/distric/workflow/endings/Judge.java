@@ -229,12 +229,13 @@ final class Judge {
           ends.stream().filter(it -> !it.isLenient && it.scope.contains(origin)).toList();
       own.forEach(it -> it.causes.add(cause));
       facts.ends++;
-      if (own.stream()
-          .noneMatch(
-              it ->
-                  it.scope.equals(catcher(origin, cause))
-                      || (it.causes.contains(Cause.FINISH) && !it.scope.equals(origin)))) {
-        add(origin, catcher(origin, cause), cause).isLenient = true;
+      Place scope = catcher(origin, cause);
+      boolean isOvertaken =
+          !scope.equals(origin)
+              && own.stream()
+                  .anyMatch(it -> it.causes.contains(Cause.FINISH) && !it.scope.equals(origin));
+      if (!isOvertaken && own.stream().noneMatch(it -> it.scope.equals(scope))) {
+        add(origin, scope, cause).isLenient = true;
       }
     } else if (origin.is(Kind.FAIL) || origin.is(Kind.ESCALATE)) {
       // The step has run at the same moment as another end, so either can count.
