@@ -69,6 +69,15 @@ function Reason({ of }: { of: Row }) {
   );
 }
 
+const KEY: Column<Row> = { title: 'Business key', phone: 0, cell: (it) => it.business_key };
+const LABELS: Column<Row> = { title: 'Labels', width: 190, cell: (it) => <Labels of={it.labels} /> };
+const DURATION: Column<Row> = {
+  title: 'Duration',
+  width: 100,
+  right: true,
+  cell: (it) => formatDuration(millisOf(it.created_at, it.completed_at) ?? 0),
+};
+
 const COLUMNS: Column<Row>[] = [
   {
     title: 'Workflow',
@@ -76,17 +85,12 @@ const COLUMNS: Column<Row>[] = [
     phone: 0,
     cell: (it) => <a href={href(['instances', it.workflow_instance_id])}>{it.workflow_id}</a>,
   },
-  { title: 'Business key', phone: 0, cell: (it) => it.business_key },
-  { title: 'Labels', width: 190, cell: (it) => <Labels of={it.labels} /> },
+  KEY,
+  LABELS,
   { title: 'Status', width: 136, phone: 124, cell: (it) => <Status of={it.paused ? 'paused' : it.status} /> },
   { title: 'Reason', cell: (it) => <Reason of={it} /> },
   { title: 'Created', width: 156, cell: (it) => <Time at={it.created_at} /> },
-  {
-    title: 'Duration',
-    width: 100,
-    right: true,
-    cell: (it) => formatDuration(millisOf(it.created_at, it.completed_at) ?? 0),
-  },
+  DURATION,
 ];
 
 /** Returns the instances whose whole business key is the searched text. Many newer ones can begin with it. */
@@ -116,9 +120,9 @@ function useInstances() {
 
 /** The key is as wide as the longest one needs. A laptop has no room for both the labels and the duration beside the reason. */
 function columnsFor(rows: readonly Row[]): Column<Row>[] {
-  const omitted = rows.some((row) => row.labels) ? 'Duration' : 'Labels';
+  const omitted = rows.some((row) => row.labels) ? DURATION : LABELS;
   const width = widthFor(rows.map((row) => row.business_key));
-  return COLUMNS.filter((it) => it.title !== omitted).map((it) => (it.title === 'Business key' ? { ...it, width } : it));
+  return COLUMNS.filter((it) => it !== omitted).map((it) => (it === KEY ? { ...it, width } : it));
 }
 
 export function InstanceList() {

@@ -64,8 +64,8 @@ public record MessageSignals(List<RuleSignal> signals, List<String> roles, long 
     }
 
     /** Returns this signal with a value of the option {@code drop}. */
-    public RuleSignal dropping(boolean drops) {
-      return new RuleSignal(ruleId, workflow, name, key, payload, keepMillis, reach, start, drops);
+    public RuleSignal dropping(boolean drop) {
+      return new RuleSignal(ruleId, workflow, name, key, payload, keepMillis, reach, start, drop);
     }
 
     private RuleSignal with(Reach other) {

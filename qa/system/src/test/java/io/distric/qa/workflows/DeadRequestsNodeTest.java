@@ -160,8 +160,7 @@ final class DeadRequestsNodeTest {
 
   /** Adds a start, a signal and an input, in this order. */
   private void fill(String id) throws Exception {
-    String both = "[{'id':'%1$s','n':80},{'id':'%1$s','n':90}]";
-    send(id, both.formatted(id));
+    send(id, "[{'id':'%1$s','n':80},{'id':'%1$s','n':90}]".formatted(id));
     send(id, "{'id':'%s','amount':4711}".formatted(id));
     assertEquals(202, hook(id).statusCode());
   }

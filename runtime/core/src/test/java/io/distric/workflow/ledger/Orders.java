@@ -27,10 +27,12 @@ final class Orders implements Plot {
               + " }",
           "wait ID: approval(\"reviewed\") with { roles: [\"finance\"], timeout: 10m, optional:"
               + " true }",
-          "repeat loop_ID: until loop_ID.round == 2 with { max: 3 } {\n"
-              + "  wait ID: signal(\"paid\")\n"
-              + "  task book_ID: bank.book\n"
-              + "}",
+          """
+          repeat loop_ID: until loop_ID.round == 2 with { max: 3 } {
+            wait ID: signal("paid")
+            task book_ID: bank.book
+          }\
+          """,
           "workflow child_ID: part {}");
 
   final boolean isOnce;

@@ -12,6 +12,7 @@ import io.distric.workflow.state.effects.Point;
 import io.distric.workflow.state.effects.Undoing;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -119,7 +120,9 @@ public record RecordedRun(@Nullable WorkflowPlan plan, EffectRecord record, Chil
     points.removeIf(it -> it.kind() == Point.Kind.ESCALATION && !isCut());
     EndCause cause = record.cause();
     if (cause != null && cause.hasEscalated()) {
-      points.add(new Point(cause.requireEnd().reason().name(), Point.Kind.ESCALATION));
+      points.add(
+          new Point(
+              Objects.requireNonNull(cause.requireEnd().reason()).name(), Point.Kind.ESCALATION));
     }
     return points;
   }
