@@ -1,6 +1,7 @@
 package io.distric.workflow.state;
 
 import io.distric.command.EngineFeature;
+import io.distric.command.Labels;
 import io.distric.command.TaggedFields;
 import io.distric.workflow.state.instance.InstanceActivity;
 import io.distric.workflow.state.instance.InstanceHeader;
@@ -14,6 +15,7 @@ import io.distric.workflow.state.tables.DeadLetterIndex;
 import io.distric.workflow.state.tables.DeadLetterIndex.Entry;
 import io.distric.workflow.state.tables.InstanceStore;
 import io.distric.workflow.state.tables.InstanceTable;
+import io.distric.workflow.state.tables.LabelIndex;
 import io.distric.workflow.state.views.DeadLetter;
 import io.distric.workflow.state.views.DeadLetterFilter;
 import io.distric.workflow.state.views.DeadLetterGroup;
@@ -58,6 +60,7 @@ public final class DeadLetters implements StatePart<DeadLetters.Change> {
   private final @Nullable InstanceStore store;
   private final InstanceTable instances;
   private final DeadLetterIndex index = new DeadLetterIndex();
+  private final LabelIndex labels = new LabelIndex();
 
   /** The list items of the dead letters above {@link #LISTED_BYTES_MAX}. */
   private final Map<UUID, DeadLetter> large = new TreeMap<>();
@@ -187,6 +190,7 @@ public final class DeadLetters implements StatePart<DeadLetters.Change> {
     DeadLetter letter = DeadLetter.of(failed);
     instances.put(failed);
     countedBytes += counted(index.add(failed, letter, hasStandingPoint(failed)));
+    labels.replace(null, failed);
     state.unusedSignals.stay(failed);
     if (failed.bytes > LISTED_BYTES_MAX) {
       large.put(letter.instance(), letter);
@@ -229,6 +233,7 @@ public final class DeadLetters implements StatePart<DeadLetters.Change> {
     instances.remove(failed.high, failed.low);
     countedBytes -= counted(index.remove(DeadLetter.of(failed)));
     large.remove(instance);
+    labels.replace(failed, null);
     state.unusedSignals.leave(failed);
     return failed;
   }
@@ -302,6 +307,12 @@ public final class DeadLetters implements StatePart<DeadLetters.Change> {
     return state.original == null
         ? withKey(index.candidatesWithPoint(workflow, key), workflow, key)
         : state.original.deadLetters.withKeyAndPoint(workflow, key);
+  }
+
+  /** Returns the newest dead letters that can have some labels, see {@link LabelIndex#newest}. */
+  public List<UUID> candidates(String workflow, Labels sought, int limit) {
+    UUID last = new UUID(Long.MAX_VALUE, Long.MAX_VALUE);
+    return labels.newest(workflow, sought.searched(state.findsAnySpelling()), last, limit);
   }
 
   /** See {@link DeadLetterIndex#withRequest}. */

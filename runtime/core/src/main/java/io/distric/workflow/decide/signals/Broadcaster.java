@@ -5,6 +5,8 @@ import static io.distric.workflow.decide.draft.EntryBudget.Work.STORED_BROADCAST
 
 import io.distric.api.SignalReceipt;
 import io.distric.api.SignalStatus;
+import io.distric.command.EngineFeature;
+import io.distric.command.Labels;
 import io.distric.workflow.decide.draft.Decider;
 import io.distric.workflow.decide.draft.Decision;
 import io.distric.workflow.decide.draft.EntryBudget;
@@ -119,6 +121,7 @@ public final class Broadcaster {
               + PAYLOAD_BYTES_MAX;
       return report(broadcast, SignalStatus.REFUSED, null, reason);
     }
+    listForFailed(broadcast);
     Broadcast rest =
         state.broadcasts.mayOverlap(broadcast, state.findsAnySpelling())
             ? broadcast
@@ -131,6 +134,47 @@ public final class Broadcaster {
       return SignalStatus.DELIVERED;
     }
     return refused > 0 ? SignalStatus.REFUSED : SignalStatus.UNMATCHED;
+  }
+
+  /**
+   * A retry would go on without the action, so each failed instance with its labels gets an entry.
+   */
+  private void listForFailed(Broadcast broadcast) {
+    RoutedSignal routed = broadcast.routed();
+    Labels labels = broadcast.reach().labels();
+    if (!state.has(EngineFeature.DEAD_REQUESTS)
+        || routed.key() != null
+        || routed.signal().mayBeDropped()) {
+      return;
+    }
+    List<UUID> failed = state.deadLetters.candidates(routed.workflow(), labels, STEP_MAX + 1);
+    for (UUID id : failed.subList(0, Math.min(STEP_MAX, failed.size()))) {
+      if (labels.areIn(Objects.requireNonNull(state.deadLetters.get(id)).header.fields)) {
+        listUnmatched(broadcast, id, "an instance with its labels had failed, and did not get it");
+      }
+      visited++;
+    }
+    if (failed.size() > STEP_MAX) {
+      listUnmatched(
+          broadcast,
+          null,
+          "more than "
+              + STEP_MAX
+              + " failed instances can have its labels, and only the newest have an entry");
+    }
+  }
+
+  private void listUnmatched(Broadcast broadcast, @Nullable UUID instance, String reason) {
+    var _ =
+        decider.decide(
+            decision ->
+                new Strays(state, decision)
+                    .list(
+                        broadcast.routed(),
+                        broadcast.reach(),
+                        SignalStatus.UNMATCHED,
+                        instance,
+                        reason));
   }
 
   /** Continues the stored broadcasts, the oldest first. */

@@ -39,7 +39,7 @@ public record Strays(EngineState state, Decision decision) {
   /**
    * Lists a signal or a cancellation that no instance has taken.
    *
-   * @param instance the instance that has refused it, or null
+   * @param instance the instance that has refused or missed it, or null
    * @param reason null if there is no instance for it
    */
   void list(

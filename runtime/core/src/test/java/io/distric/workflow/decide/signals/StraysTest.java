@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.distric.api.SignalReceipt;
 import io.distric.command.Command;
 import io.distric.command.FieldChanges;
+import io.distric.command.Labels;
 import io.distric.command.MessageSignals;
 import io.distric.command.MessageSignals.RuleSignal;
 import io.distric.command.MoveOptions;
@@ -239,6 +240,28 @@ final class StraysTest {
 
     // then
     assertEquals("unmatched", listed());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"c1, false, unmatched paid", "c1, true, ''", "c2, false, ''"})
+  void shouldListASignalByLabelsForAFailedInstance(String customer, boolean drop, String expected) {
+    // given
+    rig = rig(REUSED.replace("  steps {", "  labels { customer: \"c1\" }\n  steps {"));
+    rig.world.failing.put("book", "http_400");
+    TaggedFields fields = Labels.parse(List.of("customer:c1")).addTo(TaggedFields.NONE);
+    UUID order = EngineRig.instance(rig.world.run(rig.message(List.of(run(fields)))));
+    Reach reach = Reach.of(false, Map.of("customer", new Value.Text(customer)));
+    RuleSignal signal =
+        new RuleSignal("rule", "main", "paid", null, TestWorld.json("{'n':1}"), 0, reach);
+
+    // when
+    rig.send(signal.dropping(drop));
+    String whileFailed = listed();
+    rig.world.run(new Command.DiscardDeadLetter(order));
+    rig.send(signal);
+
+    // then
+    assertEquals(List.of(expected, expected), List.of(whileFailed, listed()));
   }
 
   @Test
