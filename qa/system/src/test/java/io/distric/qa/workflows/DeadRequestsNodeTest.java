@@ -63,6 +63,7 @@ final class DeadRequestsNodeTest {
         run("doctor"), "1 of the kind 'input', 1 of the kind 'signal', 1 of the kind 'start'");
     assertHas(run("dead-letter list"), "input_differs", "unmatched", "/hooks/shop");
     List<String> ids = column("id");
+    assertHas(run("dead-letter show --business-key a"), "add --kind requests");
     assertHas(run("dead-letter show " + ids.get(1)), "\"amount\" : 4711", "\"invoice\"");
     assertHas(run("dead-letter redrive " + ids.get(1)), "refused", "the business key 'a'");
     send("a", "{'id':'a','open':true}");

@@ -44,6 +44,7 @@ final class ClientCommandsTest {
     node.answers(
         "GET /api/v1/dead-letters/instances?limit=1000&error_code=http_404&oldest_first=true",
         "{\"instances\": []}");
+    node.answers("GET /api/v1/dead-letters?error_code=http_404", "{\"causes\": []}");
 
     // when
     int exit = console.run("dead-letter " + verb + " --error-code http_404 --url " + node.url());

@@ -21,7 +21,7 @@ final class DroppedRequests {
     }
     if (start.option().equals(Applied.OtherInput.DEFAULT) && sentences.size() < SENTENCES_MAX) {
       sentences.add(
-          "a start of '%s' with the used key '%s' was skipped, although its input differs; write other_input: \"fail\" beside once to keep such a request, or \"skip\" to drop it"
+          "a start of '%s' with the used key '%s' was skipped, although its input differs; a node lists it as a dead letter. Write other_input: \"skip\" beside once to drop it, or \"fail\" to keep it as a failed instance"
               .formatted(start.workflow(), start.key()));
     }
   }

@@ -191,10 +191,19 @@ public final class DeadLetterCommand implements CliCommand {
                 "business_key",
                 "error")
             .print(terminal, output, letters.list(filter()).pageSize(1000));
+        mentionOtherKinds(terminal, letters);
         yield ExitCode.OK;
       }
       case redrive, discard -> change(terminal, accept ? letters.acceptEffects() : letters);
     };
+  }
+
+  /** An empty list of instances must not suggest that nothing waits for an operator. */
+  private void mentionOtherKinds(Terminal terminal, DeadLetters letters) throws CliException {
+    if (!output.json() && !output.names() && !letters.requestCauses(filter()).isEmpty()) {
+      terminal.printError(
+          "signals, cancellations, starts or input also match; add --kind requests to select them");
+    }
   }
 
   private int runForRequests(DeadRequestVerbs requests) throws CliException, InterruptedException {
@@ -277,6 +286,7 @@ public final class DeadLetterCommand implements CliCommand {
       terminal.printError(
           "no dead letter matches; 'distric dead-letter list' shows their workflows, steps and"
               + " error codes");
+      mentionOtherKinds(terminal, letters);
     }
     boolean refused = false;
     for (List<String> some : batches(selected)) {
