@@ -20,6 +20,7 @@ import io.distric.verticle.ingest.IngestSetup;
 import io.distric.verticle.ingest.batch.OverloadReport;
 import io.distric.verticle.ingest.webhook.RecentRefusals;
 import io.distric.verticle.instances.InstanceSubject;
+import io.distric.verticle.instances.RequestSelection;
 import io.distric.verticle.members.MemberSubject;
 import io.distric.verticle.messages.MessageSubject;
 import io.distric.verticle.monitoring.MonitoringSubject;
@@ -144,7 +145,9 @@ final class Subjects {
   private Routes requestRoutes() {
     InputDelivery inputs = new InputDelivery(namespace, sources);
     return new RequestRoutes(
-        namespace, new RequestActions(namespace.gateway, instances.instances(), inputs));
+        () -> RequestSelection.listsOf(namespace.partitions),
+        namespace.reads,
+        new RequestActions(namespace.gateway, instances.instances(), inputs));
   }
 
   private ApiRouter router(List<Subject> subjects, CatalogGate catalog) {

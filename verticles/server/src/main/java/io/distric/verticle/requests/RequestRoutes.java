@@ -6,6 +6,7 @@ import io.distric.verticle.instances.Conditions;
 import io.distric.verticle.instances.RequestSelection;
 import io.distric.verticle.refusal.RefusedException;
 import io.distric.verticle.route.AuditedActions;
+import io.distric.verticle.route.BlockingReads;
 import io.distric.verticle.route.Call;
 import io.distric.verticle.route.Handlers;
 import io.distric.verticle.route.JsonBody;
@@ -13,18 +14,21 @@ import io.distric.verticle.route.PageJson;
 import io.distric.verticle.route.Parameters;
 import io.distric.verticle.route.PathIds;
 import io.distric.verticle.route.Routes;
-import io.distric.verticle.running.RunningNamespace;
 import io.distric.workflow.state.requests.DeadRequest;
+import io.distric.workflow.state.requests.DeadRequests;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Routes for the dead letters that are signals, cancellations, starts or input. Thread-safe. */
-public record RequestRoutes(RunningNamespace namespace, RequestActions actions) implements Routes {
+public record RequestRoutes(
+    Supplier<List<DeadRequests>> lists, BlockingReads reads, RequestActions actions)
+    implements Routes {
 
   private static final int BODY_BYTES_MAX = 64 << 10;
 
@@ -42,7 +46,7 @@ public record RequestRoutes(RunningNamespace namespace, RequestActions actions) 
     boolean oldestFirst = given.flag("oldest_first");
     int limit = Parameters.pageLimit(call.request());
     UUID after = position(Parameters.after(call.request()));
-    namespace.reads.json(
+    reads.json(
         call,
         () -> {
           List<DeadRequest> found = selection(call).list(filter, oldestFirst, after, limit + 1);
@@ -62,13 +66,13 @@ public record RequestRoutes(RunningNamespace namespace, RequestActions actions) 
 
   private void show(Call call) {
     UUID id = PathIds.parse(call.pathParam("id"));
-    namespace.reads.json(
+    reads.json(
         call,
         () -> {
           JsonText out = new JsonText(1024);
           new RequestJson(out, true)
               .write(
-                  namespace.gateway.confirmed(() -> RequestActions.require(selection(call), id)));
+                  actions.gateway().confirmed(() -> RequestActions.require(selection(call), id)));
           return out;
         });
   }
@@ -78,10 +82,10 @@ public record RequestRoutes(RunningNamespace namespace, RequestActions actions) 
         call,
         BODY_BYTES_MAX,
         Set.of("ids"),
-        namespace.reads,
+        reads,
         body -> {
           Set<UUID> ids = body.ids("ids");
-          RefusedException.ifPresent(namespace.gateway.catchUp().join().orElse(null));
+          RefusedException.ifPresent(actions.gateway().catchUp().join().orElse(null));
           Map<UUID, Optional<Problem>> results =
               delivers
                   ? actions.deliver(selection(call), ids, call.client())
@@ -105,10 +109,10 @@ public record RequestRoutes(RunningNamespace namespace, RequestActions actions) 
               });
           out.endObject();
         });
-    return out.endList().name("position").text(namespace.gateway.latest()).endObject();
+    return out.endList().name("position").text(actions.gateway().latest()).endObject();
   }
 
   private RequestSelection selection(Call call) {
-    return new RequestSelection(RequestSelection.listsOf(namespace.partitions), call.workflows());
+    return new RequestSelection(lists.get(), call.workflows());
   }
 }

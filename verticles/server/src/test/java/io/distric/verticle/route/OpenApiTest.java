@@ -16,6 +16,8 @@ import io.distric.verticle.facts.FactsFixture;
 import io.distric.verticle.gateway.PartitionGateway;
 import io.distric.verticle.messages.MessageFixture;
 import io.distric.verticle.monitoring.CountFixture;
+import io.distric.verticle.requests.RequestActions;
+import io.distric.verticle.requests.RequestRoutes;
 import io.distric.verticle.secrets.SecretFixture;
 import io.distric.verticle.sources.SourceFixture;
 import io.distric.verticle.stream.StreamFixture;
@@ -236,6 +238,8 @@ final class OpenApiTest {
     routes.add(StreamFixture.tickets());
     routes.add(WebhookFixture.routes(gateway));
     routes.add(SourceFixture.routes());
+    routes.add(
+        new RequestRoutes(List::of, new BlockingReads(1), new RequestActions(gateway, null, null)));
     routes.add(CountFixture.routes());
     routes.add(BackupFixture.emptyBackup());
     // These need the other parts of a node, and OpenApiAnswersTest calls them.
