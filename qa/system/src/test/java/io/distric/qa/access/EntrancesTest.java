@@ -98,6 +98,7 @@ final class EntrancesTest {
           new Entrance("repairInstance", "skip", EntrancesTest::repair),
           new Entrance("restartInstance", "changed input", EntrancesTest::restart),
           new Entrance("retryDeadLetters", "bulk", EntrancesTest::retryAll),
+          new Entrance("deliverDeadRequests", "kept signal", EntrancesTest::deliver),
           new Entrance("cancelInstance", "optional child", EntrancesTest::cancel));
 
   /** Changes that neither start an instance nor let one go on. */
@@ -105,7 +106,7 @@ final class EntrancesTest {
       Set.of(
           """
           clearTable putRow deleteRow loadRows finishLoad discardDeadLetters replayMessages assistEditor
-          resetWindowKey fillWindow finishFill
+          resetWindowKey fillWindow finishFill discardDeadRequests
           createRule putRule deleteRule createWorkflow putWorkflow deleteWorkflow createSchedule
           putSchedule deleteSchedule putDescriptor deleteDescriptor applyCatalog approveProposal
           rejectProposal withdrawProposal requireApproval changeInEmergency rollbackCatalog rollbackItems adoptMeaning
@@ -279,6 +280,22 @@ final class EntrancesTest {
     assertEquals(guard == Guard.ALLOW_SIGNAL, receipt.contains("kept"), receipt);
     var _ = http("sam", message("start", guard, key));
     return hasCompleted(key);
+  }
+
+  /** The guard judges the first sender, and not the operator who delivers the dead letter. */
+  private static boolean deliver(String client, Guard guard) throws Exception {
+    String name = newName();
+    apply(
+        guard.workflow(name, "key input.id with { on_running: \"skip\" }")
+            + "rule %1$s { when early == \"%1$s\"  signal %1$s.ok with { key: id } }"
+                .formatted(name));
+    var _ = http(client, JsonObject.of("early", name, "id", name).encode());
+    String instance = run(name, JsonObject.of("id", name).encode());
+    JsonObject listed =
+        get("dead-letters/requests?workflow=" + name).getJsonArray("requests").getJsonObject(0);
+    String ids = JsonObject.of("ids", JsonArray.of(listed.getString("id"))).encode();
+    assertTrue(isDone(post("maria", "dead-letters/requests/deliver", ids)));
+    return get("instances/" + instance).getString("status").equals("completed");
   }
 
   private static boolean run(String client, Guard guard) throws Exception {
