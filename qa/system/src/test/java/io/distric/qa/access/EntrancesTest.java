@@ -286,13 +286,14 @@ final class EntrancesTest {
   private static boolean deliver(String client, Guard guard) throws Exception {
     String name = newName();
     apply(
-        guard.workflow(name, "key input.id with { on_running: \"skip\" }")
-            + "rule %1$s { when early == \"%1$s\"  signal %1$s.ok with { key: id } }"
-                .formatted(name));
+        guard.workflow(name, "key input.id with { once: 1d }")
+            + "rule %1$s { when early == \"%1$s\"  signal %1$s.ok with { key: id %2$s } }"
+                .formatted(name, guard == Guard.ALLOW_SIGNAL ? ", keep: 1s" : ""));
     var _ = http(client, JsonObject.of("early", name, "id", name).encode());
+    String list = "dead-letters/requests?workflow=" + name;
+    LocalCluster.await("it is listed", () -> !get(list).getJsonArray("requests").isEmpty());
     String instance = run(name, JsonObject.of("id", name).encode());
-    JsonObject listed =
-        get("dead-letters/requests?workflow=" + name).getJsonArray("requests").getJsonObject(0);
+    JsonObject listed = get(list).getJsonArray("requests").getJsonObject(0);
     String ids = JsonObject.of("ids", JsonArray.of(listed.getString("id"))).encode();
     assertTrue(isDone(post("maria", "dead-letters/requests/deliver", ids)));
     return get("instances/" + instance).getString("status").equals("completed");
