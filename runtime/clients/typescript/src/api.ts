@@ -6821,18 +6821,6 @@ export interface operations {
                 end_reason?: components["parameters"]["EndReason"];
                 /** @description true: each kind of message has its own group */
                 by_kind?: boolean;
-                /** @description request_causes: only of this kind */
-                kind?: "signal" | "cancellation" | "start" | "input";
-                /** @description request_causes: only of this rule */
-                rule?: string;
-                /** @description request_causes: only signals with this name */
-                signal?: string;
-                /** @description request_causes: only of the message with this id */
-                message_id?: string;
-                /** @description request_causes: only those that name this instance */
-                workflow_instance_id?: string;
-                /** @description request_causes: only from this client, source or endpoint */
-                client?: string;
                 /** @description position of a receipt or of the answer to a command: the answer includes this change, at any coordinator */
                 position?: components["parameters"]["Position"];
             };

@@ -6,11 +6,8 @@ import { type CallOptions, json, path, type Query, type Request, type Transport 
 import type { DeadLetter, Schemas } from "./types.js";
 import { wholeChanges } from "./whole.js";
 
-/** The parameters of `GET /api/v1/dead-letters` that select instances. Only `causes` takes `by_kind`. */
-export type DeadLetterFilter = Omit<
-  NonNullable<operations["listDeadLetterCauses"]["parameters"]["query"]>,
-  "kind" | "rule" | "signal" | "message_id" | "workflow_instance_id" | "client"
->;
+/** The parameters of `GET /api/v1/dead-letters`. Only `causes` takes `by_kind`. */
+export type DeadLetterFilter = NonNullable<operations["listDeadLetterCauses"]["parameters"]["query"]>;
 
 const FILTERS: Record<keyof DeadLetterFilter, true> = {
   workflow: true,

@@ -71,7 +71,7 @@ record DeadLetterRoutes(
                     "failed_before")
                 .anyMatch(name -> given.get(name) != null)
             ? _ -> false
-            : RequestSelection.filter(given);
+            : RequestSelection.filter(given, Set.of("workflow", "error_code", "business_key"));
     threads.json(
         call,
         () -> {

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -76,11 +77,17 @@ public record RequestSelection(List<DeadRequests> partitions, NamePatterns allow
       throw RefusedException.badParameter(
           "kind must be signal, cancellation, start or input, but is '" + kind + "'", "kind");
     }
+    return filter(given, CONDITIONS.keySet());
+  }
+
+  /** Reads only some of the conditions. */
+  static Predicate<DeadRequest> filter(Conditions given, Set<String> names) {
     Predicate<DeadRequest> all = _ -> true;
-    for (var condition : CONDITIONS.entrySet()) {
-      String wanted = given.get(condition.getKey());
+    for (String name : names) {
+      String wanted = given.get(name);
       if (wanted != null) {
-        all = all.and(it -> wanted.equals(condition.getValue().apply(it)));
+        Function<DeadRequest, String> value = Objects.requireNonNull(CONDITIONS.get(name));
+        all = all.and(it -> wanted.equals(value.apply(it)));
       }
     }
     return all;
