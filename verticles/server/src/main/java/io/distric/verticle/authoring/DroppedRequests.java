@@ -21,7 +21,7 @@ final class DroppedRequests {
     }
     if (start.option().equals(Applied.OtherInput.DEFAULT) && sentences.size() < SENTENCES_MAX) {
       sentences.add(
-          "a start of '%s' with the used key '%s' was skipped, although its input differs; a node lists it as a dead letter. Write other_input: \"skip\" beside once to drop it, or \"fail\" to keep it as a failed instance"
+          "a start of '%s' with the used key '%s' was skipped, although its input differs, and is a dead letter; write other_input: \"fail\" beside once to keep it as a failed instance, or \"skip\" to drop it"
               .formatted(start.workflow(), start.key()));
     }
   }
