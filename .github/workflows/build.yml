@@ -28,7 +28,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        lane: [lint, verify, quick, clients, system, faults, packages]
+        lane: [lint, verify, quick, clients, browsers, system, faults, packages]
     steps:
       - uses: actions/checkout@v6
         with:

@@ -157,13 +157,14 @@ SHARDS = [
          "npm python typescript"),
     java("examples", "clients", "examples", f"{FULL} {COVERED}",
          "npm python typescript postgresql alertmanager"),
-    Shard("console", "clients", "console/verify test", "npm chromium build"),
     java("extension-package", "clients", "grammar", TAGGED, "npm vsix"),
-    Shard("editor", "clients", "grammar/vscode/verify test", "npm chromium code-server build"),
-    Shard("site", "clients", "site/verify", "npm chromium"),
     coverage("clients", "java-libraries conformance examples",
              "runtime/clients/java runtime/clients/java-worker runtime/clients/vertx"
              " runtime/clients/conformance examples"),
+
+    Shard("console", "browsers", "console/verify test", "npm chromium build"),
+    Shard("editor", "browsers", "grammar/vscode/verify test", "npm chromium code-server build"),
+    Shard("site", "browsers", "site/verify", "npm chromium"),
 
     java("language-full", "system", "rule-dsl", f"{FULL} {COVERED}"),
     java("core-full", "system", f"{CORE} !{WORKFLOWS}", f"{FULL} {COVERED}", "linux cc"),
