@@ -2984,7 +2984,7 @@ export interface components {
         Finding: {
             /** @description problem or hint */
             kind: string;
-            /** @description namespace, backup, old_copy, late_timers, used_keys, accidents, damage or other */
+            /** @description namespace, backup, old_copy, late_timers, accidents, damage or other */
             topic?: string;
             what: string;
             advice: string;

@@ -99,7 +99,6 @@ final class KeyLimits {
     Set<String> limited = withOnRunning(plan.model());
     Set<String> edited = new HashSet<>(limited);
     edited.removeIf(id -> !plan.edits().containsKey(new ItemKey(ItemKind.WORKFLOW, id)));
-    warnings.addAll(ofSimultaneousStarts(plan, partitions));
     warnings.addAll(ofOtherStarts(plan, partitions, fields));
     warnings.addAll(ofDirectStarts(plan, partitions, fields));
     for (Rule rule : plan.model().rules()) {
@@ -136,7 +135,7 @@ final class KeyLimits {
   private static List<Diagnostic> ofOtherStarts(
       ChangePlan plan, int partitions, PartitionFields fields) {
     List<Diagnostic> warnings = new ArrayList<>();
-    Set<String> limited = withKeyOptions(plan.model());
+    Set<String> limited = withOnRunning(plan.model());
     for (Workflow workflow : plan.model().workflows()) {
       warnings.addAll(ofDetachedStarts(workflow, plan, partitions));
       ItemKey key = new ItemKey(ItemKind.WORKFLOW, workflow.id());
@@ -151,9 +150,8 @@ final class KeyLimits {
         }
       }
     }
-    Set<String> withOnRunning = withOnRunning(plan.model());
     for (Schedule schedule : plan.model().schedules()) {
-      if (fields.isEmpty() && withOnRunning.contains(schedule.workflow())) {
+      if (fields.isEmpty() && limited.contains(schedule.workflow())) {
         ItemKey key = new ItemKey(ItemKind.SCHEDULE, schedule.id());
         String hint =
             "schedules run in the first partition, so start its keys in no other way; for a run by"
@@ -216,44 +214,6 @@ final class KeyLimits {
             hint));
   }
 
-  /**
-   * Warns of each workflow with {@code once} if a change has it, or an item that starts it. No
-   * setting excludes twins, because each sender can choose a partition key.
-   */
-  private static List<Diagnostic> ofSimultaneousStarts(ChangePlan plan, int partitions) {
-    Set<String> started = new HashSet<>();
-    for (Rule rule : plan.model().rules()) {
-      for (Effect effect : rule.effects()) {
-        if (effect instanceof Effect.Run run && isEdited(plan, ItemKind.RULE, rule.id())) {
-          started.add(run.workflow());
-        }
-      }
-    }
-    plan.model().schedules().stream()
-        .filter(it -> isEdited(plan, ItemKind.SCHEDULE, it.id()))
-        .forEach(it -> started.add(it.workflow()));
-    List<Diagnostic> warnings = new ArrayList<>();
-    for (Workflow workflow : plan.model().workflows()) {
-      ItemKey key = new ItemKey(ItemKind.WORKFLOW, workflow.id());
-      if (workflow.keyOptions().once().isPresent()
-          && (plan.edits().containsKey(key) || started.contains(workflow.id()))) {
-        warnings.add(
-            CatalogFault.LIMIT_PER_PARTITION.at(
-                plan.files().getOrDefault(key, "catalog"),
-                workflow.span(),
-                "%s has once, but two simultaneous starts of a key can both run if they reach two of the %d partitions"
-                    .formatted(key, partitions),
-                "give the starts of a business key the same partition key; 'distric doctor' names"
-                    + " the instances that share a key"));
-      }
-    }
-    return warnings;
-  }
-
-  private static boolean isEdited(ChangePlan plan, ItemKind kind, String id) {
-    return plan.edits().containsKey(new ItemKey(kind, id));
-  }
-
   private static List<Diagnostic> ofDetachedStarts(
       Workflow workflow, ChangePlan plan, int partitions) {
     ItemKey key = new ItemKey(ItemKind.WORKFLOW, workflow.id());
@@ -273,13 +233,6 @@ final class KeyLimits {
                         + " detached one as header Message-Key; otherwise the step fails with"
                         + " wrong_partition"))
         .toList();
-  }
-
-  private static Set<String> withKeyOptions(Model model) {
-    return model.workflows().stream()
-        .filter(it -> !it.keyOptions().equals(Workflow.KeyOptions.NONE))
-        .map(Workflow::id)
-        .collect(Collectors.toSet());
   }
 
   private static Set<String> withOnRunning(Model model) {

@@ -15,8 +15,6 @@ public enum FindingTopic {
   OLD_COPY,
   /** The time of workflows is behind the clock. */
   LATE_TIMERS,
-  /** Instances of several partitions share a key of {@code once}. */
-  USED_KEYS,
   /** The instances of a workflow end by accident more often than usual. */
   ACCIDENTS,
   /** Damaged or missing data on a coordinator. */

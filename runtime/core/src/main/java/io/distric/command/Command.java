@@ -402,6 +402,9 @@ public sealed interface Command {
   /** Delivers a dead letter that is a signal or a cancellation. */
   record DeliverDeadLetter(UUID id) implements Command {}
 
+  /** Continues a detached step with the mark for the hash of its key, see {@code UsedKey}. */
+  record ResumeDetached(UUID instance, int ordinal, long key, String mark) implements Command {}
+
   /** Adds input to the dead letters. */
   record KeepInput(RefusedRecord.InvalidInput input) implements Command {}
 

@@ -81,6 +81,8 @@ final class CommandReader {
               ? new Command.DiscardDeadLetter(in.uuid())
               : new Command.LimitDeadLetters(in.varint());
       case CommandWriter.DELIVER -> new Command.DeliverDeadLetter(in.uuid());
+      case CommandWriter.RESUME_DETACHED ->
+          new Command.ResumeDetached(in.uuid(), number(), in.i64(), word());
       case CommandWriter.KEEP_INPUT ->
           new Command.KeepInput(RefusedRecord.InvalidInput.readFrom(in));
       case CommandWriter.LIMIT_TASKS ->

@@ -57,6 +57,7 @@ final class CommandWriter {
   static final int KEEP_LOG = 41;
   static final int DELIVER = 80;
   static final int KEEP_INPUT = 81;
+  static final int RESUME_DETACHED = 92;
 
   private final WireWriter out;
   private final Repeated<String> words = new Repeated<>();
@@ -184,6 +185,7 @@ final class CommandWriter {
       }
       case Command.DiscardDeadLetter(UUID instance) -> writeDiscard(instance);
       case Command.DeliverDeadLetter(UUID id) -> writeDeliver(id);
+      case Command.ResumeDetached resume -> writeDetached(resume);
       case Command.KeepInput(var input) -> writeInput(input);
       case Command.LimitDeadLetters(long bytesMax) -> {
         out.u8(DISCARD);
@@ -220,6 +222,14 @@ final class CommandWriter {
   private void writeDeliver(UUID id) {
     out.u8(DELIVER);
     out.uuid(id);
+  }
+
+  private void writeDetached(Command.ResumeDetached resume) {
+    out.u8(RESUME_DETACHED);
+    out.uuid(resume.instance());
+    out.varint(resume.ordinal());
+    out.i64(resume.key());
+    word(resume.mark());
   }
 
   private void writeInput(RefusedRecord.InvalidInput input) {

@@ -506,7 +506,10 @@ public enum EngineFeature {
   CONNECTION_HOLDS(13),
 
   /** The id of a message counts within its topic, and a new Kafka topic needs a start time. */
-  SAFE_SOURCES(13);
+  SAFE_SOURCES(13),
+
+  /** A start with {@code once} needs a claim of its key, and can run in any partition. */
+  CLAIMED_KEYS(13);
 
   /** The level of a new partition, before its first leader raises it. */
   public static final int LEVEL_MIN = 1;

@@ -61,7 +61,7 @@ public final class TaggedFields {
     COOLDOWN(152, true),
     /** Present if a workflow has {@code once}, but no key has selected the partition of its run. */
     WITHOUT_PARTITION_KEY(500, true),
-    /** The instance of another partition that has used the key of a run, see {@code UsedKey}. */
+    /** What the leader has found for the key of a run in all partitions, see {@code UsedKey}. */
     USED_ELSEWHERE(585, true),
     /** Marks a start that {@code other_input} has failed, see {@code OtherInputs}. */
     OTHER_INPUT(540, true),

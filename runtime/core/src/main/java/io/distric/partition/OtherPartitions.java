@@ -2,18 +2,20 @@ package io.distric.partition;
 
 import io.distric.command.Command.AcceptMessage;
 import io.distric.command.Command.Run;
+import io.distric.command.EngineFeature;
 import io.distric.command.Entry;
 import io.distric.workflow.OnceKeys;
+import io.distric.workflow.state.messages.KeyClaim;
 import io.distric.workflow.state.messages.SoughtKey;
 import io.distric.workflow.state.messages.UsedKey;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.IntFunction;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
@@ -30,19 +32,16 @@ public final class OtherPartitions {
   private final List<PartitionMachine> machines;
   private final IntFunction<CompletableFuture<Boolean>> confirm;
 
-  /**
-   * The result for a batch.
-   *
-   * @param messages all messages; their runs with used keys are marked
-   * @param undecided the positions of the messages that must not start, because a partition could
-   *     not be read
-   */
-  public record Result(List<AcceptMessage> messages, Set<Integer> undecided) {}
-
   /** A key, with the positions of its message and of its run. */
-  private record Start(int message, int run, SoughtKey key) {}
+  public record Start(int message, int run, SoughtKey key) {}
 
-  private record Use(Start start, UsedKey used) {}
+  /**
+   * The result of a look.
+   *
+   * @param uses the use in any partition, by the position of its key
+   * @param claims those of the other partitions
+   */
+  public record Sight(Map<Integer, UsedKey> uses, List<KeyClaim> claims) {}
 
   /**
    * Creates the look-up for a partition.
@@ -74,30 +73,28 @@ public final class OtherPartitions {
     return IntStream.range(0, machines.size()).filter(partition -> partition != own);
   }
 
-  /**
-   * Marks the runs whose keys another partition has used. Blocks, so that event loops must not call
-   * it.
-   *
-   * @param isConfirmed the result of a {@link #confirm} that began after the messages had arrived
-   * @param now engine time of the leader
-   */
-  public Result lookUp(
-      List<AcceptMessage> messages,
-      Function<Run, Optional<Entry.Definition>> definitions,
-      boolean isConfirmed,
-      long now) {
-    List<Start> starts =
-        machines.get(own).readOnceKeys(keys -> starts(keys, messages, definitions)).orElse(null);
-    if (starts == null) {
-      return undecided(messages, IntStream.range(0, messages.size()));
-    }
-    Optional<List<Use>> uses = isConfirmed ? uses(starts, now) : Optional.empty();
-    return uses.map(found -> new Result(marked(messages, found), Set.of()))
-        .orElseGet(() -> undecided(messages, starts.stream().mapToInt(Start::message)));
+  /** Returns whether this partition has the engine level for claims. */
+  public boolean hasClaims() {
+    return EngineFeature.CLAIMED_KEYS.isIn(machines.get(own).gauges().level());
   }
 
-  private static Result undecided(List<AcceptMessage> messages, IntStream positions) {
-    return new Result(messages, positions.boxed().collect(Collectors.toUnmodifiableSet()));
+  /** Returns whether this partition has stored a claim. */
+  public boolean isClaiming() {
+    return !isEmpty() && KeyClaim.in(machines.get(own).engine().values()) != null;
+  }
+
+  /** Returns the {@link KeyClaim#rank} of a round that begins at an engine time. */
+  public long rankAt(long now) {
+    return now * machines.size() + own;
+  }
+
+  /**
+   * Returns the runs with keys of {@code once}; nothing if this partition cannot be read. Blocks,
+   * so that event loops must not call it.
+   */
+  public Optional<List<Start>> starts(
+      List<AcceptMessage> messages, Function<Run, Optional<Entry.Definition>> definitions) {
+    return machines.get(own).readOnceKeys(keys -> starts(keys, messages, definitions));
   }
 
   private static List<Start> starts(
@@ -117,37 +114,37 @@ public final class OtherPartitions {
     return starts;
   }
 
-  /** Returns nothing if a partition cannot be read. */
-  private Optional<List<Use>> uses(List<Start> starts, long now) {
-    List<Use> all = new ArrayList<>();
-    for (int partition : others().toArray()) {
-      Optional<List<Use>> found =
-          machines.get(partition).readOnceKeys(keys -> uses(keys, starts, now));
-      if (found.isEmpty()) {
-        return found;
+  /**
+   * Searches all partitions; returns nothing if one cannot be read. Call it after {@link #confirm}.
+   * Blocks, so that event loops must not call it.
+   *
+   * @param now engine time of the leader
+   */
+  public Optional<Sight> look(List<SoughtKey> sought, long now) {
+    Map<Integer, UsedKey> uses = new HashMap<>();
+    List<KeyClaim> claims = new ArrayList<>();
+    // A key that this partition has used must not wait for the claims of its repetitions.
+    for (int partition = 0; partition < machines.size(); partition++) {
+      Sight found = machines.get(partition).readOnceKeys(it -> look(it, sought, now)).orElse(null);
+      if (found == null) {
+        return Optional.empty();
       }
-      all.addAll(found.get());
+      uses.putAll(found.uses);
+      claims.addAll(partition == own ? List.of() : found.claims);
     }
-    return Optional.of(all);
+    return Optional.of(new Sight(uses, claims));
   }
 
-  private static List<Use> uses(OnceKeys keys, List<Start> starts, long now) {
-    List<Use> found = new ArrayList<>();
-    for (Start start : starts) {
-      UsedKey used = keys.find(start.key, now);
+  /** Reads both in one state, because a use takes the place of a claim. */
+  private static Sight look(OnceKeys keys, List<SoughtKey> sought, long now) {
+    Map<Integer, UsedKey> uses = new HashMap<>();
+    for (int position = 0; position < sought.size(); position++) {
+      UsedKey used = keys.find(sought.get(position), now);
       if (used != null) {
-        found.add(new Use(start, used));
+        uses.put(position, used);
       }
     }
-    return found;
-  }
-
-  private static List<AcceptMessage> marked(List<AcceptMessage> messages, List<Use> uses) {
-    List<AcceptMessage> marked = new ArrayList<>(messages);
-    for (Use use : uses) {
-      int position = use.start.message;
-      marked.set(position, use.used.mark(marked.get(position), use.start.run));
-    }
-    return marked;
+    KeyClaim claim = keys.claim();
+    return new Sight(uses, claim == null ? List.of() : List.of(claim));
   }
 }

@@ -10,6 +10,7 @@ import io.distric.workflow.plan.WorkflowLanguage;
 import io.distric.workflow.plan.WorkflowPlan;
 import io.distric.workflow.state.DefinitionTable;
 import io.distric.workflow.state.EngineState;
+import io.distric.workflow.state.messages.KeyClaim;
 import io.distric.workflow.state.messages.SoughtKey;
 import io.distric.workflow.state.messages.UsedKey;
 import java.util.List;
@@ -89,6 +90,11 @@ public final class OnceKeys {
       // The engine meets the same fault, and rejects only this message.
       return null;
     }
+  }
+
+  /** Returns the claim of this partition, or null. */
+  public @Nullable KeyClaim claim() {
+    return KeyClaim.in(state.values.all());
   }
 
   /**

@@ -2,6 +2,7 @@ package io.distric.qa.coordination;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -10,7 +11,9 @@ import io.distric.api.Problem;
 import io.distric.api.Receipt;
 import io.distric.command.Command;
 import io.distric.command.EngineFeature;
+import io.distric.command.EngineLimits;
 import io.distric.command.Entry;
+import io.distric.command.EntryCodec;
 import io.distric.command.TaggedFields;
 import io.distric.config.ConfigLoader;
 import io.distric.dsl.ast.Options;
@@ -28,34 +31,40 @@ import io.distric.verticle.coordinate.CoordinateVerticle;
 import io.distric.verticle.vertx.LocalCodec;
 import io.distric.workflow.PartitionEngine;
 import io.distric.workflow.outcome.Outcome;
+import io.distric.workflow.state.messages.KeyClaim;
+import io.distric.workflow.state.messages.SoughtKey;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.vertx.core.Vertx;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The leader of one partition, beside a replica of another one that the test brings up to date. */
 final class KeyLookupsTest {
 
   private static final int LEVEL = EngineFeature.LEVEL_MAX;
+  private static final int CONNECTION = -1;
+  private static final long KEY = new SoughtKey("order", "a", "a", null).hash();
+  private static final byte[] SOURCE =
+      """
+      {"id": "order", "key": {"ref": "input.id"}, "once": "1d",
+       "tasks": [{"id": "t", "wait": {"signal": "go"}}]}
+      """
+          .getBytes(UTF_8);
   private static final List<Entry.Definition> ORDER =
-      List.of(
-          new Entry.Definition(
-              "order",
-              1,
-              """
-              {"id": "order", "key": {"ref": "input.id"}, "once": "1d",
-               "tasks": [{"id": "t", "wait": {"signal": "go"}}]}
-              """
-                  .getBytes(UTF_8)));
+      List.of(new Entry.Definition("order", 1, SOURCE));
 
   private final Vertx vertx = Vertx.vertx();
   private final PartitionMachine own = machine(0);
@@ -167,6 +176,79 @@ final class KeyLookupsTest {
   }
 
   @Test
+  void shouldLetAMessageOfAnotherConnectionPassAWaitingStart() throws Exception {
+    // given
+    lead();
+    send(start("1", "a"));
+    var _ = next(rounds);
+
+    // when
+    send(TestBatches.of("2", 1, input("none"), List.of()), CONNECTION - 1);
+
+    // then
+    assertEquals("2", receipt().messageId());
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {0, Long.MAX_VALUE})
+  void shouldWaitForAKeyThatTheOtherPartitionHasClaimed(long rank) throws Exception {
+    // given
+    lead();
+    applyInOther(List.of(new KeyClaim(1, rank, Set.of(KEY)).toCommand()));
+    send(start("m", "a"));
+    CompletableFuture<Boolean> round = next(rounds);
+    assertTrue(claims(), "the claim is stored before the others are asked");
+    round.complete(true);
+    round = next(rounds);
+    assertEquals(rank > 0, claims());
+
+    // when
+    UUID first = startInOther("a");
+    round.complete(true);
+
+    // then
+    assertEquals(List.of(first), receipt().instances());
+    EntriesTest.await(() -> !claims());
+  }
+
+  @Test
+  void shouldRemoveTheClaimOfAFormerLeader() {
+    // given
+    lead();
+
+    // when
+    Command claim = new KeyClaim(1, 1, Set.of(KEY)).toCommand();
+    submit(List.of(), claim);
+
+    // then
+    EntriesTest.await(() -> !claims());
+  }
+
+  @Test
+  void shouldClaimAKeyAgainIfThePartitionHasDroppedTheDefinition() throws Exception {
+    // given
+    lead();
+    send(start("1", "a"));
+    next(rounds).complete(true);
+    submit(List.of(), new Command.CancelInstance(receipt().instances().getFirst(), "test"));
+    List<Entry.Definition> newer =
+        LongStream.rangeClosed(2, 2 + EngineLimits.INITIAL.definitionsIdleMax())
+            .mapToObj(version -> new Entry.Definition("order", version, SOURCE))
+            .toList();
+    submit(newer, new Command.Advance());
+    assertFalse(own.engine().hasDefinition("order", 1));
+
+    // when
+    send(start("2", "b"));
+    next(rounds).complete(true);
+    next(rounds).complete(true);
+
+    // then
+    assertEquals("2", receipt().messageId());
+    assertEquals(1, own.gauges().openInstances());
+  }
+
+  @Test
   void shouldNotWaitForTheConfirmationAfterLosingTheLeadership() throws Exception {
     // given
     lead();
@@ -224,12 +306,25 @@ final class KeyLookupsTest {
 
   /** Stores a key without a mark, as the entries of an older log do. */
   private UUID startInOther(String key) {
-    List<Command> raise = List.of(new Command.RaiseLevel(EngineFeature.LEVEL_WORKING - 1));
-    other.engine().apply(1, new Entry(1, 1, List.of(), List.of(), raise));
-    List<Command> start = List.copyOf(start("first", key).messages());
-    Outcome outcome =
-        other.engine().apply(2, new Entry(1, 2, List.of(), ORDER, start)).outcomes().getFirst();
+    applyInOther(List.of(new Command.RaiseLevel(EngineFeature.LEVEL_WORKING - 1)));
+    Outcome outcome = applyInOther(List.copyOf(start("first", key).messages()));
     return assertInstanceOf(Outcome.Accepted.class, outcome).instances().getFirst();
+  }
+
+  private Outcome applyInOther(List<Command> commands) {
+    long index = other.gauges().index() + 1;
+    Entry entry = new Entry(1, index, List.of(), ORDER, commands);
+    return other.engine().apply(index, entry).outcomes().getFirst();
+  }
+
+  /** Writes an entry that the leader does not know of. */
+  private void submit(List<Entry.Definition> definitions, Command command) {
+    Entry entry = new Entry(0, 1, List.of(), definitions, List.of(command));
+    group.submit(EntryCodec.encode(entry, EntryCodec.FORMAT_2)).join();
+  }
+
+  private boolean claims() {
+    return KeyClaim.in(own.engine().values()) != null;
   }
 
   private static EvaluatedBatch start(String id, String key) {
@@ -241,9 +336,19 @@ final class KeyLookupsTest {
     return ("{\"id\":\"" + key + "\"}").getBytes(UTF_8);
   }
 
-  /** Sends a batch as a node does whose catalog is ahead of the leader's. */
   private void send(EvaluatedBatch batch) {
-    vertx.eventBus().send(Addresses.coordinate(0), batch.relay(ORDER));
+    send(batch, CONNECTION);
+  }
+
+  /** Sends a batch as a node does whose catalog is ahead of the leader's. */
+  private void send(EvaluatedBatch batch, int connection) {
+    var relayed = new EvaluatedBatch.Relayed(ORDER, new long[] {1}, new int[] {connection});
+    vertx
+        .eventBus()
+        .send(
+            Addresses.coordinate(0),
+            new EvaluatedBatch(
+                "ingest", 0, 1, batch.correlations(), batch.messages(), 0, List.of(), relayed));
   }
 
   /** The leader answers this request after it has got all earlier batches. */

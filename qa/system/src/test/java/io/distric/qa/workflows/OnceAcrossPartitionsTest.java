@@ -2,7 +2,6 @@ package io.distric.qa.workflows;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
@@ -10,7 +9,6 @@ import io.distric.grpc.v1.MessageReceipt;
 import io.distric.grpc.v1.SendRequest;
 import io.distric.qa.fixtures.FrameClient;
 import io.distric.qa.fixtures.GrpcClient;
-import io.distric.qa.fixtures.LocalCluster;
 import io.distric.qa.fixtures.LocalNode;
 import io.distric.verticle.cli.Console;
 import io.vertx.core.json.JsonObject;
@@ -103,13 +101,12 @@ final class OnceAcrossPartitionsTest {
   }
 
   @Test
-  void shouldKeepAndNameTheKeysOfInstancesThatAreOpenWhenOnceIsAdded() throws Exception {
+  void shouldKeepTheKeysOfInstancesThatAreOpenWhenOnceIsAdded() throws Exception {
     // given
     String sale = "workflow sale { key input.id %s  wait end: signal(\"end\") }";
     apply(RULES + sale.formatted("with { on_running: \"skip\" }"));
     Set<String> twins = startEverywhere("sale", "t");
     String single = instance(run("sale", "k", "{\"id\":\"u\"}"));
-    assertFalse(output("doctor").contains("despite 'once'"));
 
     // when
     apply(RULES + sale.formatted("with { once: 1d }"));
@@ -118,13 +115,6 @@ final class OnceAcrossPartitionsTest {
 
     // then
     assertEquals(Set.of(single), startEverywhere("sale", "u"));
-    LocalCluster.await(
-        "doctor searches again, which it delays after a slow search",
-        () -> output("doctor").contains("despite 'once'"));
-    String findings = output("doctor");
-    assertHas(findings, "1 business key has run in several partitions despite 'once'");
-    twins.forEach(twin -> assertHas(findings, twin));
-    assertFalse(findings.contains(single), findings);
     assertHas(output("instance retry " + twins.iterator().next()), "has used this key");
   }
 

@@ -159,7 +159,7 @@ final class OnceTest {
 
     try (FrameClient tcp = FrameClient.open(node.node())) {
       assertHas(tcp.message("message-key: s", order("s", 2)).body(), skipped, first);
-      assertHas(tcp.message(order("s", 2)).body(), "DC-1070");
+      assertHas(tcp.message(order("s", 2)).body(), skipped, first);
     }
     SocketAnswers answers = new SocketAnswers();
     URI uri = URI.create(node.node().url().replace("http", "ws") + "/api/v1/messages");
@@ -177,12 +177,11 @@ final class OnceTest {
   }
 
   @Test
-  void shouldWarnOfStartsThatCanReachAnotherPartition() throws Exception {
-    assertHas(
-        tryOtherStarts(node),
-        "R509: workflow 'order' has once",
-        "R509: workflow 'opening' starts workflow 'order'",
-        "R509: workflow 'fee' has once");
+  void shouldNotWarnOfStartsThatCanReachAnotherPartition() throws Exception {
+    String applied = tryOtherStarts(node);
+
+    assertHas(applied, "fee");
+    assertFalse(applied.contains("R509"), applied);
   }
 
   @Test
@@ -221,23 +220,20 @@ final class OnceTest {
             first, instance(by.post("/api/v1/workflows/order/run", "application/json", input)));
       }
       assertHas(output(by, "schedule run daily -o json"), "\"skipped\"");
-      String warnings = tryOtherStarts(by);
-      assertFalse(warnings.contains("R509: schedule"), warnings);
-      assertHas(warnings, "R509: workflow 'fee' has once, but two simultaneous starts");
     }
   }
 
   @Test
-  void shouldRefuseAStartWithoutItsKeys() throws Exception {
-    HttpResponse<String> unkeyed = node.send(order("b", 1), "Idempotency-Key", "m");
+  void shouldRefuseAnotherBusinessKeyButNeedNoPartitionKey() throws Exception {
     HttpResponse<String> other =
         post(node, "workflows/order/run?business_key=x", "b", order("b", 1));
 
-    assertEquals(422, unkeyed.statusCode());
-    assertHas(unkeyed.body(), "DC-1070", "Message-Key");
+    assertEquals(422, other.statusCode());
     assertHas(other.body(), "DC-1070", "gives the key 'x'");
-    assertHas(
-        node.send(order("b", 1), "Idempotency-Key", "m", "Message-Key", "b").body(), "\"started\"");
+    String first = instance(node.send(order("b", 1)));
+    for (int i = 0; i < 8; i++) {
+      assertEquals(first, instance(node.send(order("b", 1))));
+    }
   }
 
   @Test

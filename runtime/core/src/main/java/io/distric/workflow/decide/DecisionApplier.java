@@ -35,6 +35,7 @@ final class DecisionApplier {
   private final List<InstanceRecord> finished = new ArrayList<>();
   private final List<Applied.Fault> faults = new ArrayList<>(0);
   private final List<Applied.OtherInput> otherInputs = new ArrayList<>(0);
+  private final List<Applied.KeyQuestion> keyQuestions = new ArrayList<>(0);
 
   DecisionApplier(EngineState state, EntryBudget budget) {
     this.state = state;
@@ -55,6 +56,7 @@ final class DecisionApplier {
     addAll(decision.cancellations, cancellations);
     addAll(decision.conditionFaults, faults);
     addAll(decision.otherInputs, otherInputs);
+    addAll(decision.keyQuestions, keyQuestions);
     decision.changes.forEach(Decision.Change::apply);
     for (UnendedAttempt attempt : decision.givenUp) {
       state.unended.apply(new UnendedAttempts.GivenUp(attempt));
@@ -95,6 +97,7 @@ final class DecisionApplier {
         finished,
         faults,
         otherInputs,
+        keyQuestions,
         slotsUsed);
   }
 

@@ -11,6 +11,7 @@ import io.distric.workflow.decide.draft.EntryContext;
 import io.distric.workflow.decide.draft.FollowUp;
 import io.distric.workflow.decide.draft.Growth;
 import io.distric.workflow.decide.ending.VerdictRules;
+import io.distric.workflow.decide.flow.DetachedStarts;
 import io.distric.workflow.decide.flow.Timers;
 import io.distric.workflow.decide.legacy.LegacyRules;
 import io.distric.workflow.decide.legacy.UntypedRules;
@@ -32,6 +33,7 @@ import io.distric.workflow.state.EngineState;
 import io.distric.workflow.state.Expiry;
 import io.distric.workflow.state.instance.InstanceState;
 import io.distric.workflow.state.messages.Cooldowns;
+import io.distric.workflow.state.messages.UsedKey;
 import io.distric.workflow.state.messages.UsedKeys;
 import io.distric.workflow.state.queue.ReadyTimes;
 import io.distric.workflow.state.queue.UnendedAttempts;
@@ -139,6 +141,7 @@ public final class EntryProcessor {
           decide(d -> DeadLetterProcessor.discard(d, state, id));
       case Command.DeliverDeadLetter(UUID id) ->
           new Redelivery(new StartingSignals(state, StartHeaders::ofOnlyRun), id).process(runner);
+      case Command.ResumeDetached resume -> resume(resume);
       case Command.KeepInput(var input) -> decide(d -> DeadLetterProcessor.keep(d, state, input));
       case Command.LimitDeadLetters(long max) ->
           decide(d -> DeadLetterProcessor.limit(d, state, max));
@@ -167,6 +170,18 @@ public final class EntryProcessor {
   /** Returns null for results above the size limit: a task with such a result fails. */
   private byte @Nullable [] withinLimit(byte[] result) {
     return result.length > state.limits.resultBytesMax() ? null : result;
+  }
+
+  /** If this has no effect, the timer of the step repeats its question. */
+  private Outcome resume(Command.ResumeDetached resume) {
+    InstanceState instance = state.instances.get(resume.instance());
+    if (instance != null
+        && DetachedStarts.waits(instance, resume.ordinal())
+        && !UsedKey.isUnknown(resume.mark(), state.values.all())
+        && !pauses.changesBeforeTimer(instance)) {
+      runner.decideOrFail(instance, d -> DetachedStarts.resume(state, d.draft(instance), resume));
+    }
+    return Outcome.Done.DONE;
   }
 
   private Outcome advance() {

@@ -21,6 +21,7 @@ import java.util.UUID;
  * @param finished instances that have ended
  * @param conditionFaults the missing values and wrong types that conditions have read
  * @param otherInputs the starts whose key an instance with another input has used
+ * @param keyQuestions the detached steps that wait for a look-up in the other partitions
  * @param slotsUsed number of slots that tasks have taken, for each reservation of worker slots in
  *     the entry
  */
@@ -34,6 +35,7 @@ public record Applied(
     List<InstanceRecord> finished,
     List<Fault> conditionFaults,
     List<OtherInput> otherInputs,
+    List<KeyQuestion> keyQuestions,
     int[] slotsUsed) {
 
   /** The fault of a condition in a workflow. */
@@ -48,6 +50,14 @@ public record Applied(
     /** The workflow has no {@code other_input}, so its author may not know of the loss. */
     public static final String DEFAULT = "default";
   }
+
+  /**
+   * A detached step that would start a workflow with {@code once}.
+   *
+   * @param standard the standard spelling of the key
+   */
+  public record KeyQuestion(
+      UUID instance, int ordinal, String workflow, String key, String standard) {}
 
   /** An attempt that the engine has given up, and the session that runs it. */
   public record Awaited(String session, AttemptId attempt) {}

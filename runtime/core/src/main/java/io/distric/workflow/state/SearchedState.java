@@ -15,7 +15,6 @@ import io.distric.workflow.state.tables.InstanceTable;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.UUID;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
@@ -23,8 +22,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The parts of a partition's state that an erasure or {@code doctor} searches, after one log entry.
- * Like a {@link StateView}, it shares data with the engine, and any thread can read it.
+ * The parts of a partition's state that an erasure searches, after one log entry. Like a {@link
+ * StateView}, it shares data with the engine, and any thread can read it.
  */
 public final class SearchedState implements AutoCloseable {
 
@@ -83,18 +82,6 @@ public final class SearchedState implements AutoCloseable {
 
   public Stream<UsedKey> usedKeys() {
     return usedKeys.get();
-  }
-
-  /** Returns the keys that instances of some workflows use at a time. A key can come twice. */
-  public Stream<UsedKey> uses(Set<String> workflows, long now) {
-    Stream<UsedKey> ofInstances =
-        Stream.concat(open.of(workflows), failed.of(workflows))
-            .filter(it -> it.header.nesting == null && it.header.start.key() != null)
-            .filter(it -> !UsedKey.isLeftFreeBy(it))
-            .map(it -> UsedKey.of(it.header, Long.MAX_VALUE));
-    return Stream.concat(
-        ofInstances,
-        usedKeys().filter(it -> it.until() > now && workflows.contains(it.workflow())));
   }
 
   /** Passes on each receipt that is not erased, with its id for {@link DedupWindow.Erased}. */

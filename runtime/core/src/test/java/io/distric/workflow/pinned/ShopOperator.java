@@ -166,7 +166,7 @@ final class ShopOperator {
   /** Marks some starts as a leader does that has asked the other partitions for their keys. */
   private Command lookedUp(Command.AcceptMessage message) {
     return switch (random.nextInt(12)) {
-      case 0 -> new UsedKey("", "", 0, new UUID(2, 2), 0).mark(message, 0);
+      case 0 -> UsedKey.mark(message, 0, new UsedKey("", "", 0, new UUID(2, 2), 0).toMark());
       case 1 -> UsedKey.markUnknown(message);
       default -> message;
     };

@@ -87,6 +87,12 @@ final class Admission {
 
   /** Returns whether messages may join those that wait for a look-up. Otherwise refuses them. */
   boolean mayWait(Work.Messages work, int waiting, PartitionLeader leader) {
+    if (diskIsFull.getAsBoolean()) {
+      // The look-up would write to the log.
+      meters.refused(MessageLimit.FREE_SPACE, work.size());
+      leader.refuse(work, StorageLimits.DISK_FULL);
+      return false;
+    }
     if (waiting + work.size() <= config.queueMax() || isAttempt(work.batch())) {
       return true;
     }

@@ -90,13 +90,16 @@ final class CommandQueue {
   List<Slice> takeMessagesBefore(long nanos) {
     List<Slice> taken = new ArrayList<>();
     Pending head = messages.peekFirst();
-    while (head != null
-        && head.work instanceof Work.Messages waiting
-        && waiting.arrivedNanos() - nanos < 0) {
+    while (head != null && arrivedBefore(head.work, nanos)) {
       taken.addAll(takeFirstMessages());
       head = messages.peekFirst();
     }
     return taken;
+  }
+
+  private static boolean arrivedBefore(Work work, long nanos) {
+    return (work instanceof Work.Messages batch && batch.arrivedNanos() - nanos < 0)
+        || (work instanceof Work.KeyCommands keys && keys.arrivedNanos() - nanos < 0);
   }
 
   /** Removes the oldest batch of messages. Empty if no messages wait. */
@@ -154,7 +157,7 @@ final class CommandQueue {
 
   private Deque<Pending> queue(Work work) {
     return switch (work) {
-      case Work.Messages _ -> messages;
+      case Work.Messages _, Work.KeyCommands _ -> messages;
       case Work.Reports _, Work.Operations _, Work.LeaderCommands _ -> urgent;
     };
   }

@@ -33,6 +33,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.BiFunction;
 import java.util.function.BiPredicate;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Replies to the senders of commands. Confined to the partition's context. */
@@ -47,6 +48,7 @@ final class CommandReplies {
   private final ClusterCursors cursors;
   private final BiPredicate<CommandQueue.Slice, Problem> holder;
   private final BiFunction<String, String, @Nullable FirstCopy> firstCopies;
+  private final Predicate<Work.Messages> looksUpAgain;
 
   /** The reply address for each instance whose result a client of another node awaits. */
   private final SequencedMap<UUID, String> awaited = new LinkedHashMap<>();
@@ -56,6 +58,7 @@ final class CommandReplies {
    *
    * @param holder is offered refused commands; returns true if it keeps them for another leader
    * @param firstCopies finds an accepted message by its client and id
+   * @param looksUpAgain is offered messages to propose again; takes those that need a new claim
    */
   CommandReplies(
       EventBus bus,
@@ -63,7 +66,9 @@ final class CommandReplies {
       EntryBuilder builder,
       ClusterCursors cursors,
       BiPredicate<CommandQueue.Slice, Problem> holder,
-      BiFunction<String, String, @Nullable FirstCopy> firstCopies) {
+      BiFunction<String, String, @Nullable FirstCopy> firstCopies,
+      Predicate<Work.Messages> looksUpAgain) {
+    this.looksUpAgain = looksUpAgain;
     this.firstCopies = firstCopies;
     this.holder = holder;
     this.bus = bus;
@@ -86,13 +91,15 @@ final class CommandReplies {
         case Work.Messages messages -> {
           SortedMap<Integer, Command.AcceptMessage> retries = retries(slice, messages, outcomes);
           replyToMessages(slice, messages.batch(), outcomes, retries);
-          if (!retries.isEmpty()) {
+          if (!retries.isEmpty() && !looksUpAgain.test(messages.part(retries))) {
             again.add(messages.part(retries));
           }
         }
         case Work.Reports reports -> replyToWorker(slice, reports.request(), outcomes);
         case Work.Operations operations ->
             replyToOperator(slice, operations.request(), outcomes, applied.index());
+        case Work.KeyCommands keys ->
+            keys.onEnd().accept(outcomes.stream().allMatch(Outcome.Done.class::isInstance));
         case Work.LeaderCommands _ -> {}
       }
       first += slice.size();
@@ -147,6 +154,7 @@ final class CommandReplies {
           operations
               .request()
               .reply(new CommandResult.Refused(ofWhole(slice, problem)), Delivery.LOCAL);
+      case Work.KeyCommands keys -> keys.onEnd().accept(false);
       case Work.LeaderCommands _ -> {
         // The leader creates the commands again if they are still needed.
       }

@@ -3,6 +3,7 @@ package io.distric.verticle.coordinate;
 import io.distric.api.ClusterCursors;
 import io.distric.catalog.ActiveCatalog;
 import io.distric.catalog.CatalogReference;
+import io.distric.command.Command;
 import io.distric.command.Hold;
 import io.distric.command.Pause;
 import io.distric.config.NodeConfig;
@@ -41,6 +42,7 @@ import io.vertx.core.eventbus.ReplyException;
 import java.security.SecureRandom;
 import java.time.InstantSource;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
@@ -49,6 +51,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -193,7 +196,7 @@ public final class CoordinateVerticle extends VerticleBase {
     raise = new LevelRaise(config, log, machine, leader, engineLevel);
     ForwardedMessages forwarded =
         new ForwardedMessages(bus, partition, log, catalogs, machine, replies);
-    lookups = new KeyLookups(context, others, catalogs, clock::now);
+    lookups = new KeyLookups(context, others, catalogs, clock::now, this::write);
     PartitionLeaders leaders = new PartitionLeaders(bus, log, leader, forwarded, this::onMessages);
     HeldRequests held = new HeldRequests(config.coordinate(), meters);
     route =
@@ -258,6 +261,9 @@ public final class CoordinateVerticle extends VerticleBase {
           leaderClock.check();
           followSkips();
           startScheduled();
+          if (leader.leads()) {
+            lookups.removeOldClaim();
+          }
         });
   }
 
@@ -271,7 +277,7 @@ public final class CoordinateVerticle extends VerticleBase {
   }
 
   private boolean isIdle() {
-    return leader.isIdle() && route.isIdle() && lookups.size() == 0;
+    return leader.isIdle() && route.isIdle() && lookups.isIdle();
   }
 
   private boolean isHeld() {
@@ -382,12 +388,24 @@ public final class CoordinateVerticle extends VerticleBase {
   }
 
   private void onMessages(Work.Messages work) {
-    if (!leader.leads() || !lookups.delays(work.batch())) {
+    if (!leader.leads() || isHeld() || !lookups.delays(work.batch())) {
       admit(work, Set.of());
     } else if (admission.mayWait(work, lookups.size(), leader)) {
       long arrived = work.arrivedNanos();
       lookups.add(work.batch(), (batch, open) -> admit(new Work.Messages(batch, arrived), open));
     }
+  }
+
+  private boolean looksUpAgain(Work.Messages work) {
+    boolean hasKeys = lookups.mayHaveKeys(work.batch());
+    if (hasKeys) {
+      context.runOnContext(_ -> onMessages(work));
+    }
+    return hasKeys;
+  }
+
+  private void write(List<Command> commands, Consumer<Boolean> onEnd) {
+    leader.add(new Work.KeyCommands(commands, System.nanoTime(), onEnd));
   }
 
   private void admit(Work.Messages work, Set<Integer> undecided) {
@@ -428,6 +446,9 @@ public final class CoordinateVerticle extends VerticleBase {
             admission.onApplied(applied.events(), gauges);
             leader.onApplied(seed, applied, gauges);
             raise.onApplied();
+            if (leader.leads() && !draining) {
+              lookups.add(applied.keyQuestions());
+            }
           });
     }
 
@@ -455,6 +476,7 @@ public final class CoordinateVerticle extends VerticleBase {
         builder,
         cursors,
         (slice, problem) -> route.takeBack(slice, problem),
-        (client, id) -> machine.engine().firstCopy(client, id));
+        (client, id) -> machine.engine().firstCopy(client, id),
+        this::looksUpAgain);
   }
 }

@@ -295,6 +295,7 @@ final class EntryBuilder {
     boolean wakes =
         command instanceof Command.SendSignal
             || command instanceof Command.DeliverDeadLetter
+            || command instanceof Command.ResumeDetached
             || command instanceof Command.CancelInstance
             || command instanceof Command.MoveInstance
             || command instanceof Command.PauseWork
@@ -311,6 +312,7 @@ final class EntryBuilder {
       case Command.CancelInstance _, Command.SendSignal _ -> READY_PER_COMMAND;
       case Command.RetryInstance _, Command.MoveInstance _ -> READY_PER_COMMAND;
       case Command.ResumeWork _, Command.DeliverDeadLetter _ -> READY_PER_COMMAND;
+      case Command.ResumeDetached _ -> READY_PER_COMMAND;
       case Command.Erase _, Command.ForgetErased _, Command.ForgetLogs _ -> 0;
       case Command.PauseWork _, Command.LimitConnection _ -> 0;
       case Command.ReleaseTask _, Command.ConfirmEnd _ -> 1;

@@ -268,7 +268,7 @@ final class LeaderRoute {
       case Work.Messages messages -> leaders.forward(messages, target, onAnswered);
       case Work.Operations operations ->
           leaders.send(operations, target, problem -> onRefused(request, problem), onAnswered);
-      case Work.Reports _, Work.LeaderCommands _ ->
+      case Work.Reports _, Work.KeyCommands _, Work.LeaderCommands _ ->
           throw new IllegalStateException("internal error: only requests of clients are held");
     }
   }

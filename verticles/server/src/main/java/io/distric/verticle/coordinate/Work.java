@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 
 /** Commands that arrived together. They may be split over several log entries, in order. */
 sealed interface Work {
@@ -119,6 +120,15 @@ sealed interface Work {
       return batch.commands();
     }
   }
+
+  /**
+   * Commands about the keys of {@code once}. They keep their place among the messages.
+   *
+   * @param arrivedNanos when they were queued, by {@link System#nanoTime}
+   * @param onEnd learns whether a part of them was applied
+   */
+  record KeyCommands(List<Command> commands, long arrivedNanos, Consumer<Boolean> onEnd)
+      implements Work {}
 
   /**
    * Commands of the leader itself, for example when a timer is due or a worker is lost. Nobody

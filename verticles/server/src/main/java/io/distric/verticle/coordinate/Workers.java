@@ -407,7 +407,7 @@ final class Workers {
       case Command.PauseWork _, Command.ResumeWork _, Command.LimitConnection _ -> {}
       case Command.Erase _, Command.ForgetErased _, Command.ForgetLogs _ -> {}
       case Command.Configure _, Command.RaiseLevel _ -> {}
-      case Command.DeliverDeadLetter _, Command.KeepInput _ -> {}
+      case Command.DeliverDeadLetter _, Command.KeepInput _, Command.ResumeDetached _ -> {}
       case Command.ConfirmEnd _, Command.KeepLog _ -> {}
     }
   }

@@ -67,23 +67,16 @@ public final class Findings {
             FindingTopic.NAMESPACE,
             FindingTopic.BACKUP,
             FindingTopic.OLD_COPY,
-            FindingTopic.USED_KEYS,
             FindingTopic.ACCIDENTS,
             FindingTopic.DAMAGE));
   }
 
   /**
-   * Adds only the old copies, shared keys, accidents, damage and late timers among the findings of
-   * a coordinator.
+   * Adds only the old copies, accidents, damage and late timers among the findings of a
+   * coordinator.
    */
   public void addOfWholeCluster(List<OpenPoint> all) {
-    take(
-        all,
-        Set.of(
-            FindingTopic.OLD_COPY,
-            FindingTopic.USED_KEYS,
-            FindingTopic.ACCIDENTS,
-            FindingTopic.DAMAGE));
+    take(all, Set.of(FindingTopic.OLD_COPY, FindingTopic.ACCIDENTS, FindingTopic.DAMAGE));
   }
 
   private void take(List<OpenPoint> points, Set<FindingTopic> topics) {

@@ -46,8 +46,7 @@ record DoctorRoute(
     SecretSubject secrets,
     WorkerSubject workers,
     PauseSubject pauses,
-    OldCopies oldCopies,
-    TwinSearch twins)
+    OldCopies oldCopies)
     implements Routes {
 
   @Override
@@ -145,7 +144,6 @@ record DoctorRoute(
     findings.addPauses(Json.parseObject(pauses.list(Findings.PAUSES_MAX).toString()));
     addBackups(findings);
     hints(oldCopies.inStores(withNamespaces)).forEach(findings::add);
-    twins.finding().ifPresent(findings::add);
     addAccidents(findings);
     return findings.list();
   }

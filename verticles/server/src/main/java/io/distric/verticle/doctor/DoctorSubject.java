@@ -26,14 +26,6 @@ public record DoctorSubject(
   public List<Routes> routes() {
     return List.of(
         new ChecklistRoute(namespace, workers.connected()),
-        new DoctorRoute(
-            namespace,
-            monitoring.own(),
-            members,
-            secrets,
-            workers,
-            pauses,
-            oldCopies,
-            new TwinSearch(namespace)));
+        new DoctorRoute(namespace, monitoring.own(), members, secrets, workers, pauses, oldCopies));
   }
 }

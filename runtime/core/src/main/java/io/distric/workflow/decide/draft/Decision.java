@@ -49,6 +49,8 @@ public final class Decision {
 
   public final List<Applied.OtherInput> otherInputs = new ArrayList<>(0);
 
+  public final List<Applied.KeyQuestion> keyQuestions = new ArrayList<>(0);
+
   /** The tasks and undos that a move or repair changes. Only a dry run reads this. */
   public final List<MoveEffect> consequences = new ArrayList<>(0);
 

@@ -124,6 +124,7 @@ public final class Growth {
             || command instanceof Command.EndAttempt
             || command instanceof Command.SendSignal
             || command instanceof Command.DeliverDeadLetter
+            || command instanceof Command.ResumeDetached
             || command instanceof Command.CancelInstance
             || command instanceof Command.RetryInstance
             || command instanceof Command.MoveInstance);

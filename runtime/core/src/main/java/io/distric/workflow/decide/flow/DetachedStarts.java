@@ -2,6 +2,7 @@ package io.distric.workflow.decide.flow;
 
 import io.distric.api.Event;
 import io.distric.command.ChildWorkflows;
+import io.distric.command.Command.ResumeDetached;
 import io.distric.command.EngineFeature;
 import io.distric.command.KeyLimit;
 import io.distric.command.Starter;
@@ -16,6 +17,7 @@ import io.distric.workflow.decide.draft.InstanceDraft;
 import io.distric.workflow.decide.draft.Turn;
 import io.distric.workflow.decide.values.InputChecks;
 import io.distric.workflow.decide.values.NestedHeaders;
+import io.distric.workflow.outcome.Applied;
 import io.distric.workflow.plan.DeclaredKey;
 import io.distric.workflow.plan.DeclaredLabels;
 import io.distric.workflow.plan.Mix;
@@ -30,6 +32,9 @@ import io.distric.workflow.state.instance.KeyHistory;
 import io.distric.workflow.state.instance.Lineage;
 import io.distric.workflow.state.instance.Nesting;
 import io.distric.workflow.state.instance.Phase;
+import io.distric.workflow.state.messages.SoughtKey;
+import io.distric.workflow.state.messages.UsedKey;
+import io.distric.workflow.state.steps.TaskState;
 import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
 import java.util.List;
@@ -44,6 +49,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Starts the workflow of a step with {@code detached}. The new instance and the result of the step
  * belong to one decision. The record keeps the start, so a step that runs again starts nothing.
+ *
+ * <p>If other partitions can have used a key of {@code once}, the step asks the leader and waits
+ * for {@link ResumeDetached}. Its timer repeats the question, so nothing else has to be stored.
  */
 public final class DetachedStarts {
   /** The fields that say on whose behalf an instance runs, and where it belongs. */
@@ -66,10 +74,21 @@ public final class DetachedStarts {
   /** With this limit, the new instance cannot start again beside another one with its key. */
   private static final KeyLimit ONLY_ONE = new KeyLimit(KeyLimit.OnRunning.SKIP, 1);
 
+  /** The times after which a step repeats its question. */
+  private static final long ASK_MILLIS_MIN = 1000;
+
+  private static final long ASK_MILLIS_MAX = 10_000;
+
   private final EngineState state;
+  private final @Nullable ResumeDetached answer;
 
   public DetachedStarts(EngineState state) {
+    this(state, null);
+  }
+
+  private DetachedStarts(EngineState state, @Nullable ResumeDetached answer) {
     this.state = state;
+    this.answer = answer;
   }
 
   /**
@@ -120,6 +139,28 @@ public final class DetachedStarts {
     outer.follow(new FollowUp.Detach(outer.id(), ordinal));
   }
 
+  /** Returns whether a step is a detached one that its timer would try again. */
+  public static boolean waits(InstanceState instance, int ordinal) {
+    // A move can have changed the steps since the question.
+    if (ordinal >= instance.tasks.size()
+        || !(instance.header.plan.node(ordinal).work() instanceof PlanNode.Detach)) {
+      return false;
+    }
+    TaskState task = instance.tasks.get(ordinal);
+    return task != null
+        && task.stage() == TaskState.Stage.PAUSED
+        && task.due() != Long.MAX_VALUE
+        && !instance.header.holdsTimer(instance.header.pause, ordinal, task);
+  }
+
+  /** Tries a step that {@link #waits} again, with the answer of the leader. */
+  public static void resume(EngineState state, InstanceDraft outer, ResumeDetached answer) {
+    if (!Timers.failIfOverdue(outer)) {
+      outer.step(answer.ordinal()).setTimer(Long.MAX_VALUE);
+      new DetachedStarts(state, answer).start(outer, answer.ordinal(), Turn.NOW);
+    }
+  }
+
   /**
    * The request to stop can still be on its way from an outer instance, which has ended its step.
    */
@@ -154,7 +195,7 @@ public final class DetachedStarts {
   /**
    * Starts an instance, unless an earlier run has done so, or {@code on_running} prevents it.
    *
-   * @return the entry for the record; null if the step has failed
+   * @return the entry for the record; null if the step has failed, or waits
    */
   private @Nullable Effect startOnce(
       InstanceDraft outer, PlanNode node, InstanceHeader header, Lineage lineage) {
@@ -175,7 +216,14 @@ public final class DetachedStarts {
     String id = earlier.find(identity);
     Step.OnRunning onRunning = onRunning(node, header.plan);
     if (id == null && onRunning != null) {
-      KeyOwner owner = KeyOwner.find(state, header, lineage.outermost().header);
+      String mark = null;
+      if (needsLookUp(header)) {
+        mark = markOrAsk(outer, node.ordinal(), header);
+        if (mark == null) {
+          return null;
+        }
+      }
+      KeyOwner owner = KeyOwner.find(state, header, lineage.outermost().header, mark);
       if (owner.inputDiffers()) {
         outer.decision().reportOtherInput(header);
       }
@@ -195,6 +243,31 @@ public final class DetachedStarts {
     }
     boolean onFailure = node.part() == PlanNode.Part.ON_FAILURE;
     return Effect.ofStart(node.id(), id, identity, outer.record().position() + 1, onFailure);
+  }
+
+  private boolean needsLookUp(InstanceHeader started) {
+    return DeclaredKey.isOnce(started.plan)
+        && started.start.key() != null
+        && state.has(EngineFeature.CLAIMED_KEYS)
+        && KeyLimit.isPerPartition(state.values.all())
+        && state.usedKey(started, started.id()) == null;
+  }
+
+  /** Returns the leader's mark for the key of a start. Without one, lets the step wait for it. */
+  private @Nullable String markOrAsk(InstanceDraft outer, int ordinal, InstanceHeader started) {
+    String workflow = started.plan.workflow;
+    String key = Objects.requireNonNull(started.start.key());
+    String standard = UsedKey.keyOf(started);
+    if (answer != null && answer.key() == new SoughtKey(workflow, key, standard, null).hash()) {
+      return answer.mark();
+    }
+    outer
+        .decision()
+        .keyQuestions
+        .add(new Applied.KeyQuestion(outer.id(), ordinal, workflow, key, standard));
+    long age = outer.now() - outer.task(ordinal).startedAt();
+    outer.step(ordinal).setTimer(outer.now() + Math.clamp(age / 4, ASK_MILLIS_MIN, ASK_MILLIS_MAX));
+    return null;
   }
 
   /** Returns the option of the step, or else whether the workflow's key skips a second start. */

@@ -1,6 +1,7 @@
 package io.distric.workflow.decide.flow;
 
 import io.distric.api.Event;
+import io.distric.command.EngineFeature;
 import io.distric.command.KeyLimit;
 import io.distric.command.TaggedFields.Field;
 import io.distric.dsl.ast.Step;
@@ -23,9 +24,9 @@ import org.jspecify.annotations.Nullable;
  * The instance that already has the business key of a detached start with {@code on_running} or
  * {@code once}.
  *
- * <p>A detached instance lives in the partition of its starter, and no partition knows the keys of
- * another one. So all starters of a key must meet in one partition. This is certain only if the
- * business key has chosen their partition; each other start fails.
+ * <p>A detached instance lives in the partition of its starter, and only the keys of {@code once}
+ * are looked up in the others. So for {@code on_running}, all starters of a key must meet in one
+ * partition. This is certain only if the business key has chosen it; each other start fails.
  *
  * @param started the instance that the step would start
  * @param id the instance that is open or a dead letter, or has used the key; null if there is none
@@ -41,25 +42,33 @@ record KeyOwner(
   /**
    * Searches the partition of the outermost instance that runs the step. A dead letter counts only
    * with {@code once} or {@link Field#KEY_OWNER}.
+   *
+   * @param mark what the leader has found in the other partitions, or null
    */
-  static KeyOwner find(EngineState state, InstanceHeader started, InstanceHeader starter) {
+  static KeyOwner find(
+      EngineState state, InstanceHeader started, InstanceHeader starter, @Nullable String mark) {
     String key = started.start.key();
     if (key == null) {
       return new KeyOwner(started, null, false, false);
     }
     boolean isOnce = DeclaredKey.isOnce(started.plan);
-    UsedKey used = isOnce ? state.usedKey(started, started.id()) : null;
+    UsedKey own = isOnce ? state.usedKey(started, started.id()) : null;
+    UsedKey used = own == null ? UsedKey.ofMark(mark, started) : own;
     UUID owner = isOnce ? null : owner(state, started, key);
-    HomePartition home = HomePartition.of(starter.fields);
     boolean isCertain =
-        home == null
-            ? !KeyLimit.isPerPartition(state.values.all())
-                || key.equals(starter.fields.text(Field.MESSAGE_KEY))
-            : home.isSelectedBy(key);
+        (isOnce && state.has(EngineFeature.CLAIMED_KEYS)) || hasChosen(key, starter, state);
     return used == null
         ? new KeyOwner(started, owner == null ? null : owner.toString(), isCertain, false)
         : new KeyOwner(
             started, used.instance().toString(), isCertain, !used.hasInput(started.input));
+  }
+
+  private static boolean hasChosen(String key, InstanceHeader starter, EngineState state) {
+    HomePartition home = HomePartition.of(starter.fields);
+    return home == null
+        ? !KeyLimit.isPerPartition(state.values.all())
+            || key.equals(starter.fields.text(Field.MESSAGE_KEY))
+        : home.isSelectedBy(key);
   }
 
   private static @Nullable UUID owner(EngineState state, InstanceHeader started, String key) {

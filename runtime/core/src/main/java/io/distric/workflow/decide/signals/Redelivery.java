@@ -2,6 +2,8 @@ package io.distric.workflow.decide.signals;
 
 import io.distric.api.SignalReceipt;
 import io.distric.api.SignalStatus;
+import io.distric.command.EngineFeature;
+import io.distric.protocol.OnceTimes;
 import io.distric.workflow.decide.draft.Decider;
 import io.distric.workflow.decide.draft.Decision;
 import io.distric.workflow.outcome.Outcome;
@@ -98,6 +100,13 @@ public final class Redelivery {
   }
 
   private void start(Decision decision, RoutedSignal routed) {
+    // The signal would start the version of its own time, which does not look at the used keys.
+    if (state.has(EngineFeature.CLAIMED_KEYS)
+        && OnceTimes.find(state.values.all(), routed.workflow()).isPresent()) {
+      String why = "workflow '" + routed.workflow() + "' has once, so no signal can start it";
+      decision.answer(impossible(why + "; start it first, or discard the signal"));
+      return;
+    }
     SignalReceipt receipt = starting.send(decision, routed.with(routed.signal().kept(true)));
     if (receipt.status() == SignalStatus.REFUSED) {
       // The signal has its dead letter already.

@@ -33,8 +33,8 @@ record OnceStarts(EngineState state, EntryContext context, AcceptMessage message
 
   /** Returns why the message of a run is refused, or null. */
   Outcome.@Nullable Rejection refusal(Run run, InstanceHeader header) {
-    if (DeclaredKey.isOnce(header.plan) && UsedKey.isUnknown(run)) {
-      // The leader took it for a repetition, but its id has expired since.
+    if (DeclaredKey.isOnce(header.plan) && UsedKey.isUnknown(mark(run), state.values.all())) {
+      // Its claim is gone. Or the leader took it for a repetition, but its id has expired since.
       String why = "another partition has not confirmed that the key is free; try again";
       return new Outcome.Rejection(Outcome.Reason.OVERLOADED, explained(header, why));
     }
@@ -118,7 +118,11 @@ record OnceStarts(EngineState state, EntryContext context, AcceptMessage message
   /** Returns the use of a key in this partition, or else the one that the leader has found. */
   private @Nullable UsedKey usedKey(Run run, InstanceHeader header, UUID ignored) {
     UsedKey own = state.usedKey(header, ignored);
-    return own == null ? UsedKey.elsewhere(run, header) : own;
+    return own == null ? UsedKey.ofMark(mark(run), header) : own;
+  }
+
+  private static @Nullable String mark(Run run) {
+    return run.fields().text(Field.USED_ELSEWHERE);
   }
 
   /** Returns the ended instance that the message starts again, or null. */
@@ -148,6 +152,7 @@ record OnceStarts(EngineState state, EntryContext context, AcceptMessage message
           + "', and the workflow computes another one; remove the key from the start";
     }
     return header.fields.text(Field.WITHOUT_PARTITION_KEY) == null
+            || state.has(EngineFeature.CLAIMED_KEYS)
         ? null
         : "the message has no partition key, so its repetition could reach another partition; send"
             + " the business key in the header Message-Key, or in a field of"

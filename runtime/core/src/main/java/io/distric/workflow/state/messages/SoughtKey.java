@@ -1,5 +1,6 @@
 package io.distric.workflow.state.messages;
 
+import io.distric.workflow.plan.Mix;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -10,4 +11,10 @@ import org.jspecify.annotations.Nullable;
  * @param standard the standard spelling
  * @param ignored an instance whose own use does not count
  */
-public record SoughtKey(String workflow, String key, String standard, @Nullable UUID ignored) {}
+public record SoughtKey(String workflow, String key, String standard, @Nullable UUID ignored) {
+
+  /** Returns the number that stands for this key in a {@link KeyClaim}. */
+  public long hash() {
+    return Mix.mix(Mix.mix(0, workflow), standard);
+  }
+}

@@ -16,6 +16,7 @@ import io.distric.workflow.state.steps.TaskState;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -23,12 +24,16 @@ import org.jspecify.annotations.Nullable;
 /**
  * The business key of an instance whose workflow has {@code once}.
  *
+ * <p>With several partitions, the leader gives each start a <i>mark</i>. It names the use of the
+ * key, or the {@link KeyClaim} under which the key is free, or is {@link #UNKNOWN}.
+ *
  * @param until engine time from which the key is free
  * @param inputHash tells whether a second start has another input
  */
 public record UsedKey(String workflow, String key, long until, UUID instance, int inputHash) {
 
-  private static final String UNKNOWN = "unknown";
+  /** The mark of a start that must be refused. */
+  public static final String UNKNOWN = "unknown";
 
   /** Returns the key of an instance that has one. */
   public static UsedKey of(InstanceHeader instance, long until) {
@@ -41,22 +46,26 @@ public record UsedKey(String workflow, String key, long until, UUID instance, in
     return DeclaredKey.standard(instance.plan, Objects.requireNonNull(instance.start.key()));
   }
 
-  /** Returns the use in another partition with which the leader has marked a run, or null. */
-  public static @Nullable UsedKey elsewhere(Run run, InstanceHeader started) {
-    String mark = run.fields().text(Field.USED_ELSEWHERE);
-    if (mark == null) {
+  /** Returns the use that the mark of a start names, or null. */
+  public static @Nullable UsedKey ofMark(@Nullable String mark, InstanceHeader started) {
+    if (mark == null || KeyClaim.isMark(mark)) {
       return null;
     }
     String[] parts = mark.split(" ", 2);
-    UUID instance = UUID.fromString(parts[0]);
+    UUID id = UUID.fromString(parts[0]);
     return new UsedKey(
-        run.workflow(), keyOf(started), Long.MAX_VALUE, instance, Integer.parseInt(parts[1]));
+        started.plan.workflow, keyOf(started), Long.MAX_VALUE, id, Integer.parseInt(parts[1]));
   }
 
-  /** Returns a message whose run at a position tells the engine about this use. */
-  public AcceptMessage mark(AcceptMessage message, int position) {
+  /** Returns the mark that tells the engine about this use. */
+  public String toMark() {
+    return instance + " " + inputHash;
+  }
+
+  /** Returns a message whose run at a position has a mark. */
+  public static AcceptMessage mark(AcceptMessage message, int position, String mark) {
     List<Run> runs = new ArrayList<>(message.runs());
-    runs.set(position, runs.get(position).with(Field.USED_ELSEWHERE, instance + " " + inputHash));
+    runs.set(position, runs.get(position).with(Field.USED_ELSEWHERE, mark));
     return withRuns(message, runs);
   }
 
@@ -67,9 +76,9 @@ public record UsedKey(String workflow, String key, long until, UUID instance, in
         message.runs().stream().map(it -> it.with(Field.USED_ELSEWHERE, UNKNOWN)).toList());
   }
 
-  /** Returns whether a run has the mark of {@link #markUnknown}. */
-  public static boolean isUnknown(Run run) {
-    return UNKNOWN.equals(run.fields().text(Field.USED_ELSEWHERE));
+  /** Returns whether a mark leaves it open if another partition uses the key. */
+  public static boolean isUnknown(@Nullable String mark, Map<String, byte[]> values) {
+    return mark != null && (mark.equals(UNKNOWN) || KeyClaim.isLost(mark, values));
   }
 
   private static AcceptMessage withRuns(AcceptMessage message, List<Run> runs) {

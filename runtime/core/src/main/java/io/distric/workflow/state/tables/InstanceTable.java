@@ -9,7 +9,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -278,19 +277,6 @@ public final class InstanceTable {
     /** Returns the instances in the order of their creation. Reads each when it is needed. */
     public Stream<InstanceState> inOrder() {
       return Arrays.stream(changedSince(0)).map(reader());
-    }
-
-    /** Does the same for some workflows, and reads no other instance from the disk. */
-    public Stream<InstanceState> of(Set<String> workflows) {
-      return Arrays.stream(changedSince(0))
-          .filter(
-              slot ->
-                  workflows.contains(
-                      switch (slot) {
-                        case InstanceState inHeap -> inHeap.header.plan.workflow;
-                        case StoredInstance stored -> stored.plan.workflow;
-                      }))
-          .map(reader());
     }
 
     /**

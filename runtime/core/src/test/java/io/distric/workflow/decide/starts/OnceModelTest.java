@@ -154,7 +154,7 @@ final class OnceModelTest {
     UUID other = new UUID(1, random.nextLong());
     int hash = Long.hashCode(new JsonHash().of(json, 0, json.length));
     Command.AcceptMessage message = (Command.AcceptMessage) rig.message(input.json());
-    Command marked = new UsedKey("main", key, 0, other, hash).mark(message, 0);
+    Command marked = UsedKey.mark(message, 0, new UsedKey("main", key, 0, other, hash).toMark());
 
     StartReceipt receipt = rig.send(marked).starts().getFirst();
 

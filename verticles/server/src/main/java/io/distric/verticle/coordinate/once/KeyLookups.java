@@ -2,35 +2,50 @@ package io.distric.verticle.coordinate.once;
 
 import io.distric.catalog.ActiveCatalog;
 import io.distric.catalog.CatalogReference;
+import io.distric.command.Command;
 import io.distric.command.Command.AcceptMessage;
 import io.distric.command.Command.Run;
-import io.distric.command.Entry;
 import io.distric.dsl.ast.Workflow;
 import io.distric.partition.OtherPartitions;
 import io.distric.protocol.EvaluatedBatch;
+import io.distric.protocol.InboundMessage;
+import io.distric.workflow.outcome.Applied.KeyQuestion;
+import io.distric.workflow.state.messages.KeyClaim;
+import io.distric.workflow.state.messages.SoughtKey;
+import io.distric.workflow.state.messages.UsedKey;
+import io.vertx.core.AsyncResult;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
+import java.util.Queue;
+import java.util.SequencedSet;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Confined to the partition's context. Holds the messages of a leader back until the other
- * partitions have been asked for their keys of {@code once}.
+ * Confined to the partition's context. Holds the starts of a leader back until their keys of {@code
+ * once} are claimed, and looked up in the other partitions.
  *
- * <p>One round runs at a time. The batches that arrive during a round share the next one, because
- * the running round may miss a start that was acknowledged before them. Batches without such keys
- * wait behind those with keys, so that a signal does not overtake its start.
+ * <p>One round runs at a time. The batches and detached steps that arrive during a round share the
+ * next one. A batch without such keys waits only behind an earlier one from the same connection, so
+ * that a signal does not overtake its start.
  *
  * <p>After a round without a confirmation, no batch waits for one until the others answer again.
- * Otherwise a partition without a leader would hold up all messages of this one.
+ * Otherwise a partition without a leader would hold up all starts of this one.
  */
 public final class KeyLookups {
 
@@ -38,13 +53,26 @@ public final class KeyLookups {
 
   private static final long PROBE_PAUSE_MILLIS = 100;
 
+  /** A round takes no further batch once it has so many messages, and at most so many steps. */
+  private static final int ROUND_SIZE_MAX = 2048;
+
+  /** Further detached steps are not noted. They repeat their questions. */
+  private static final int QUESTIONS_MAX = 16 * ROUND_SIZE_MAX;
+
   private final Context context;
   private final OtherPartitions others;
   private final CatalogReference catalogs;
   private final LongSupplier clock;
-  private List<Waiting> round = List.of();
-  private List<Waiting> next = new ArrayList<>();
+  private final BiConsumer<List<Command>, Consumer<Boolean>> log;
+  private final Queue<WaitingBatch> batches = new ArrayDeque<>();
+  private final SequencedSet<KeyQuestion> questions = new LinkedHashSet<>();
+
+  /** The number of waiting messages for each connection. */
+  private final Map<Integer, Integer> connections = new HashMap<>();
+
+  private @Nullable Round round;
   private int messages;
+  private int writes;
 
   /** Changes when a round is given up, so that its result is ignored. */
   private long generation;
@@ -54,20 +82,27 @@ public final class KeyLookups {
   private long catalogVersion = -1;
   private Set<String> withOnce = Set.of();
 
-  private record Waiting(
-      EvaluatedBatch batch, boolean mayHaveKeys, BiConsumer<EvaluatedBatch, Set<Integer>> then) {}
+  private record Round(List<WaitingBatch> batches, List<KeyQuestion> questions) {}
+
+  private record Found(RoundKeys keys, List<String> marks) {}
 
   /**
    * Creates the look-ups of a partition.
    *
    * @param clock gives the engine time
+   * @param log queues commands behind the admitted messages, and reports whether they were applied
    */
   public KeyLookups(
-      Context context, OtherPartitions others, CatalogReference catalogs, LongSupplier clock) {
+      Context context,
+      OtherPartitions others,
+      CatalogReference catalogs,
+      LongSupplier clock,
+      BiConsumer<List<Command>, Consumer<Boolean>> log) {
     this.context = context;
     this.others = others;
     this.catalogs = catalogs;
     this.clock = clock;
+    this.log = log;
   }
 
   /** Returns the number of messages that wait. */
@@ -75,36 +110,21 @@ public final class KeyLookups {
     return messages;
   }
 
+  public boolean isIdle() {
+    return round == null;
+  }
+
   /** Returns whether a batch has to go through {@link #add}. */
   public boolean delays(EvaluatedBatch batch) {
-    return !others.isEmpty() && (!round.isEmpty() || mayHaveKeys(batch));
+    return mayHaveKeys(batch)
+        || (messages > 0 && connectionsOf(batch).anyMatch(connections::containsKey));
   }
 
-  /**
-   * Adds a batch to the next round.
-   *
-   * @param then gets the batch with its marks, and the positions of the messages to refuse
-   */
-  public void add(EvaluatedBatch batch, BiConsumer<EvaluatedBatch, Set<Integer>> then) {
-    next.add(new Waiting(batch, mayHaveKeys(batch), then));
-    messages += batch.messages().size();
-    if (round.isEmpty()) {
-      beginRound();
+  /** Returns whether a batch can have keys to look up. */
+  public boolean mayHaveKeys(EvaluatedBatch batch) {
+    if (others.isEmpty()) {
+      return false;
     }
-  }
-
-  /** Passes all batches on as undecided. Call it when this replica stops leading. */
-  public void giveUp() {
-    List<Waiting> all = new ArrayList<>(round);
-    all.addAll(next);
-    generation++;
-    othersAreSilent = false;
-    round = List.of();
-    next = new ArrayList<>();
-    all.forEach(it -> release(it, undecided(it)));
-  }
-
-  private boolean mayHaveKeys(EvaluatedBatch batch) {
     ActiveCatalog catalog = catalogs.get();
     if (catalog.version() != catalogVersion) {
       catalogVersion = catalog.version();
@@ -127,32 +147,113 @@ public final class KeyLookups {
     return false;
   }
 
+  private static IntStream connectionsOf(EvaluatedBatch batch) {
+    return IntStream.range(0, batch.messages().size())
+        .map(batch::connection)
+        .filter(it -> it != InboundMessage.ALONE);
+  }
+
+  /**
+   * Adds a batch to the next round.
+   *
+   * @param then gets the batch with its marks, and the positions of the messages to refuse
+   */
+  public void add(EvaluatedBatch batch, BiConsumer<EvaluatedBatch, Set<Integer>> then) {
+    batches.add(new WaitingBatch(batch, mayHaveKeys(batch), then));
+    messages += batch.messages().size();
+    connectionsOf(batch).forEach(it -> connections.merge(it, 1, Integer::sum));
+    beginRound();
+  }
+
+  /** Adds the questions of detached steps to the next round. */
+  public void add(List<KeyQuestion> asked) {
+    if (!asked.isEmpty() && !others.isEmpty()) {
+      asked.stream().limit(QUESTIONS_MAX - questions.size()).forEach(questions::add);
+      beginRound();
+    }
+  }
+
+  /** Removes the claim of a former leader, or one whose removal has failed. Call it regularly. */
+  public void removeOldClaim() {
+    if (round == null && writes == 0 && others.isClaiming()) {
+      var _ = write(List.of(KeyClaim.RELEASE));
+    }
+  }
+
+  /** Passes all batches on as undecided. Call it when this replica stops leading. */
+  public void giveUp() {
+    List<WaitingBatch> all = new ArrayList<>(round == null ? List.of() : round.batches);
+    all.addAll(batches);
+    generation++;
+    othersAreSilent = false;
+    round = null;
+    batches.clear();
+    questions.clear();
+    all.forEach(this::release);
+    all.forEach(WaitingBatch::refuseStarts);
+  }
+
   private void beginRound() {
-    List<Waiting> batches = next;
-    next = new ArrayList<>();
-    if (batches.stream().noneMatch(Waiting::mayHaveKeys)) {
-      batches.forEach(it -> release(it, unchanged(it)));
+    while (round == null && !batches.isEmpty() && !batches.element().mayHaveKeys()) {
+      WaitingBatch first = batches.remove();
+      release(first);
+      first.pass(List.of(), List.of());
+    }
+    if (round != null || (batches.isEmpty() && questions.isEmpty())) {
       return;
     }
-    round = batches;
-    long begun = generation;
-    long now = clock.getAsLong();
-    confirm(begun)
-        .compose(
-            isConfirmed ->
-                context.executeBlocking(
-                    () -> batches.stream().map(it -> lookUp(it, isConfirmed, now)).toList(), false))
-        .otherwise(failure -> failed(batches, failure))
-        .onSuccess(
-            results -> {
-              if (begun == generation) {
-                endRound(results);
+    Round begun = takeRound();
+    round = begun;
+    long of = generation;
+    context
+        .executeBlocking(
+            () -> RoundKeys.of(begun.batches, begun.questions, others, catalogs), false)
+        .compose(keys -> marks(keys.all(), of).map(marks -> new Found(keys, marks)))
+        .onComplete(
+            result -> {
+              if (of == generation) {
+                endRound(begun, result);
               }
             });
   }
 
+  private Round takeRound() {
+    Round taken = new Round(new ArrayList<>(), new ArrayList<>());
+    for (int size = 0; size < ROUND_SIZE_MAX && !batches.isEmpty(); ) {
+      size += batches.element().batch().messages().size();
+      taken.batches.add(batches.remove());
+    }
+    while (taken.questions.size() < ROUND_SIZE_MAX && !questions.isEmpty()) {
+      taken.questions.add(questions.removeFirst());
+    }
+    return taken;
+  }
+
+  private Future<List<String>> marks(List<SoughtKey> keys, long begun) {
+    if (keys.isEmpty() || othersAreSilent) {
+      return Future.succeededFuture(Collections.nCopies(keys.size(), UsedKey.UNKNOWN));
+    }
+    var surroundings =
+        new KeyRound.Surroundings(
+            context,
+            others,
+            clock,
+            command ->
+                begun == generation ? write(List.of(command)) : Future.succeededFuture(false),
+            () -> confirm(begun));
+    return new KeyRound(surroundings, keys).run();
+  }
+
+  private Future<Boolean> write(List<Command> commands) {
+    Promise<Boolean> isApplied = Promise.promise();
+    writes++;
+    // The leader reports this in the middle of its own work.
+    log.accept(commands, result -> context.runOnContext(_ -> isApplied.tryComplete(result)));
+    return isApplied.future().andThen(_ -> writes--);
+  }
+
   private Future<Boolean> confirm(long begun) {
-    return othersAreSilent ? Future.succeededFuture(false) : probe(begun);
+    return othersAreSilent || begun != generation ? Future.succeededFuture(false) : probe(begun);
   }
 
   /** Asks the others, and repeats this in the background until they answer. */
@@ -178,54 +279,29 @@ public final class KeyLookups {
     }
   }
 
-  /** Runs on a worker thread. */
-  private OtherPartitions.Result lookUp(Waiting waiting, boolean isConfirmed, long now) {
-    EvaluatedBatch batch = waiting.batch;
-    return waiting.mayHaveKeys
-        ? others.lookUp(batch.messages(), run -> definition(run, batch), isConfirmed, now)
-        : unchanged(waiting);
-  }
-
-  private Optional<Entry.Definition> definition(Run run, EvaluatedBatch batch) {
-    List<Entry.Definition> sent =
-        batch.relayed() == null ? List.of() : batch.relayed().definitions();
-    return Optional.ofNullable(catalogs.get().definition(run.workflow(), run.version()))
-        .or(
-            () ->
-                sent.stream()
-                    .filter(it -> it.workflow().equals(run.workflow()))
-                    .filter(it -> it.version() == run.version())
-                    .findFirst());
-  }
-
-  private static List<OtherPartitions.Result> failed(List<Waiting> batches, Throwable failure) {
-    LOG.warn("Starts are refused, because another partition's keys could not be read", failure);
-    return batches.stream().map(KeyLookups::undecided).toList();
-  }
-
-  private void endRound(List<OtherPartitions.Result> results) {
-    List<Waiting> ended = round;
-    round = List.of();
-    for (int i = 0; i < ended.size(); i++) {
-      release(ended.get(i), results.get(i));
+  private void endRound(Round ended, AsyncResult<Found> result) {
+    ended.batches.forEach(this::release);
+    List<Command> commands = new ArrayList<>();
+    if (result.succeeded()) {
+      commands.addAll(result.result().keys.pass(result.result().marks));
+    } else {
+      LOG.warn("Starts are refused, because the keys of once could not be read", result.cause());
+      ended.batches.forEach(WaitingBatch::refuseStarts);
     }
+    if (others.isClaiming()) {
+      commands.add(KeyClaim.RELEASE);
+    }
+    if (!commands.isEmpty()) {
+      var _ = write(commands);
+    }
+    round = null;
     beginRound();
   }
 
-  private void release(Waiting waiting, OtherPartitions.Result result) {
-    messages -= waiting.batch.messages().size();
-    waiting.then.accept(waiting.batch.withMessages(result.messages()), result.undecided());
-  }
-
-  private static OtherPartitions.Result unchanged(Waiting waiting) {
-    return new OtherPartitions.Result(waiting.batch.messages(), Set.of());
-  }
-
-  private static OtherPartitions.Result undecided(Waiting waiting) {
-    List<AcceptMessage> all = waiting.batch.messages();
-    IntStream starts =
-        IntStream.range(0, waiting.mayHaveKeys ? all.size() : 0)
-            .filter(position -> !all.get(position).runs().isEmpty());
-    return new OtherPartitions.Result(all, starts.boxed().collect(Collectors.toSet()));
+  /** Stops counting a batch. */
+  private void release(WaitingBatch waiting) {
+    messages -= waiting.batch().messages().size();
+    connectionsOf(waiting.batch())
+        .forEach(it -> connections.computeIfPresent(it, (_, n) -> n == 1 ? null : n - 1));
   }
 }
