@@ -1,5 +1,7 @@
 package io.distric.replica;
 
+import java.nio.file.Path;
+
 /**
  * The reason why a replicated log has stopped on this node.
  *
@@ -9,6 +11,27 @@ package io.distric.replica;
  * @param lacksHeap whether the heap is too small for the stored data
  */
 public record Fault(String why, String entry, boolean removed, boolean lacksHeap) {
+  /** Other members get only the text of a fault, so its beginning marks this kind. */
+  private static final String CONFLICT = "two histories of replicated log ";
+
+  /**
+   * Returns the fault of a log whose leader lacks committed entries. The logs stay closed.
+   *
+   * @param folder has the data of all logs in the set
+   */
+  public static Fault ofConflict(String log, String leader, long committed, Path folder) {
+    return ofEnvironment(
+        CONFLICT
+            + ("'%s' exist: the leader %s lacks entries up to %d that are committed in '%s'. This"
+                    + " folder can have the only copy of acknowledged messages, so it stays as it"
+                    + " is. See 'Two histories' in docs/operate/recovery.md")
+                .formatted(log, leader, committed, folder));
+  }
+
+  /** Whether a text is that of {@link #ofConflict}. */
+  public static boolean isConflict(String why) {
+    return why.startsWith(CONFLICT);
+  }
 
   public static Fault ofRemoval() {
     return new Fault(

@@ -15,6 +15,11 @@ public record LogProgress(long term, long index, Map<String, Long> confirmed) {
     confirmed = Map.copyOf(confirmed);
   }
 
+  /** Index of the last committed entry that another member is known to have had; -1: none. */
+  public long confirmedBy(String member) {
+    return confirmed.getOrDefault(member, -1L);
+  }
+
   /** Whether a log with this last entry lacks entries that the member knows as committed. */
   public boolean isAheadOf(long lastTerm, long lastIndex) {
     return term > lastTerm || (term == lastTerm && index > lastIndex);

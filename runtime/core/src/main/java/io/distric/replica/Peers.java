@@ -1,5 +1,6 @@
 package io.distric.replica;
 
+import java.util.List;
 import java.util.Map;
 
 /** The other members, as this node knows them apart from the logs. Thread-safe; never blocks. */
@@ -23,6 +24,16 @@ public interface Peers extends Relay {
 
   /** See {@link ReplicaGroup#isSilent}. */
   default boolean isSilent(String node) {
+    return false;
+  }
+
+  /** How far the other members that answer have come in a log. */
+  default List<LogProgress> progress(String log) {
+    return List.of();
+  }
+
+  /** Whether this node joins, so that the others can remember a former member with its name. */
+  default boolean isJoining() {
     return false;
   }
 

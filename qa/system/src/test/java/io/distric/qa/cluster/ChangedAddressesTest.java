@@ -55,7 +55,7 @@ final class ChangedAddressesTest {
 
   @Test
   @Tag("all")
-  void shouldLetAnOldCopyAtAListedAddressJoinOnlyAsANewMember() throws Exception {
+  void shouldRecognizeAnOldCopyAtAListedAddress() throws Exception {
     try (LocalCluster cluster = cluster("own")) {
       // given
       leaveOldCopy(cluster);
@@ -66,7 +66,7 @@ final class ChangedAddressesTest {
 
       // then
       awaitSound(cluster, 3);
-      assertTrue(doctor(cluster.node(1)).contains("n1 was started with an old copy of its data"));
+      assertTrue(doctor(cluster.node(1)).contains("was started with an old copy of its data"));
     }
   }
 
@@ -74,7 +74,7 @@ final class ChangedAddressesTest {
   @Tag("all")
   void shouldKeepAcknowledgedMessagesWhenAllMoveAndOneHasAnOldCopy() throws Exception {
     try (LocalCluster cluster = cluster("own")) {
-      // given: nobody remembers what n1 has confirmed
+      // given: only the marks of n0 have what n1 has confirmed
       leaveOldCopy(cluster);
       cluster.node(0).node().stopWithoutHandOver();
       cluster.stop(0);

@@ -20,6 +20,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Coordinators whose settings or data do not fit their cluster. */
 @Tag("all")
@@ -47,21 +49,100 @@ final class ReplicaComparisonTest {
         assertEquals("completed", cluster.node(0).result("{}").getString("status"));
       }
       cluster.stop(1);
-      cluster.deleteData(1);
-      copy(dir.resolve("copy"), cluster.data(1));
+      putBack(cluster, 1, "copy");
 
       // when
       var _ = cluster.startLater(1);
-      awaitFinding(cluster.node(0), "coordinator n1 has lost its data, or was started with an old");
+      awaitFinding(cluster.node(0), "it was started with an old copy of its data");
       cluster.start(2);
 
       // then
-      for (int n = 0; n < 3; n++) {
-        LocalNode node = cluster.node(n);
-        LocalCluster.await("all messages on n" + n, () -> node.count("completed") == MESSAGES);
-      }
-      awaitFinding(cluster.node(1), "coordinator n1 was started with an old copy of its data");
+      awaitMessages(cluster, MESSAGES);
       assertFalse(doctor(cluster.node(0)).contains("differ"));
+    }
+  }
+
+  @Test
+  void shouldLetAnOldCopyJoinAgainIfTheOthersHaveAMajority() throws Exception {
+    try (LocalCluster cluster = quickCluster()) {
+      // given: the witnesses have restarted
+      keepCopy(cluster, 1, "copy");
+      complete(cluster.node(1));
+      stop(cluster, 1, 0, 2);
+      putBack(cluster, 1, "copy");
+      cluster.start(0, 2);
+
+      // when
+      cluster.start(1);
+
+      // then
+      awaitMessages(cluster, MESSAGES);
+      awaitFinding(cluster.node(1), "coordinator n1 was started with an old copy of its data");
+    }
+  }
+
+  @Test
+  void shouldStartFromCopiesOfAllFoldersThatDifferInAge() throws Exception {
+    try (LocalCluster cluster = quickCluster()) {
+      // given
+      for (int n = 0; n < 2; n++) {
+        keepCopy(cluster, n, "copy" + n);
+        complete(cluster.node(n));
+      }
+      stop(cluster, 0, 1, 2);
+      putBack(cluster, 0, "copy0");
+      putBack(cluster, 1, "copy1");
+
+      // when
+      var _ = cluster.startLater(2);
+      LocalCluster.await("n2 runs", () -> doctor(cluster.urls().get(2)).contains("leader"));
+      cluster.start(0, 1);
+
+      // then
+      awaitMessages(cluster, 2 * MESSAGES);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void shouldKeepTheOnlyCopyOfMessagesUntilAHistoryIsChosen(boolean choosesIt) throws Exception {
+    try (LocalCluster cluster = quickCluster()) {
+      // given: nobody but n0 has seen n1 after its copy
+      cluster.stop(2);
+      keepCopy(cluster, 1, "copy");
+      complete(cluster.node(0));
+      stop(cluster, 1, 0);
+      putBack(cluster, 1, "copy");
+      cluster.start(1, 2);
+      assertEquals("completed", cluster.node(1).result("{}").getString("status"));
+
+      // when
+      var _ = cluster.startLater(0);
+
+      // then
+      for (String url : cluster.urls()) {
+        LocalCluster.await(url, () -> doctor(url).contains("n0 has stopped its logs, because two"));
+      }
+      assertTrue(doctor(cluster.node(1)).contains("committed in '" + cluster.data(0) + "'"));
+      cluster.abortStart(0);
+
+      // when
+      if (choosesIt) {
+        stop(cluster, 1, 2);
+        cluster.deleteData(1);
+        cluster.deleteData(2);
+        assertEquals(
+            0, new Console().run("cluster recover --accept-loss --data " + cluster.data(0)));
+        cluster.start(0);
+        cluster.start(1, 2);
+      } else {
+        cluster.deleteData(0);
+        cluster.start(0);
+      }
+
+      // then
+      awaitMessages(cluster, choosesIt ? MESSAGES : 1);
+      assertFalse(doctor(cluster.node(1)).contains("two histories"));
     }
   }
 
@@ -117,6 +198,42 @@ final class ReplicaComparisonTest {
     }
   }
 
+  private LocalCluster quickCluster() throws Exception {
+    return LocalCluster.start(
+        dir, CATALOG, "replica.electionTimeoutMin", "2s", "replica.electionTimeoutMax", "4s");
+  }
+
+  private void keepCopy(LocalCluster cluster, int n, String name) throws Exception {
+    cluster.stop(n);
+    copy(cluster.data(n), dir.resolve(name));
+    cluster.start(n);
+  }
+
+  private void putBack(LocalCluster cluster, int n, String name) throws IOException {
+    cluster.deleteData(n);
+    copy(dir.resolve(name), cluster.data(n));
+  }
+
+  private static void stop(LocalCluster cluster, int... nodes) throws Exception {
+    for (int n : nodes) {
+      cluster.stop(n);
+    }
+  }
+
+  private static void complete(LocalNode node) throws Exception {
+    LocalCluster.await("a leader", () -> node.get("/health/ready").statusCode() == 200);
+    for (int i = 0; i < MESSAGES; i++) {
+      assertEquals("completed", node.result("{}").getString("status"));
+    }
+  }
+
+  private static void awaitMessages(LocalCluster cluster, int count) throws Exception {
+    for (int n = 0; n < 3; n++) {
+      LocalNode node = cluster.node(n);
+      LocalCluster.await("all messages on n" + n, () -> node.count("completed") == count);
+    }
+  }
+
   private static long appliedIndex(LocalNode node, String log) {
     return node.json("/api/v1/cluster/status").getJsonArray("groups").stream()
         .map(JsonObject.class::cast)
@@ -131,8 +248,12 @@ final class ReplicaComparisonTest {
   }
 
   private static String doctor(LocalNode node) {
+    return doctor(node.node().url());
+  }
+
+  private static String doctor(String url) {
     Console console = new Console();
-    console.run("doctor --url " + node.node().url());
+    console.run("doctor --url " + url);
     return console.out();
   }
 

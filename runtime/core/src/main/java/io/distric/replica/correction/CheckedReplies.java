@@ -45,8 +45,11 @@ public final class CheckedReplies implements ClientInterceptor {
   /**
    * Gives each client that a server creates the adopted address of its member, and a check. Ratis
    * would keep the first address that it has seen for an id. Call it before the server starts.
+   *
+   * @param further a filter that the calls of Ratis pass too
    */
-  public static void addTo(RaftServer server, String cluster, AddressBook addresses) {
+  public static void addTo(
+      RaftServer server, String cluster, AddressBook addresses, ClientInterceptor further) {
     Object clients = RatisChannels.clients(server);
     @SuppressWarnings("unchecked") // the declared type of the field
     var plain =
@@ -54,16 +57,16 @@ public final class CheckedReplies implements ClientInterceptor {
     CheckedFunction<RaftPeer, Object, IOException> checked =
         stored -> {
           RaftPeer peer = addresses.resolve(Member.of(stored)).peer();
-          return new CheckedReplies(cluster, peer, addresses).intercept(plain.apply(peer));
+          return new CheckedReplies(cluster, peer, addresses).intercept(plain.apply(peer), further);
         };
     PrivateMember.CLIENT_FACTORY.set(clients, checked);
   }
 
-  private Object intercept(Object client) {
+  private Object intercept(Object client, ClientInterceptor further) {
     for (PrivateMember field :
         List.of(PrivateMember.ENTRY_STUB, PrivateMember.HEARTBEAT_STUB, PrivateMember.VOTE_STUB)) {
       AbstractStub<?> stub = (AbstractStub<?>) field.of(client);
-      field.set(client, stub.withInterceptors(this).withOption(CHECK, this));
+      field.set(client, stub.withInterceptors(this, further).withOption(CHECK, this));
     }
     return client;
   }

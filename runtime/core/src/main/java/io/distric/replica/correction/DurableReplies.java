@@ -77,7 +77,7 @@ public final class DurableReplies<Q, A> extends SimpleForwardingServerCall<Q, A>
   private synchronized void sendWaiting() {
     try {
       while (!waiting.isEmpty() && isOnDisk(waiting.getFirst())) {
-        super.sendMessage(waiting.removeFirst());
+        super.sendMessage(withDurableCommit(waiting.removeFirst()));
       }
     } catch (IOException never) {
       refuse(String.valueOf(never.getMessage()));
@@ -85,6 +85,23 @@ public final class DurableReplies<Q, A> extends SimpleForwardingServerCall<Q, A>
     if (!waiting.isEmpty() && !isCancelled()) {
       LATER.execute(this::sendWaiting);
     }
+  }
+
+  /**
+   * Ratis can report a commit index that the disk has not reached. The others remember it, and
+   * would take this node for an old copy after a crash.
+   */
+  @SuppressWarnings("unchecked") // the reply keeps its type
+  private A withDurableCommit(A reply) {
+    RunningLog log = group;
+    RaftServer.Division division = log == null ? null : log.division();
+    if (log == null || division == null || !(reply instanceof AppendEntriesReplyProto append)) {
+      return reply;
+    }
+    long onDisk = log.machine().data().lastOnDisk(division.getRaftLog());
+    return append.getFollowerCommit() <= onDisk
+        ? reply
+        : (A) append.toBuilder().setFollowerCommit(onDisk).build();
   }
 
   /**

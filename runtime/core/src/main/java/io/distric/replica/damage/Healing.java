@@ -17,9 +17,31 @@ import org.jspecify.annotations.Nullable;
  * @param leader the leader of the term; empty if it is unknown
  * @param file the damaged file, relative to the folder of the log
  * @param loss describes the loss for the operator
+ * @param isOldCopy whether the files are intact, but other members have seen this one further ahead
  */
 public record Healing(
-    long term, long requiredIndex, TermIndex enough, String leader, String file, String loss) {
+    long term,
+    long requiredIndex,
+    TermIndex enough,
+    String leader,
+    String file,
+    String loss,
+    boolean isOldCopy) {
+
+  /**
+   * Returns the state of an old copy, which has also forgotten an unknown number of votes.
+   *
+   * @param term the highest term that is known
+   * @param last index of its last entry
+   * @param confirmed index of an entry that the member has confirmed
+   */
+  public static Healing ofOldCopy(long term, long last, long confirmed) {
+    long termMax = term + LogInspection.UNSEEN_TERMS_MAX;
+    String loss =
+        "it ends with entry %d, but this node has confirmed entry %d, so it was started with an old copy of its data"
+            .formatted(last, confirmed);
+    return new Healing(termMax, confirmed, TermIndex.valueOf(termMax + 1, 0), "", "", loss, true);
+  }
 
   static @Nullable Healing read(DataInput in) throws IOException {
     return in.readBoolean()
@@ -29,7 +51,8 @@ public record Healing(
             LogMark.readPosition(in),
             in.readUTF(),
             in.readUTF(),
-            in.readUTF())
+            in.readUTF(),
+            in.readBoolean())
         : null;
   }
 
@@ -42,6 +65,7 @@ public record Healing(
       out.writeUTF(healing.leader);
       out.writeUTF(healing.file);
       out.writeUTF(healing.loss);
+      out.writeBoolean(healing.isOldCopy);
     }
   }
 

@@ -128,7 +128,8 @@ public final class LogInspection {
         closedAt == null ? TermIndex.valueOf(term + 1, 0) : closedAt,
         knowsTerm ? mark.election().leader() : "",
         group.relativize(file).toString(),
-        text);
+        text,
+        false);
   }
 
   /** Whether the log must not open: it has a loss that no other member can make up for. */

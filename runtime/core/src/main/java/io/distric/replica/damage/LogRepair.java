@@ -26,16 +26,18 @@ public final class LogRepair {
    *
    * @param group its folder
    * @param mark the mark with which it begins to run
+   * @param last its last entry
    * @param damages what the inspection has found
    */
-  public record Repaired(Path group, MarkFile file, LogMark mark, List<LogDamage> damages) {}
+  public record Repaired(
+      Path group, MarkFile file, LogMark mark, TermIndex last, List<LogDamage> damages) {}
 
   /** Repairs a log that does not {@linkplain LogInspection#refuses refuse} to open. */
   public static Repaired run(LogInspection log) throws IOException {
     if (log.isNew) {
       log.markFile.delete();
       DurableFile.deleteAll(log.group);
-      return new Repaired(log.group, log.markFile, log.mark, List.of());
+      return new Repaired(log.group, log.markFile, log.mark, LogMark.START, List.of());
     }
     List<LogDamage> damages = log.damages();
     Healing loss = log.loss;
@@ -47,7 +49,7 @@ public final class LogRepair {
       log.markFile.replace(mark);
     }
     repairFiles(log, term, false);
-    return new Repaired(log.group, log.markFile, mark, damages);
+    return new Repaired(log.group, log.markFile, mark, log.last(), damages);
   }
 
   /**
@@ -80,13 +82,16 @@ public final class LogRepair {
     TermIndex committed = old.committed();
     boolean isThere =
         log.last().compareTo(committed) >= 0 && log.last().getIndex() >= committed.getIndex();
+    TermIndex kept = isThere ? committed : log.entries.snapshots().intact();
     return new LogMark(
         old.log(),
         new LogMark.Election(old.election().term(), "", ""),
-        isThere ? committed : log.entries.snapshots().intact(),
+        kept,
         null,
         loss != null && old.members() == null ? log.members.file() : old.members(),
-        loss);
+        loss,
+        isThere ? old.history() : old.history().upTo(kept),
+        old.confirmed());
   }
 
   private static void repairFiles(LogInspection log, long term, boolean closes) throws IOException {

@@ -2,7 +2,9 @@ package io.distric.replica.group;
 
 import io.distric.replica.Fault;
 import io.distric.replica.LogDamage;
+import io.distric.replica.LogProgress;
 import io.distric.replica.Member;
+import io.distric.replica.Peers;
 import io.distric.replica.ReplicaGroup;
 import io.distric.replica.StateCopy;
 import io.distric.replica.correction.Candidacy;
@@ -14,6 +16,7 @@ import io.distric.replica.damage.LogMark;
 import io.distric.replica.damage.LogRepair;
 import io.distric.replica.damage.MarkFile;
 import io.distric.replica.damage.SegmentWatch;
+import io.distric.replica.damage.TermHistory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,6 +25,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftConfiguration;
@@ -37,8 +43,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes the mark of a running log, watches its files, and keeps it from leading while it heals.
- * Thread-safe; the synchronized methods block.
+ * Writes the mark of a running log, watches its files, keeps it from leading while it heals, and
+ * keeps leaders from replacing its committed entries. Thread-safe; the synchronized methods block.
  */
 public final class LogKeeper {
 
@@ -51,11 +57,18 @@ public final class LogKeeper {
 
   private final RatisGroup group;
   private final LogRepair.Repaired log;
+  private final Peers peers;
+  private final Witnesses witnesses;
   private final SegmentWatch segments;
+  private final CommittedEntries entries = new CommittedEntries();
   private volatile @Nullable Healing healing;
   private volatile @Nullable Fault fault;
   private volatile @Nullable Acceptance acceptance;
   private volatile LogMark mark;
+
+  /** Whether the log takes no requests, because it has to close. */
+  private volatile boolean isHalted;
+
   private @Nullable LogMark written;
   private @Nullable LogMark forced;
   private long forcedAt = System.nanoTime();
@@ -65,9 +78,11 @@ public final class LogKeeper {
   private boolean hasWarned;
 
   /** Call it before the log opens. */
-  public LogKeeper(RatisGroup group, LogRepair.Repaired log) {
+  public LogKeeper(RatisGroup group, LogRepair.Repaired log, Peers peers) {
+    this.peers = peers;
     this.group = group;
     this.log = log;
+    witnesses = new Witnesses(log, peers);
     segments = new SegmentWatch(log.group());
     mark = log.mark();
     healing = mark.healing();
@@ -90,6 +105,7 @@ public final class LogKeeper {
     try {
       TermIndex committed = committed(division);
       endHealing(division, committed);
+      witnesses.ask(division).ifPresent(loss -> heal(division, loss));
       watchFiles(committed);
       mark = mark(division, committed, null);
       write(System.nanoTime() - forcedAt >= FORCE_NANOS);
@@ -100,16 +116,16 @@ public final class LogKeeper {
 
   /** The last committed entry that is on the disk of this node. */
   private TermIndex committed(RaftServer.Division division) {
-    RaftLog entries = division.getRaftLog();
+    RaftLog stored = division.getRaftLog();
     TermIndex applied = group.machine().getLastAppliedTermIndex();
     long index =
-        Math.min(entries.getLastCommittedIndex(), group.machine().data().lastOnDisk(entries));
+        Math.min(stored.getLastCommittedIndex(), group.machine().data().lastOnDisk(stored));
     TermIndex found = applied.getIndex() <= index ? applied : null;
     try {
       // While the machine is paused, the snapshot from the leader may not be on disk.
       if (index > applied.getIndex()
           && group.machine().getLifeCycleState() == LifeCycle.State.RUNNING) {
-        found = entries.getTermIndex(index);
+        found = stored.getTermIndex(index);
       }
     } catch (IllegalArgumentException | IllegalStateException closed) {
       LOG.trace("Replicated log '{}' has closed", group.name(), closed);
@@ -133,6 +149,21 @@ public final class LogKeeper {
     }
     healing = null;
     LOG.warn("Replicated log '{}' has healed: it has all committed entries again", group.name());
+  }
+
+  /** The log opens again to heal, because it needs a higher term. */
+  private void heal(RaftServer.Division division, Healing loss) {
+    if (!isHalted) {
+      healing = loss;
+      String why = "replicated log '%s' has to heal: %s".formatted(group.name(), loss.loss());
+      halt(division, Fault.ofEnvironment(why));
+    }
+  }
+
+  private void halt(RaftServer.Division division, Fault reason) {
+    isHalted = true;
+    Candidacy.allow(division, false);
+    fault = reason;
   }
 
   private void watchFiles(TermIndex committed) throws IOException {
@@ -175,7 +206,15 @@ public final class LogKeeper {
         && healing == null) {
       entry = LogProtoUtils.toLogEntryProto(members, committed.getTerm(), index);
     }
-    return new LogMark(group.name(), election(division), committed, closedAt, entry, healing);
+    return new LogMark(
+        group.name(),
+        election(division),
+        committed,
+        closedAt,
+        entry,
+        healing,
+        entries.history(division, mark.history(), committed),
+        group.members().confirmed(mark.confirmed()));
   }
 
   private LogMark.Election election(RaftServer.Division division) throws IOException {
@@ -268,14 +307,15 @@ public final class LogKeeper {
     if (division == null || fault != null || !status.running() || !division.getInfo().isAlive()) {
       return Optional.empty();
     }
-    TermIndex last = division.getRaftLog().getLastEntryTermIndex();
-    if (last == null) {
-      SnapshotInfo snapshot = group.machine().getLatestSnapshot();
-      last = snapshot == null ? LogMark.START : snapshot.getTermIndex();
-    }
-    String node = division.getId().toString();
     return Optional.of(
-        new LogCopy(node, status.term(), last, status.elected(), status.members(), healing));
+        new LogCopy(
+            division.getId().toString(),
+            status.term(),
+            CommittedEntries.last(division),
+            status.elected(),
+            status.members(),
+            healing,
+            progress().confirmed().values().stream().reduce(-1L, Math::max)));
   }
 
   /** Stops the log, so that the decision can change its files. */
@@ -320,21 +360,97 @@ public final class LogKeeper {
     return group;
   }
 
-  /** Whether the loss of this log, if it has one, allows a vote for a candidate. */
-  public boolean allowsVote(String candidate, TermIndex last) {
-    Healing loss = healing;
-    return loss == null || loss.trusts(candidate, last);
+  /**
+   * Whether the entries of a leader may reach the log. If not, the log closes.
+   *
+   * @param history that of the leader; empty if it has sent none
+   */
+  public boolean admits(AppendEntriesRequestProto request, TermHistory history) {
+    LogMark known = mark;
+    return admits(known, LeaderLog.of(request, history, known.committed().getIndex()));
+  }
+
+  /** Does the same for a part of a snapshot. */
+  public boolean admits(InstallSnapshotRequestProto request, TermHistory history) {
+    LeaderLog leader = LeaderLog.of(request, history);
+    boolean fits = admits(mark, leader);
+    if (fits) {
+      entries.expect(leader);
+    }
+    return fits;
+  }
+
+  private boolean admits(LogMark known, LeaderLog leader) {
+    RaftServer.Division division = group.division();
+    if (division == null || isHalted || !division.getInfo().isAlive()) {
+      return !isHalted;
+    }
+    if (CommittedEntries.areMissing(division, known, leader)) {
+      Path folder = log.group().resolveSibling("").resolveSibling("");
+      halt(
+          division,
+          Fault.ofConflict(group.name(), leader.node(), known.committed().getIndex(), folder));
+    }
+    witnesses
+        .compare(division, TermIndex.valueOf(leader.term(), leader.confirmed()))
+        .ifPresent(loss -> heal(division, loss));
+    return !isHalted;
   }
 
   /**
-   * The last entry that this node has, and knows as committed. After a restart, the log applies
-   * nothing until it has a leader, but its mark has this entry.
+   * The history of all entries, for the followers in a term; empty if the log is closed. Blocks.
    */
-  public TermIndex lastCommitted() {
+  public Optional<TermHistory> historyAsLeader(long term) {
+    RaftServer.Division division = group.division();
+    if (division == null || !division.getInfo().isAlive()) {
+      return Optional.empty();
+    }
+    TermHistory known = mark.history();
+    TermIndex last = CommittedEntries.last(division);
+    TermHistory all = entries.history(division, known, last);
+    return all.end() == last.getIndex() ? Optional.of(all.leading(term)) : Optional.empty();
+  }
+
+  /**
+   * Whether this node may vote for a candidate. Raft's own conditions apply in addition.
+   *
+   * @param last the last entry of the candidate
+   * @param confirmed how far the candidate has seen this node, see {@link Witnesses#compare}
+   * @param isMostComplete asks all members whether the candidate has the most complete copy
+   */
+  public boolean allowsVote(
+      String candidate, TermIndex last, TermIndex confirmed, BooleanSupplier isMostComplete) {
+    RaftServer.Division division = group.division();
+    if (division != null) {
+      witnesses
+          .compare(division, confirmed)
+          .or(() -> witnesses.ask(division))
+          .ifPresent(loss -> heal(division, loss));
+    }
+    LogProgress own = progress();
+    boolean isOldCopy =
+        last.getTerm() <= own.term() && last.getIndex() < own.confirmedBy(candidate);
+    Healing loss = healing;
+    return !isHalted
+        && !isOldCopy
+        && peers.allowVote(group.name(), last.getTerm(), last.getIndex())
+        && (loss == null
+            || loss.trusts(candidate, last)
+            || (loss.isOldCopy() && isMostComplete.getAsBoolean()));
+  }
+
+  /**
+   * The progress of this node and the others. After a restart, the log applies nothing and hears of
+   * nobody until it has a leader, but its mark has both.
+   */
+  public LogProgress progress() {
     TermIndex applied = group.machine().getLastAppliedTermIndex();
     boolean isComplete = healing == null && fault == null;
-    TermIndex marked = mark.committed();
-    return isComplete && marked.compareTo(applied) > 0 ? marked : applied;
+    LogMark known = mark;
+    TermIndex last =
+        isComplete && known.committed().compareTo(applied) > 0 ? known.committed() : applied;
+    return new LogProgress(
+        last.getTerm(), last.getIndex(), group.members().confirmed(known.confirmed()));
   }
 
   /** The loss that is not healed yet; null if the log is complete. */

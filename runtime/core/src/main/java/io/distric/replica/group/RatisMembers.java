@@ -8,7 +8,6 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import org.apache.ratis.proto.RaftProtos.CommitInfoProto;
@@ -57,18 +56,23 @@ public record RatisMembers(
     }
   }
 
-  /** The progress of this node, with the commit indexes that the other members have reported. */
-  public Optional<LogProgress> progress(TermIndex committed) {
-    Map<String, Long> confirmed = new HashMap<>();
+  /**
+   * Returns the highest commit index that each other member has reported.
+   *
+   * @param earlier the result from before the log has opened, because Ratis stores none
+   */
+  Map<String, Long> confirmed(Map<String, Long> earlier) {
+    Map<String, Long> confirmed = new HashMap<>(earlier);
     try {
       for (CommitInfoProto info : server.getDivision(id).getCommitInfos()) {
-        confirmed.put(info.getServer().getId().toStringUtf8(), info.getCommitIndex());
+        confirmed.merge(info.getServer().getId().toStringUtf8(), info.getCommitIndex(), Math::max);
       }
     } catch (IOException | IllegalStateException notOpen) {
-      return Optional.empty();
+      return earlier;
     }
+    confirmed.keySet().retainAll(list().stream().map(Member::nodeId).toList());
     confirmed.remove(server.getId().toString());
-    return Optional.of(new LogProgress(committed.getTerm(), committed.getIndex(), confirmed));
+    return confirmed;
   }
 
   /** See {@code SupervisedGroup.contradicts}. In one log, the terms never decrease. */

@@ -5,9 +5,12 @@ import io.distric.replica.correction.RatisChannels;
 import io.distric.replica.damage.Acceptance;
 import io.distric.replica.damage.LogCopy;
 import io.distric.replica.group.LogKeeper;
+import io.distric.replica.group.RatisMembers;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -88,6 +91,21 @@ public final class CopyService {
     return call(server, log, member, decision, Set.of());
   }
 
+  /** Asks all members of a log, and returns the copies of those that answer. Blocks. */
+  static List<LogCopy> askAll(LogKeeper log) throws IOException, InterruptedException {
+    RatisMembers members = log.group().members();
+    List<Answer> answers = new ArrayList<>();
+    for (Member member : members.list()) {
+      boolean isOwn = member.nodeId().equals(members.server().getId().toString());
+      answers.add(isOwn ? log::describe : ask(members.server(), members.id(), member, null));
+    }
+    List<LogCopy> copies = new ArrayList<>();
+    for (Answer answer : answers) {
+      answer.await().ifPresent(copies::add);
+    }
+    return copies;
+  }
+
   /** Asks the leader to remove some members, without blocking. */
   public static Answer remove(RaftServer server, RaftGroupId log, Member leader, Set<String> nodes)
       throws IOException {
@@ -128,7 +146,7 @@ public final class CopyService {
             BytesValue.of(bytes.toByteString()));
     return () -> {
       try {
-        return Optional.of(LogCopy.read(new DataInputStream(reply.get().getValue().newInput())));
+        return Optional.of(LogCopy.read(reply.get().getValue().toByteArray()));
       } catch (ExecutionException | IOException absent) {
         return Optional.empty();
       }

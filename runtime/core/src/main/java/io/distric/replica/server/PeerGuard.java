@@ -1,20 +1,21 @@
 package io.distric.replica.server;
 
 import io.distric.replica.AddressBook;
-import io.distric.replica.Peers;
 import io.distric.replica.correction.Addressee;
 import io.distric.replica.correction.DurableReplies;
 import io.distric.replica.correction.SnapshotLeftovers;
+import io.distric.replica.damage.LogCopy;
+import io.distric.replica.damage.TermHistory;
 import io.distric.replica.group.LogKeeper;
 import io.distric.replica.group.RatisGroup;
-import java.util.HashMap;
+import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
-import org.apache.ratis.proto.RaftProtos.TermIndexProto;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.thirdparty.io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
@@ -27,28 +28,25 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A gRPC filter for the requests of other members. It refuses them while the logs open or close,
- * because Ratis would log an error for each. It refuses votes that {@link Peers}, a loss or an
- * address do not allow, and passes all replies through {@link DurableReplies}. When a call with a
- * snapshot ends, it deletes the files that were not installed. Thread-safe.
+ * because Ratis would log an error for each. It refuses the requests that the {@link LogKeeper} or
+ * an address do not allow, and passes all replies through {@link DurableReplies}. When a call with
+ * a snapshot ends, it deletes the files that were not installed. Thread-safe.
  */
 public final class PeerGuard implements ServerInterceptor {
 
   private static final String NOT_OPEN = "the replicated log is not open on this node";
 
-  private final Map<RaftGroupId, Served> groups = new ConcurrentHashMap<>();
+  private final Map<RaftGroupId, LogKeeper> groups = new ConcurrentHashMap<>();
   private final AddressBook addresses;
   private volatile boolean closed;
-
-  /** An open log, and the other members as its set of logs knows them. */
-  private record Served(RatisGroup group, LogKeeper keeper, Peers peers) {}
 
   PeerGuard(AddressBook addresses) {
     this.addresses = addresses;
   }
 
   /** Accepts requests for a log. */
-  public void serve(RaftGroupId id, LogKeeper keeper, Peers peers) {
-    groups.put(id, new Served(keeper.group(), keeper, peers));
+  public void serve(RaftGroupId id, LogKeeper keeper) {
+    groups.put(id, keeper);
   }
 
   /** Ends what {@link #serve} began. */
@@ -58,9 +56,12 @@ public final class PeerGuard implements ServerInterceptor {
 
   /** The logs that accept requests, of all sets. */
   public Map<RaftGroupId, LogKeeper> logs() {
-    Map<RaftGroupId, LogKeeper> logs = new HashMap<>();
-    groups.forEach((id, served) -> logs.put(id, served.keeper()));
-    return logs;
+    return Map.copyOf(groups);
+  }
+
+  /** The log to which a request belongs; null if it is not open. */
+  @Nullable LogKeeper log(RaftRpcRequestProto header) {
+    return closed ? null : groups.get(ProtoUtils.toRaftGroupId(header.getRaftGroupId()));
   }
 
   /** Refuses all further requests, because the server closes. */
@@ -79,19 +80,22 @@ public final class PeerGuard implements ServerInterceptor {
     }
     return new SimpleForwardingServerCallListener<>(next.startCall(replies, headers)) {
       private boolean refused;
+      private TermHistory history = TermHistory.EMPTY;
       private Runnable cleanUp = () -> {};
 
       @Override
       public void onMessage(Q request) {
         RaftRpcRequestProto header = header(request);
-        Served served = header == null || closed ? null : groups.get(groupId(header));
-        if (served == null && !closed && request instanceof AppendEntriesRequestProto) {
+        LogKeeper served = header == null ? null : log(header);
+        history = RequestNotes.history(request).orElse(history);
+        if (request instanceof AppendEntriesRequestProto append
+            && (served == null ? !closed : !served.admits(append, history))) {
           // With an error, each attempt of the leader would leave a stream open on the connection
           // that all logs share. Without a reply, it repeats the request on the same streams.
           call.request(1);
           return;
         }
-        refused = refused || (header != null && !admit(request, headers, served, replies));
+        refused = refused || (header != null && !admit(request, headers, history, served, replies));
         if (refused) {
           return;
         }
@@ -126,21 +130,27 @@ public final class PeerGuard implements ServerInterceptor {
 
   /** Returns whether Ratis gets a request. If not, the call is ended. */
   private boolean admit(
-      Object request, Metadata headers, @Nullable Served served, DurableReplies<?, ?> replies) {
-    if (served == null) {
+      Object request,
+      Metadata headers,
+      TermHistory history,
+      @Nullable LogKeeper served,
+      DurableReplies<?, ?> replies) {
+    if (served == null
+        || (request instanceof InstallSnapshotRequestProto snapshot
+            && !served.admits(snapshot, history))) {
       replies.refuse(NOT_OPEN);
       return false;
     }
     RatisGroup group = served.group();
     if (request instanceof RequestVoteRequestProto vote) {
-      TermIndexProto last = vote.getCandidateLastEntry();
+      TermIndex last = TermIndex.valueOf(vote.getCandidateLastEntry());
       String candidate = vote.getServerRequest().getRequestorId().toStringUtf8();
       if (isElsewhere(group, candidate, headers)) {
         replies.refuse("this node has not adopted the address of the candidate");
         return false;
       }
-      if (!served.keeper().allowsVote(candidate, TermIndex.valueOf(last))
-          || !served.peers().allowVote(group.name(), last.getTerm(), last.getIndex())) {
+      TermIndex confirmed = RequestNotes.confirmed(vote);
+      if (!served.allowsVote(candidate, last, confirmed, () -> isMostComplete(served, candidate))) {
         replies.refuse("the candidate or this node lacks committed entries");
         return false;
       }
@@ -160,8 +170,17 @@ public final class PeerGuard implements ServerInterceptor {
             .anyMatch(it -> it.nodeId().equals(candidate) && !addresses.isAt(it, address));
   }
 
-  private static RaftGroupId groupId(RaftRpcRequestProto header) {
-    return ProtoUtils.toRaftGroupId(header.getRaftGroupId());
+  /** Blocks the thread of the call for some seconds if a member does not answer. */
+  private static boolean isMostComplete(LogKeeper log, String candidate) {
+    try {
+      List<LogCopy> all = CopyService.askAll(log);
+      return all.stream().anyMatch(it -> it.node().equals(candidate) && it.isMostComplete(all));
+    } catch (IOException unsent) {
+      return false;
+    } catch (InterruptedException stopped) {
+      Thread.currentThread().interrupt();
+      return false;
+    }
   }
 
   private static @Nullable RaftRpcRequestProto header(Object request) {

@@ -28,6 +28,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -149,7 +150,7 @@ final class OpenLogs {
    * Call it when the list of the stored logs has them.
    */
   void serve() {
-    keepers.forEach((id, keeper) -> shared.guard().serve(id, keeper, peers));
+    keepers.forEach((id, keeper) -> shared.guard().serve(id, keeper));
     keepers.values().forEach(LogKeeper::start);
     if (marking == null) {
       marking = new Jobs().startTemporary("replica-marks", RunsOn.PLATFORM_THREAD, this::mark);
@@ -193,7 +194,7 @@ final class OpenLogs {
     return keepers.values().stream()
         .filter(keeper -> keeper.group().equals(group))
         .findAny()
-        .flatMap(keeper -> group.members().progress(keeper.lastCommitted()));
+        .map(LogKeeper::progress);
   }
 
   List<LogDamage> damages() {
@@ -221,7 +222,7 @@ final class OpenLogs {
             snapshots,
             peers);
     machines.put(id, group.machine());
-    LogKeeper keeper = new LogKeeper(group, folders.repaired(spec.name()));
+    LogKeeper keeper = new LogKeeper(group, folders.repaired(spec.name()), peers);
     add(RaftGroup.valueOf(id, keeper.healing() == null ? members(spec.name()) : List.of()), group);
     keepers.put(id, keeper);
     groups.put(spec.name(), group);
@@ -296,7 +297,7 @@ final class OpenLogs {
     return keepers.values().stream()
         .map(LogKeeper::fault)
         .filter(Objects::nonNull)
-        .findAny()
+        .max(Comparator.comparing(fault -> Fault.isConflict(fault.why())))
         .orElse(null);
   }
 

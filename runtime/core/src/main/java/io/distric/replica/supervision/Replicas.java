@@ -336,6 +336,11 @@ public final class Replicas implements AutoCloseable {
     return supervisor.removed();
   }
 
+  /** Whether the logs stay closed, because a leader lacks entries that they have committed. */
+  public boolean hasConflict() {
+    return supervisor.hasConflict();
+  }
+
   /** {@code host:port} under which other members reach this one. */
   public String address() {
     return supervisor.address();

@@ -150,18 +150,6 @@ public final class SupervisedGroup implements ReplicaGroup {
     return group == null || logs == null ? Optional.empty() : logs.progress(group);
   }
 
-  /**
-   * Whether the log runs, and this node does not have an entry on its disk. A log that heals knows
-   * this already, and does not count.
-   */
-  public boolean lacks(long index) {
-    RatisGroup group = group();
-    return group != null
-        && group.fault() == null
-        && !heals()
-        && group.members().lastEntryOnDisk() < index;
-  }
-
   private boolean heals() {
     RatisGroup group = group();
     RaftServer.Division log = group == null ? null : group.division();

@@ -228,7 +228,7 @@ final class Supervisor {
 
   /** Checks the logs, and does the next step to recover from a fault. */
   void checkLogs() throws InterruptedException {
-    if (gaveUp || removed) {
+    if (staysClosed()) {
       return;
     }
     if (stopped.isEmpty()) {
@@ -241,6 +241,15 @@ final class Supervisor {
     if (System.nanoTime() - retryAt >= 0) {
       recover();
     }
+  }
+
+  private boolean staysClosed() {
+    return gaveUp || removed || hasConflict();
+  }
+
+  /** Whether the logs stay closed, because a leader lacks their committed entries. Any thread. */
+  boolean hasConflict() {
+    return Fault.isConflict(lastFault);
   }
 
   private @Nullable Fault fault() {
@@ -274,7 +283,7 @@ final class Supervisor {
         "{} stopped: {}. {}",
         subject(),
         fault.why(),
-        gaveUp || removed
+        staysClosed()
             ? "The logs stay closed, and the node accepts no messages" + scope()
             : "The node opens the logs again; until then it accepts no messages" + scope());
   }
@@ -294,7 +303,7 @@ final class Supervisor {
         throw new IOException(folderFault.get());
       }
       cutUnconfirmed();
-      if (gaveUp || removed) {
+      if (staysClosed()) {
         return;
       }
       if (diskIsFull()) {

@@ -64,7 +64,16 @@ record LogFiles(LocalMember member) {
     LogMark last = file.read().orElseThrow();
     var committed =
         TermIndex.valueOf(last.committed().getTerm(), last.committed().getIndex() - unmarked);
-    file.replace(new LogMark(last.log(), last.election(), committed, null, last.members(), null));
+    file.replace(
+        new LogMark(
+            last.log(),
+            last.election(),
+            committed,
+            null,
+            last.members(),
+            null,
+            last.history().upTo(committed),
+            last.confirmed()));
     Files.delete(MarkFile.seal(group()));
   }
 

@@ -22,6 +22,7 @@ import io.distric.replica.TestReplicas;
 import io.distric.replica.Waiting;
 import io.distric.replica.correction.TermCopy;
 import io.distric.replica.folder.GroupFolders;
+import io.distric.replica.group.RatisGroup;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -103,7 +104,8 @@ class MajorityTest implements Peers {
   }
 
   private boolean hasOnDisk(int member, long index) {
-    return log(member).status().running() && !log(member).lacks(index);
+    RatisGroup group = log(member).group();
+    return group != null && group.fault() == null && group.members().lastEntryOnDisk() >= index;
   }
 
   private boolean failedToWrite(int member) {

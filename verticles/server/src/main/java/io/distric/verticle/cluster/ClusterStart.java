@@ -7,6 +7,7 @@ import io.distric.facts.FactsMachine;
 import io.distric.replica.FirstMembers;
 import io.distric.replica.LocalMember;
 import io.distric.replica.Member;
+import io.distric.replica.folder.LogCheck;
 import io.distric.replica.folder.SoleMember;
 import io.distric.replica.folder.StoredLogs;
 import io.distric.verticle.data.DataFolder;
@@ -29,7 +30,7 @@ import org.slf4j.LoggerFactory;
  * Decides how a coordinator opens its logs. A new cluster is created by one member only, after all
  * others have answered that they have no data. All others join it, including those that lost their
  * data: a member that votes without its data could make the cluster lose acknowledged messages. For
- * the same reason, a member with an old copy of its data joins again.
+ * the same reason, a member with an old copy of its data joins again, if the others run without it.
  *
  * <p>The logs of a namespace other than {@code default} are only created while the list of
  * namespaces says that it is new. Its coordinators create them together, so that a majority is
@@ -218,13 +219,21 @@ final class ClusterStart {
     }
   }
 
-  /** Returns whether the data lacks entries that this node has confirmed, and was moved away. */
+  /**
+   * Returns whether the data lacks entries that this node has confirmed, and was moved away. If the
+   * others need this node for a majority, the data stays, and its logs heal.
+   */
   private boolean setOldCopyAside(DataFolder.Identity own) throws IOException {
     Map<String, Long> confirmed = replicas.confirmed();
     LocalMember local =
         LocalMember.in(folder.dir(), own.clusterId(), own.nodeId(), own.membership().start(), null);
     SoleMember.LastEntry last = StoredLogs.behind(local, confirmed).orElse(null);
     if (last == null) {
+      return false;
+    }
+    // A copy from before the cluster grew would lead alone.
+    if (!confirmed.keySet().stream().allMatch(replicas::runWithoutThisNode)
+        && LogCheck.members(local).size() > 1) {
       return false;
     }
     member.forgetLogs();

@@ -1,10 +1,12 @@
 package io.distric.verticle.cluster;
 
+import io.distric.replica.LogProgress;
 import io.distric.replica.Peers;
 import io.distric.replica.Relay;
 import io.distric.replica.RelayedEntry;
 import io.distric.verticle.data.DataFolder;
 import io.distric.verticle.link.LinkVerticle;
+import io.distric.verticle.link.LogSeat;
 import io.distric.verticle.link.PeerStatus;
 import io.distric.verticle.link.ReplicaReport;
 import io.distric.verticle.reach.Silences;
@@ -14,8 +16,8 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
@@ -31,9 +33,6 @@ final class OtherReplicas implements Peers {
 
   /** Includes members that do not answer, because they have to store the entries later. */
   private final Map<String, Integer> entryLimits = new ConcurrentHashMap<>();
-
-  /** Logs in which this node lacks entries that it has confirmed earlier. */
-  private volatile Set<String> behind = Set.of();
 
   private volatile @Nullable Path oldCopy;
 
@@ -91,11 +90,21 @@ final class OtherReplicas implements Peers {
           .logs()
           .forEach(
               (log, replica) -> {
-                long index = replica.progress().confirmed().getOrDefault(own.nodeId(), -1L);
+                long index = replica.progress().confirmedBy(own.nodeId());
                 confirmed.merge(log, index, Math::max);
               });
     }
     return confirmed;
+  }
+
+  /** Whether a log has a leader, and a majority of members that vote, without this node. */
+  boolean runWithoutThisNode(String log) {
+    List<LogSeat> voting =
+        members().stream()
+            .flatMap(peer -> peer.hosting().seats().stream())
+            .filter(seat -> seat.log().equals(log) && seat.votes())
+            .toList();
+    return voting.stream().anyMatch(it -> it.leads() && 2 * voting.size() > it.members().size());
   }
 
   /** Notes where this node has moved its data, because it lacked confirmed entries. */
@@ -106,11 +115,6 @@ final class OtherReplicas implements Peers {
   /** The folder of {@link #noteOldCopy}, until an operator deletes it. */
   Optional<Path> oldCopy() {
     return Optional.ofNullable(oldCopy).filter(Files::exists);
-  }
-
-  /** Sets the logs in which this node gives no vote, because it lacks confirmed entries. */
-  void setBehind(Set<String> logs) {
-    behind = Set.copyOf(logs);
   }
 
   /** Notes the limits that the coordinators report. Call it regularly. */
@@ -144,16 +148,24 @@ final class OtherReplicas implements Peers {
         && WayToLeaders.hasJustAnswered(node, others, System.nanoTime());
   }
 
+  @Override
+  public List<LogProgress> progress(String log) {
+    return members().stream()
+        .map(peer -> peer.replicas().logs().get(log))
+        .filter(Objects::nonNull)
+        .map(ReplicaReport.Replica::progress)
+        .toList();
+  }
+
+  @Override
+  public boolean isJoining() {
+    return !folder.identity().membership().hasData();
+  }
+
   /** A candidate without a committed entry only wins if a voter has lost this entry. */
   @Override
   public boolean allowVote(String log, long term, long index) {
-    for (PeerStatus peer : members()) {
-      ReplicaReport.Replica replica = peer.replicas().logs().get(log);
-      if (replica != null && replica.progress().isAheadOf(term, index)) {
-        return false;
-      }
-    }
-    return !behind.contains(log);
+    return progress(log).stream().noneMatch(other -> other.isAheadOf(term, index));
   }
 
   @Override

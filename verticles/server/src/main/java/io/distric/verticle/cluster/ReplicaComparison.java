@@ -1,11 +1,13 @@
 package io.distric.verticle.cluster;
 
+import io.distric.replica.Fault;
 import io.distric.replica.supervision.SupervisedGroup;
 import io.distric.telemetry.Health;
 import io.distric.verticle.data.DamageMeters;
 import io.distric.verticle.link.PeerStatus;
 import io.distric.verticle.link.ReplicaReport;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -77,7 +79,8 @@ final class ReplicaComparison {
     update("equal-settings", compareSettings());
     update(DamageMeters.EQUAL_REPLICAS, compareReplicas(report));
     update("complete-logs", findLostEntries());
-    update(WRITES, findFaults(report));
+    update("one-history", findFaults(report, true));
+    update(WRITES, findFaults(report, false));
   }
 
   private void update(String check, Health.Result result) {
@@ -124,20 +127,6 @@ final class ReplicaComparison {
   }
 
   private Health.Result findLostEntries() {
-    Map<String, Long> confirmed = others.confirmed();
-    Set<String> behind = new TreeSet<>();
-    for (SupervisedGroup log : cluster.replicas().groups()) {
-      if (log.lacks(confirmed.getOrDefault(log.name(), -1L))) {
-        behind.add(log.name());
-      }
-    }
-    others.setBehind(behind);
-    if (!behind.isEmpty()) {
-      return Health.Result.down(
-          ("this node has lost entries of the logs %s that it had confirmed, and gives no vote."
-                  + " Restart it, so that it copies the data from the other coordinators")
-              .formatted(behind));
-    }
     List<String> members = cluster.members("catalog");
     List<String> lost = new ArrayList<>();
     for (PeerStatus peer : others.membersAndJoining()) {
@@ -161,15 +150,19 @@ final class ReplicaComparison {
     return warning(lost);
   }
 
-  private Health.Result findFaults(ReplicaReport report) {
+  private Health.Result findFaults(ReplicaReport own, boolean conflicts) {
+    Map<String, ReplicaReport> reports = new HashMap<>(Map.of(cluster.node(), own));
+    others.membersAndJoining().forEach(peer -> reports.put(peer.node(), peer.replicas()));
+    reports.values().removeIf(report -> Fault.isConflict(report.fault()) != conflicts);
     List<String> faults = new ArrayList<>();
-    addFault(faults, cluster.node(), report);
-    others.membersAndJoining().forEach(peer -> addFault(faults, peer.node(), peer.replicas()));
+    reports.forEach((node, report) -> addFault(faults, node, report));
     return warning(faults);
   }
 
   private static void addFault(List<String> faults, String node, ReplicaReport report) {
-    if (!report.fault().isEmpty()) {
+    if (Fault.isConflict(report.fault())) {
+      faults.add("coordinator %s has stopped its logs, because %s".formatted(node, report.fault()));
+    } else if (!report.fault().isEmpty()) {
       faults.add(
           "the logs of %s have stopped within the last 10 minutes: %s"
               .formatted(node, report.fault().replace(SEPARATOR, ", ")));

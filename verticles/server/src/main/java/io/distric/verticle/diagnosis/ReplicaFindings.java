@@ -23,6 +23,12 @@ final class ReplicaFindings {
               true,
               "acknowledged messages may be lost; see 'Replicas that differ' in"
                   + " docs/reference/nodes.md"),
+          "one-history",
+          new Advice(
+              true,
+              "stop this coordinator, move this folder to a safe place, and choose a history. To"
+                  + " keep that of the leader, start the coordinator again: it copies the data. To"
+                  + " keep that of the folder, recover from it"),
           COMPLETE_LOGS,
           new Advice(
               false,

@@ -69,6 +69,9 @@ public final class NodeWatch {
       // Not reported as a failure: the node would be restarted, which does not help.
       return Health.Result.ok("this node was removed from the cluster");
     }
+    if (replicas.hasConflict()) {
+      return Health.Result.ok("the logs stay closed until an operator has chosen a history");
+    }
     for (ReplicaGroup group : replicas.groups()) {
       ReplicaGroup.Status status = group.status();
       if (!status.running()) {
