@@ -1,4 +1,6 @@
-/** Reads and writes the numbers, texts and JSON of which all formats consist. */
+/**
+ * Reads and writes the numbers, texts and JSON of which all formats consist, and limits messages.
+ */
 @NullMarked
 package io.distric.codec;
 

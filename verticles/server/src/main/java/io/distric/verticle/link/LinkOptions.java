@@ -1,5 +1,6 @@
 package io.distric.verticle.link;
 
+import io.distric.codec.LinkBudget;
 import io.distric.security.NodePort;
 import io.distric.security.NodeTls;
 import io.distric.verticle.vertx.Http2Limits;
@@ -23,7 +24,6 @@ final class LinkOptions {
 
   private static final int WINDOW_BYTES = 4 << 20;
   private static final int CONNECT_MILLIS_MAX = 1000;
-  private static final long MESSAGE_BYTES_MAX = 64 << 20;
 
   private LinkOptions() {}
 
@@ -50,11 +50,11 @@ final class LinkOptions {
           .setTrustOptions(TrustOptions.wrap(tls.trustManager(NodePort.GRPC)));
     }
     return GrpcClient.client(
-        vertx, new GrpcClientOptions().setMaxMessageSize(MESSAGE_BYTES_MAX), options);
+        vertx, new GrpcClientOptions().setMaxMessageSize(LinkBudget.BYTES_MAX), options);
   }
 
   static GrpcServerOptions grpcServer() {
-    return new GrpcServerOptions().setMaxMessageSize(MESSAGE_BYTES_MAX);
+    return new GrpcServerOptions().setMaxMessageSize(LinkBudget.BYTES_MAX);
   }
 
   static HttpServerOptions server(@Nullable NodeTls tls) {

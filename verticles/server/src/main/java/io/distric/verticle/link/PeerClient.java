@@ -26,6 +26,7 @@ import io.distric.replica.RelayedEntry;
 import io.distric.replica.ReplicaGroup;
 import io.distric.verticle.link.names.ResolvedName;
 import io.distric.verticle.link.wire.PeerMessages;
+import io.distric.verticle.link.wire.Pieces;
 import io.distric.verticle.link.wire.ResultMessages;
 import io.distric.verticle.vertx.Delivery;
 import io.vertx.core.eventbus.EventBus;
@@ -37,12 +38,15 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The connection to another coordinator. Sends messages and log entries to this coordinator if it
@@ -50,6 +54,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class PeerClient implements ClientStream.Listener<PeerRequest, PeerResponse> {
 
+  private static final Logger LOG = LoggerFactory.getLogger(PeerClient.class);
   private static final int RETRY_SECONDS = 1;
 
   private static final String BROKEN = "the connection broke before the leader answered";
@@ -69,6 +74,7 @@ final class PeerClient implements ClientStream.Listener<PeerRequest, PeerRespons
   private final Map<Long, CompletableFuture<byte[]>> questions = new HashMap<>();
 
   private final ClientStream<PeerRequest, PeerResponse> stream;
+  private Pieces<PeerRequest, PeerResponse> pieces = Pieces.ofClient();
   private @Nullable PeerStatus status;
   private Consumer<Status> onStatus = _ -> {};
   private Consumer<List<String>> onWorkers = sessions -> {};
@@ -284,14 +290,24 @@ final class PeerClient implements ClientStream.Listener<PeerRequest, PeerRespons
   }
 
   private boolean send(PeerRequest request) {
-    return stream.send(request);
+    return pieces.cut(request).stream().allMatch(stream::send);
   }
 
   @Override
-  public void received(PeerResponse response) {
+  public void received(PeerResponse message) {
     answeredAt = System.nanoTime();
+    try {
+      Optional.ofNullable(pieces.join(message)).ifPresent(this::onResponse);
+    } catch (IOException unusable) {
+      LOG.warn("The connection to another coordinator is replaced: {}", unusable.getMessage());
+      stream.reopen();
+    }
+  }
+
+  private void onResponse(PeerResponse response) {
     switch (response.getContentCase()) {
       case STATUS -> {
+        pieces.heard(response.getStatus());
         onStatus.accept(response.getStatus());
         local.lineage().heard(response.getStatus());
         status = PeerStatus.decode(response.getStatus());
@@ -393,5 +409,6 @@ final class PeerClient implements ClientStream.Listener<PeerRequest, PeerRespons
     commandRequests.clear();
     reading.cancel(false);
     sentWorkers = null;
+    pieces = Pieces.ofClient();
   }
 }

@@ -19,6 +19,7 @@ import io.distric.protocol.OperatorCommands;
 import io.distric.protocol.Question;
 import io.distric.protocol.ReplyBatch;
 import io.distric.verticle.link.wire.PeerMessages;
+import io.distric.verticle.link.wire.Pieces;
 import io.distric.verticle.link.wire.ResultMessages;
 import io.distric.verticle.vertx.Delivery;
 import io.vertx.core.Context;
@@ -27,9 +28,11 @@ import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.Message;
 import io.vertx.core.eventbus.MessageConsumer;
 import io.vertx.grpc.server.GrpcServerRequest;
+import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -53,6 +56,7 @@ final class PeerServer {
   private final ServerStream<PeerRequest, PeerResponse> stream;
   private final String address = Addresses.replies("peer-" + UUID.randomUUID());
   private final MessageConsumer<Object> replies;
+  private final Pieces<PeerResponse, PeerRequest> pieces = Pieces.ofServer();
   private @Nullable PeerStatus status;
   private @Nullable Set<String> workerNames;
   private long heardAt;
@@ -101,20 +105,33 @@ final class PeerServer {
   }
 
   void sendStatus(Status latest) {
-    stream.send(PeerResponse.newBuilder().setStatus(latest).build());
+    send(PeerResponse.newBuilder().setStatus(latest).build());
   }
 
   void close() {
     stream.closeWithNamespace();
   }
 
-  private void received(PeerRequest request) {
+  private void send(PeerResponse response) {
+    pieces.cut(response).forEach(stream::send);
+  }
+
+  private void received(PeerRequest message) {
     heardAt = System.nanoTime();
-    if (!request.hasStatus() && isStranger()) {
+    if (stream.isClosed() || (!message.hasStatus() && isStranger())) {
       return;
     }
+    try {
+      Optional.ofNullable(pieces.join(message)).ifPresent(this::onRequest);
+    } catch (IOException unusable) {
+      stream.refuse(String.valueOf(unusable.getMessage()));
+    }
+  }
+
+  private void onRequest(PeerRequest request) {
     switch (request.getContentCase()) {
       case STATUS -> {
+        pieces.heard(request.getStatus());
         boolean first = status == null;
         local.lineage().heard(request.getStatus());
         status = PeerStatus.decode(request.getStatus());
@@ -139,7 +156,7 @@ final class PeerServer {
       case COMMANDS -> onCommands(request.getId(), PeerMessages.decode(request.getCommands()));
       case MISSING_WORKERS -> {
         List<String> missing = request.getMissingWorkers().getSessionsList();
-        stream.send(
+        send(
             PeerResponse.newBuilder()
                 .setConnectedWorkers(
                     WorkerSessions.newBuilder().addAllSessions(workers.connected(missing)))
@@ -163,7 +180,7 @@ final class PeerServer {
         .otherwise(Delivery::withoutReply)
         .onSuccess(
             result ->
-                stream.send(
+                send(
                     PeerResponse.newBuilder()
                         .setId(id)
                         .setSubmitted(PeerMessages.submitted(result))
@@ -173,8 +190,7 @@ final class PeerServer {
   private void onQuestion(long id, PeerQuestion question) {
     answer(vertx, new Question(question.getTopic(), question.getBody().toByteArray()))
         .map(ByteString::copyFrom)
-        .onSuccess(
-            answer -> stream.send(PeerResponse.newBuilder().setId(id).setAnswer(answer).build()));
+        .onSuccess(answer -> send(PeerResponse.newBuilder().setId(id).setAnswer(answer).build()));
   }
 
   /** Returns the answer of this coordinator. */
@@ -193,7 +209,7 @@ final class PeerServer {
                 part ->
                     context.runOnContext(
                         event ->
-                            stream.send(
+                            send(
                                 PeerResponse.newBuilder()
                                     .setId(id)
                                     .setJournal(PeerMessages.encode(part))
@@ -216,7 +232,7 @@ final class PeerServer {
 
   private void onAnswer(Object answer) {
     if (answer instanceof EndedInstances ended) {
-      stream.send(PeerResponse.newBuilder().setEnded(ResultMessages.encode(ended)).build());
+      send(PeerResponse.newBuilder().setEnded(ResultMessages.encode(ended)).build());
     } else {
       onReplies((ReplyBatch) answer);
     }
@@ -230,8 +246,7 @@ final class PeerServer {
           .addPositions((int) (correlation & ((1 << POSITION_BITS) - 1)))
           .addReplies(PeerMessages.encode(batch.replies().get(i)));
     }
-    byId.forEach(
-        (id, some) -> stream.send(PeerResponse.newBuilder().setId(id).setReplies(some).build()));
+    byId.forEach((id, some) -> send(PeerResponse.newBuilder().setId(id).setReplies(some).build()));
   }
 
   private void answer(long id, CompletableFuture<Submitted> submitted) {
@@ -239,6 +254,6 @@ final class PeerServer {
         submitted
             .exceptionally(PeerMessages::encode)
             .thenApply(it -> PeerResponse.newBuilder().setId(id).setSubmitted(it).build())
-            .thenAccept(response -> context.runOnContext(_ -> stream.send(response)));
+            .thenAccept(response -> context.runOnContext(_ -> send(response)));
   }
 }

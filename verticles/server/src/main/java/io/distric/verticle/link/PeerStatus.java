@@ -2,6 +2,7 @@ package io.distric.verticle.link;
 
 import io.distric.api.NodeResources;
 import io.distric.grpc.v1.LogMembers;
+import io.distric.verticle.link.wire.Pieces;
 import io.distric.verticle.link.wire.WorkerMessages;
 import java.util.List;
 import java.util.Map;
@@ -111,7 +112,7 @@ public record PeerStatus(
     hosting.encode(status);
     contacts.encode(status);
     return status
-        .setProtocol(WorkerMessages.PROTOCOL)
+        .setProtocol(Pieces.PROTOCOL)
         .setNode(node)
         .setCluster(cluster)
         .setProposedCluster(proposedCluster)

@@ -18,6 +18,7 @@ public final class CoordinatorWithoutLogs implements LocalCoordinator {
   private final String leader;
   private final Lineage lineage = new Lineage(Path.of("unused"));
   private volatile String address = "";
+  private volatile byte[] answer = {};
 
   /**
    * Creates a coordinator.
@@ -28,6 +29,11 @@ public final class CoordinatorWithoutLogs implements LocalCoordinator {
   public CoordinatorWithoutLogs(String node, String leader) {
     this.node = node;
     this.leader = leader;
+  }
+
+  /** Sets the result of all entries, and the content of the journal. */
+  void answerWith(byte[] bytes) {
+    answer = bytes;
   }
 
   @Override
@@ -83,12 +89,15 @@ public final class CoordinatorWithoutLogs implements LocalCoordinator {
 
   @Override
   public CompletableFuture<RelayedEntry.Answer> submitFor(RelayedEntry entry) {
-    return refuse();
+    return answer.length == 0
+        ? refuse()
+        : CompletableFuture.completedFuture(new RelayedEntry.Answer(1, answer, 0));
   }
 
   @Override
   public CompletableFuture<JournalPart> journal(int partition, long from, long to) {
-    return CompletableFuture.completedFuture(new JournalPart(from, to, partition, new byte[] {7}));
+    byte[] frames = answer.length == 0 ? new byte[] {7} : answer;
+    return CompletableFuture.completedFuture(new JournalPart(from, to, partition, frames));
   }
 
   private <T> CompletableFuture<T> refuse() {
