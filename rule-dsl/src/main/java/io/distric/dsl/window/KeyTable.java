@@ -161,6 +161,16 @@ final class KeyTable {
     }
   }
 
+  /** Adds a key to another table, with the copy of {@link #keepSpare}. */
+  void copyKey(WindowAccess key, KeyTable target) {
+    for (long keyHigh : new long[] {key.keyHigh(), ~key.keyHigh()}) {
+      byte[] record = get(keyHigh, key.keyLow());
+      if (record != null) {
+        target.put(record);
+      }
+    }
+  }
+
   /** Returns the record that it has removed. */
   byte[] evictOldest() {
     byte[] record = records.get(oldest);

@@ -32,6 +32,12 @@ public record WindowShape(
   private static final int DETAILED = 1;
   private static final int WHOLE_LENGTH = 2;
 
+  /** The size of a count or a time in a result. */
+  private static final int COUNT_BYTES_MAX = 10;
+
+  /** The size of a number with 100 digits, to which results are rounded. */
+  private static final int NUMBER_BYTES_MAX = 52;
+
   public WindowShape {
     aggregates = List.copyOf(aggregates);
   }
@@ -49,6 +55,16 @@ public record WindowShape(
   /** Whether messages can have their own time. */
   public boolean hasTime() {
     return lateMillis > 0;
+  }
+
+  /** Returns the largest size of the result of an access, in bytes. */
+  public int resultBytesMax() {
+    int bytes = COUNT_BYTES_MAX;
+    for (int i = 0; i < aggregates.size(); i++) {
+      boolean isPrevious = aggregates.get(i) == Aggregate.PREVIOUS;
+      bytes += isPrevious ? Aggregate.PREVIOUS_BYTES_MAX : NUMBER_BYTES_MAX;
+    }
+    return detailed ? 2 * bytes + COUNT_BYTES_MAX : bytes;
   }
 
   /** Reads the result of {@link #toBytes}. */

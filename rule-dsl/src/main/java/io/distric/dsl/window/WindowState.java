@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -329,6 +330,26 @@ public final class WindowState {
   /** Returns a checksum of all keys and their values. It takes no time for each key. */
   public long checksum() {
     return tables().stream().mapToLong(KeyTable::checksum).sum();
+  }
+
+  /**
+   * Returns another state that gives the same results for some accesses. It has only their keys.
+   */
+  public WindowState copyFor(List<WindowAccess> accesses) {
+    WindowState copy = new WindowState();
+    for (WindowAccess access : accesses) {
+      copyKey(access, windows, copy.windows);
+      copyKey(access, fills, copy.fills);
+    }
+    return copy;
+  }
+
+  private static void copyKey(WindowAccess key, Map<Long, KeyTable> from, Map<Long, KeyTable> to) {
+    KeyTable table = from.get(key.window().id());
+    if (table != null) {
+      table.copyKey(
+          key, to.computeIfAbsent(table.windowId(), _ -> new KeyTable(table.usage().window(), 0)));
+    }
   }
 
   /** Returns a copy that shares the data of the keys. It takes about five bytes for each key. */

@@ -12,6 +12,7 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SequencedMap;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -109,8 +110,8 @@ final class ClientIds {
     in.i64(); // the hash
     long at = in.i64();
     String id = in.text();
-    in.varint(); // the estimated memory
-    return new Counted(id, in.i64(), at, in.varint(), in.bytes());
+    long bytes = in.varint();
+    return new Counted(id, in.i64(), at, in.varint(), in.bytes(), bytes);
   }
 
   /** Replaces a message by one with the same id, sequence and size. It keeps its position. */
@@ -181,6 +182,15 @@ final class ClientIds {
     long head = log.head();
     index.remove(log.hash(head), head);
     log.dropHead();
+  }
+
+  /** Passes on all messages, the oldest first. */
+  void forEach(Consumer<Counted> receiver) {
+    early.values().forEach(receiver);
+    long position = log.head();
+    for (int left = size - early.size(); left > 0; left--, position = log.next(position)) {
+      receiver.accept(read(log.reader(position)));
+    }
   }
 
   Copy copy() {

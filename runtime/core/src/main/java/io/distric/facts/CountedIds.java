@@ -41,12 +41,18 @@ final class CountedIds {
    *
    * @param at time of its receipt
    * @param values the values of its windows, see {@link Windows}
+   * @param bytes its estimated memory, also if the values were left out
    */
   @SuppressWarnings("ArrayRecordComponent") // never compared
-  record Counted(String id, long bodyHash, long at, long sequence, byte[] values) {
+  record Counted(String id, long bodyHash, long at, long sequence, byte[] values, long bytes) {
 
-    long bytes() {
-      return (long) OVERHEAD + id.length() + values.length;
+    Counted(String id, long bodyHash, long at, long sequence, byte[] values) {
+      this(id, bodyHash, at, sequence, values, (long) OVERHEAD + id.length() + values.length);
+    }
+
+    /** Only for an id that is forgotten before its command ends. */
+    Counted withoutValues() {
+      return new Counted(id, bodyHash, at, sequence, new byte[0], bytes);
     }
 
     void writeTo(DataOutputStream out) throws IOException {
@@ -98,10 +104,10 @@ final class CountedIds {
   }
 
   /** Remembers a message that {@link #find} has not found. */
-  void add(WindowedMessage message, long sequence, byte[] values) {
-    add(
-        owner(message),
-        new Counted(message.id(), message.bodyHash(), message.receivedAt(), sequence, values));
+  void add(WindowedMessage message, long sequence, byte[] values, boolean withValues) {
+    Counted counted =
+        new Counted(message.id(), message.bodyHash(), message.receivedAt(), sequence, values);
+    add(owner(message), withValues ? counted : counted.withoutValues());
   }
 
   private void add(String name, Counted counted) {
@@ -161,6 +167,13 @@ final class CountedIds {
     }
     clients.values().removeIf(ClientIds::isEmpty);
     return left > 0;
+  }
+
+  /** Returns a list that forgets the same ids as this one, but takes little memory. */
+  CountedIds withoutValues() {
+    CountedIds copy = new CountedIds();
+    clients.forEach((name, client) -> client.forEach(it -> copy.add(name, it.withoutValues())));
+    return copy;
   }
 
   LogMachine.Snapshot copy() {

@@ -294,6 +294,12 @@ public final class FactsCodec {
       WireWriter out = new WireWriter(256);
       out.varint(outcomes.size());
       for (FactsOutcome outcome : outcomes) {
+        if (outcome instanceof FactsOutcome.CountedWithoutValues) {
+          // The sender takes the outcome as unknown.
+          throw new IllegalStateException(
+              "the values of the windows are too large for one answer; send smaller batches to"
+                  + " this coordinator until it is upgraded");
+        }
         out.flag(outcome instanceof FactsOutcome.Counted);
         if (outcome instanceof FactsOutcome.Counted(List<WindowValues> messages)) {
           out.varint(messages.size());

@@ -79,4 +79,7 @@ public sealed interface FactsOutcome {
    * @param messages one result for each message
    */
   record Counted(List<WindowValues> messages) implements FactsOutcome {}
+
+  /** The result of a {@link FactsCommand.Count} of an older release, with too many values. */
+  record CountedWithoutValues() implements FactsOutcome {}
 }

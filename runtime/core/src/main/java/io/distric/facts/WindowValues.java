@@ -31,6 +31,15 @@ public record WindowValues(
     this(sequence, results, conflict, 0, List.of(), false);
   }
 
+  /** Returns the size of the results. */
+  long bytes() {
+    long bytes = 0;
+    for (int i = 0; i < results.size(); i++) {
+      bytes += results.get(i).length;
+    }
+    return bytes;
+  }
+
   /** Writes the values for the coordinator that has sent the message. */
   void write(WireWriter out) {
     out.varint(sequence);

@@ -24,6 +24,12 @@ public record WindowedMessage(
     List<WindowAccess> accesses,
     long basis) {
 
+  /** No command is written whose {@link #answerBytesMax} add up to more than this. */
+  public static final int ANSWER_BYTES_MAX = 8 << 20;
+
+  /** Bytes of an answer, and of each result, without the values. */
+  private static final int FIXED_BYTES = 24;
+
   /** Creates a message that no rule can uncount. */
   public WindowedMessage(
       String client,
@@ -39,6 +45,15 @@ public record WindowedMessage(
   /** Returns this message with another {@link #basis}. */
   public WindowedMessage withBasis(long hash) {
     return new WindowedMessage(client, id, origin, bodyHash, receivedAt, time, accesses, hash);
+  }
+
+  /** Returns the largest size of the {@link WindowValues} of this message, in bytes. */
+  public long answerBytesMax() {
+    long bytes = FIXED_BYTES;
+    for (int i = 0; i < accesses.size(); i++) {
+      bytes += FIXED_BYTES + accesses.get(i).window().resultBytesMax();
+    }
+    return bytes;
   }
 
   /** Where the id comes from. The order of the constants is stored. */

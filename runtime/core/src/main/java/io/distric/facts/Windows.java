@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,10 +28,13 @@ final class Windows {
   /** One command frees at most this many keys, and as many ids, so that messages wait little. */
   private static final int EXPIRED_MAX = 10_000;
 
+  /** A command with larger values has no answer. See {@link #rehearse}. */
+  private static final long ANSWER_BYTES_MAX = 4L * WindowedMessage.ANSWER_BYTES_MAX;
+
   /** Stands in place of a window id in the values of an erased message. */
   private static final long ERASED = Long.MAX_VALUE;
 
-  private final CountedIds ids = new CountedIds();
+  private CountedIds ids = new CountedIds();
   private final WindowHistory history = new WindowHistory();
   private final WireWriter buffer = new WireWriter(256);
   private WindowState state = new WindowState();
@@ -77,9 +81,40 @@ final class Windows {
   }
 
   FactsOutcome apply(FactsCommand.Count count, FactsLimits limits, Moment moment) {
+    long answerBytes = 0;
+    for (WindowedMessage message : count.messages()) {
+      answerBytes += message.answerBytesMax();
+    }
+    if (answerBytes <= WindowedMessage.ANSWER_BYTES_MAX) {
+      return apply(count, limits, moment, _ -> true);
+    }
+    CountedIds remaining = rehearse(count, limits, moment);
+    return apply(count, limits, moment, message -> remaining.find(message) != null);
+  }
+
+  /**
+   * Returns the ids that remain after a command, and changes nothing. Releases up to 2.2.0 have
+   * written commands whose values do not fit into the heap at once. Those of the other ids need not
+   * be kept, and the state is still the same as on a replica of such a release.
+   */
+  private CountedIds rehearse(FactsCommand.Count count, FactsLimits limits, Moment moment) {
+    Windows trial = new Windows();
+    trial.ids = ids.withoutValues();
+    trial.state =
+        state.copyFor(count.messages().stream().flatMap(it -> it.accesses().stream()).toList());
+    var _ = trial.apply(count, limits, moment, _ -> false);
+    return trial.ids;
+  }
+
+  private FactsOutcome apply(
+      FactsCommand.Count count,
+      FactsLimits limits,
+      Moment moment,
+      Predicate<WindowedMessage> keepsValues) {
     catalogVersion = Math.max(catalogVersion, count.catalogVersion());
     history.removed().watch(count.reversible(), sequence);
     List<WindowValues> values = new ArrayList<>(count.messages().size());
+    long answerBytes = 0;
     WindowedMessage noted = null;
     for (WindowedMessage message : count.messages()) {
       CountedIds.Counted first =
@@ -92,12 +127,20 @@ final class Windows {
         noteBeginning(message);
         noted = message;
       }
-      values.add(
-          isNew ? count(message, bounds, count.reversible()) : repeat(message, first, moment));
+      WindowValues answer =
+          isNew
+              ? count(message, bounds, count.reversible(), keepsValues.test(message))
+              : repeat(message, first, moment);
+      answerBytes += answer.bytes();
+      if (answerBytes <= ANSWER_BYTES_MAX) {
+        values.add(answer);
+      }
     }
     shrink(
         limits, count.messages().isEmpty() ? evictedAt : count.messages().getLast().receivedAt());
-    return new FactsOutcome.Counted(values);
+    return answerBytes <= ANSWER_BYTES_MAX
+        ? new FactsOutcome.Counted(values)
+        : new FactsOutcome.CountedWithoutValues();
   }
 
   /** The messages of a batch mostly count in the same windows at the same times. */
@@ -128,7 +171,8 @@ final class Windows {
     }
   }
 
-  private WindowValues count(WindowedMessage message, TimeBounds bounds, List<Long> reversible) {
+  private WindowValues count(
+      WindowedMessage message, TimeBounds bounds, List<Long> reversible, boolean keepsValues) {
     List<byte[]> results = new ArrayList<>(message.accesses().size());
     buffer.clear();
     for (WindowAccess access : message.accesses()) {
@@ -143,7 +187,7 @@ final class Windows {
     }
     sequence++;
     hash = 31 * hash + Xxh64.hash(buffer.buffer(), 0, buffer.size());
-    ids.add(message, sequence, buffer.toByteArray());
+    ids.add(message, sequence, buffer.toByteArray(), keepsValues);
     return new WindowValues(sequence, results, false);
   }
 

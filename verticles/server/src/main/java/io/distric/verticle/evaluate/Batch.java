@@ -20,7 +20,7 @@ final class Batch {
   final @Nullable Consumer<ReplyBatch> replies;
 
   /** See {@link PartitionChooser#begin}. */
-  final Map<PartitionChooser.SentId, Integer> partitions = new HashMap<>();
+  final Map<PartitionChooser.SentId, Integer> partitions;
 
   private MessageBatch open;
   private @Nullable ActiveCatalog catalog;
@@ -28,6 +28,14 @@ final class Batch {
   private boolean rest;
 
   Batch(MessageBatch messages, @Nullable Consumer<ReplyBatch> replies) {
+    this(messages, replies, new HashMap<>());
+  }
+
+  private Batch(
+      MessageBatch messages,
+      @Nullable Consumer<ReplyBatch> replies,
+      Map<PartitionChooser.SentId, Integer> partitions) {
+    this.partitions = partitions;
     this.open = messages;
     this.replies = replies;
   }
@@ -44,6 +52,15 @@ final class Batch {
   /** Removes all other messages. Call it before the {@link CountStage}. */
   void retain(List<InboundMessage> messages) {
     open = new MessageBatch(open.replyTo(), open.receivedAt(), List.copyOf(messages));
+  }
+
+  /** Moves the messages from a position to a new batch. Call it before they have values. */
+  Batch cut(int position) {
+    Batch tail = new Batch(open, replies, partitions);
+    tail.retain(open.messages().subList(position, size()));
+    tail.catalog = catalog;
+    retain(open.messages().subList(0, position));
+    return tail;
   }
 
   /** Removes some messages, with the values of their windows. */

@@ -2,6 +2,7 @@ package io.distric.verticle.evaluate;
 
 import io.distric.api.Problem;
 import io.distric.catalog.ActiveCatalog;
+import io.distric.codec.LinkBudget;
 import io.distric.dsl.value.ValueTooLargeException;
 import io.distric.facts.FactsLog;
 import io.distric.protocol.InboundMessage;
@@ -18,6 +19,9 @@ import org.slf4j.LoggerFactory;
  * The second stage: counts the messages of batches in their windows, and waits for the values.
  * Batches leave in the order in which they arrived, also those that need no window. Confined to the
  * evaluator's context.
+ *
+ * <p>Values can be a thousand times larger than their messages. If they may fill their memory, the
+ * rest of a batch waits until the rules have seen the first part.
  */
 final class CountStage {
 
@@ -29,6 +33,13 @@ final class CountStage {
       FactsLog.unreachable(
           "no leader has confirmed that this node has the current rows of live tables");
 
+  private static final Problem NO_ROOM =
+      FactsLog.unreachable(
+          "it is too slow for the large values of the windows of earlier messages");
+
+  /** Memory for the values that the rules have not seen yet. */
+  private static final long VALUE_BYTES_MAX = 4L * LinkBudget.PART_BYTES;
+
   /** Check the time after this many messages. */
   private static final int CLOCK_EVERY = 16;
 
@@ -38,6 +49,11 @@ final class CountStage {
 
   /** Number of batches at the head of the queue that only wait for their values. */
   private int prepared;
+
+  /** The largest possible size of the values in this stage, and of those that have left it. */
+  private long ownBytes;
+
+  private long passedBytes;
 
   private @Nullable WindowInputs inputs;
 
@@ -83,6 +99,7 @@ final class CountStage {
     private final BatchFacts facts;
     private final long deadline;
     private int position;
+    private long valueBytes;
 
     Job(Batch batch, long deadline) {
       this.batch = batch;
@@ -143,6 +160,9 @@ final class CountStage {
     if (secret.length == 0) {
       return refuseIfLate(job, NOT_CREATED);
     }
+    if (job.position == 0 && isFull()) {
+      return refuseIfLate(job, NO_ROOM);
+    }
     if (inputs == null || !inputs.uses(catalog)) {
       inputs = new WindowInputs(catalog, parts, secret, inputs);
     }
@@ -151,11 +171,19 @@ final class CountStage {
     while (job.position < messages.size()) {
       prepare(inputs, job, messages.get(job.position));
       job.position++;
+      if (job.position < messages.size() && isFull()) {
+        queue.add(prepared + 1, new Job(job.batch.cut(job.position), job.deadline));
+        return Progress.DONE;
+      }
       if (job.position % CLOCK_EVERY == 0 && System.nanoTime() - end > 0) {
         break;
       }
     }
     return job.position == messages.size() ? Progress.DONE : Progress.OUT_OF_TIME;
+  }
+
+  private boolean isFull() {
+    return ownBytes + passedBytes >= VALUE_BYTES_MAX;
   }
 
   private void prepare(WindowInputs current, Job job, InboundMessage message) {
@@ -166,6 +194,10 @@ final class CountStage {
       MessageFacts facts =
           current.prepare(
               message, job.batch.open().receivedAt(), job.deadline, job.facts, job.position);
+      if (facts != null && facts.refusal() == null) {
+        job.valueBytes += facts.answerBytesMax;
+        ownBytes += facts.answerBytesMax;
+      }
       if (facts != null && !facts.isComplete()) {
         log.count(facts);
       }
@@ -194,6 +226,11 @@ final class CountStage {
     return Progress.DONE;
   }
 
+  /** Frees the memory of the removed batches. Call it when the rules have seen them all. */
+  void onMatched() {
+    passedBytes = 0;
+  }
+
   /** Removes the first batches whose messages all have values or a refusal. */
   List<Batch> removeComplete() {
     List<Batch> complete = new ArrayList<>();
@@ -203,6 +240,8 @@ final class CountStage {
       }
       job.batch.setFacts(job.facts);
       complete.add(job.batch);
+      ownBytes -= job.valueBytes;
+      passedBytes += job.valueBytes;
     }
     queue.subList(0, complete.size()).clear();
     prepared -= complete.size();

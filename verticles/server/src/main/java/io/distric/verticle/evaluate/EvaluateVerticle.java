@@ -212,6 +212,9 @@ public final class EvaluateVerticle extends VerticleBase implements Evaluator {
   }
 
   private void prepareCounts() {
+    if (match.isEmpty()) {
+      count.onMatched();
+    }
     switch (count.prepare(System.nanoTime() + sliceNanos)) {
       case DONE -> preparing = false;
       case OUT_OF_TIME -> Contexts.runAfterSockets(context, _ -> prepareCounts());

@@ -2,6 +2,7 @@ package io.distric.verticle.evaluate;
 
 import io.distric.api.Problem;
 import io.distric.api.ProblemCode;
+import io.distric.codec.LinkBudget;
 import io.distric.codec.WireWriter;
 import io.distric.config.NodeConfig;
 import io.distric.facts.FactsCodec;
@@ -34,13 +35,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * Writes the entries of an evaluator to the log {@code facts}. Confined to the evaluator's context.
  *
- * <p>One entry is in flight at a time, and the next one takes all messages that have arrived since.
- * So an entry that failed is repeated before later ones, and messages keep their order. Kept
- * messages travel with the next entry that counts; no client waits for them.
+ * <p>One entry is in flight at a time, and the next one takes the messages that have arrived since,
+ * as far as they and their largest possible values fit into the {@link LinkBudget}. So an entry
+ * that failed is repeated before later ones, and messages keep their order. Kept messages travel
+ * with the next entry that counts; no client waits for them.
  */
 final class FactsSender implements CountStage.Log {
 
-  private static final int PART_BYTES_MAX = 1 << 20;
   private static final long RETRY_MILLIS = 20;
 
   /** Kept messages get an entry of their own if no other one takes them within this time. */
@@ -75,7 +76,7 @@ final class FactsSender implements CountStage.Log {
     this.tables = new TableFreshness(log);
     // An entry has one part that counts, a smaller one that uncounts, and up to two parts of kept
     // messages.
-    this.partBytes = Math.min(PART_BYTES_MAX, config.replica().entryBytesMax() / 4);
+    this.partBytes = Math.min(LinkBudget.PART_BYTES, config.replica().entryBytesMax() / 4);
     this.keeps = FactsSettings.keepsMessages(config);
     this.kept =
         new KeptBuffer(partBytes, registry.counter(Metrics.KEPT_LOST), log.machine().unstored());
@@ -219,9 +220,11 @@ final class FactsSender implements CountStage.Log {
 
   private List<MessageFacts> takeWaiting() {
     List<MessageFacts> messages = new ArrayList<>();
+    long answerBytes = 0;
     for (int bytes = 0; !waiting.isEmpty(); messages.add(waiting.remove())) {
       bytes += FactsCodec.size(waiting.element().windowed);
-      if (bytes > partBytes && !messages.isEmpty()) {
+      answerBytes += waiting.element().answerBytesMax;
+      if ((bytes > partBytes || answerBytes > LinkBudget.PART_BYTES) && !messages.isEmpty()) {
         break;
       }
     }

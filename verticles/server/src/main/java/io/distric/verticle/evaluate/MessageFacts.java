@@ -28,6 +28,9 @@ final class MessageFacts {
   final WindowedMessage windowed;
   final long catalogVersion;
 
+  /** See {@link WindowedMessage#answerBytesMax}. */
+  final long answerBytesMax;
+
   /** The message is refused if it has no values at this time, by {@link System#nanoTime}. */
   final long deadline;
 
@@ -64,6 +67,7 @@ final class MessageFacts {
     this.id = id;
     this.request = request;
     this.windowed = windowed;
+    this.answerBytesMax = windowed.answerBytesMax();
     this.catalogVersion = catalogVersion;
     this.deadline = deadline;
   }

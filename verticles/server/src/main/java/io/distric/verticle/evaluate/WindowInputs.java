@@ -2,6 +2,7 @@ package io.distric.verticle.evaluate;
 
 import io.distric.access.Client;
 import io.distric.api.Problem;
+import io.distric.api.ProblemCode;
 import io.distric.catalog.ActiveCatalog;
 import io.distric.codec.WireWriter;
 import io.distric.command.SourceOffset;
@@ -214,7 +215,16 @@ final class WindowInputs {
       facts.complete(NO_VALUES);
       return;
     }
-    if (refusal != null) {
+    if (facts.answerBytesMax > WindowedMessage.ANSWER_BYTES_MAX) {
+      facts.refuse(
+          ProblemCode.VALUE_TOO_LARGE.problem(
+              ("the %d keys of windows that the message counts or reads can return %d bytes, but"
+                      + " the limit is %d; use fewer windows, or fewer 'previous' values")
+                  .formatted(
+                      message.accesses().size(),
+                      facts.answerBytesMax,
+                      WindowedMessage.ANSWER_BYTES_MAX)));
+    } else if (refusal != null) {
       facts.refuse(refusal);
     } else if (message.receivedAt() - message.time() > parts.latenessMillis()) {
       parts.late().increment();

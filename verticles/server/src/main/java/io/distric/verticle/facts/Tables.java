@@ -314,7 +314,8 @@ final class Tables {
           FactsOutcome.FillRefused _,
           FactsOutcome.Done _,
           FactsOutcome.Maintained _,
-          FactsOutcome.Counted _ ->
+          FactsOutcome.Counted _,
+          FactsOutcome.CountedWithoutValues _ ->
           throw new IllegalStateException("a command for a table has the outcome " + outcome);
     };
   }

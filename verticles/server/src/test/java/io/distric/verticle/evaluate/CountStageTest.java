@@ -1,5 +1,6 @@
 package io.distric.verticle.evaluate;
 
+import static java.util.stream.Collectors.joining;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
@@ -17,6 +18,7 @@ import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -213,6 +215,54 @@ final class CountStageTest {
     // then
     assertEquals(Evaluation.BUG, facts.refusal(0));
     assertNull(facts.refusal(1));
+  }
+
+  @Test
+  void shouldCountTheRestOfABatchOnlyWhenTheRulesHaveSeenLargeValues() {
+    // given: the values of a message can have 1.6 MB
+    String message = withKeys(100);
+    stage.add(stages.batch(wideWindow(100), message, message, message, message));
+
+    // when
+    assertEquals(CountStage.Progress.WAITS_FOR_LOG, stage.prepare(Stages.noDeadline()));
+
+    // then
+    stages.commit();
+    assertEquals(List.of("ok", "ok", "ok"), outcomes(stage));
+    assertEquals(CountStage.Progress.WAITS_FOR_LOG, stage.prepare(Stages.noDeadline()));
+    stage.onMatched();
+    assertEquals(CountStage.Progress.DONE, stage.prepare(Stages.noDeadline()));
+    stages.commit();
+    assertEquals(List.of("ok"), outcomes(stage));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"510, ok", "511, 422"})
+  void shouldRefuseAMessageWhoseValuesAloneCanExceedTheLimit(int keys, String outcome) {
+    // given
+    stage.add(stages.batch(wideWindow(keys), withKeys(keys)));
+
+    // when
+    stage.prepare(Stages.noDeadline());
+
+    // then
+    stages.commit();
+    assertEquals(List.of(outcome), outcomes(stage));
+  }
+
+  /** Returns rules that read many keys of the widest window. */
+  private static ActiveCatalog wideWindow(int keys) {
+    String values = join(32, "previous v%d: card", "  ");
+    String rules = join(keys, "rule r%1$d { when wide[k%1$d].count > 0  emit \"seen\" }", "\n");
+    return Stages.catalog(1, "window wide { key card  over 1h  " + values + " }\n" + rules);
+  }
+
+  private static String withKeys(int keys) {
+    return "{" + join(keys, "'k%1$d':%1$d", ",") + "}";
+  }
+
+  private static String join(int count, String format, String separator) {
+    return IntStream.range(0, count).mapToObj(format::formatted).collect(joining(separator));
   }
 
   private static List<String> outcomes(CountStage stage) {
