@@ -19,6 +19,7 @@ import io.distric.workflow.PartitionEngine;
 import io.distric.workflow.StepGraph;
 import io.distric.workflow.outcome.Applied;
 import io.distric.workflow.outcome.MovePreview;
+import io.distric.workflow.outcome.RunningQuery;
 import io.distric.workflow.state.EngineGauges;
 import io.distric.workflow.state.SearchedState;
 import io.distric.workflow.state.SnapshotMark;
@@ -312,27 +313,24 @@ public final class PartitionMachine implements LogMachine {
    * @param later calls the receiver after such a query; it must return quickly
    */
   public void running(
-      Set<String> sessions,
-      Executor blocking,
-      Executor later,
-      Consumer<List<Assignment>> receiver) {
+      RunningQuery query, Executor blocking, Executor later, Consumer<List<Assignment>> receiver) {
     // Others keep the lock while they read or write the disk.
     boolean mayBlock = restores || engine.memory().instancesOnDisk() > 0;
-    Optional<List<Assignment>> atOnce = mayBlock ? Optional.empty() : runningInHeap(sessions);
+    Optional<List<Assignment>> atOnce = mayBlock ? Optional.empty() : runningInHeap(query);
     atOnce.ifPresentOrElse(
-        receiver, () -> blocking.execute(() -> passRunning(sessions, later, receiver)));
+        receiver, () -> blocking.execute(() -> passRunning(query, later, receiver)));
   }
 
   /** The input of a nested task can need the instance that contains it, which can be on disk. */
-  private synchronized Optional<List<Assignment>> runningInHeap(Set<String> sessions) {
+  private synchronized Optional<List<Assignment>> runningInHeap(RunningQuery query) {
     return engine.memory().instancesOnDisk() == 0
-        ? Optional.of(engine.running(sessions))
+        ? Optional.of(engine.running(query))
         : Optional.empty();
   }
 
   private synchronized void passRunning(
-      Set<String> sessions, Executor later, Consumer<List<Assignment>> receiver) {
-    List<Assignment> running = engine.running(sessions);
+      RunningQuery query, Executor later, Consumer<List<Assignment>> receiver) {
+    List<Assignment> running = engine.running(query);
     later.execute(() -> receiver.accept(running));
   }
 

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param session session of the worker
  * @param deadline time at which the attempt times out, in milliseconds since the epoch
  * @param idempotencyKey key that external systems can use to detect repeated attempts
- * @param input input of the task, a JSON object
+ * @param input input of the task, a JSON object; no bytes if it was left out
  * @param exclusive whether the worker has to stop the attempt when its lease ends, see {@link
  *     Addresses#LEASE_ENDED}
  * @param atMostOnce whether the task fails if the worker interrupts the attempt, instead of
@@ -44,6 +44,43 @@ public record Assignment(
     TaskReferences references,
     @Nullable Isolation isolation,
     boolean safeDefaults) {
+
+  /** The input of an assignment that has none. */
+  public static final byte[] NO_INPUT = {};
+
+  public boolean hasInput() {
+    return input.length > 0;
+  }
+
+  /**
+   * Returns the entry of this attempt in a complete list, for a worker that has got the assignment
+   * before. It has no type, so that no worker can run the task without its input.
+   */
+  public Assignment mention() {
+    return new Assignment(
+        partition,
+        task,
+        instance,
+        "",
+        "",
+        attempt,
+        worker,
+        session,
+        0,
+        "",
+        NO_INPUT,
+        false,
+        false,
+        null,
+        TaskReferences.NONE,
+        null,
+        false);
+  }
+
+  /** Whether this is a result of {@link #mention}. */
+  public boolean isMention() {
+    return type.isEmpty();
+  }
 
   /** Returns a copy with another deadline, input and references. */
   public Assignment with(long newDeadline, byte[] newInput, TaskReferences newReferences) {

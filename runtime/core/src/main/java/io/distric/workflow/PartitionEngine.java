@@ -20,6 +20,7 @@ import io.distric.workflow.decide.draft.ParseCache;
 import io.distric.workflow.outcome.Applied;
 import io.distric.workflow.outcome.MovePreview;
 import io.distric.workflow.outcome.Outcome;
+import io.distric.workflow.outcome.RunningQuery;
 import io.distric.workflow.plan.StepBudget;
 import io.distric.workflow.plan.WorkflowLanguage;
 import io.distric.workflow.state.EngineGauges;
@@ -48,7 +49,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -232,10 +232,10 @@ public final class PartitionEngine {
   }
 
   /** Returns the assignments of the tasks that run in some worker sessions, to send them again. */
-  public List<Assignment> running(Set<String> sessions) {
-    return Collections.disjoint(state.sessions.names(), sessions)
+  public List<Assignment> running(RunningQuery query) {
+    return state.sessions.names().stream().noneMatch(query.sessions()::contains)
         ? List.of()
-        : withMeaning(() -> dryRuns().assignments(sessions));
+        : withMeaning(() -> dryRuns().assignments(query));
   }
 
   /** Returns the ids of the tasks that run in some worker sessions. Computes no inputs. */

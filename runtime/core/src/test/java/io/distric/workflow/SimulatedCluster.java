@@ -11,6 +11,7 @@ import io.distric.dsl.ast.Workflow;
 import io.distric.protocol.Assignment;
 import io.distric.workflow.outcome.Applied;
 import io.distric.workflow.outcome.Outcome;
+import io.distric.workflow.outcome.RunningQuery;
 import io.distric.workflow.state.EngineGauges;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -191,7 +192,10 @@ final class SimulatedCluster {
     leader = next;
     leaderClockOffset = random.nextInt(-1000, 1000);
     leaderChanges++;
-    leader.engine().running(leader.engine().gauges().runningSessions()).forEach(this::send);
+    leader
+        .engine()
+        .running(RunningQuery.all(leader.engine().gauges().runningSessions()))
+        .forEach(this::send);
   }
 
   private void onApplied(SimulatedReplica replica, int index, Entry entry, Applied applied) {

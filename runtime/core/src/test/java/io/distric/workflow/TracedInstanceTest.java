@@ -15,6 +15,7 @@ import io.distric.command.TraceParent;
 import io.distric.dsl.ast.Options;
 import io.distric.protocol.Assignment;
 import io.distric.workflow.outcome.Applied;
+import io.distric.workflow.outcome.RunningQuery;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
@@ -37,7 +38,8 @@ final class TracedInstanceTest {
     Assignment first = only(started);
 
     // when
-    List<Assignment> afterFailover = rig.restored().running(Set.of(first.session()));
+    List<Assignment> afterFailover =
+        rig.restored().running(RunningQuery.all(Set.of(first.session())));
     String failed = finished(rig.fail(first, "no_luck", false)).fields().text(Field.TRACE);
     Assignment second = only(rig.apply(new Command.RetryInstance(instance, new Retry.Continue())));
     String completed = finished(rig.complete(second, "1")).fields().text(Field.TRACE);

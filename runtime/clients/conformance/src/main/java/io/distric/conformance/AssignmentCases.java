@@ -1,5 +1,6 @@
 package io.distric.conformance;
 
+import io.distric.grpc.v1.Assignment;
 import io.distric.grpc.v1.Assignments;
 import io.distric.grpc.v1.CoordinatorMessage;
 import io.distric.grpc.v1.Released;
@@ -87,6 +88,10 @@ final class AssignmentCases {
     Order order = run.order();
     Assignments.Builder list = order.message().setComplete(true);
     order.send(list.clone().addStart(order.assignment()));
+    Assignment whole = order.assignment();
+    Assignment.Builder mention = Assignment.newBuilder().setTask(whole.getTask());
+    mention.setInstance(whole.getInstance()).setAttempt(whole.getAttempt());
+    order.send(list.clone().addStart(mention));
     order.awaitHandled();
     Expect.during(MARGIN, () -> run.expectMarks("started 1"));
     order.send(list);

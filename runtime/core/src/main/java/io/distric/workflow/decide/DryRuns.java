@@ -17,11 +17,13 @@ import io.distric.workflow.decide.values.SentValues;
 import io.distric.workflow.decide.values.StateScope;
 import io.distric.workflow.decide.values.TaskInputs;
 import io.distric.workflow.outcome.MovePreview;
+import io.distric.workflow.outcome.RunningQuery;
 import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.plan.WorkflowLanguage;
 import io.distric.workflow.state.EngineState;
 import io.distric.workflow.state.effects.StartedWorkflows;
 import io.distric.workflow.state.ending.EndVerdict;
+import io.distric.workflow.state.instance.InstanceIds;
 import io.distric.workflow.state.instance.InstanceState;
 import io.distric.workflow.state.instance.Lineage;
 import io.distric.workflow.state.steps.TaskState;
@@ -31,7 +33,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,19 +53,24 @@ public final class DryRuns {
     this.context = EntryContext.of(partition, language, state, 0, EntryProcessor.RULES);
   }
 
-  /** Returns the assignments of the tasks that run in some worker sessions. */
-  public List<Assignment> assignments(Set<String> sessions) {
+  /** Returns the assignments of running tasks. */
+  public List<Assignment> assignments(RunningQuery query) {
+    List<UUID> tasks =
+        Objects.requireNonNullElseGet(
+            query.tasks(), () -> state.sessions.tasksAt(query.sessions(), state.instances));
     List<Assignment> running = new ArrayList<>();
-    for (InstanceState instance : state.sessions.instancesAt(sessions, state.instances)) {
-      for (int ordinal = 0; ordinal < instance.tasks.size(); ordinal++) {
-        TaskState task = instance.tasks.get(ordinal);
-        WorkerRef worker = task == null ? null : task.worker();
-        if (task != null
-            && worker != null
-            && task.stage() == TaskState.Stage.RUNNING
-            && sessions.contains(worker.session())) {
-          running.add(StartTaskProcessor.assignment(draft(instance), ordinal, worker));
-        }
+    long bytes = 0;
+    for (UUID id : tasks) {
+      InstanceState instance = state.instances.get(InstanceIds.instanceOf(id));
+      int ordinal = InstanceIds.ordinalOf(id);
+      TaskState task =
+          instance == null || ordinal >= instance.tasks.size() ? null : instance.tasks.get(ordinal);
+      WorkerRef worker =
+          task != null && task.stage() == TaskState.Stage.RUNNING ? task.worker() : null;
+      if (instance != null && worker != null && query.sessions().contains(worker.session())) {
+        boolean withInput = bytes < query.inputBytesMax();
+        running.add(StartTaskProcessor.assignment(draft(instance), ordinal, worker, withInput));
+        bytes += running.getLast().input().length;
       }
     }
     return running;

@@ -53,9 +53,11 @@ final class StartTaskProcessor {
   }
 
   /** Creates the assignment of a running task. */
-  static Assignment assignment(InstanceDraft instance, int ordinal, WorkerRef worker) {
+  static Assignment assignment(
+      InstanceDraft instance, int ordinal, WorkerRef worker, boolean withInput) {
     PlanNode node = instance.node(ordinal);
-    return assignment(instance, node, TaskInputs.of(instance, node), worker);
+    byte[] input = withInput ? TaskInputs.of(instance, node) : Assignment.NO_INPUT;
+    return assignment(instance, node, input, worker);
   }
 
   private static Assignment assignment(
@@ -76,7 +78,7 @@ final class StartTaskProcessor {
         worker.session(),
         deadline(instance, node, state.mark()),
         key(instance, node),
-        ChainDepth.addTo(input, instance, worker),
+        input.length == 0 ? input : ChainDepth.addTo(input, instance, worker),
         stopsWithoutLeader(instance, ordinal),
         Attempts.startsOnce(instance, ordinal),
         TraceContext.ofTasks(

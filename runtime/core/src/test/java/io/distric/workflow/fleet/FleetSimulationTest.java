@@ -22,6 +22,7 @@ import io.distric.workflow.PartitionEngine;
 import io.distric.workflow.decide.StartRig;
 import io.distric.workflow.outcome.Applied;
 import io.distric.workflow.outcome.Outcome;
+import io.distric.workflow.outcome.RunningQuery;
 import io.distric.workflow.state.EngineGauges;
 import io.distric.workflow.state.steps.UnendedAttempt;
 import java.util.ArrayList;
@@ -174,7 +175,7 @@ workflow pay {
       loads = new WorkerLoads(StandardStrategies.LEAST_LOADED);
       workers.forEach(this::offer);
       Set<String> sessions = rig.engine.gauges().runningSessions();
-      List<Assignment> running = rig.engine.running(sessions);
+      List<Assignment> running = rig.engine.running(RunningQuery.all(sessions));
       assertEquals(
           running.stream().map(Assignment::task).toList(), rig.engine.runningIds(sessions));
       running.forEach(this::deliver);

@@ -13,6 +13,7 @@ import io.distric.workflow.EngineRig;
 import io.distric.workflow.outcome.Applied;
 import io.distric.workflow.outcome.MoveEffect;
 import io.distric.workflow.outcome.Outcome;
+import io.distric.workflow.outcome.RunningQuery;
 import io.distric.workflow.state.effects.CountedEffects;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -269,7 +270,8 @@ final class World {
   /** A new leader sends the running attempts again, of which the worker may have missed any. */
   void changeLeader() {
     journal.add("a new leader sends the running attempts again");
-    for (Assignment task : partition.engine.running(Set.of("s" + partition.session))) {
+    for (Assignment task :
+        partition.engine.running(RunningQuery.all(Set.of("s" + partition.session)))) {
       Request again = Request.of(task, catalog);
       Request first = Objects.requireNonNull(sent.get(task.task()));
       if (!again.key().equals(first.key())) {

@@ -8,6 +8,7 @@ import io.distric.command.Command;
 import io.distric.command.Entry;
 import io.distric.protocol.Assignment;
 import io.distric.workflow.PartitionEngine;
+import io.distric.workflow.outcome.RunningQuery;
 import io.distric.workflow.released.StoredLog.Logged;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -107,7 +108,7 @@ final class ReleasedLogsTest {
 
   private static Map<String, String> keys(PartitionEngine engine) {
     Map<String, String> keys = new TreeMap<>();
-    for (Assignment running : engine.running(engine.gauges().runningSessions())) {
+    for (Assignment running : engine.running(RunningQuery.all(engine.gauges().runningSessions()))) {
       keys.put(running.task() + " " + running.attempt(), running.idempotencyKey());
     }
     return keys;

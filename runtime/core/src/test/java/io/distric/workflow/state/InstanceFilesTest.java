@@ -16,6 +16,7 @@ import io.distric.workflow.EngineRig;
 import io.distric.workflow.ListRig;
 import io.distric.workflow.PartitionEngine;
 import io.distric.workflow.TestWorld;
+import io.distric.workflow.outcome.RunningQuery;
 import io.distric.workflow.state.tables.InstanceFiles;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -262,7 +263,9 @@ final class InstanceFilesTest {
       synchronized (machine) {
         assertTimeoutPreemptively(
             Duration.ofSeconds(30),
-            () -> machine.running(Set.of("s1"), blocking::add, Runnable::run, results::add));
+            () ->
+                machine.running(
+                    RunningQuery.all(Set.of("s1")), blocking::add, Runnable::run, results::add));
       }
       blocking.forEach(Runnable::run);
 

@@ -191,7 +191,7 @@ public final class CoordinateVerticle extends VerticleBase {
             connectionLimits(workers),
             clock,
             replies,
-            new Outbox(vertx, context, partition, workers, liveLogs, clock, catalogs),
+            new Outbox(vertx, context, partition, machine, workers, liveLogs, clock, catalogs),
             meters);
     raise = new LevelRaise(config, log, machine, leader, engineLevel);
     ForwardedMessages forwarded =

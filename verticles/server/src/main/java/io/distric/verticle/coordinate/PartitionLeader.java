@@ -184,7 +184,7 @@ final class PartitionLeader {
       ownTypes.changes().forEach(this::addOwn);
       submitQueued();
       // Orders that were sent over an earlier connection may be lost.
-      outbox.sendRunning(List.of(heartbeat.session()), machine, term);
+      outbox.sendRunning(List.of(heartbeat.session()));
     }
     if (workers.gainedFreeSlots()) {
       assignPause.end();
@@ -211,6 +211,7 @@ final class PartitionLeader {
     state = newState;
     builder.forgetEntries();
     liveLogs.clear();
+    outbox.onLeadershipChange(leads, term);
     endWait();
     if (!leads) {
       timer.cancel();
@@ -232,7 +233,7 @@ final class PartitionLeader {
     timer.schedule(state.nextTimer());
     outbox.publishReplayed(state.index());
     // Nobody knows which orders of the last leader have reached their workers.
-    outbox.sendRunning(workers.connected(), machine, term);
+    outbox.sendRunning(workers.connected());
     submitQueued();
   }
 
@@ -262,7 +263,7 @@ final class PartitionLeader {
       assignPause.end();
     }
     if (leads) {
-      outbox.sendOrders(applied, term);
+      outbox.sendOrders(applied);
       outbox.awaitedEnds.ask(applied.awaited(), term);
       keepLiveLogs();
     }
@@ -328,7 +329,7 @@ final class PartitionLeader {
     inflight.failOlderThan(oldest);
     endExpiredSessions();
     if (leads) {
-      outbox.sendDelayed(machine, term);
+      outbox.sendDelayed();
       outbox.awaitedEnds.repeat(state, term, now);
     }
     settings.follow(state, openBytes());

@@ -14,6 +14,7 @@ import io.distric.tracing.Tracing;
 import io.distric.verticle.vertx.Delivery;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
+import io.vertx.core.eventbus.Message;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
@@ -69,9 +70,7 @@ public final class CoordinatorTaskVerticle extends VerticleBase {
   public Future<?> start() {
     long timeout = 2 * config.coordinate().proposalTimeout().toMillis();
     reports = new ReportSender(vertx, worker, session, timeout, () -> {});
-    vertx
-        .eventBus()
-        .<AssignmentBatch>localConsumer(Addresses.worker(session), sent -> onOrders(sent.body()));
+    vertx.eventBus().<AssignmentBatch>localConsumer(Addresses.worker(session), this::onOrders);
     vertx.setPeriodic(
         0,
         config.execute().heartbeat().toMillis(),
@@ -105,12 +104,16 @@ public final class CoordinatorTaskVerticle extends VerticleBase {
     return SLOTS + (type.equals(TaskDescriptions.MESSAGE_SEND) ? furtherSends.getAsInt() : 0);
   }
 
-  private void onOrders(AssignmentBatch batch) {
+  private void onOrders(Message<AssignmentBatch> message) {
+    message.reply(null, Delivery.LOCAL);
+    AssignmentBatch batch = message.body();
     batch.cancel().forEach(attempts::cancel);
     if (batch.complete()) {
       attempts.cancelOthers(batch.partition(), batch.start());
     }
-    batch.start().stream().filter(task -> !attempts.contains(task)).forEach(this::start);
+    batch.start().stream()
+        .filter(task -> !task.isMention() && !attempts.contains(task))
+        .forEach(this::start);
   }
 
   private void start(Assignment assignment) {

@@ -181,7 +181,7 @@ public final class ExecuteVerticle extends VerticleBase {
     Gauge.builder(Metrics.TASKS_STUCK, attempts, RunningAttempts::stuck).register(meters);
     EventBus bus = vertx.eventBus();
     String address = Addresses.worker(session);
-    bus.<AssignmentBatch>localConsumer(address, message -> onOrders(message.body()));
+    bus.<AssignmentBatch>localConsumer(address, this::onOrders);
     bus.<Integer>localConsumer(Addresses.scale(address), message -> scale(message.body()));
     bus.<JsonArray>localConsumer(Addresses.secrets(address), this::checkSecrets);
     bus.<Integer>localConsumer(Addresses.ISOLATED, message -> onIsolated(message.body()));
@@ -284,7 +284,9 @@ public final class ExecuteVerticle extends VerticleBase {
     ended.clear();
   }
 
-  private void onOrders(AssignmentBatch batch) {
+  private void onOrders(Message<AssignmentBatch> message) {
+    message.reply(null, Delivery.LOCAL);
+    AssignmentBatch batch = message.body();
     if (batch.term() < terms.getOrDefault(batch.partition(), 0L)) {
       return;
     }
@@ -296,9 +298,7 @@ public final class ExecuteVerticle extends VerticleBase {
       attempts.cancelOthers(batch.partition(), batch.start());
       liveLogs.repeat(batch.partition());
     }
-    for (Assignment assignment : batch.start()) {
-      start(assignment);
-    }
+    batch.start().stream().filter(it -> !it.isMention()).forEach(this::start);
   }
 
   /** Confirms the end of an attempt at once, or when its thread has returned. */

@@ -1,5 +1,6 @@
 package io.distric.verticle.execute;
 
+import io.distric.codec.LinkBudget;
 import io.distric.command.Command;
 import io.distric.command.Entry.AttemptProgress;
 import io.distric.dsl.ast.TaskError;
@@ -21,7 +22,8 @@ import java.util.function.Consumer;
 
 /**
  * Sends task results to the partitions of the tasks, and repeats them until they are in the log.
- * Results that arrive together are sent as one batch. Confined to the worker's context.
+ * Results that arrive together are sent in batches within the {@link LinkBudget}. Confined to the
+ * worker's context.
  *
  * <p>The waiting results have no limit of their own. The worker takes fewer tasks instead, see
  * {@link #longResultBytes}.
@@ -31,6 +33,9 @@ final class ReportSender {
   static final long RETRY_MILLIS = 200;
 
   private static final int SHORT_RESULT_BYTES = 4 << 10;
+
+  /** Size of a report with its codes or its reason, but without its result and log. */
+  private static final long REPORT_BYTES = 256;
 
   private final Vertx vertx;
   private final String worker;
@@ -160,12 +165,26 @@ final class ReportSender {
     for (int partition : List.copyOf(waiting.keySet())) {
       List<Command> reports = broken.holdsBack(partition) ? null : waiting.remove(partition);
       if (reports != null) {
-        send(new ReportBatch(partition, worker, session, reports, releaseReason));
+        LinkBudget.parts(reports, ReportSender::bytesOf)
+            .forEach(
+                part ->
+                    send(
+                        new ReportBatch(
+                            partition, worker, session, List.copyOf(part), releaseReason)));
       }
     }
     if (waiting.isEmpty()) {
       releaseReason = "";
     }
+  }
+
+  /** Returns about the size of a report in a message. A character has up to three bytes. */
+  private static long bytesOf(Command report) {
+    long bytes = REPORT_BYTES + (report instanceof Command.EndAttempt end ? end.log().size() : 0);
+    if (report instanceof Command.FailTask failed) {
+      return bytes + 3L * (failed.message().length() + failed.details().length());
+    }
+    return bytes + (report instanceof Command.CompleteTask done ? done.result().length : 0);
   }
 
   private void send(ReportBatch batch) {

@@ -1,6 +1,7 @@
 package io.distric.verticle.link;
 
 import io.distric.verticle.refusal.GrpcResponses;
+import io.vertx.core.Future;
 import io.vertx.grpc.common.GrpcStatus;
 import io.vertx.grpc.server.GrpcServerRequest;
 
@@ -40,15 +41,17 @@ final class ServerStream<Q, A> {
     return closed;
   }
 
-  /** Sends a message. If the stream has ended, the message is lost. */
-  void send(A message) {
-    if (closed) {
-      return;
-    }
+  /**
+   * Sends a message. If the stream has ended, the message is lost.
+   *
+   * @return completes when the message has left this process, or is lost
+   */
+  Future<Void> send(A message) {
     try {
-      request.response().write(message);
+      return closed ? Future.succeededFuture() : request.response().write(message);
     } catch (IllegalStateException cancelled) {
       close();
+      return Future.succeededFuture();
     }
   }
 

@@ -2,6 +2,7 @@ package io.distric.verticle.link;
 
 import io.distric.command.Command;
 import io.distric.grpc.v1.Acknowledgement;
+import io.distric.grpc.v1.Assignments;
 import io.distric.grpc.v1.CoordinatorMessage;
 import io.distric.grpc.v1.Hello;
 import io.distric.grpc.v1.LiveLogs;
@@ -17,13 +18,16 @@ import io.distric.protocol.BrokenStream;
 import io.distric.protocol.ReportBatch;
 import io.distric.protocol.WorkerHello;
 import io.distric.security.NodeTls;
+import io.distric.verticle.link.wire.AssignmentParts;
 import io.distric.verticle.link.wire.LogMessages;
 import io.distric.verticle.link.wire.StreamSignatures;
 import io.distric.verticle.link.wire.WorkerMessages;
 import io.distric.verticle.vertx.Connections;
 import io.distric.verticle.vertx.Delivery;
+import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.EventBus;
+import io.vertx.core.eventbus.Message;
 import io.vertx.core.eventbus.MessageConsumer;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.net.SocketAddress;
@@ -77,7 +81,7 @@ final class WorkerServer {
   private final SecretChecks secretChecks = new SecretChecks();
   private final StreamSignatures signatures = new StreamSignatures();
   private final WorkerSilence silence = new WorkerSilence(System.nanoTime());
-  private final List<AssignmentBatch> held = new ArrayList<>();
+  private final List<Message<AssignmentBatch>> held = new ArrayList<>();
   private final long openedAt = System.nanoTime();
 
   /** The attempts whose end the leaders have asked for on this stream. */
@@ -215,7 +219,7 @@ final class WorkerServer {
       EventBus bus = vertx.eventBus();
       orders =
           List.of(
-              bus.<AssignmentBatch>localConsumer(address(), order -> send(order.body())),
+              bus.<AssignmentBatch>localConsumer(address(), this::onOrders),
               bus.<Integer>localConsumer(Addresses.scale(address()), order -> scale(order.body())),
               bus.<JsonArray>localConsumer(
                   Addresses.secrets(address()), request -> stream.send(secretChecks.ask(request))));
@@ -277,9 +281,9 @@ final class WorkerServer {
     }
   }
 
-  private void send(AssignmentBatch batch) {
-    asked.addAll(batch.awaited());
-    held.add(batch);
+  private void onOrders(Message<AssignmentBatch> order) {
+    asked.addAll(order.body().awaited());
+    held.add(order);
     if (!silent || held.size() >= HELD_MAX) {
       sendHeld();
       // The worker can begin while this thread answers clients.
@@ -288,13 +292,25 @@ final class WorkerServer {
   }
 
   private void sendHeld() {
-    for (AssignmentBatch batch : held) {
-      stream.send(
-          CoordinatorMessage.newBuilder()
-              .setAssignments(WorkerMessages.encode(batch, clock.millis()))
-              .build());
-    }
+    held.forEach(this::write);
     held.clear();
+  }
+
+  private void write(Message<AssignmentBatch> order) {
+    AssignmentBatch batch = order.body();
+    AssignmentParts parts = AssignmentParts.of(WorkerMessages.encode(batch, clock.millis()));
+    Future<Void> written = Future.succeededFuture();
+    for (Assignments part : parts.messages()) {
+      written = stream.send(CoordinatorMessage.newBuilder().setAssignments(part).build());
+    }
+    if (order.replyAddress() != null) {
+      written.onComplete(_ -> order.reply(null, Delivery.LOCAL));
+    }
+    if (!parts.failures().isEmpty()) {
+      String worker = WorkerHello.workerOf(session);
+      var reports = new ReportBatch(batch.partition(), worker, session, parts.failures(), "");
+      vertx.eventBus().send(Addresses.coordinate(batch.partition()), reports, Delivery.RELAYED);
+    }
   }
 
   private void scale(int instances) {

@@ -3,6 +3,7 @@ package io.distric.verticle.secrets;
 import io.distric.api.WorkerFeature;
 import io.distric.catalog.item.SecretUses;
 import io.distric.codec.JsonText;
+import io.distric.codec.LinkBudget;
 import io.distric.dsl.ast.Model;
 import io.distric.protocol.Addresses;
 import io.distric.protocol.WorkerHello;
@@ -37,6 +38,9 @@ record SecretRoute(String node, Secrets secrets, Supplier<Model> catalog, Connec
   /** A worker waits 10 seconds for its store. */
   private static final long ANSWER_MILLIS = 11_000;
 
+  /** Room for the answer of a worker about one secret. */
+  private static final int SENTENCES_BYTES = 1024;
+
   private static final List<WorkerFeature> RESOLVING =
       List.of(WorkerFeature.SECRETS, WorkerFeature.CONNECTIONS);
 
@@ -66,9 +70,8 @@ record SecretRoute(String node, Secrets secrets, Supplier<Model> catalog, Connec
     for (WorkerHello worker : connected) {
       List<String> needed =
           names(uses, type -> worker.features(type).stream().anyMatch(RESOLVING::contains));
-      if (!needed.isEmpty()) {
-        answers.add(ask(vertx, worker, needed));
-      }
+      LinkBudget.parts(needed, name -> name.length() + SENTENCES_BYTES)
+          .forEach(part -> answers.add(ask(vertx, worker, part)));
     }
     return Future.all(answers)
         .map(

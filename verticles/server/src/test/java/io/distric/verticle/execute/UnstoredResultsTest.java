@@ -1,5 +1,6 @@
 package io.distric.verticle.execute;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import io.distric.command.Command;
@@ -20,6 +21,7 @@ import io.vertx.core.eventbus.Message;
 import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -86,6 +88,17 @@ final class UnstoredResultsTest {
     assertInstanceOf(Command.CompleteTask.class, echo(LONG_INPUT));
   }
 
+  @Test
+  void shouldDivideResultsThatEndTogether() throws Exception {
+    // when
+    assign(Collections.nCopies(8, LONG_INPUT));
+
+    // then
+    for (int i = 0; i < 8; i++) {
+      assertEquals(1, nextBatch().reports().size());
+    }
+  }
+
   private void store() {
     unanswered.forEach(batch -> batch.reply(null));
     unanswered.clear();
@@ -93,30 +106,41 @@ final class UnstoredResultsTest {
 
   /** Assigns a task, and returns its report without confirming it. */
   private Command echo(String input) throws InterruptedException {
+    assign(List.of(input));
+    return nextBatch().reports().getFirst();
+  }
+
+  private void assign(List<String> inputs) {
+    List<Assignment> start = inputs.stream().map(this::assignment).toList();
+    AssignmentBatch orders = new AssignmentBatch(0, 1, false, start, List.of());
+    vertx.eventBus().send(Addresses.worker("w/1"), orders, Delivery.LOCAL);
+  }
+
+  private ReportBatch nextBatch() throws InterruptedException {
+    unanswered.add(Objects.requireNonNull(batches.poll(1, TimeUnit.MINUTES), "no report"));
+    return unanswered.getLast().body();
+  }
+
+  private Assignment assignment(String input) {
     UUID task = new UUID(1, ++tasks);
     long deadline = InstantSource.system().millis() + 60_000;
-    Assignment assignment =
-        new Assignment(
-            0,
-            task,
-            task,
-            "s",
-            "core.echo",
-            1,
-            "w",
-            "w/1",
-            deadline,
-            "",
-            input.getBytes(StandardCharsets.UTF_8),
-            false,
-            false,
-            null,
-            TaskReferences.NONE,
-            null,
-            false);
-    AssignmentBatch orders = new AssignmentBatch(0, 1, false, List.of(assignment), List.of());
-    vertx.eventBus().send(Addresses.worker("w/1"), orders, Delivery.LOCAL);
-    unanswered.add(Objects.requireNonNull(batches.poll(1, TimeUnit.MINUTES), "no report"));
-    return unanswered.getLast().body().reports().getFirst();
+    return new Assignment(
+        0,
+        task,
+        task,
+        "s",
+        "core.echo",
+        1,
+        "w",
+        "w/1",
+        deadline,
+        "",
+        input.getBytes(StandardCharsets.UTF_8),
+        false,
+        false,
+        null,
+        TaskReferences.NONE,
+        null,
+        false);
   }
 }

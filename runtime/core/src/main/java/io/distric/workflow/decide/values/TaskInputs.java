@@ -65,7 +65,7 @@ public final class TaskInputs {
       return TaskReferences.NONE;
     }
     List<SecretText> texts =
-        marked == null
+        marked == null || input.length == 0
             ? List.of()
             : SecretText.between(
                 input, bind(instance, node, marked, plan.markedTexts()), plan.secrets());
